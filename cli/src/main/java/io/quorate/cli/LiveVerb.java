@@ -50,6 +50,7 @@ final class LiveVerb implements Runnable {
     line.addSubcommand(new LiveReloadVerb(console));
     line.addSubcommand(new Status(console));
     line.addSubcommand(new LiveResyncVerb(console));
+    line.addSubcommand(new LiveTrustVerb(console));
     line.addSubcommand(new LiveRebuildVerb(console));
     line.addSubcommand(new Down(console));
     line.addSubcommand(new LiveKeysVerb(console));
@@ -61,7 +62,7 @@ final class LiveVerb implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "no command given; the commands are up, run, reload, status, resync, rebuild, down, keys,"
+        "no command given; the commands are up, run, reload, status, resync, trust, rebuild, down, keys,"
             + " join");
   }
 

@@ -6,13 +6,15 @@ import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.RequestId;
 import io.quorate.ovs.server.HostOptions;
 import java.util.List;
+import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that say how switches treat service hosts, for live and attached fabrics. */
 final class ServiceHostOptions {
 
-  static final List<String> NAMES = List.of("--request-id", "--host-log", "--save", "--load");
+  static final List<String> NAMES =
+      List.of("--request-id", "--host-log", "--save", "--load", "--may-differ");
 
   private static final long LOG_BYTES_MAX = 1L << 40;
 
@@ -47,6 +49,14 @@ final class ServiceHostOptions {
           "Shell command that gives an empty server the state in $STATE_FILE. Default: none.")
   private @Nullable String load;
 
+  @Option(
+      names = "--may-differ",
+      paramLabel = "REGEX",
+      description =
+          "Finds the requests whose replies may differ between hosts, such as 'stats', in their"
+              + " first 512 bytes. No host is blamed for such a reply. Default: none.")
+  private @Nullable String mayDiffer;
+
   HostOptions read(boolean ownServers) {
     if ((save == null) != (load == null)) {
       throw BadFile.whole(
@@ -59,7 +69,19 @@ final class ServiceHostOptions {
         logSize == null ? HostSetup.LOG_BYTES_DEFAULT : logBytes(logSize),
         save,
         load,
-        ownServers);
+        ownServers,
+        mayDiffer == null ? null : pattern(mayDiffer));
+  }
+
+  private static String pattern(String text) {
+    try {
+      return HostOptions.pattern(text).pattern();
+    } catch (PatternSyntaxException e) {
+      throw BadFile.whole(
+          "--may-differ " + text,
+          "is not a regular expression: " + e.getDescription(),
+          "write one as for java.util.regex, with \\xNN for a byte");
+    }
   }
 
   private static String requestId(String text) {

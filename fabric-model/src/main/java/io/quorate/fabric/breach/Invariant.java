@@ -124,6 +124,11 @@ public record Invariant(String name, String demand, List<Evidence> evidence) {
           "confirmed reads",
           "a leader answers a read only if a quorum confirms that it led when the read arrived",
           Evidence.CONFIRMATIONS);
+  public static final Invariant FED_AS_FIRST =
+      known(
+          "fed as first",
+          "requests that did not overlap do not overlap for a host that is fed again",
+          Evidence.ALL_HOSTS);
   public static final Invariant FRESH_READS =
       known(
           "fresh reads",
@@ -187,6 +192,11 @@ public record Invariant(String name, String demand, List<Evidence> evidence) {
           "promise",
           "a member takes no part in a ballot below the one that it promised",
           Evidence.MEMORY);
+  public static final Invariant PROVEN_HOSTS =
+      known(
+          "proven hosts",
+          "a host that is fed again counts only if it has repeated its replies",
+          Evidence.ALL_HOSTS);
   public static final Invariant RECOVERED_WHAT_WAS_TOLD =
       known(
           "recovered what was told",

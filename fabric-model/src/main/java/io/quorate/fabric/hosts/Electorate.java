@@ -62,9 +62,25 @@ final class Electorate {
         .forEach(counting::clear);
   }
 
-  /** True if all these hosts have voted on a later request, and so are done with this one. */
-  boolean arePast(BitSet hosts, long request) {
-    return hosts.stream().allMatch(host -> latest[host] > request);
+  boolean isOriginal(int host) {
+    return voter(host).isOriginal();
+  }
+
+  boolean hasOriginal(BitSet hosts) {
+    for (int host = hosts.nextSetBit(0); host >= 0; host = hosts.nextSetBit(host + 1)) {
+      if (isOriginal(host)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** True if an original that counts has yet to vote in a round. */
+  boolean awaitsOriginal(Poll poll, Poll.Round round) {
+    BitSet awaited = (BitSet) counting.clone();
+    awaited.andNot(poll.abstained);
+    awaited.andNot(round.voted);
+    return hasOriginal(awaited);
   }
 
   Note.Voter voter(int host) {

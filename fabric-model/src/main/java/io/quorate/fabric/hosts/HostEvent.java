@@ -1,16 +1,38 @@
 package io.quorate.fabric.hosts;
 
+import java.util.List;
+
 /**
  * Something that happened to service hosts, for logs, timelines and verdicts.
  *
  * @param host empty for the kinds that are about several hosts
  * @param text one line of printable characters, which names the hosts and the request
+ * @param dump further lines, which show two replies
  */
-public record HostEvent(Kind kind, String host, String text) {
+public record HostEvent(Kind kind, String host, String text, List<String> dump) {
+
+  /** The page that says what to do about a server that cannot be kept in step. */
+  static final String HELP = "docs/run/services.md#when-a-host-is-kept-out";
+
+  static final String NOT_DETERMINISTIC = "the server is probably not deterministic";
+
+  public HostEvent(Kind kind, String host, String text) {
+    this(kind, host, text, List.of());
+  }
 
   public enum Kind {
     /** A host's reply differed from that of a majority. */
     CONTRADICTED,
+    /** A host that was fed old requests did not give a reply that a client had got. */
+    UNPROVEN,
+    /** A host neither counts nor is restarted any more. */
+    KEPT_OUT,
+    /** Most replies have no majority. */
+    UNCHECKED,
+    /** The packet log is nearly full, or has overflowed, and no command saves a state. */
+    LOG_FULL,
+    /** A host has sent a datagram from another port than the service's. Reported once. */
+    OTHER_PORT,
     /**
      * The hosts were split over a reply, and none lost its place. Reported for the first few only.
      */

@@ -12,10 +12,9 @@ import static io.quorate.fabric.hosts.HostRegisters.Field.UNANSWERED;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostOutput.Count;
-import io.quorate.fabric.hosts.ReplyMatcher.Sent;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  * for a look at the host's count of datagrams. Say 7, 8 and 9 were sent and only 9 is answered. A
  * count of 9 means that 7 and 8 need no reply, or that theirs were lost, and 9's may vote. A count
  * of 8 means that the server has run 9 on a wrong state. Had none been answered, a count of 6 would
- * let the feed send all three again.
+ * let the feed send all three again, once a {@link LossCheck} has shown that they are not just
+ * late.
+ *
+ * <p>A host that is fed again, or has fallen behind, must also pass a {@link Proof}.
  */
 final class HostFeed {
 
@@ -35,7 +37,7 @@ final class HostFeed {
     NOTHING,
     /** The server has not read its socket for a long time. */
     STALLED,
-    /** Requests have not reached it, and are sent again. */
+    /** Requests have not reached it. They are sent again once they are known to be lost. */
     UNREACHED,
     /** It has read a request without one before it, or one twice. */
     GAP
@@ -45,7 +47,7 @@ final class HostFeed {
   static final int WINDOW = 64;
 
   private static final int WINDOW_BYTES = 1 << 16;
-  private static final int REREAD_BYTES_MAX = 1 << 22;
+  private static final int BEHIND_MAX = 16 * WINDOW;
 
   /** A request without a reply calls for a look after this time, or sooner if it blocks others. */
   private static final long SUSPECT_NS = 10 * Site.MS;
@@ -57,22 +59,44 @@ final class HostFeed {
   private static final int CAUTION_MIN = 1 << 8;
   private static final int CAUTION_MAX = 1 << 20;
 
+  private record Held(SentRequest sent, Reply reply) {}
+
+  final Proof proof;
   private final Site site;
   private final Host host;
   private final int index;
+  private final OrderedPackets packets;
   private final PacketLog log;
+  private final ReplyDigests digests;
+  private final LossCheck lossCheck;
   private final HostRegisters registers;
   private final LocalVotes votes;
   private final ReplyMatcher matcher;
   private final FirstReplies firstReplies;
 
   /** From the first request that is not known to be read, oldest first. */
-  private final ArrayDeque<Sent> unread = new ArrayDeque<>();
+  private final ArrayDeque<SentRequest> unread = new ArrayDeque<>();
 
   private int unreadBytes;
 
-  /** Replies that wait until the requests before theirs are known to be read. */
-  private final ArrayDeque<Reply> held = new ArrayDeque<>();
+  /** Replies that wait until the requests before theirs are known to be read, and are proved. */
+  private final ArrayDeque<Held> held = new ArrayDeque<>();
+
+  /** Replies that have voted since the last look. A new server may have sent them. */
+  private final ArrayDeque<Held> unconfirmed = new ArrayDeque<>();
+
+  /**
+   * The datagrams that have come from the host, and how many more it had sent at the last start.
+   */
+  private long datagrams;
+
+  private long unseenAtBegin = Long.MIN_VALUE;
+
+  /** Since when the feed has not reached the end of the log, or extended the proof. */
+  private long behindNs = Long.MAX_VALUE;
+
+  /** True if the server may read the requests that wait in any order, so that only one may wait. */
+  private boolean isUnordered;
 
   /** The frames of the next request that the port has yet to take. */
   private final ArrayDeque<byte[]> unsent = new ArrayDeque<>();
@@ -97,11 +121,20 @@ final class HostFeed {
   private int caution = CAUTION_MIN;
 
   HostFeed(
-      Site site, int index, OrderedPackets packets, HostRegisters registers, LocalVotes votes) {
+      Site site,
+      int index,
+      OrderedPackets packets,
+      HostRegisters registers,
+      LocalVotes votes,
+      ReplyDigests digests) {
     this.site = site;
     this.host = site.hosts.get(index);
     this.index = index;
+    this.packets = packets;
     this.log = packets.log;
+    this.digests = digests;
+    this.proof = new Proof(site, digests);
+    this.lossCheck = new LossCheck(site, host);
     this.registers = registers;
     this.votes = votes;
     this.matcher = new ReplyMatcher(site, registers);
@@ -119,40 +152,23 @@ final class HostFeed {
         && next.number() == registers.get(SENT_NUMBER)) {
       registers.set(SENT, sent() + next.length()); // It may have left just before the process died.
     }
-    long read = registers.get(READ);
-    long unanswered = registers.get(UNANSWERED);
-    boolean isNear = unanswered >= rereadFrom();
-    for (long at = isNear ? Math.min(unanswered, read) : read; at < sent(); ) {
+    for (long at = registers.get(READ); at < sent(); ) {
       LogEntry entry = log.entryAt(at);
       if (entry == null) {
         return false;
       }
       if (entry.kind() == LogEntry.Kind.REQUEST) {
-        Consumer<Request> note = at < read ? matcher::addForgotten : this::expect;
-        note.accept(Request.of(at, entry.number(), entry.packet()));
+        expect(Request.of(at, entry.number(), entry.packet()));
       }
       at += entry.length();
     }
-    if (!isNear || matcher.mayHaveDroppedForgotten()) {
-      distrustReplies();
+    if (registers.get(UNANSWERED) != Long.MAX_VALUE) {
+      matcher.expectUnknownReplies();
     }
+    behindNs = Long.MIN_VALUE;
     advance();
     doubt();
     return true;
-  }
-
-  /**
-   * A restarted switch may not know all unanswered requests, such as those of the host's former
-   * servers. While their replies may still wait in the host, only its count of datagrams shows that
-   * a request was read.
-   */
-  void distrustReplies() {
-    matcher.expectUnknownReplies();
-  }
-
-  /** The oldest offset that a restart reads again. */
-  private long rereadFrom() {
-    return Math.max(log.start(), registers.get(READ) - REREAD_BYTES_MAX);
   }
 
   /** The unread requests may have been lost in the switch, so the next must not overtake them. */
@@ -160,26 +176,56 @@ final class HostFeed {
     cautious = Math.max(cautious, unread.isEmpty() ? 0 : 1);
   }
 
-  /** Begins with a server that has this state, and whose host has read so many datagrams. */
-  void begin(SavedStates.State state, long received) {
+  /**
+   * Begins with a server that has this state.
+   *
+   * @return true if it is fed again: others have served requests that it is to get
+   */
+  boolean begin(SavedStates.State state, HostKeeper.Look look) {
+    boolean isFirst = voter().epoch() == 0 && log.requests() <= WINDOW;
+    boolean mayHaveLeftReplies = look.sent() - datagrams != unseenAtBegin;
+    goOnFrom(state.offset(), state.requests(), look, isFirst ? 0 : log.end());
+    if (voter().epoch() != 0 && mayHaveLeftReplies) {
+      matcher.expectUnknownReplies();
+    }
+    unseenAtBegin = look.sent() - datagrams;
+    var _ = proof.looked(unseenAtBegin, site.nowNs(), 0, true);
+    behindNs = isFirst ? Long.MAX_VALUE : Long.MIN_VALUE;
+    return registers.get(COUNTS_FROM) > 0;
+  }
+
+  /** Goes on with a server that was left alone, as if it had read all that it was sent. */
+  void readmit(HostKeeper.Look look) {
+    goOnFrom(sent(), registers.get(SENT_NUMBER), look, log.end());
+  }
+
+  private void goOnFrom(long offset, long number, HostKeeper.Look look, long countsFrom) {
     forget();
-    moveTo(state.offset(), state.requests());
-    registers.set(SURPLUS, received - state.requests());
+    moveTo(offset, number);
+    registers.set(SURPLUS, look.received() - number);
     registers.set(UNANSWERED, Long.MAX_VALUE);
-    registers.set(COUNTS_FROM, voter().epoch() == 0 && log.requests() <= WINDOW ? 0 : log.end());
+    registers.set(COUNTS_FROM, countsFrom);
+    isUnordered |= look.isConnected();
     progressNs = site.nowNs();
   }
 
   /** Drops all that came from a server whose state is wrong. */
   void forget() {
-    matcher.forgetFrom(0);
+    matcher.clear();
+    proof.forget();
     firstReplies.clear();
+    unconfirmed.clear();
     held.forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
     held.clear();
+    dropUnread();
+    registers.set(FEARS_COPY, 0);
+  }
+
+  private void dropUnread() {
     unread.clear();
     unreadBytes = 0;
     unsent.clear();
-    registers.set(FEARS_COPY, 0);
+    lossCheck.reset();
   }
 
   private void moveTo(long offset, long number) {
@@ -203,9 +249,9 @@ final class HostFeed {
     return registers.get(READ_NUMBER);
   }
 
-  /** True if the server has read all that it was sent. */
+  /** True if the server has read all that it was sent, and no reply is still to be checked. */
   boolean isIdle() {
-    return unread.isEmpty() && unsent.isEmpty();
+    return unread.isEmpty() && unsent.isEmpty() && !proof.isOpenAt(Long.MAX_VALUE);
   }
 
   /** The time after which nothing that was sent is still under way. */
@@ -227,13 +273,23 @@ final class HostFeed {
     if (unread.isEmpty()) {
       return Long.MAX_VALUE;
     }
-    return unread.element().sentNs + (!held.isEmpty() ? 0 : isBlocked ? BLOCKED_NS : SUSPECT_NS);
+    return unread.element().sentNs + (isReplyAhead() ? 0 : isBlocked ? BLOCKED_NS : SUSPECT_NS);
+  }
+
+  /** True if a request has been answered that is not known to be read, or follows such a one. */
+  private boolean isReplyAhead() {
+    for (Iterator<Held> newestFirst = held.descendingIterator(); newestFirst.hasNext(); ) {
+      if (newestFirst.next().sent().request.offset() >= registers.get(READ)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Sends what may be sent; returns when to call again, if no reply or look comes first. */
   long send() {
     long nowNs = site.nowNs();
-    if (isIdle()) {
+    if (unread.isEmpty() && unsent.isEmpty()) {
       progressNs = nowNs;
     }
     if (nowNs >= doubtNs()) {
@@ -244,6 +300,7 @@ final class HostFeed {
       LogEntry entry = waiting != null && waitingAt == offset ? waiting : log.entryAt(offset);
       isBlocked = false;
       if (entry == null) {
+        behindNs = packets.hasGap() ? Math.min(behindNs, nowNs) : Long.MAX_VALUE;
         return Long.MAX_VALUE;
       }
       long untilNs =
@@ -268,11 +325,14 @@ final class HostFeed {
   /** Returns the present time if the request has left, and otherwise when to try again. */
   private long send(long offset, LogEntry entry, long nowNs) {
     Request request = Request.of(offset, entry.number(), entry.packet());
+    behindNs = Math.min(behindNs, nowNs);
     if (unsent.isEmpty()) {
       boolean isFull =
-          unread.size() >= (cautious > 0 ? 1 : WINDOW)
+          held.size() >= BEHIND_MAX
+              || unread.size() >= (cautious > 0 || isUnordered ? 1 : WINDOW)
               || (!unread.isEmpty() && unreadBytes + request.payload().length > WINDOW_BYTES);
       long untilNs = isFull ? Long.MAX_VALUE : matcher.holdsBackUntil(request);
+      untilNs = untilNs > nowNs ? untilNs : provedNs(request, nowNs);
       if (untilNs > nowNs) {
         return untilNs;
       }
@@ -287,45 +347,73 @@ final class HostFeed {
       sentNs = nowNs;
     }
     cautious = Math.max(0, cautious - 1);
-    expect(request);
+    lossCheck.reset();
+    proof.sent(expect(request));
     return nowNs;
   }
 
-  private void expect(Request request) {
-    Sent sent = new Sent(request, sentNs);
+  /** As {@link Proof#allowsNs}. The edges may have forgotten what a host so far behind is sent. */
+  private long provedNs(Request request, long nowNs) {
+    boolean isWithheld = request.offset() < registers.get(COUNTS_FROM);
+    boolean isFarBehind =
+        behindNs <= nowNs - site.patienceNs || log.requests() - request.number() > BEHIND_MAX;
+    if ((isWithheld || isFarBehind) && !proof.covers(request.number())) {
+      proof.extendTo(log.requests());
+      behindNs = isWithheld ? behindNs : nowNs;
+    }
+    return proof.allowsNs(request.number(), isWithheld);
+  }
+
+  private SentRequest expect(Request request) {
+    SentRequest sent = new SentRequest(request, sentNs);
     unread.add(sent);
     unreadBytes += request.payload().length;
     matcher.add(sent);
+    return sent;
   }
 
   private long repeatReply(long offset, LogEntry retry, long nowNs) {
     if (offset < registers.get(COUNTS_FROM)) {
       return nowNs;
     }
+    Request request = Request.of(offset, retry.number(), retry.packet());
     // It waits for the requests before it, so that the client gets its replies in order.
-    long doneNs = unread.isEmpty() ? matcher.doneNs(retry.original()) : Long.MAX_VALUE;
+    boolean isNext = unread.isEmpty() && held.isEmpty();
+    long doneNs = isNext ? matcher.closesNs(request, retry.original()) : Long.MAX_VALUE;
     if (doneNs > nowNs) {
       return doneNs;
     }
-    Request request = Request.of(offset, retry.number(), retry.packet());
     List<Reply> first = firstReplies.to(retry.original());
     site.output.count(first.isEmpty() ? Count.RETRY_UNANSWERED : Count.RETRY_ANSWERED);
     if (first.isEmpty()) {
       votes.abstain(voter(), request);
     }
-    first.forEach(
-        each ->
-            votes.add(voter(), new Reply(request, each.datagram(), each.tos(), each.payload())));
+    for (Reply each : first) {
+      Request again = Request.of(offset, each.request().number(), retry.packet());
+      votes.add(
+          voter(), new Reply(again, each.datagram(), each.tos(), each.payload(), each.mayDiffer()));
+    }
     return nowNs;
   }
 
+  long datagrams() {
+    return datagrams;
+  }
+
+  /** Call for each datagram of the host that arrives. */
+  void countDatagram() {
+    datagrams++;
+  }
+
   void replied(long socket, int tos, byte[] payload) {
-    Sent sent = matcher.match(socket, payload);
+    SentRequest sent = matcher.match(socket, payload, log.requests());
     if (sent == null || sent.datagrams > Reply.DATAGRAMS_MAX) {
       site.output.count(Count.UNASKED_REPLY);
       return;
     }
-    held.add(new Reply(sent.request, sent.datagrams - 1, tos, payload));
+    proof.replied(sent, payload);
+    boolean mayDiffer = sent.isUnsure || site.mayDiffer(sent.request);
+    held.add(new Held(sent, new Reply(sent.request, sent.datagrams - 1, tos, payload, mayDiffer)));
     advance();
   }
 
@@ -340,34 +428,72 @@ final class HostFeed {
     registers.set(READ, read);
     registers.set(READ_NUMBER, first == null ? registers.get(SENT_NUMBER) : first.number() - 1);
     for (int left = held.size(); left > 0; left--) {
-      Reply reply = held.remove();
-      if (reply.request().offset() < read) {
-        release(reply);
+      Held each = held.remove();
+      long offset = each.sent().request.offset();
+      // Replies that do not vote need not wait for the proof.
+      if (offset < read && (offset < registers.get(COUNTS_FROM) || !proof.isOpenAt(offset))) {
+        release(each);
       } else {
-        held.add(reply);
+        held.add(each);
       }
     }
   }
 
-  private void release(Reply reply) {
-    if (site.setup.requestId() != null) {
+  private void release(Held each) {
+    Reply reply = each.reply();
+    RequestId id = site.setup.requestId();
+    // A datagram that may be an earlier request's would be repeated with every retry of this one.
+    if (id != null
+        && (!each.sent().isUnsure
+            || id.hash(reply.payload()) == id.hash(reply.request().payload()))) {
       firstReplies.add(reply);
     }
     if (reply.request().offset() < registers.get(COUNTS_FROM)) {
       site.output.count(Count.WITHHELD_REPLY);
     } else {
       votes.add(voter(), reply);
+      unconfirmed.add(each);
     }
+  }
+
+  /**
+   * Keeps the digests of the replies that were whole before a look which has shown no other server.
+   */
+  void confirm(long askedNs) {
+    while (!unconfirmed.isEmpty()
+        && unconfirmed.element().sent().activeNs <= askedNs - ReplyMatcher.LINGER_NS) {
+      Held each = unconfirmed.remove();
+      digests.add(each.sent().request.number(), each.sent().digest(each.reply().mayDiffer()));
+    }
+  }
+
+  /** True unless it is still being fed what others have served before it began. */
+  boolean hasCounted() {
+    return registers.get(READ) >= registers.get(COUNTS_FROM)
+        && !proof.isOpenAt(registers.get(COUNTS_FROM) - 1);
   }
 
   /** True if its replies vote, and it is not far behind. */
   boolean isInStep() {
-    return registers.get(READ) >= registers.get(COUNTS_FROM)
-        && log.requests() - read() <= 16 * WINDOW;
+    return hasCounted() && log.requests() - read() <= BEHIND_MAX;
+  }
+
+  /** Takes a look that has found nothing wrong with what the server has read. */
+  Proof.@Nullable Failure prove(HostKeeper.Look look, long askedNs, long datagramsWhenAsked) {
+    proof.lostAtMost(look.sent() - datagramsWhenAsked);
+    boolean isQuiet = unread.isEmpty() && askedNs >= quietNs();
+    Proof.Failure failure =
+        proof.looked(look.sent() - datagrams, askedNs, registers.get(READ), isQuiet);
+    if (failure == null) {
+      advance();
+      confirm(askedNs);
+    }
+    return failure;
   }
 
   /** Takes a look at the server's socket, with the time and {@link #read} when it was asked for. */
   Finding looked(HostKeeper.Look look, long askedNs, long readWhenAsked) {
+    isUnordered |= look.isConnected();
     long count = look.received() - registers.get(SURPLUS);
     long surplus = count - registers.get(SENT_NUMBER);
     // A count below the replies means that one of them was taken for that of a lost request.
@@ -381,11 +507,12 @@ final class HostFeed {
       }
       // The host may have other UDP traffic, which must not hide a later loss.
       registers.set(SURPLUS, registers.get(SURPLUS) + surplus);
-      for (Sent each : unread) {
+      for (SentRequest each : unread) {
         each.activeNs = each.isRead ? each.activeNs : site.nowNs();
         each.isRead = true;
       }
-      registers.set(UNANSWERED, matcher.oldestUnanswered(rereadFrom()));
+      registers.set(UNANSWERED, matcher.isAnyReplyDue() ? 0 : Long.MAX_VALUE);
+      lossCheck.reset();
       advance();
       return Finding.NOTHING;
     }
@@ -393,10 +520,14 @@ final class HostFeed {
       return Finding.NOTHING;
     }
     if (look.hasQueue()) {
+      lossCheck.reset();
       return Finding.STALLED;
     }
+    if (!lossCheck.isLost(look)) {
+      return Finding.UNREACHED;
+    }
     cautious = caution;
-    if (count != read() || !held.isEmpty()) {
+    if (count != read() || isReplyAhead()) {
       caution = Math.min(CAUTION_MAX, 4 * caution);
       return Finding.GAP;
     }
@@ -413,10 +544,14 @@ final class HostFeed {
     registers.set(FEARS_COPY, 1);
     resentNs = site.nowNs();
     matcher.forgetFrom(registers.get(READ));
+    unread.forEach(proof::unsent);
     moveTo(registers.get(READ), read());
-    unread.clear();
-    unreadBytes = 0;
-    unsent.clear();
+    dropUnread();
+  }
+
+  /** Call when the switch starts with a host that has had other servers before. */
+  void distrustReplies() {
+    matcher.expectUnknownReplies();
   }
 
   /** Names the first request that the server is not known to have read. */

@@ -3,9 +3,9 @@ package io.quorate.fabric.hosts;
 import java.util.List;
 
 /**
- * The directory in which one member keeps its packet log and the hosts' saved states. Files outlast
- * the member's process, as its registers do, but need not outlast a power failure. A process that
- * is killed may leave the beginning of its last append.
+ * The directory in which one member keeps its packet log, the digests of replies and saved states.
+ * Files outlast the member's process, as its registers do, but need not outlast a power failure. A
+ * process that is killed may leave the beginning of its last append.
  */
 public interface HostFiles {
 
@@ -21,6 +21,13 @@ public interface HostFiles {
    * @return false if there is no room; then nothing was added
    */
   boolean append(String name, byte[] bytes);
+
+  /**
+   * Overwrites bytes of a file, which is created, or filled up with zeros, if necessary.
+   *
+   * @return false if there is no room
+   */
+  boolean write(String name, long at, byte[] bytes);
 
   /** Reads up to {@code bytesMax} bytes; fewer only at the file's end. */
   byte[] read(String name, long from, int bytesMax);

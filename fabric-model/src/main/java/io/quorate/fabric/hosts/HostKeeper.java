@@ -15,12 +15,32 @@ public interface HostKeeper {
   /**
    * What the host's kernel says of the service port.
    *
-   * @param socket identifies the socket that is bound to the port; 0 if there is none
-   * @param hasQueue true if datagrams wait in that socket
+   * @param socket identifies the server: the socket that is bound to the port, and the processes
+   *     that hold it; 0 if there is no socket
+   * @param hasQueue true if datagrams wait in any socket on the port
    * @param received the UDP datagrams that programs on the host have read, whichever socket they
    *     came to; taken after {@code hasQueue}
+   * @param sent the UDP datagrams that they have sent
+   * @param probes the ICMP echo replies that the host has got
+   * @param isConnected true if some clients have sockets of their own on the port, which the server
+   *     may read in any order
+   * @param isRemnant true if only some of the former server's processes have ended, so that this
+   *     one may have its state
+   * @param keptFile a file that the server has read and the one before it had written; else empty
    */
-  record Look(long socket, boolean hasQueue, long received) {}
+  record Look(
+      long socket,
+      boolean hasQueue,
+      long received,
+      long sent,
+      long probes,
+      boolean isConnected,
+      boolean isRemnant,
+      String keptFile) {
+
+    /** Of a host without a server. */
+    public static final Look NONE = new Look(0, false, 0, 0, 0, false, false, "");
+  }
 
   /** Takes a look that is no older than this call. */
   void look(Host host, Consumer<Look> seen);

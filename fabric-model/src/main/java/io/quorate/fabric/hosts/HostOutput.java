@@ -19,7 +19,10 @@ public interface HostOutput {
     UNDECIDED_REPLY,
     DIFFERING_REPLIES,
     RETRY_ANSWERED,
-    RETRY_UNANSWERED
+    RETRY_UNANSWERED,
+    OTHER_PORT,
+    UNCHECKED_REPLY,
+    DIGESTS_NOT_KEPT
   }
 
   /** A monotonic clock. */

@@ -23,11 +23,13 @@ final class HostRegisters {
     READ_NUMBER,
     /** Replies to the requests below this offset are withheld. */
     COUNTS_FROM,
-    /** 1 if replies were seen not to begin like their requests. */
-    LACKS_IDS,
+    /**
+     * Whether the server has replied, and with the ids of the requests; see {@link ReplyMatcher}.
+     */
+    REPLIES,
     /** 1 if a reply was seen to have several datagrams. */
     HAS_LONG_REPLIES,
-    /** The offset of the oldest request whose reply may still come, although it was read. */
+    /** The longest, unless the reply to a request that was read may still come. */
     UNANSWERED,
     /** 1 while a request that was sent again may arrive twice. */
     FEARS_COPY

@@ -1,5 +1,6 @@
 package io.quorate.fabric.hosts;
 
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,10 +8,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param logBytes the size of the packet log; the same at all switches
  * @param requestId null if every datagram is a new request; the same at all switches
+ * @param mayDiffer finds the requests whose replies may differ between hosts; null for none
  * @param files used only by members
  */
 public record HostSetup(
-    long logBytes, @Nullable RequestId requestId, HostFiles files, HostKeeper keeper) {
+    long logBytes,
+    @Nullable RequestId requestId,
+    @Nullable Pattern mayDiffer,
+    HostFiles files,
+    HostKeeper keeper) {
 
   public static final long LOG_BYTES_DEFAULT = 1L << 28;
 

@@ -22,6 +22,8 @@ public record HostStatus(String name, State state, long packets, long behind, St
     DOWN,
     /** Its state is wrong, and it waits for a restart. */
     OUT_OF_STEP,
+    /** It does not count, and its server is left as it is until the operator decides. */
+    KEPT_OUT,
     /** The log no longer reaches back to what it needs, and no saved state does. */
     GIVEN_UP,
     /** Its switch is not a learner. */

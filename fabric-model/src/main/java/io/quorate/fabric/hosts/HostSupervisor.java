@@ -5,6 +5,7 @@ import static io.quorate.fabric.hosts.HostRegisters.Field.PHASE;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SENT_NUMBER;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SOCKET;
 
+import io.quorate.base.text.Printable;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostEvent.Kind;
 import io.quorate.fabric.hosts.HostKeeper.Look;
@@ -18,6 +19,9 @@ import java.util.function.Consumer;
  *
  * <pre>
  *   EMPTY ──► (load) ──► FED ──► WRONG ──► (restart) ──► EMPTY
+ *                        ▲ │       │ ▲
+ *                (trust) │ ▼       ▼ │ (resync, or the server ends)
+ *                        └─── KEPT ──┘
  * </pre>
  */
 @SuppressWarnings("EnumOrdinal") // The phase is kept in a register.
@@ -28,8 +32,13 @@ final class HostSupervisor {
     EMPTY,
     FED,
     /** The server's state is wrong or unknown. */
-    WRONG
+    WRONG,
+    /** It is wrong, but a restart would not help, or might lose writes. */
+    KEPT
   }
+
+  /** When a look was asked for, and how far the feed was then. */
+  private record Asked(long timeNs, long read, long datagrams) {}
 
   /** The time between looks while nothing is in doubt. */
   static final long LOOK_NS = 50 * Site.MS;
@@ -44,6 +53,9 @@ final class HostSupervisor {
   /** A server that has ended gets this long to be restarted by its own service manager. */
   private static final long RESTART_NS = 1_000 * Site.MS;
 
+  /** A new server has read its files by then. */
+  private static final long WATCH_FILES_NS = 10_000 * Site.MS;
+
   /** The longest that a server may take to listen. */
   private static final long LISTEN_NS = 30_000 * Site.MS;
 
@@ -55,6 +67,7 @@ final class HostSupervisor {
   private final PacketLog log;
   private final SavedStates states;
   private final Backoff backoff;
+  private final Disagreements disagreements;
 
   /** The keeper's answers, which wait for {@link #pump}. */
   private final ArrayDeque<Runnable> answers = new ArrayDeque<>();
@@ -70,7 +83,7 @@ final class HostSupervisor {
   private boolean isLoading;
 
   /** The latest look, and when it was asked for. */
-  private Look seen = new Look(-1, false, -1);
+  private Look seen = new Look(-1, false, -1, 0, 0, false, false, "");
 
   private long seenNs = Long.MIN_VALUE / 2;
 
@@ -91,6 +104,15 @@ final class HostSupervisor {
 
   private String lastFailure = "";
 
+  /** A new server that is fed again gets nothing before this time. */
+  private long readyNs = Long.MIN_VALUE;
+
+  /** True if it is kept only until no host fails to be fed again. */
+  private boolean isKeptForNow;
+
+  /** Until then a file that the new server has read keeps the host out. */
+  private long watchesFilesNs = Long.MIN_VALUE;
+
   HostSupervisor(
       Site site,
       Host host,
@@ -108,11 +130,16 @@ final class HostSupervisor {
     this.states = states;
     this.wake = wake;
     this.backoff = new Backoff(site);
+    this.disagreements = new Disagreements(site, host);
     this.phase = Phase.values()[(int) registers.get(PHASE)];
     this.phaseNs = site.nowNs();
     if (phase == Phase.WRONG || (phase == Phase.FED && !feed.resume())) {
       endEpoch(); // The former process may have died before it came to that.
       reason = "its state was wrong or unknown when its switch started";
+    }
+    if (phase == Phase.KEPT) {
+      reason = "it was kept out before its switch started";
+      disagreements.refeedFails(); // That may have been the cause.
     }
     if (registers.get(EPOCH) > 0) {
       feed.distrustReplies();
@@ -142,13 +169,12 @@ final class HostSupervisor {
       answer.run();
     }
     long dueNs = phase == Phase.FED && site.nowNs() < staleNs ? feed(maySave) : Long.MAX_VALUE;
-    if (phase != Phase.FED && keeper.canSave() && states.origin() == null) {
+    if (phase != Phase.FED && phase != Phase.KEPT && keeper.canSave() && states.origin() == null) {
       dueNs = states.search();
     }
     if (!isBusy && site.nowNs() >= lookNs()) {
-      long askedNs = site.nowNs();
-      long read = feed.read();
-      keeper.look(host, answer(look -> looked(look, askedNs, read)));
+      Asked asked = new Asked(site.nowNs(), feed.read(), feed.datagrams());
+      keeper.look(host, answer(look -> looked(look, asked)));
     }
     return isBusy ? dueNs : Math.min(dueNs, lookNs());
   }
@@ -187,6 +213,9 @@ final class HostSupervisor {
       spoil(Kind.MISSED, "fell behind by more than the packet log holds");
       return Long.MAX_VALUE;
     }
+    if (site.nowNs() < readyNs) {
+      return readyNs;
+    }
     isSaving |= maySave && isSaveDue();
     if (isSaving && feed.isIdle() && !isBusy) {
       save();
@@ -198,6 +227,8 @@ final class HostSupervisor {
       silentAt = -1;
     }
     if (!reason.isEmpty() && silentAt < 0 && feed.isInStep()) {
+      feed.proof.waive(false);
+      disagreements.back();
       reason = "";
       lastFailure = "";
       site.note(
@@ -222,45 +253,134 @@ final class HostSupervisor {
   }
 
   /** The server's state is wrong; nothing more is sent to it, and nothing more of it counts. */
-  void spoil(Kind kind, String why) {
-    if (phase != Phase.FED) {
-      return;
+  private void spoil(Kind kind, String why) {
+    leave(kind, why, this::endEpoch);
+  }
+
+  /**
+   * The same for a server that has been replaced, or must be. Its present state does not matter.
+   */
+  private void discard(Kind kind, String why) {
+    if (phase == Phase.FED) {
+      spoil(kind, why);
+    } else if (phase == Phase.KEPT) {
+      endEpoch();
     }
+  }
+
+  /** As {@link #spoil}, but a server that may not be had again by feeding a new one is kept. */
+  private void spoilOrKeep(Kind kind, String why, boolean mayRestart) {
+    if (mayRestart && (site.nowNs() >= site.refeedFailsUntilNs || !feed.hasCounted())) {
+      spoil(kind, why);
+    } else {
+      leave(
+          kind,
+          why,
+          () -> keep("it may have writes that no other host has, so it is not restarted"));
+      isKeptForNow = mayRestart;
+    }
+  }
+
+  /** The edges hear of it last, since a process that dies earlier goes on with the same voter. */
+  private void leave(Kind kind, String why, Runnable nextPhase) {
     site.note(kind, host.name(), host.name() + " " + why);
     Note withdrawn = new Note.Withdrawn(feed.voter());
-    endEpoch();
+    nextPhase.run();
     site.toAllEdges(withdrawn);
     reason = why;
     isSaving &= isBusy;
-    if (kind == Kind.CONTRADICTED) {
-      backoff.extend(); // A server that differs by its nature would be restarted without end.
-      states.discard();
-    }
+  }
+
+  private void keep(String advice) {
+    enter(Phase.KEPT);
+    feed.forget();
+    isKeptForNow = false;
+    String text = host.name() + ": " + advice + "; see " + HostEvent.HELP;
+    site.output.noted(new HostEvent(Kind.KEPT_OUT, host.name(), text, disagreements.dump()));
   }
 
   private void endEpoch() {
     enter(Phase.WRONG);
-    registers.set(EPOCH, registers.get(EPOCH) + 1);
+    nextEpoch();
     feed.forget();
+  }
+
+  /** The next epoch of a host that is no original. */
+  private void nextEpoch() {
+    do {
+      registers.set(EPOCH, registers.get(EPOCH) + 1);
+    } while (feed.voter().isOriginal());
+  }
+
+  /** An edge has found the host's reply to this request wrong. */
+  void outvoted(Note.Outvoted verdict, String request) {
+    if (phase != Phase.FED || !feed.voter().equals(verdict.voter())) {
+      disagreements.show(verdict.request(), verdict.replies());
+      return;
+    }
+    disagreements.add(verdict.request(), verdict.replies());
+    String replies = verdict.replies().text(verdict.isMajority() ? "a majority" : "other hosts");
+    spoilOrKeep(
+        Kind.CONTRADICTED, "answered " + request + " with " + replies, verdict.mayRestart());
+    if (phase == Phase.WRONG) {
+      backoff.extend();
+      states.discard();
+    }
+  }
+
+  private void failed(Proof.Failure failure) {
+    Note.Voter voter = feed.voter();
+    boolean hasCounted = feed.hasCounted();
+    disagreements.add(voter, failure);
+    spoilOrKeep(Kind.UNPROVEN, failure.describe(), !voter.isOriginal());
+    if (phase == Phase.WRONG) {
+      backoff.extend();
+    }
+    if (!hasCounted) {
+      states.setAside();
+    }
+  }
+
+  /** The host has had packets that the group no longer knows of. */
+  void distrust() {
+    discard(Kind.MISSED, "may have had packets that the group has lost");
   }
 
   // ---------------------------------------------------------------- looks
 
-  private void looked(Look look, long askedNs, long readWhenAsked) {
+  private void looked(Look look, Asked asked) {
+    long askedNs = asked.timeNs();
     boolean isSame = look.socket() == registers.get(SOCKET);
-    if (phase == Phase.FED && !isSame) {
-      spoil(
+    if (phase == Phase.FED && look.socket() == 0) {
+      feed.confirm(Long.MAX_VALUE);
+    }
+    if (!isSame) {
+      discard(
           Kind.RESTARTED, look.socket() == 0 ? "has lost its server" : "has restarted its server");
     }
     switch (phase) {
-      case FED -> check(feed.looked(look, askedNs, readWhenAsked));
+      case FED -> check(look, asked);
       case EMPTY -> {
         if (askedNs >= phaseNs) {
           start(look);
         }
       }
-      case WRONG -> replace(look);
+      case WRONG -> {
+        if (askedNs >= phaseNs && disagreements.confirm(isSame)) {
+          keep(
+              "it has disagreed several times, and is not restarted again: "
+                  + HostEvent.NOT_DETERMINISTIC);
+        } else {
+          replace(look);
+        }
+      }
+      case KEPT -> {
+        if (isKeptForNow && site.nowNs() >= site.refeedFailsUntilNs) {
+          endEpoch();
+        }
+      }
     }
+    disagreements.warnOthers();
     seen = look;
     seenNs = askedNs;
     // One slow look may have been a pause. A keeper that is always slow must not stop the feed.
@@ -269,26 +389,47 @@ final class HostSupervisor {
     lookTookNs = tookNs;
   }
 
-  private void check(HostFeed.Finding finding) {
-    switch (finding) {
+  private void check(Look look, Asked asked) {
+    if (!look.keptFile().isEmpty() && asked.timeNs() < watchesFilesNs) {
+      disagreements.refeedFails();
+      leave(
+          Kind.UNPROVEN,
+          "has not started empty: its server has read %s, which the one before it wrote"
+              .formatted(Printable.line(look.keptFile())),
+          () ->
+              keep("its server must keep its files in $SERVER_DIR, or delete them when it starts"));
+      return;
+    }
+    switch (feed.looked(look, asked.timeNs(), asked.read())) {
       case NOTHING -> {}
       case STALLED ->
           fallSilent("does not read its socket, where " + feed.firstUnread() + " waits");
       case UNREACHED -> fallSilent("has not received request " + (feed.read() + 1));
       case GAP ->
-          spoil(Kind.MISSED, "has missed or repeated " + feed.firstUnread() + " or a later one");
+          spoilOrKeep(
+              Kind.MISSED,
+              "has missed or repeated " + feed.firstUnread() + " or a later one",
+              true);
+    }
+    Proof.Failure failure =
+        phase == Phase.FED ? feed.prove(look, asked.timeNs(), asked.datagrams()) : null;
+    if (failure != null) {
+      failed(failure);
     }
   }
 
   /** Waits for a new server that has had no request, and starts one where that is possible. */
   private void replace(Look look) {
     long nowNs = site.nowNs();
-    if (look.socket() != 0 && look.socket() != registers.get(SOCKET)) {
+    if (look.isRemnant()) {
+      registers.set(SOCKET, look.socket());
+    } else if (look.socket() != 0 && look.socket() != registers.get(SOCKET)) {
       boolean isUnread = look.received() == seen.received() && !look.hasQueue();
       if (seenNs < feed.quietNs() && isUnread && nowNs < feed.quietNs()) {
         return;
       }
-      if (isUnread || seenNs >= feed.quietNs()) {
+      // A socket may outlive its server, and the next one then reads what waits in it.
+      if (isUnread || (seenNs >= feed.quietNs() && !seen.hasQueue() && !look.hasQueue())) {
         enter(Phase.EMPTY);
         return;
       }
@@ -344,7 +485,13 @@ final class HostSupervisor {
   }
 
   private void begin(SavedStates.State origin, Look look) {
-    feed.begin(origin, look.received());
+    if (feed.begin(origin, look)) {
+      readyNs = site.nowNs() + disagreements.startNs();
+      watchesFilesNs = readyNs + WATCH_FILES_NS;
+      if (feed.voter().isOriginal()) {
+        nextEpoch();
+      }
+    }
     enter(Phase.FED);
   }
 
@@ -390,10 +537,28 @@ final class HostSupervisor {
    * The operator's command: restarts the server or, if that is the user's job, takes it for empty.
    */
   void resync() {
-    spoil(Kind.MISSED, "is fed anew on request");
+    discard(Kind.MISSED, "is fed anew on request");
+    disagreements.forgive();
     backoff.end();
     if (!keeper.canRestart() && !isLoading) {
       enter(Phase.EMPTY);
+    }
+  }
+
+  /** The operator's command: the host counts as it is, or as the log leaves it, without a proof. */
+  void trust() {
+    disagreements.forgive();
+    backoff.end();
+    feed.proof.waive(!reason.isEmpty());
+    watchesFilesNs = Long.MIN_VALUE;
+    if (phase == Phase.KEPT) {
+      if (feed.voter().isOriginal()) {
+        registers.set(EPOCH, registers.get(EPOCH) + Note.Voter.ORIGINAL_EPOCHS);
+      } else {
+        nextEpoch();
+      }
+      feed.readmit(seen);
+      enter(Phase.FED);
     }
   }
 
@@ -409,7 +574,7 @@ final class HostSupervisor {
           case GIVEN_UP ->
               "the packet log no longer reaches back to its first request, and no state is saved";
           case OUT_OF_STEP -> reason + (keeper.canRestart() ? "" : "; restart its server, empty");
-          case SILENT -> reason;
+          case SILENT, KEPT_OUT -> reason;
           case CATCHING_UP -> hasGap ? "its switch lacks packets" : reason;
         };
     return new HostStatus(host.name(), state, read, behind, why);
@@ -419,6 +584,9 @@ final class HostSupervisor {
     if (phase == Phase.FED) {
       boolean isBehind = hasGap || !feed.isInStep();
       return silentAt >= 0 ? State.SILENT : isBehind ? State.CATCHING_UP : State.IN_STEP;
+    }
+    if (phase == Phase.KEPT) {
+      return State.KEPT_OUT;
     }
     if (seen.socket() == 0) {
       return State.DOWN;

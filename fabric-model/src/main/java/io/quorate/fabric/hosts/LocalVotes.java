@@ -84,12 +84,13 @@ final class LocalVotes {
 
   /** The host cannot repeat its first reply to this retry. */
   void abstain(Voter voter, Request request) {
-    send(new Reply(request, Vote.NO_REPLY, 0, new byte[0]), List.of(voter));
+    send(new Reply(request, Vote.NO_REPLY, 0, new byte[0], false), List.of(voter));
   }
 
   private static Group groupOf(Pending votes, Reply reply) {
     for (Group each : votes.groups) {
       if (each.voters().size() < VOTERS_MAX
+          && each.reply().mayDiffer() == reply.mayDiffer()
           && Arrays.equals(each.reply().payload(), reply.payload())) {
         return each;
       }
@@ -146,7 +147,14 @@ final class LocalVotes {
       byte[] part = Arrays.copyOfRange(payload, from, Math.min(payload.length, from + step));
       Vote vote =
           new Vote(
-              request.offset(), reply.datagram(), reply.tos(), payload.length, from, voters, part);
+              request.offset(),
+              reply.datagram(),
+              reply.mayDiffer(),
+              reply.tos(),
+              payload.length,
+              from,
+              voters,
+              part);
       site.output.toEdge(client, request.socket(), request.number(), vote.encode());
       from += step;
     } while (from < payload.length);

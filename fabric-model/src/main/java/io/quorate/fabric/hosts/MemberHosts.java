@@ -1,12 +1,12 @@
 package io.quorate.fabric.hosts;
 
-import io.quorate.base.text.Printable;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +17,7 @@ final class MemberHosts {
   private final Site site;
   private final LogRepair repair;
   private final SavedStates states;
+  private final ReplyDigests digests;
   private final LocalVotes votes;
   private final List<HostSupervisor> local = new ArrayList<>();
 
@@ -27,6 +28,9 @@ final class MemberHosts {
   private final byte[][] lastFrames;
 
   private boolean isServing = true;
+  private boolean hasNamedPort;
+  private boolean hasWarnedOfFullLog;
+  private boolean hasWarnedOfOverflow;
 
   /** {@code wake} is called when the keeper has answered. */
   MemberHosts(Site site, int firstRegister, Runnable wake) {
@@ -34,6 +38,7 @@ final class MemberHosts {
     this.packets = new OrderedPackets(site.setup, site.output);
     this.repair = new LogRepair(site, packets);
     this.states = new SavedStates(site, packets.log);
+    this.digests = new ReplyDigests(site, packets.log);
     this.byIndex = new HostSupervisor[site.hosts.size()];
     this.lastFrames = new byte[site.hosts.size()][0];
     int[] indexes =
@@ -44,7 +49,7 @@ final class MemberHosts {
     for (int index : indexes) {
       HostRegisters registers =
           new HostRegisters(site.output, firstRegister + index * HostRegisters.COUNT);
-      HostFeed feed = new HostFeed(site, index, packets, registers, votes);
+      HostFeed feed = new HostFeed(site, index, packets, registers, votes, digests);
       byIndex[index] =
           new HostSupervisor(
               site, site.hosts.get(index), feed, registers, packets.log, states, wake);
@@ -70,7 +75,27 @@ final class MemberHosts {
     if (!usesStates()) {
       states.deleteOlder();
     }
+    digests.keep();
+    if (!hasWarnedOfOverflow && !local.isEmpty() && !site.setup.keeper().canSave()) {
+      warnOfFullLog();
+    }
     return Math.min(dueNs, votes.pump());
+  }
+
+  private void warnOfFullLog() {
+    boolean hasOverflowed = packets.log.start() > 0;
+    if (hasOverflowed
+        || (!hasWarnedOfFullLog && packets.log.end() > site.setup.logBytes() / 3 * 2)) {
+      hasWarnedOfFullLog = true;
+      hasWarnedOfOverflow = hasOverflowed;
+      site.note(
+          HostEvent.Kind.LOG_FULL,
+          "",
+          (hasOverflowed
+                  ? "the packet log has overflowed, so"
+                  : "the packet log is two thirds full; once it overflows,")
+              + " a host that fails cannot come back without --save and --load (docs/run/services.md)");
+    }
   }
 
   private boolean usesStates() {
@@ -87,7 +112,13 @@ final class MemberHosts {
     HostSupervisor from = at(Ipv4.source(frame, ip));
     if (from == null) {
       site.output.count(Count.BAD_REPLY);
-    } else if (!from.isFed() || isCopy(from.feed.voter().host(), frame, ip)) {
+      return;
+    }
+    boolean isCopy = isCopy(from.feed.voter().host(), frame, ip);
+    if (!isCopy) {
+      from.feed.countDatagram();
+    }
+    if (isCopy || !from.isFed()) {
       site.output.count(Count.WITHHELD_REPLY);
     } else {
       long socket = Request.socket(Ipv4.destination(frame, ip), Udp.destinationPort(frame, udp));
@@ -111,34 +142,50 @@ final class MemberHosts {
     return isSame;
   }
 
+  /** Takes a datagram that no client will get. */
+  void sentFromOtherPort(int address, int port) {
+    site.output.count(Count.OTHER_PORT);
+    HostSupervisor from = at(address);
+    if (from != null) {
+      from.feed.countDatagram();
+    }
+    if (from != null && !hasNamedPort) {
+      hasNamedPort = true;
+      site.note(
+          HostEvent.Kind.OTHER_PORT,
+          "",
+          "%s has sent a datagram from port %d, which is dropped: only replies from the service's port %d reach clients"
+              .formatted(from.host.name(), port, site.fabric.service().udpPort()));
+    }
+  }
+
   /** False if the note is not one for a member, or its sender cannot have sent it. */
   boolean take(int node, Note note) {
-    if (note instanceof Note.Outvoted outvoted) {
-      return outvoted(outvoted);
-    }
-    if (node < 1 || node > site.fabric.group().members().size() || node == site.node) {
-      return false;
-    }
+    boolean isPeer = node >= 1 && node <= site.fabric.group().members().size() && node != site.node;
     switch (note) {
-      case Note.LogWanted wanted -> repair.serve(node, wanted);
-      case Note.LogPart part -> repair.take(node, part);
-      case Note.StateWanted wanted -> states.serve(node, wanted);
-      case Note.StatePart part -> states.take(node, part);
-      case Note.Vote _, Note.Withdrawn _, Note.Outvoted _ -> {
+      case Note.Outvoted outvoted -> {
+        HostSupervisor host = byIndex[outvoted.voter().host()];
+        if (host == null) {
+          return false;
+        }
+        host.outvoted(outvoted, describe(outvoted.request()));
+      }
+      case Note.Settled settled -> digests.add(settled.number(), settled.digest());
+      case Note.RefeedFails _ -> site.refeedFailsUntilNs = site.nowNs() + site.lateNs;
+      case Note.LogWanted wanted when isPeer -> repair.serve(node, wanted);
+      case Note.LogPart part when isPeer -> repair.take(node, part);
+      case Note.StateWanted wanted when isPeer -> states.serve(node, wanted);
+      case Note.StatePart part when isPeer -> states.take(node, part);
+      case Note.DigestsWanted wanted when isPeer -> digests.serve(node, wanted);
+      case Note.DigestsPart part when isPeer -> {
+        digests.add(part);
+        local.forEach(each -> each.feed.proof.received(node, part));
+      }
+      default -> {
         return false;
       }
     }
     return true;
-  }
-
-  private boolean outvoted(Note.Outvoted note) {
-    HostSupervisor host = byIndex[note.voter().host()];
-    if (host != null && host.feed.voter().equals(note.voter())) {
-      String replies = Printable.unbroken(note.replies());
-      host.spoil(
-          HostEvent.Kind.CONTRADICTED, "answered " + describe(note.request()) + " with " + replies);
-    }
-    return host != null;
   }
 
   private String describe(long offset) {
@@ -166,13 +213,20 @@ final class MemberHosts {
   }
 
   boolean resync(String name) {
+    return command(name, HostSupervisor::resync);
+  }
+
+  boolean trust(String name) {
+    return command(name, HostSupervisor::trust);
+  }
+
+  private boolean command(String name, Consumer<HostSupervisor> command) {
     List<HostSupervisor> named = local.stream().filter(e -> e.host.name().equals(name)).toList();
-    named.forEach(HostSupervisor::resync);
+    named.forEach(command);
     return !named.isEmpty();
   }
 
   void distrust() {
-    local.forEach(
-        each -> each.spoil(HostEvent.Kind.MISSED, "may have had packets that the group has lost"));
+    local.forEach(HostSupervisor::distrust);
   }
 }

@@ -32,12 +32,19 @@ public final class MemoryFiles implements HostFiles {
 
   @Override
   public boolean append(String name, byte[] bytes) {
+    return write(name, size(name), bytes);
+  }
+
+  @Override
+  public boolean write(String name, long at, byte[] bytes) {
     File file = files.computeIfAbsent(name, _ -> new File());
-    if (file.size + bytes.length > file.bytes.length) {
-      file.bytes = Arrays.copyOf(file.bytes, 2 * file.size + bytes.length);
+    int end = Math.toIntExact(at + bytes.length);
+    if (end > file.bytes.length) {
+      file.bytes = Arrays.copyOf(file.bytes, file.size + end);
     }
-    System.arraycopy(bytes, 0, file.bytes, file.size, bytes.length);
-    file.size += bytes.length;
+    Arrays.fill(file.bytes, Math.min(file.size, (int) at), (int) at, (byte) 0);
+    System.arraycopy(bytes, 0, file.bytes, (int) at, bytes.length);
+    file.size = Math.max(file.size, end);
     return true;
   }
 

@@ -2,7 +2,6 @@ package io.quorate.fabric.hosts;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,28 +23,73 @@ sealed interface Note {
    *
    * @param host index among the service's hosts
    */
-  record Voter(int host, int epoch) {}
+  record Voter(int host, int epoch) {
+
+    /** The epochs of an original are the multiples of this. */
+    static final int ORIGINAL_EPOCHS = 1 << 16;
+
+    /** True if the server has served since the first request, and was never fed again. */
+    boolean isOriginal() {
+      return epoch % ORIGINAL_EPOCHS == 0;
+    }
+  }
 
   /**
    * To the client's edge: these hosts have sent this datagram in reply to a request.
    *
    * @param request its offset in the log
    * @param datagram index within the reply, or {@link #NO_REPLY}
+   * @param mayDiffer as in a {@link Reply}
    * @param from where {@code bytes} belong in a payload of {@code length}
    */
   record Vote(
-      long request, int datagram, int tos, int length, int from, List<Voter> voters, byte[] bytes)
+      long request,
+      int datagram,
+      boolean mayDiffer,
+      int tos,
+      int length,
+      int from,
+      List<Voter> voters,
+      byte[] bytes)
       implements Note {
 
     /** The voters do not know the first reply to a retry. */
     static final int NO_REPLY = 0xffff;
+
+    /** The flag for {@code mayDiffer}, beside the index. */
+    private static final int MAY_DIFFER = 0x4000;
   }
 
   /** To every edge: the host's state is wrong, and so may its last votes be. */
   record Withdrawn(Voter voter) implements Note {}
 
-  /** To the host's switch: it has contradicted the majority over the request at this offset. */
-  record Outvoted(Voter voter, long request, String replies) implements Note {}
+  /**
+   * To the host's switch: it has contradicted the agreed reply to the request at this offset.
+   *
+   * @param isMajority true if most voters have sent that reply
+   */
+  record Outvoted(
+      Voter voter, long request, boolean mayRestart, boolean isMajority, Difference replies)
+      implements Note {}
+
+  /** To the client's edge: the host has failed its proof with a datagram that begins like this. */
+  record Unproven(Voter voter, long request, byte[] bytes) implements Note {}
+
+  /** To every member, repeatedly: a host is kept out because feeding it again does not work. */
+  record RefeedFails() implements Note {}
+
+  /** To every member: hosts differed over the request with this number, and this reply holds. */
+  record Settled(long number, ReplyDigest digest) implements Note {}
+
+  /** To a member: send your digests of the replies to the requests with these numbers. */
+  record DigestsWanted(long from, long below) implements Note {}
+
+  /** Encoded {@link ReplyDigest}s, from the request with this number on. */
+  record DigestsPart(long from, byte[] bytes) implements Note {
+    int count() {
+      return bytes.length / ReplyDigest.BYTES;
+    }
+  }
 
   /** To a member: send your log from this offset on. */
   record LogWanted(long from) implements Note {}
@@ -74,10 +118,14 @@ sealed interface Note {
         switch (this) {
           case Vote vote -> encode(vote);
           case Withdrawn(Voter voter) -> put(begin(2, 0), voter);
-          case Outvoted(Voter voter, long request, String replies) -> {
-            byte[] text = replies.getBytes(StandardCharsets.UTF_8);
-            yield put(begin(3, text.length), voter).putLong(request).put(text);
-          }
+          case Outvoted outvoted -> encode(outvoted);
+          case Unproven(Voter voter, long request, byte[] bytes) ->
+              put(begin(9, bytes.length), voter).putLong(request).put(bytes);
+          case RefeedFails _ -> begin(10, 0);
+          case Settled(long number, ReplyDigest digest) -> digest.put(begin(11, 0).putLong(number));
+          case DigestsWanted(long from, long below) -> begin(12, 0).putLong(from).putLong(below);
+          case DigestsPart(long from, byte[] bytes) ->
+              begin(13, bytes.length).putLong(from).put(bytes);
           case LogWanted(long from) -> begin(4, 0).putLong(from);
           case LogPart(long from, boolean isOldest, boolean isLast, byte[] bytes) ->
               begin(5, bytes.length).putLong(from).put(flag(isOldest)).put(flag(isLast)).put(bytes);
@@ -97,11 +145,21 @@ sealed interface Note {
 
   private static ByteBuffer encode(Vote vote) {
     ByteBuffer out = begin(1, VOTER_BYTES * vote.voters().size() + vote.bytes().length);
-    out.putLong(vote.request()).putShort((short) vote.datagram()).put((byte) vote.tos());
+    int datagram = vote.datagram() | (vote.mayDiffer() ? Vote.MAY_DIFFER : 0);
+    out.putLong(vote.request()).putShort((short) datagram).put((byte) vote.tos());
     out.putShort((short) vote.length()).putShort((short) vote.from());
     out.put((byte) vote.voters().size());
     vote.voters().forEach(voter -> put(out, voter));
     return out.put(vote.bytes());
+  }
+
+  private static ByteBuffer encode(Outvoted note) {
+    Difference replies = note.replies();
+    ByteBuffer out = put(begin(8, replies.own().length + replies.other().length), note.voter());
+    out.putLong(note.request()).put(flag(note.mayRestart())).put(flag(note.isMajority()));
+    out.putShort((short) replies.from()).putShort((short) replies.ownLength());
+    out.putShort((short) replies.otherLength()).put((byte) replies.own().length);
+    return out.put(replies.own()).put(replies.other());
   }
 
   private static ByteBuffer begin(int kind, int moreBytes) {
@@ -123,14 +181,19 @@ sealed interface Note {
       return switch (in.get()) {
         case 1 -> vote(in, hosts);
         case 2 -> new Withdrawn(voter(in, hosts));
-        case 3 ->
-            new Outvoted(
-                voter(in, hosts), offset(in), new String(rest(in), StandardCharsets.UTF_8));
         case 4 -> new LogWanted(offset(in));
         case 5 -> new LogPart(offset(in), in.get() != 0, in.get() != 0, rest(in));
         case 6 -> new StateWanted(offset(in), offset(in), offset(in));
         case 7 ->
             new StatePart(offset(in), offset(in), offset(in), offset(in), in.get() != 0, rest(in));
+        case 8 ->
+            new Outvoted(
+                voter(in, hosts), offset(in), in.get() != 0, in.get() != 0, difference(in));
+        case 9 -> new Unproven(voter(in, hosts), offset(in), rest(in));
+        case 10 -> new RefeedFails();
+        case 11 -> new Settled(offset(in), ReplyDigest.get(in));
+        case 12 -> new DigestsWanted(offset(in), offset(in));
+        case 13 -> new DigestsPart(offset(in), rest(in));
         default -> null;
       };
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
@@ -140,7 +203,9 @@ sealed interface Note {
 
   private static Vote vote(ByteBuffer in, int hosts) {
     long request = offset(in);
-    int datagram = Short.toUnsignedInt(in.getShort());
+    int field = Short.toUnsignedInt(in.getShort());
+    boolean mayDiffer = field != Vote.NO_REPLY && (field & Vote.MAY_DIFFER) != 0;
+    int datagram = mayDiffer ? field - Vote.MAY_DIFFER : field;
     int tos = Byte.toUnsignedInt(in.get());
     int length = Short.toUnsignedInt(in.getShort());
     int from = Short.toUnsignedInt(in.getShort());
@@ -151,7 +216,17 @@ sealed interface Note {
     require(!voters.isEmpty() && from + in.remaining() <= length);
     require(length <= Reply.PAYLOAD_BYTES_MAX);
     require(datagram < Reply.DATAGRAMS_MAX || datagram == Vote.NO_REPLY);
-    return new Vote(request, datagram, tos, length, from, voters, rest(in));
+    return new Vote(request, datagram, mayDiffer, tos, length, from, voters, rest(in));
+  }
+
+  private static Difference difference(ByteBuffer in) {
+    int from = Short.toUnsignedInt(in.getShort());
+    int ownLength = Short.toUnsignedInt(in.getShort());
+    int otherLength = Short.toUnsignedInt(in.getShort());
+    byte[] own = new byte[Byte.toUnsignedInt(in.get())];
+    in.get(own);
+    require(Math.max(own.length, in.remaining()) <= Difference.BYTES_MAX);
+    return new Difference(from, ownLength, otherLength, own, rest(in));
   }
 
   private static Voter voter(ByteBuffer in, int hosts) {

@@ -24,15 +24,26 @@ final class Poll {
     final int tos;
     final BitSet hosts = new BitSet();
 
+    /** The same, with those whose votes were withdrawn. */
+    final BitSet senders = new BitSet();
+
     Option(byte[] payload, int tos) {
       this.payload = payload;
       this.tos = tos;
+    }
+
+    void add(int host) {
+      hosts.set(host);
+      senders.set(host);
     }
   }
 
   static final class Round {
     final List<Option> options = new ArrayList<>(1);
     final BitSet voted = new BitSet();
+
+    /** The option that had a majority of the hosts that counted then. */
+    @Nullable Option agreed;
 
     /** The option that the client has got. */
     @Nullable Option passed;
@@ -61,13 +72,19 @@ final class Poll {
   private record Partial(byte[] payload, BitSet known) {}
 
   final long request;
-  final long number;
+
+  /** For a retry, the number of the request that it repeats, which an abstention does not know. */
+  long number;
+
   final long socket;
   final long openedNs;
   final List<Round> rounds = new ArrayList<>(1);
 
   /** Hosts that do not know the reply. */
   final BitSet abstained = new BitSet(0);
+
+  /** Hosts whose votes say that they may differ. */
+  final BitSet unsure = new BitSet(0);
 
   /** The client has got the rounds below this one. */
   int passed;
@@ -80,6 +97,9 @@ final class Poll {
 
   /** When the latest vote came. */
   long votedNs;
+
+  /** When the latest round got its majority. */
+  long agreedNs;
 
   long bytes = OVERHEAD_BYTES;
   private @Nullable Map<Source, Partial> partials;
@@ -127,12 +147,12 @@ final class Poll {
     round.voted.set(host);
     for (Option each : round.options) {
       if (Arrays.equals(each.payload, payload)) {
-        each.hosts.set(host);
+        each.add(host);
         return;
       }
     }
     round.options.add(new Option(payload, tos));
-    round.options.getLast().hosts.set(host);
+    round.options.getLast().add(host);
     bytes += OVERHEAD_BYTES + payload.length;
   }
 
@@ -169,12 +189,57 @@ final class Poll {
     return passed < rounds.size() || (rounds.isEmpty() && abstained.isEmpty());
   }
 
+  boolean hasDissent() {
+    for (Round round : rounds) {
+      if (round.options.size() > 1) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** True if a majority has sent this datagram in some round. */
   boolean wasAgreed(byte[] payload) {
     return rounds.stream()
         .limit(agreed)
-        .map(Round::leading)
+        .map(each -> each.agreed)
         .anyMatch(each -> each != null && Arrays.equals(each.payload, payload));
+  }
+
+  /** Those of these hosts whose votes can be held against them, or against others. */
+  BitSet sure(BitSet hosts) {
+    BitSet sure = (BitSet) hosts.clone();
+    sure.andNot(unsure);
+    return sure;
+  }
+
+  /** The hosts that have sent this datagram in any round. */
+  BitSet senders(byte[] payload) {
+    BitSet hosts = new BitSet();
+    for (Round round : rounds) {
+      round.options.stream()
+          .filter(each -> Arrays.equals(each.payload, payload))
+          .forEach(each -> hosts.or(each.hosts));
+    }
+    return hosts;
+  }
+
+  /**
+   * True if the client has got the option's datagram here, from other hosts, and one side was
+   * unsure. The option's hosts then count as having sent it here.
+   */
+  boolean absorbs(Option option, boolean isUnsure) {
+    for (Round round : rounds) {
+      Option got = round.passed;
+      if (got != null
+          && !got.senders.intersects(option.hosts)
+          && (isUnsure || sure(got.senders).isEmpty())
+          && Arrays.equals(got.payload, option.payload)) {
+        got.senders.or(option.hosts);
+        return true;
+      }
+    }
+    return false;
   }
 
   String describe() {

@@ -1,322 +1,295 @@
 package io.quorate.fabric.hosts;
 
 import static io.quorate.fabric.hosts.HostRegisters.Field.HAS_LONG_REPLIES;
-import static io.quorate.fabric.hosts.HostRegisters.Field.LACKS_IDS;
+import static io.quorate.fabric.hosts.HostRegisters.Field.REPLIES;
 
 import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.Iterator;
-import java.util.List;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the request that a host's datagram answers. A request may get no datagram, one or several,
- * and a client may have many requests open on one socket.
+ * Finds the request that a host's datagram answers.
  *
- * <p>Most protocols begin a reply with the id of its request. So a datagram belongs to the request
- * of its socket with which it shares the longest beginning, or the id that the user has named.
- * Where that would not tell two requests apart, the second is {@linkplain #holdsBackUntil held
- * back} until the first is done with. The match then does not depend on the host's speed, and all
- * hosts vote on the same request.
+ * <p>A datagram answers the latest request from the socket to which it goes. While the server's
+ * replies repeat the ids of their requests, it answers the latest one with its id. So that this is
+ * the same request on all hosts, a request {@linkplain #holdsBackUntil waits} while such an earlier
+ * one is open: until that is answered, or the server has read it and stayed silent. If an earlier
+ * request that the datagram could answer has got no reply, the match is {@linkplain
+ * SentRequest#isUnsure unsure}, and proves nothing for or against the host.
  */
 final class ReplyMatcher {
 
-  /** A shorter common beginning is taken for chance. */
-  private static final int ECHO_BYTES_MIN = 2;
+  /** The values of the register {@code REPLIES}; 0 before the first reply. */
+  private static final int WITHOUT_IDS = 1;
 
-  /** The likeness of a request and a reply that have the same id. */
-  private static final int SAME_ID = Integer.MAX_VALUE;
+  private static final int WITH_IDS = 2;
 
-  private static final int TRUST_MAX = 8;
-  private static final int REMEMBERED_MAX = 256;
+  /** So many replies in a row with their requests' ids, or without, change the register. */
+  private static final int STREAK = 3;
+
+  /** After so many requests without a reply, a server or a socket is known for that. */
+  private static final int SILENCES = 3;
 
   /** The time that a server gets for its next datagram, or for a first that it may never send. */
-  private static final long LINGER_NS = 5 * Site.MS;
+  static final long LINGER_NS = 5 * Site.MS;
 
-  /** For so many patiences, a request without a reply may still get one; ARP tries for 3 s. */
-  private static final int LATE_PATIENCES = 30;
+  private static final int RECENT_MAX = 256;
+  private static final int OVERDUE_MAX = 1 << 14;
+  private static final int OVERDUE_BYTES_MAX = 4 << 20;
 
-  /** A request that the host was sent. */
-  static final class Sent {
-    final Request request;
-    final long sentNs;
+  /** The remembered requests of one socket. */
+  private static final class Client {
+    final SequencedSet<SentRequest> unanswered = new LinkedHashSet<>();
+    SentRequest latest;
+    int remembered;
+    boolean wasAnswered;
 
-    /** True once the server is known to have read it, which was at {@link #activeNs} or before. */
-    boolean isRead;
-
-    /** When it was last known to be read, or got its latest datagram. */
-    long activeNs;
-
-    int datagrams;
-
-    /** The hash of its first datagram. */
-    int firstHash;
-
-    Sent(Request request, long sentNs) {
-      this.request = request;
-      this.sentNs = sentNs;
+    Client(SentRequest latest) {
+      this.latest = latest;
     }
   }
 
+  private record Key(long socket, long id) {}
+
   private final Site site;
   private final HostRegisters registers;
-  private final @Nullable RequestId requestId;
+  private final RequestId place;
 
-  /** Those after {@link #answered}, oldest first. */
-  private final ArrayDeque<Sent> open = new ArrayDeque<>();
+  /** These two are only looked up, so their order does not matter. */
+  private final Map<Long, Client> clients = new HashMap<>();
 
-  /** Those that the server has passed over; it may answer out of order. Newest first. */
-  private final ArrayDeque<Sent> skipped = new ArrayDeque<>();
+  private final Map<Key, SentRequest> latestWithId = new HashMap<>();
 
-  /** Those that were forgotten without a reply, which may still wait in the host's ARP queue. */
-  private final ArrayDeque<Sent> forgotten = new ArrayDeque<>();
+  /** The latest requests, and older ones without a reply; oldest first. */
+  private final ArrayDeque<SentRequest> recent = new ArrayDeque<>();
 
-  private @Nullable Sent answered;
+  private final ArrayDeque<SentRequest> overdue = new ArrayDeque<>();
+  private int overdueBytes;
 
-  /** Above 0 if most recent replies began like their requests, the last for {@link #echoBytes}. */
-  private int trust;
+  private int streak;
+  private int silences;
 
-  private int echoBytes;
-  private boolean hasLongReplies;
+  /** Until the very first reply has had the time to go on, nobody knows whether replies do. */
+  private long firstReplyEndNs = Long.MIN_VALUE;
 
-  /** How often a request was seen to get no reply, up to a few. */
-  private int unanswered;
-
-  /** Until then, any datagram may answer a request that is not even among the forgotten. */
+  /** Until then, any datagram may answer a request that is not remembered. */
   private long unknownUntilNs = Long.MIN_VALUE;
 
   ReplyMatcher(Site site, HostRegisters registers) {
     this.site = site;
     this.registers = registers;
-    this.trust = registers.get(LACKS_IDS) == 0 ? 1 : 0;
-    this.hasLongReplies = registers.get(HAS_LONG_REPLIES) != 0;
-    this.requestId = site.setup.requestId();
-    this.echoBytes = requestId == null ? ECHO_BYTES_MIN : SAME_ID;
+    this.place = Objects.requireNonNullElse(site.setup.requestId(), RequestId.FIRST_TWO_BYTES);
   }
 
-  void add(Sent sent) {
-    if (!open.isEmpty() && areAlike(open.getLast().request, sent.request)) {
-      unanswered = Math.min(unanswered + 1, TRUST_MAX);
+  private boolean hasIds() {
+    return registers.get(REPLIES) == WITH_IDS;
+  }
+
+  private Key key(long socket, byte[] payload) {
+    return new Key(socket, place.hash(payload));
+  }
+
+  /** The latest request whose reply could not be told from this one's. */
+  private @Nullable SentRequest rival(Request request) {
+    if (hasIds()) {
+      return latestWithId.get(key(request.socket(), request.payload()));
     }
-    open.add(sent);
-    if (open.size() > REMEMBERED_MAX) {
-      addForgotten(open.remove().request);
-    }
-  }
-
-  /** Forgets the requests from this offset on, which the server does not have. */
-  void forgetFrom(long offset) {
-    for (ArrayDeque<Sent> requests : List.of(skipped, open)) {
-      for (Sent each : requests) {
-        if (each.request.offset() >= offset) {
-          addForgotten(each.request);
-        }
-      }
-      requests.removeIf(each -> each.request.offset() >= offset);
-    }
-    answered = answered != null && answered.request.offset() >= offset ? null : answered;
-  }
-
-  /** Notes a request whose reply may still come, and must not be taken for another's. */
-  void addForgotten(Request request) {
-    Sent sent = new Sent(request, site.nowNs());
-    sent.activeNs = site.nowNs();
-    forgotten.add(sent);
-    if (forgotten.size() > REMEMBERED_MAX) {
-      forgotten.remove();
-    }
-  }
-
-  boolean mayHaveDroppedForgotten() {
-    return forgotten.size() == REMEMBERED_MAX;
-  }
-
-  /** As {@link #addForgotten}, if the requests are unknown. */
-  void expectUnknownReplies() {
-    unknownUntilNs = site.nowNs() + LATE_PATIENCES * site.patienceNs;
-  }
-
-  /** From this offset on, the first request whose reply may still come; or the longest. */
-  long oldestUnanswered(long from) {
-    long offset = Long.MAX_VALUE;
-    for (ArrayDeque<Sent> requests : List.of(forgotten, skipped, open)) {
-      for (Sent each : requests) {
-        boolean counts = isRecent(each) && each.request.offset() >= from;
-        offset = counts ? Math.min(offset, each.request.offset()) : offset;
-      }
-    }
-    return offset;
+    Client client = clients.get(request.socket());
+    return client == null ? null : client.latest;
   }
 
   /** The time before which this request must not be sent; the longest if a look must come first. */
   long holdsBackUntil(Request next) {
-    long untilNs = Long.MIN_VALUE;
-    for (Sent each : open) {
-      if (areAlike(each.request, next)) {
-        untilNs = Math.max(untilNs, doneNs(each));
-      }
-    }
-    boolean mayGoOn = hasLongReplies && answered != null && areAlike(answered.request, next);
-    return mayGoOn && answered != null ? Math.max(untilNs, doneNs(answered)) : untilNs;
+    SentRequest rival = rival(next);
+    return rival == null || (isMute(next.socket()) && !rival.isAwaited)
+        ? Long.MIN_VALUE
+        : closesNs(rival);
+  }
+
+  /** True for a socket that only writes, whose requests need not wait for each other. */
+  private boolean isMute(long socket) {
+    Client client = clients.get(socket);
+    boolean isServerMute = registers.get(REPLIES) == 0 && silences >= SILENCES;
+    return isServerMute
+        || (client != null && !client.wasAnswered && client.unanswered.size() > SILENCES);
   }
 
   /** The time at which the request at this offset has had all of its reply that it will get. */
-  long doneNs(long offset) {
-    for (Sent each : open) {
-      if (each.request.offset() == offset) {
-        return doneNs(each);
-      }
-    }
-    boolean mayGoOn = hasLongReplies && answered != null && answered.request.offset() == offset;
-    return mayGoOn && answered != null ? doneNs(answered) : Long.MIN_VALUE;
+  long closesNs(Request retry, long original) {
+    SentRequest sent = latestWithId.get(key(retry.socket(), retry.payload()));
+    return sent != null && sent.request.offset() == original ? closesNs(sent) : Long.MIN_VALUE;
   }
 
-  private long doneNs(Sent sent) {
-    if (!sent.isRead) {
+  private long closesNs(SentRequest sent) {
+    if (sent.isAwaited || (sent.datagrams == 0 && !sent.isRead)) {
       return Long.MAX_VALUE;
+    }
+    if (sent.datagrams > 0) {
+      boolean mayGoOn = registers.get(HAS_LONG_REPLIES) != 0 && !sent.isComplete;
+      return mayGoOn ? sent.activeNs + LINGER_NS : firstReplyEndNs;
     }
     // A server that seldom leaves a request unanswered is more likely to be slow. The wait must
     // not be so long that the edge takes the host for silent.
-    return sent.activeNs + (sent.datagrams > 0 || unanswered > 2 ? LINGER_NS : site.patienceNs / 2);
+    return sent.activeNs + (silences >= SILENCES ? LINGER_NS : site.patienceNs / 2);
   }
 
-  /** True if a reply would not show which of the two it answers. */
-  private boolean areAlike(Request one, Request other) {
-    return one.socket() == other.socket()
-        && (trust <= 0 || likeness(one.payload(), other.payload()) >= echoBytes);
+  void add(SentRequest sent) {
+    Request request = sent.request;
+    SentRequest rival = rival(request);
+    if (rival != null) {
+      sent.doubtfulNs = doubtfulNs(rival);
+    }
+    Client client = clients.computeIfAbsent(request.socket(), _ -> new Client(sent));
+    client.latest = sent;
+    client.remembered++;
+    client.unanswered.add(sent);
+    latestWithId.put(key(request.socket(), request.payload()), sent);
+    recent.add(sent);
+    if (recent.size() > RECENT_MAX) {
+      retire(recent.remove());
+    }
   }
 
-  private int likeness(byte[] one, byte[] other) {
-    if (requestId != null && requestId.isSame(one, other)) {
-      return SAME_ID;
+  /** Until when a datagram for the request that follows this one may belong to an earlier one. */
+  private long doubtfulNs(SentRequest rival) {
+    if (rival.datagrams == 0) {
+      silences = Math.min(silences + 1, SILENCES);
+      return rival.activeNs + site.lateNs;
     }
-    int common = Arrays.mismatch(one, other);
-    common = common < 0 ? one.length : common;
-    return common < ECHO_BYTES_MIN ? 0 : common;
+    return rival.doubtfulNs;
   }
 
-  /** The request that a datagram to this socket answers, with the datagram counted; or null. */
-  @Nullable Sent match(long socket, byte[] payload) {
-    long nowNs = site.nowNs();
-    Sent best = null;
-    for (Sent each : open) {
-      if (doneNs(each) > nowNs) {
-        best = better(best, each, socket, payload);
-      }
+  private void retire(SentRequest sent) {
+    if (sent.datagrams > 0) {
+      drop(sent);
+      return;
     }
-    // Of those whose time is over, the server is likeliest to be busy with the last.
-    for (Iterator<Sent> newestFirst = open.descendingIterator(); newestFirst.hasNext(); ) {
-      Sent each = newestFirst.next();
-      if (doneNs(each) <= nowNs) {
-        best = better(best, each, socket, payload);
-      }
+    overdue.add(sent);
+    overdueBytes += sent.request.payload().length;
+    while (overdue.size() > OVERDUE_MAX || overdueBytes > OVERDUE_BYTES_MAX) {
+      overdueBytes -= overdue.element().request.payload().length;
+      drop(overdue.remove());
     }
-    best = answered == null ? best : better(best, answered, socket, payload);
-    for (Sent each : skipped) {
-      if (each.request.socket() == socket && likeness(each.request.payload(), payload) > 0) {
-        best = better(best, each, socket, payload);
-      }
-    }
-    return best == null || isStale(best, payload) ? null : count(best, payload);
   }
 
-  /** True if the datagram rather answers a request that was forgotten. */
-  private boolean isStale(Sent best, byte[] payload) {
-    while (!forgotten.isEmpty() && !isRecent(forgotten.element())) {
-      forgotten.remove();
+  private void drop(SentRequest sent) {
+    Request request = sent.request;
+    latestWithId.remove(key(request.socket(), request.payload()), sent);
+    Client client = Objects.requireNonNull(clients.get(request.socket()));
+    client.unanswered.remove(sent);
+    if (--client.remembered == 0) {
+      clients.remove(request.socket());
     }
-    if (forgotten.isEmpty()) {
-      return false;
-    }
-    boolean isRepeated = best.datagrams > 0 && Arrays.hashCode(payload) == best.firstHash;
-    return forgotten.stream()
-        .anyMatch(
-            each -> fits(each, best, payload) && (isRepeated || isBetter(each, best, payload)));
   }
 
-  /**
-   * Say request 7 is taken to get no reply, and 8, its retry, is sent. A datagram may now answer
-   * either. It counts for 8, but does not show that 8 was read; a second one then counts for 7.
-   */
-  private Sent count(Sent best, byte[] payload) {
-    int hash = Arrays.hashCode(payload);
-    Sent rival = rival(best, payload);
-    Sent matched =
-        rival != null
-                && best.datagrams > 0
-                && (!hasLongReplies || hash == best.firstHash)
-                && Arrays.equals(rival.request.payload(), best.request.payload())
-            ? rival
-            : best;
-    learn(matched, likeness(matched.request.payload(), payload));
-    matched.firstHash = matched.datagrams++ == 0 ? hash : matched.firstHash;
-    matched.isRead |= rival == null && !mayBeLate(best, payload);
-    matched.activeNs = site.nowNs();
-    return matched;
+  /** Forgets all requests, because the server does not have them or has ended. */
+  void clear() {
+    clients.clear();
+    latestWithId.clear();
+    recent.clear();
+    overdue.clear();
+    overdueBytes = 0;
   }
 
-  /** An earlier request that has lately got no reply, and that the datagram fits as well. */
-  private @Nullable Sent rival(Sent best, byte[] payload) {
-    if (skipped.isEmpty() && open.size() <= 1 && best.datagrams == 0) {
-      return null; // The usual case: the only open request gets its reply.
-    }
-    for (Iterable<Sent> requests : List.of(open.reversed(), skipped)) {
-      for (Sent each : requests) {
-        if (each.isRead
-            && each.request.offset() < best.request.offset()
-            && fits(each, best, payload)) {
-          return each;
+  /** Forgets the requests from this offset on, which the server has not got. */
+  void forgetFrom(long offset) {
+    ArrayDeque<SentRequest> kept = new ArrayDeque<>(overdue);
+    kept.addAll(recent);
+    clear();
+    int before = silences;
+    for (SentRequest each : kept) {
+      if (each.request.offset() < offset) {
+        add(each);
+        if (each.datagrams > 0) {
+          answered(each);
         }
       }
     }
-    return null;
+    silences = before;
   }
 
-  private boolean mayBeLate(Sent best, byte[] payload) {
-    return site.nowNs() <= unknownUntilNs
-        || (!forgotten.isEmpty() && forgotten.stream().anyMatch(each -> fits(each, best, payload)));
+  /** Replies to requests that are not remembered may still wait in the host. */
+  void expectUnknownReplies() {
+    unknownUntilNs = site.nowNs() + site.lateNs;
   }
 
-  private boolean fits(Sent other, Sent best, byte[] payload) {
-    return other.request.socket() == best.request.socket()
-        && isRecent(other)
-        && likeness(other.request.payload(), payload) >= likeness(best.request.payload(), payload);
+  /** True if the reply to a request that the server has read may still come. */
+  boolean isAnyReplyDue() {
+    return site.nowNs() < unknownUntilNs
+        || recent.stream().anyMatch(each -> each.isRead && isDue(each))
+        || (!overdue.isEmpty() && isDue(overdue.getLast()));
   }
 
-  private boolean isRecent(Sent sent) {
-    return site.nowNs() - sent.activeNs <= LATE_PATIENCES * site.patienceNs;
+  private boolean isDue(SentRequest sent) {
+    return sent.datagrams == 0 && site.nowNs() - sent.activeNs < site.lateNs;
   }
 
-  /** The first of the two, unless the datagram is more like the second. */
-  private @Nullable Sent better(@Nullable Sent first, Sent second, long socket, byte[] payload) {
-    if (second.request.socket() != socket) {
-      return first;
+  /**
+   * The request that a datagram to this socket answers, with the datagram counted; or null.
+   *
+   * @param requests the number of the last request in the log
+   */
+  @Nullable SentRequest match(long socket, byte[] payload, long requests) {
+    Client client = clients.get(socket);
+    if (client == null) {
+      return null;
     }
-    return first == null || isBetter(second, first, payload) ? second : first;
+    SentRequest named = place.fits(payload) ? latestWithId.get(key(socket, payload)) : null;
+    boolean isNamed = named != null && (hasIds() || named.datagrams == 0 || named == client.latest);
+    SentRequest sent = named != null && isNamed ? named : oldestOpen(client);
+    boolean isUnsure =
+        site.nowNs() < Math.max(sent.doubtfulNs, unknownUntilNs)
+            || (!(isNamed && hasIds()) && isAnotherDue(client, sent));
+    if (sent.datagrams == 0) {
+      learnIds(isNamed);
+      answered(sent);
+    } else if (!isUnsure) {
+      registers.set(HAS_LONG_REPLIES, 1);
+    }
+    sent.add(payload, requests, site.nowNs());
+    sent.isUnsure |= isUnsure;
+    sent.isRead |= !isUnsure;
+    return sent;
   }
 
-  /** Between requests with the same id, one more byte in common would be chance. */
-  private boolean isBetter(Sent one, Sent other, byte[] payload) {
-    int lead =
-        likeness(one.request.payload(), payload) - likeness(other.request.payload(), payload);
-    return lead >= (areAlike(one.request, other.request) ? ECHO_BYTES_MIN : 1);
-  }
-
-  private void learn(Sent matched, int likeness) {
-    trust = Math.clamp(trust + (likeness > 0 ? 1 : -1), -TRUST_MAX, TRUST_MAX);
-    echoBytes = likeness > 0 ? likeness : echoBytes;
-    hasLongReplies |= matched.datagrams > 0;
-    registers.set(LACKS_IDS, trust > 0 ? 0 : 1);
-    registers.set(HAS_LONG_REPLIES, hasLongReplies ? 1 : 0);
-    if (matched.datagrams == 0 && !skipped.remove(matched)) {
-      for (Sent first = open.remove(); first != matched; first = open.remove()) {
-        skipped.addFirst(first);
-        unanswered = Math.min(unanswered + 1, TRUST_MAX);
-      }
-      while (skipped.size() > REMEMBERED_MAX) {
-        skipped.removeLast();
+  /** Only a reply that lacks its id although the others had theirs finds several open. */
+  private SentRequest oldestOpen(Client client) {
+    SentRequest oldest = client.latest;
+    if (hasIds()) {
+      for (SentRequest each : client.unanswered.reversed()) {
+        if (closesNs(each) <= site.nowNs()) {
+          break;
+        }
+        oldest = each;
       }
     }
-    answered = matched;
+    return oldest;
+  }
+
+  private boolean isAnotherDue(Client client, SentRequest sent) {
+    for (SentRequest each : client.unanswered.reversed()) {
+      if (each != sent) {
+        return isDue(each);
+      }
+    }
+    return false;
+  }
+
+  private void answered(SentRequest sent) {
+    Client client = Objects.requireNonNull(clients.get(sent.request.socket()));
+    client.unanswered.remove(sent);
+    client.wasAnswered = true;
+  }
+
+  private void learnIds(boolean hasId) {
+    firstReplyEndNs = registers.get(REPLIES) == 0 ? site.nowNs() + LINGER_NS : firstReplyEndNs;
+    streak = hasId == hasIds() ? 0 : streak + 1;
+    boolean now = streak >= STREAK ? hasId : hasIds();
+    streak %= STREAK;
+    registers.set(REPLIES, now ? WITH_IDS : WITHOUT_IDS);
   }
 }

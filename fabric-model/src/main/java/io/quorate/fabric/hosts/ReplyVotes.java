@@ -10,15 +10,12 @@ import io.quorate.fabric.hosts.Poll.Round;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A host that has not come to a request within the switch's patience stops counting, until it
  *       votes in time again.
- *   <li>A host that contradicts a majority is excluded, and its switch is told; with {@code agree:
- *       1} it is only named.
+ *   <li>A majority of hosts that were fed again waits for the vote of an {@link Voter#isOriginal
+ *       original}, if one counts. {@link Disputes} judges the hosts that differ.
  *   <li>Where no majority is possible, the client gets the reply of one host. Two options wait out
  *       the patience first, in which a switch finds a restarted server and withdraws its votes.
  * </ul>
@@ -39,12 +36,10 @@ final class ReplyVotes {
   private static final int POLLS_MAX = 1 << 12;
   private static final long BYTES_MAX = 32 << 20;
 
-  /** Further requests with differing replies are only counted. */
-  private static final int REPORTS_MAX = 3;
-
   private final Site site;
   private final Service service;
   private final Electorate electorate;
+  private final Disputes disputes;
 
   /** The register with the offset below which a client may have got a reply. */
   private final int answeredRegister;
@@ -58,28 +53,32 @@ final class ReplyVotes {
           Comparator.<Poll>comparingLong(each -> each.openedNs)
               .thenComparingLong(each -> each.request));
 
-  /** The polls in which a host differs from a majority. */
-  private final SequencedSet<Poll> contested = new LinkedHashSet<>();
+  /** A former process may have answered any request below this offset. */
+  private final long inherited;
 
-  /** Without its poll, a request below this offset may have been answered. */
+  private final AnsweredRequests answered = new AnsweredRequests();
+
+  /** No poll from this offset on has been forgotten. */
   private long forgotten;
 
   private long bytes;
 
+  /** When a client last got a datagram of a minority, and one from a poll with an unsure vote. */
+  private long minorityNs = Long.MIN_VALUE;
+
+  private long unsureNs = Long.MIN_VALUE;
+
   /** For replies in fragments; it begins where a former process is unlikely to have ended. */
   private long identification;
-
-  private int dissents;
-  private int splits;
-  private int variations;
 
   ReplyVotes(Site site, int answeredRegister) {
     this.site = site;
     this.service = site.fabric.service();
     this.electorate = new Electorate(site.hosts.size());
     this.answeredRegister = answeredRegister;
-    this.forgotten = site.output.register(answeredRegister);
-    this.identification = forgotten;
+    this.disputes = new Disputes(site, electorate, this::withdraw);
+    this.inherited = site.output.register(answeredRegister);
+    this.identification = inherited;
   }
 
   /** Takes a vote on the request with this number, of the client at this socket. */
@@ -90,7 +89,9 @@ final class ReplyVotes {
       }
     }
     Poll poll = polls.get(vote.request());
-    if (poll == null && vote.request() < forgotten) {
+    if (poll == null
+        && (vote.request() < inherited
+            || (vote.request() < forgotten && answered.mayHave(number)))) {
       site.output.count(Count.LATE_REPLY);
       return;
     }
@@ -98,17 +99,23 @@ final class ReplyVotes {
       poll = new Poll(vote.request(), number, socket, site.nowNs());
       polls.put(poll.request, poll);
       timed.add(poll);
+      disputes.opened();
     } else {
       bytes -= poll.bytes;
     }
     poll.votedNs = site.nowNs();
+    poll.number = vote.datagram() == Vote.NO_REPLY ? poll.number : number;
     byte[] payload = poll.complete(vote);
     for (Voter voter : vote.voters()) {
       count(poll, voter, vote, payload);
     }
     bytes += poll.bytes;
     decide(poll);
-    judgeContested();
+    for (Voter voter : vote.voters()) {
+      if (voter.isOriginal() && electorate.admits(voter)) {
+        disputes.confirm(voter.host());
+      }
+    }
     while (polls.size() > POLLS_MAX || bytes > BYTES_MAX) {
       forget(polls.pollFirstEntry().getValue());
     }
@@ -117,10 +124,13 @@ final class ReplyVotes {
   private void count(Poll poll, Voter voter, Vote vote, byte @Nullable [] payload) {
     if (!electorate.admits(voter)) {
       site.output.count(Count.WITHHELD_REPLY);
-      tell(electorate.verdict(voter));
+      disputes.tell(electorate.verdict(voter));
       return;
     }
     electorate.voted(voter.host(), poll.request, !isOverdue(poll));
+    if (vote.mayDiffer()) {
+      poll.unsure.set(voter.host());
+    }
     if (vote.datagram() == Vote.NO_REPLY) {
       poll.abstained.set(voter.host());
     } else if (payload != null) {
@@ -135,7 +145,10 @@ final class ReplyVotes {
   private void forget(Poll poll) {
     bytes -= poll.bytes;
     forgotten = Math.max(forgotten, poll.request + 1);
-    contested.remove(poll);
+    if (poll.passed > 0) {
+      answered.add(poll.number);
+    }
+    disputes.close(poll);
     if (timed.remove(poll) && poll.isOpen()) {
       site.output.count(Count.UNDECIDED_REPLY);
     }
@@ -149,9 +162,17 @@ final class ReplyVotes {
     }
   }
 
+  void take(Note.Unproven note) {
+    Poll poll = polls.get(note.request());
+    if (poll != null) {
+      disputes.compare(poll, note);
+    }
+  }
+
   private void withdraw(int host) {
     polls.values().forEach(poll -> poll.rounds.forEach(round -> round.withdraw(host)));
     List.copyOf(timed).forEach(this::decide);
+    disputes.takeStalled().forEach(this::decide);
   }
 
   /** Ends the polls whose patience has run out; returns when to call again. */
@@ -167,51 +188,63 @@ final class ReplyVotes {
         site.output.count(Count.UNDECIDED_REPLY);
       }
     }
-    judgeContested();
-    long dueNs = timed.isEmpty() ? Long.MAX_VALUE : timed.getFirst().openedNs + site.patienceNs;
-    for (Poll poll : contested) {
-      dueNs = Math.min(dueNs, wholeNs(poll));
-    }
-    return dueNs;
+    long dueNs = disputes.pump();
+    return timed.isEmpty() ? dueNs : Math.min(dueNs, timed.getFirst().openedNs + site.patienceNs);
   }
 
   // ---------------------------------------------------------------- one poll
 
   private void decide(Poll poll) {
-    if (poll.agreed > 0 && poll.rounds.get(poll.agreed - 1).options.size() > 1) {
-      poll.agreed--; // A host that was silent has voted after all.
+    if (poll.agreed > 0 && isReopened(poll.rounds.get(poll.agreed - 1))) {
+      poll.agreed--;
     }
-    for (; !poll.differs && poll.agreed < poll.rounds.size(); poll.agreed++) {
-      Round round = poll.rounds.get(poll.agreed);
-      if (!hasMajority(poll, round)) {
-        poll.differs = isHopeless(poll, round);
-        if (poll.differs) {
-          report(poll, round);
-        }
-        break;
-      }
+    while (!poll.differs
+        && poll.agreed < poll.rounds.size()
+        && agrees(poll, poll.rounds.get(poll.agreed))) {
+      poll.agreed++;
     }
     for (Option next = choice(poll); next != null; next = choice(poll)) {
       pass(poll, next);
     }
-    boolean isContested = !poll.differs && hasDissent(poll);
-    if (isContested) {
-      contested.add(poll);
+    if (!poll.differs && poll.agreed > 0 && (poll.hasDissent() || disputes.isKnownToFew(poll))) {
+      disputes.contest(poll);
     }
-    if (!poll.isOpen() && !hasDissent(poll)) {
+    if (!poll.isOpen() && !poll.hasDissent()) {
       timed.remove(poll);
     } else if (!isOverdue(poll)) {
       timed.add(poll);
     }
   }
 
-  private static boolean hasDissent(Poll poll) {
-    for (Round round : poll.rounds) {
-      if (round.options.size() > 1) {
-        return true;
+  /** A silent host has voted after all. What a client has got stands as long as its hosts do. */
+  private boolean isReopened(Round round) {
+    Option passed = round.passed;
+    return round.options.size() > 1
+        && (service.agree() != Service.MAJORITY || passed == null || passed.hosts.isEmpty());
+  }
+
+  /** True if the round has its reply. Otherwise notes whether it can still get one. */
+  private boolean agrees(Poll poll, Round round) {
+    Option leading = round.leading();
+    if (leading == null || !hasMajority(poll, round)) {
+      poll.differs = isHopeless(poll, round);
+      if (poll.differs) {
+        disputes.report(poll, round);
+      }
+      return false;
+    }
+    if (!electorate.hasOriginal(leading.hosts) && service.agree() == Service.MAJORITY) {
+      if (electorate.hasOriginal(poll.sure(round.voted))) {
+        disputes.stall(poll);
+        return false;
+      }
+      if (!isOverdue(poll) && electorate.awaitsOriginal(poll, round)) {
+        return false;
       }
     }
-    return false;
+    poll.agreedNs = leading == round.agreed ? poll.agreedNs : site.nowNs();
+    round.agreed = leading;
+    return true;
   }
 
   private boolean hasMajority(Poll poll, Round round) {
@@ -235,7 +268,7 @@ final class ReplyVotes {
     }
     Round round = poll.rounds.get(poll.passed);
     if (poll.passed < poll.agreed && service.agree() == Service.MAJORITY) {
-      return round.leading();
+      return round.agreed;
     }
     if (!poll.differs && service.agree() == Service.MAJORITY) {
       return null;
@@ -243,22 +276,50 @@ final class ReplyVotes {
     Option best = null;
     for (Option each : round.options) {
       int least = best == null ? service.agree() : best.hosts.cardinality() + 1;
-      if (each.hosts.cardinality() >= least && poll.continues(each)) {
+      boolean isPreferred =
+          best != null
+              && service.agree() == Service.MAJORITY
+              && electorate.hasOriginal(each.hosts) != electorate.hasOriginal(best.hosts);
+      if ((isPreferred ? electorate.hasOriginal(each.hosts) : each.hosts.cardinality() >= least)
+          && poll.continues(each)) {
         best = each;
       }
     }
     return best;
   }
 
+  /**
+   * True if the client has got this datagram from other hosts, which took it for the reply to
+   * another request. That needs an unsure match, and a minority that was enough.
+   */
+  private boolean isCopy(Poll poll, Option option) {
+    long nowNs = site.nowNs();
+    minorityNs = 2 * option.hosts.cardinality() > site.hosts.size() ? minorityNs : nowNs;
+    unsureNs = poll.unsure.isEmpty() ? unsureNs : nowNs;
+    if (Math.min(minorityNs, unsureNs) < nowNs - site.lateNs) {
+      return false;
+    }
+    boolean isUnsure = poll.sure(option.hosts).isEmpty();
+    for (Poll each : polls.sequencedValues().reversed()) {
+      if (nowNs - each.openedNs > site.lateNs) {
+        break;
+      }
+      if (each != poll && each.socket == poll.socket && each.absorbs(option, isUnsure)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private void pass(Poll poll, Option option) {
-    boolean isRepeated = poll.repeats(option);
+    boolean isRepeated = poll.repeats(option) || isCopy(poll, option);
     poll.rounds.get(poll.passed++).passed = option;
     if (isRepeated) {
       site.output.count(Count.LATE_REPLY);
       return;
     }
-    long answered = Math.max(poll.request + 1, site.output.register(answeredRegister));
-    site.output.setRegister(answeredRegister, answered);
+    long below = Math.max(poll.request + 1, site.output.register(answeredRegister));
+    site.output.setRegister(answeredRegister, below);
     Host client = Objects.requireNonNull(site.client(Request.address(poll.socket)));
     byte[] frame =
         Udp.frame(
@@ -271,102 +332,5 @@ final class ReplyVotes {
             option.payload);
     Ipv4.setTos(frame, Ethernet.HEADER_BYTES, option.tos);
     site.fitted(frame, ++identification).forEach(site.output::toClient);
-  }
-
-  // ---------------------------------------------------------------- hosts that differ
-
-  private void judgeContested() {
-    if (!contested.isEmpty()) {
-      List.copyOf(contested).forEach(this::judge);
-    }
-  }
-
-  /**
-   * Excludes the hosts that have contradicted a majority. It waits for the majority's whole reply,
-   * because a host that has lost one datagram sends the following ones a round early.
-   */
-  private void judge(Poll poll) {
-    Option first = poll.rounds.getFirst().leading();
-    boolean isWhole = first != null && electorate.arePast(first.hosts, poll.request);
-    if (!poll.differs && !isWhole && site.nowNs() < wholeNs(poll)) {
-      return;
-    }
-    contested.remove(poll);
-    for (int index = 0; !poll.differs && index < poll.agreed; index++) {
-      Round round = poll.rounds.get(index);
-      Option majority = round.leading();
-      for (Option each : List.copyOf(round.options)) {
-        if (majority != null && hasMajority(poll, round) && !poll.wasAgreed(each.payload)) {
-          String replies = replies(each, majority);
-          for (int host : each.hosts.stream().toArray()) {
-            if (service.agree() == 1) {
-              name(host, poll, replies);
-            } else {
-              exclude(host, poll, replies);
-            }
-          }
-        }
-      }
-    }
-  }
-
-  /** When a reply is taken to be complete; a long one may take many patiences to arrive. */
-  private long wholeNs(Poll poll) {
-    return (poll.rounds.size() > 1 ? poll.votedNs : poll.openedNs) + site.patienceNs;
-  }
-
-  private static String replies(Option own, Option majority) {
-    int at = Arrays.mismatch(own.payload, majority.payload);
-    return "%s where a majority answered %s"
-        .formatted(Request.excerpt(own.payload, at), Request.excerpt(majority.payload, at));
-  }
-
-  /** With {@code agree: 1} any host's reply is good, so one that differs keeps its place. */
-  private void name(int host, Poll poll, String replies) {
-    site.output.count(Count.DIFFERING_REPLIES);
-    if (++dissents <= REPORTS_MAX) {
-      String name = site.hosts.get(host).name();
-      site.note(
-          HostEvent.Kind.SPLIT, "", name + " answered " + poll.describe() + " with " + replies);
-    }
-  }
-
-  private void exclude(int host, Poll poll, String replies) {
-    String fitting = replies.substring(0, Math.min(replies.length(), site.noteBytesMax / 3));
-    Note.Outvoted verdict = new Note.Outvoted(electorate.voter(host), poll.request, fitting);
-    electorate.exclude(host, verdict);
-    tell(verdict);
-    withdraw(host);
-  }
-
-  private void tell(Note.@Nullable Outvoted verdict) {
-    if (verdict != null) {
-      String at = site.hosts.get(verdict.voter().host()).attachedTo();
-      site.output.toMember(site.fabric.group().node(at), verdict.encode());
-    }
-  }
-
-  private void report(Poll poll, Round round) {
-    site.output.count(Count.DIFFERING_REPLIES);
-    boolean isVaried = round.options.size() > 2;
-    if ((isVaried ? ++variations : ++splits) > REPORTS_MAX) {
-      return;
-    }
-    int at = Arrays.mismatch(round.options.getFirst().payload, round.options.getLast().payload);
-    String replies =
-        round.options.stream()
-            .limit(REPORTS_MAX)
-            .map(each -> names(each) + " " + Request.excerpt(each.payload, at))
-            .collect(Collectors.joining(", "));
-    site.note(
-        isVaried ? HostEvent.Kind.VARIED : HostEvent.Kind.SPLIT,
-        "",
-        "no majority answered " + poll.describe() + " alike: " + replies);
-  }
-
-  private String names(Option option) {
-    return option.hosts.stream()
-        .mapToObj(host -> site.hosts.get(host).name())
-        .collect(Collectors.joining(" and "));
   }
 }

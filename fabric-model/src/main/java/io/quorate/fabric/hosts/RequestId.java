@@ -2,7 +2,6 @@ package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,10 +53,16 @@ public record RequestId(int offset, int length) {
     return payload.length >= offset + length;
   }
 
-  /** True if both payloads hold an id, and it is the same. */
-  boolean isSame(byte[] one, byte[] other) {
-    int end = offset + length;
-    return fits(one) && fits(other) && Arrays.equals(one, offset, end, other, offset, end);
+  /** A hash of the id, which is exact up to seven bytes; -1 if the payload is too short for one. */
+  long hash(byte[] payload) {
+    if (!fits(payload)) {
+      return -1;
+    }
+    long hash = 0;
+    for (int at = offset; at < offset + length; at++) {
+      hash = hash * 257 + Byte.toUnsignedInt(payload[at]);
+    }
+    return hash;
   }
 
   /** As {@link #parse} reads it. */

@@ -2,6 +2,7 @@ package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.Host;
 import java.util.Comparator;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ final class SavedStates {
   private final PacketLog log;
   private final Peers peers;
   private State newest;
+  private State aside = State.EMPTY;
 
   /** The state that is being copied here, from whom, how many bytes have come, and when. */
   private State copying = State.EMPTY;
@@ -108,6 +110,7 @@ final class SavedStates {
     if (state.offset() > newest.offset() && files.append(file, new byte[0])) {
       files.rename(file, state.file());
       newest = state;
+      aside = State.EMPTY;
       hasOlder = true;
       searchNs = Long.MAX_VALUE;
     }
@@ -122,12 +125,21 @@ final class SavedStates {
     hasOlder = true;
   }
 
+  /**
+   * A host has failed its proof, perhaps by a wrong state. Another member's is tried first, but
+   * this one may be the last, and is kept until then.
+   */
+  void setAside() {
+    aside = newest.offset() > 0 ? newest : aside;
+    newest = State.EMPTY;
+  }
+
   /** Call while no host is being loaded. */
   void deleteOlder() {
     if (hasOlder) {
       hasOlder = false;
       files.names().stream()
-          .filter(file -> named(file).offset() > 0 && !named(file).equals(newest))
+          .filter(file -> named(file).offset() > 0 && !List.of(newest, aside).contains(named(file)))
           .forEach(files::delete);
     }
   }
@@ -136,6 +148,11 @@ final class SavedStates {
   long search() {
     least = Math.max(least, log.start());
     searchNs = Math.min(searchNs, site.nowNs());
+    if (isSearchLong() && aside.offset() > newest.offset()) {
+      newest = aside;
+      aside = State.EMPTY;
+      searchNs = Long.MAX_VALUE;
+    }
     return peers.insist(request());
   }
 

@@ -71,6 +71,7 @@ public final class ServiceHosts {
     log.dropFrom(slot);
     new PacketLog(files, PacketLog.AHEAD, HostSetup.LOG_BYTES_DEFAULT).dropFrom(slot);
     SavedStates.dropAfter(files, log.end());
+    ReplyDigests.dropAfter(files, log.requests());
   }
 
   private void wake() {
@@ -121,7 +122,7 @@ public final class ServiceHosts {
 
   // ---------------------------------------------------------------- frames
 
-  /** Takes a frame that a local host has sent from the service's port, or as a fragment. */
+  /** Takes a frame that a local host has sent by UDP. */
   public void fromHost(byte[] frame) {
     int ip = Ipv4.at(frame);
     if (member == null || ip < 0 || !Ipv4.checksumVerifies(frame, ip)) {
@@ -138,6 +139,8 @@ public final class ServiceHosts {
     } else if (Udp.sourcePort(whole, udp) == site.fabric.service().udpPort()) {
       member.replied(whole, ip, udp);
       wake();
+    } else if (!Ipv4.isFragment(frame, ip)) {
+      member.sentFromOtherPort(Ipv4.source(whole, ip), Udp.sourcePort(whole, udp));
     } else if (ip == Ethernet.HEADER_BYTES && site.client(Ipv4.destination(whole, ip)) != null) {
       // Flows cannot see the ports of fragments, so other traffic of the host comes here too.
       site.fitted(whole, Ipv4.identification(whole, ip)).forEach(site.output::toClient);
@@ -174,6 +177,9 @@ public final class ServiceHosts {
     } else if (note instanceof Note.Withdrawn withdrawn) {
       votes.take(withdrawn);
       return;
+    } else if (note instanceof Note.Unproven unproven) {
+      votes.take(unproven);
+      return;
     } else if (note != null && member != null && member.take(node, note)) {
       return;
     }
@@ -204,6 +210,12 @@ public final class ServiceHosts {
   public boolean resync(String host) {
     wake();
     return member != null && member.resync(host);
+  }
+
+  /** Lets a local host count whatever it has answered; false if there is no such host. */
+  public boolean trust(String host) {
+    wake();
+    return member != null && member.trust(host);
   }
 
   /** The local hosts have had packets that the group no longer knows of. */

@@ -5,9 +5,11 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class Site {
 
   static final long MS = 1_000_000;
+
+  private static final int LATE_PATIENCES = 30;
+
+  /** The user's pattern sees so much of a request, which bounds its time and its stack. */
+  private static final int PATTERN_BYTES_MAX = 512;
 
   final Fabric fabric;
   final String switchName;
@@ -32,6 +39,12 @@ final class Site {
   /** How long a packet or a vote may be under way before it counts as lost. */
   final long patienceNs;
 
+  /** How long a request without a reply may still get one; ARP tries for 3 s. */
+  final long lateNs;
+
+  /** Until then some host is known to be kept out, because feeding it again does not work. */
+  long refeedFailsUntilNs = Long.MIN_VALUE;
+
   private final LongMap<Host> clients = new LongMap<>();
 
   /** A client of each edge switch, whose address leads a note there. */
@@ -46,6 +59,7 @@ final class Site {
     this.hosts = fabric.hosts().stream().filter(fabric::serves).toList();
     this.node = fabric.group().node(switchName);
     this.patienceNs = ServiceHosts.patienceNs(fabric.group());
+    this.lateNs = LATE_PATIENCES * patienceNs;
     for (Host host : fabric.hosts()) {
       if (host.role() == Host.Role.CLIENT) {
         clients.put(host.ipv4(), host);
@@ -66,6 +80,22 @@ final class Site {
     for (Host client : edges.values()) {
       output.toEdge(client, Request.socket(client.ipv4(), 0), 0, note.encode());
     }
+  }
+
+  void toAllMembers(Note note) {
+    byte[] bytes = note.encode();
+    for (int member = 1; member <= fabric.group().members().size(); member++) {
+      output.toMember(member, bytes);
+    }
+  }
+
+  /** True if the user has named the request as one whose replies may differ. */
+  boolean mayDiffer(Request request) {
+    Pattern pattern = setup.mayDiffer();
+    byte[] payload = request.payload();
+    int length = Math.min(payload.length, PATTERN_BYTES_MAX);
+    return pattern != null
+        && pattern.matcher(new String(payload, 0, length, StandardCharsets.ISO_8859_1)).find();
   }
 
   void note(HostEvent.Kind kind, String host, String text) {

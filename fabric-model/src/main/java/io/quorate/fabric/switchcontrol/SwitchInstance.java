@@ -398,6 +398,11 @@ public final class SwitchInstance {
     return programs.resync(host);
   }
 
+  /** Lets a host count without a proof; false if it is not a service host of this switch. */
+  public boolean trust(String host) {
+    return programs.trust(host);
+  }
+
   // ---------------------------------------------------------------- ticks
 
   /** Returns the nanoseconds until the next tick or time-out that may have an effect. */

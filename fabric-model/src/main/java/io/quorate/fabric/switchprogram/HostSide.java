@@ -67,4 +67,8 @@ public interface HostSide {
   default boolean resync(String host) {
     return false;
   }
+
+  default boolean trust(String host) {
+    return false;
+  }
 }

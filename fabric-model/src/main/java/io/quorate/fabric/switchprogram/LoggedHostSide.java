@@ -149,6 +149,11 @@ final class LoggedHostSide implements HostSide, HostOutput {
     return hosts.resync(name);
   }
 
+  @Override
+  public boolean trust(String name) {
+    return hosts.trust(name);
+  }
+
   // ---------------------------------------------------------------- what the hosts' logic asks for
 
   @Override
@@ -214,6 +219,9 @@ final class LoggedHostSide implements HostSide, HostOutput {
           case DIFFERING_REPLIES -> Reason.DIFFERING_REPLIES;
           case RETRY_ANSWERED -> Reason.RETRY_ANSWERED;
           case RETRY_UNANSWERED -> Reason.RETRY_UNANSWERED;
+          case OTHER_PORT -> Reason.OTHER_PORT;
+          case UNCHECKED_REPLY -> Reason.UNCHECKED_REPLY;
+          case DIGESTS_NOT_KEPT -> Reason.DIGESTS_NOT_KEPT;
         });
   }
 

@@ -41,7 +41,10 @@ public final class ProgramCounters {
     RETRY_ANSWERED("times that a host's first answer was repeated for a retry"),
     RETRY_UNANSWERED("times that a host's first answer to a retry was not known"),
     NOT_LOGGED("ordered values for which the packet log had no room"),
-    PACKET_LOG_DAMAGED("times that the packet log was damaged and begun anew");
+    PACKET_LOG_DAMAGED("times that the packet log was damaged and begun anew"),
+    OTHER_PORT("datagrams of service hosts from another port than the service's"),
+    UNCHECKED_REPLY("answers of hosts that were fed again which did not arrive to be checked"),
+    DIGESTS_NOT_KEPT("times that the digests of answers had no room");
 
     private final String meaning;
 
@@ -65,6 +68,7 @@ public final class ProgramCounters {
             LATE_REPLY,
             WITHHELD_REPLY,
             DIFFERING_REPLIES,
+            UNCHECKED_REPLY,
             RETRY_ANSWERED ->
             false;
         default -> true;

@@ -169,6 +169,11 @@ public final class SwitchPrograms {
     return hosts.resync(host);
   }
 
+  /** Lets a host count without a proof; false if it is not a service host of this switch. */
+  public boolean trust(String host) {
+    return hosts.trust(host);
+  }
+
   /** The ordering program; null if the switch is not a member of the group. */
   public @Nullable MemberProgram member() {
     return member;

@@ -17,10 +17,15 @@ class HostileNotesProperties {
 
   private static final List<byte[]> SAMPLES =
       List.of(
-          new Note.Vote(0, 0, 0, 3, 0, List.of(VOTER), new byte[3]).encode(),
-          new Note.Vote(0, 1, 0, 9, 3, List.of(VOTER), new byte[3]).encode(),
+          new Note.Vote(0, 0, false, 0, 3, 0, List.of(VOTER), new byte[3]).encode(),
+          new Note.Vote(0, 1, true, 0, 9, 3, List.of(VOTER), new byte[3]).encode(),
           new Note.Withdrawn(VOTER).encode(),
-          new Note.Outvoted(VOTER, 0, "text").encode(),
+          new Note.Outvoted(VOTER, 0, true, true, Difference.of(new byte[3], new byte[4])).encode(),
+          new Note.Unproven(VOTER, 0, new byte[3]).encode(),
+          new Note.RefeedFails().encode(),
+          new Note.Settled(1, new ReplyDigest(ReplyDigest.Source.EDGE, 1, 2, 3, 4, true)).encode(),
+          new Note.DigestsWanted(1, 9).encode(),
+          new Note.DigestsPart(1, new byte[2 * ReplyDigest.BYTES]).encode(),
           new Note.LogWanted(0).encode(),
           new Note.LogPart(0, true, true, ENTRY).encode(),
           new Note.StateWanted(0, 0, 0).encode(),

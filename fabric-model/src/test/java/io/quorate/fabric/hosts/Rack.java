@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,7 @@ final class Rack {
 
   long logBytes = HostSetup.LOG_BYTES_DEFAULT;
   @Nullable RequestId requestId;
+  @Nullable Pattern mayDiffer;
   boolean canRestart = true;
   boolean canSave;
 
@@ -115,6 +117,10 @@ final class Rack {
 
   int count(HostOutput.Count what) {
     return counts.getOrDefault(what, 0);
+  }
+
+  long nowNs() {
+    return nowNs;
   }
 
   void after(long delayNs, Runnable action) {
@@ -196,12 +202,12 @@ final class Rack {
     private ServiceHosts open() {
       InvocationHandler refusing =
           (_, method, arguments) ->
-              isDiskFull && method.getName().equals("append")
+              isDiskFull && List.of("append", "write").contains(method.getName())
                   ? false
                   : method.invoke(files, arguments);
       Class<?>[] type = {HostFiles.class};
       HostFiles disk = (HostFiles) Proxy.newProxyInstance(type[0].getClassLoader(), type, refusing);
-      HostSetup setup = new HostSetup(logBytes, requestId, disk, this);
+      HostSetup setup = new HostSetup(logBytes, requestId, mayDiffer, disk, this);
       return new ServiceHosts(fabric, name, setup, VALUE_BYTES_MAX, this);
     }
 

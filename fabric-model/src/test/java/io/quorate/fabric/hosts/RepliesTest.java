@@ -32,6 +32,7 @@ class RepliesTest {
         .containsExactly(
             "h1 answered request 1 of 10.0.0.1:4000 'add' with '=2' where a majority answered"
                 + " '=1'");
+    rack.run(1_000);
     assertThat(rack.status("h1").hasAll()).isTrue();
     assertThat(rack.server("h1").handled).containsExactly("add");
   }
@@ -120,7 +121,7 @@ class RepliesTest {
     }
 
     assertThat(rack.count(Count.DIFFERING_REPLIES)).isEqualTo(5);
-    assertThat(rack.events).extracting(HostEvent::kind).containsOnly(Kind.VARIED);
+    assertThat(rack.events).extracting(HostEvent::kind).containsOnly(Kind.VARIED, Kind.UNCHECKED);
     assertThat(rack.ask("add")).containsExactly("=1");
   }
 
@@ -371,8 +372,10 @@ class RepliesTest {
   }
 
   @Test
-  void lateRepliesFindTheirRequestsAlthoughAllIdsBeginAlike() {
-    Rack rack = new Rack("3", _ -> _ -> List.of()).started();
+  void lateRepliesFindTheirRequestsByANamedId() {
+    Rack rack = new Rack("3", _ -> _ -> List.of());
+    rack.requestId = RequestId.parse("3:1");
+    rack.started();
     List.of("id 7 a", "id 8 b", "id 9 c").forEach(rack::ask);
 
     for (String host : List.of("h1", "h2", "h3")) {
@@ -386,33 +389,23 @@ class RepliesTest {
     assertThat(rack.events).isEmpty();
   }
 
-  @Test
-  void aReplyFromBeforeItsSwitchRestartedIsNotTakenForThatOfALaterRequest() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aReplyFromBeforeItsSwitchRestartedDoesNotShowThatALaterRequestWasRead(int restarts) {
     Rack rack = new Rack("1", _ -> _ -> List.of()).started();
     rack.ask("id 7 a");
-    rack.node("S1").start();
-    rack.ask("id 8 b");
+    for (int i = 0; i < restarts; i++) {
+      rack.node("S1").start();
+      rack.run(100);
+    }
+    rack.server("h1").loses = "id 8 b"::equals;
+    rack.send("id 8 b");
+    rack.run(1);
+    rack.server("h1").send(7_000, 4_000, "id 7 A");
+    rack.run(50);
 
-    List.of("id 7 A", "id 8 B").forEach(reply -> rack.server("h1").send(7_000, 4_000, reply));
-    rack.run(333);
-
-    assertThat(rack.replies).containsExactly("id 8 B");
-    assertThat(rack.count(Count.UNASKED_REPLY)).isEqualTo(1);
-  }
-
-  @Test
-  void aLateReplyIsStillKnownAfterItsSwitchHasRestartedTwice() {
-    Rack rack = new Rack("1", _ -> _ -> List.of()).started();
-    rack.ask("id 7 a");
-    rack.node("S1").start();
-    rack.run(100);
-    rack.node("S1").start();
-    rack.ask("id 8 b");
-
-    List.of("id 7 A", "id 8 B").forEach(reply -> rack.server("h1").send(7_000, 4_000, reply));
-    rack.run(333);
-
-    assertThat(rack.replies).containsExactly("id 8 B");
+    assertThat(rack.status("h1").packets()).isOne();
+    assertThat(rack.replies).isEmpty();
   }
 
   @Test
@@ -427,6 +420,44 @@ class RepliesTest {
 
     assertThat(rack.replies).containsExactly("=1");
     assertThat(rack.count(Count.LATE_REPLY)).isEqualTo(1);
+  }
+
+  @Test
+  void aSocketThatOnlyWritesIsNotWaitedForAndHoldsUpNobody() {
+    Rack rack = counters();
+    rack.ask("get");
+    IntStream.range(0, 2_000).forEach(_ -> rack.send(4_001, "quiet"));
+    rack.send("get");
+    rack.run(300);
+
+    assertThat(rack.replies).containsExactly("=0", "=2000");
+  }
+
+  @Tag("slow")
+  @Test
+  void aReplyWithoutAnIdArrivesAfterThoseToThousandsOfLaterRequests() {
+    Rack rack = counters();
+    rack.send(4_001, "quiet");
+    for (int i = 0; i < 5_000; i++) {
+      rack.send("get");
+      rack.run(1);
+    }
+    rack.replies.clear();
+    List.of("h1", "h2", "h3").forEach(host -> rack.server(host).send(7_000, 4_001, "rejected"));
+    rack.run(333);
+
+    assertThat(rack.replies).containsExactly("rejected");
+  }
+
+  @Test
+  void aDatagramFromAnotherPortIsCountedAndThePortNamed() {
+    Rack rack = counters();
+    rack.server("h1").send(40_123, 4_000, "block 1");
+    rack.server("h1").send(40_123, 4_000, "block 1");
+    rack.run(1);
+
+    assertThat(rack.count(Count.OTHER_PORT)).isEqualTo(2);
+    assertThat(rack.events(Kind.OTHER_PORT)).singleElement().asString().contains("h1", "40123");
   }
 
   @Test

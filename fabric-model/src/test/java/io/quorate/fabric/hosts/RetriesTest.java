@@ -54,6 +54,21 @@ class RetriesTest {
   }
 
   @Test
+  void aRetryThatOneSwitchAnswersIsNotRememberedAsTheReplyToAnotherRequest() {
+    Rack rack = withRequestIds();
+    List.of("01add", "02add").forEach(rack::ask);
+    List.of("S1", "S2").forEach(name -> rack.node(name).start());
+    rack.server("h3").restart();
+    rack.run(1_000);
+    assertThat(rack.ask("01add")).containsExactly("01=1");
+
+    rack.server("h1").restart();
+    rack.run(15_000);
+
+    assertThat(rack.status("h1").hasAll()).isTrue();
+  }
+
+  @Test
   void aReplyNeedNotRepeatTheRequestsId() {
     Rack rack = new Rack("majority", Programs::counter);
     rack.requestId = RequestId.parse("4:2");

@@ -32,13 +32,30 @@ final class Server {
   /** All datagrams that the host has read. */
   long received;
 
+  /** The time that frames take to the host, in their order. */
+  long delayNs;
+
+  /** True if the socket outlives a server, and if each client has one, the latest read first. */
+  boolean keepsSocket;
+
+  boolean isConnected;
+  boolean isRemnant;
+  String keptFile = "";
+
+  /** The most requests that have waited for the present server at once. */
+  int waitedMax;
+
+  long starts = 1;
+
+  private long sent;
+  private long probes;
+  private long arrivalNs;
   private final Rack rack;
   private final Host host;
   private final Supplier<Function<String, List<String>>> programs;
   private final Reassembly fragments = new Reassembly();
   private final ArrayDeque<byte[]> queue = new ArrayDeque<>();
   private Function<String, List<String>> program;
-  private long starts = 1;
   private boolean isStalled;
   private boolean isBusy;
   private int identification;
@@ -51,14 +68,20 @@ final class Server {
   }
 
   HostKeeper.Look look() {
-    return new HostKeeper.Look(socket, !queue.isEmpty(), received);
+    return new HostKeeper.Look(
+        socket, !queue.isEmpty(), received, sent, probes, isConnected, isRemnant, keptFile);
   }
 
   void restart() {
     socket = ++starts;
-    queue.clear();
+    if (!keepsSocket) {
+      queue.clear();
+    }
     handled.clear();
+    waitedMax = 0;
+    isRemnant = false;
     program = programs.get();
+    serve();
   }
 
   void stall(boolean on) {
@@ -72,6 +95,15 @@ final class Server {
   }
 
   void receive(byte[] frame) {
+    arrivalNs = Math.max(arrivalNs, rack.nowNs() + delayNs);
+    rack.after(arrivalNs - rack.nowNs(), () -> take(frame));
+  }
+
+  private void take(byte[] frame) {
+    if (Ipv4.protocol(frame, IP) == Ipv4.PROTOCOL_ICMP) {
+      probes += loses.test("probe") ? 0 : 1;
+      return;
+    }
     byte[] whole = rack.whole(fragments, frame);
     if (whole != null && socket != 0 && !loses.test(payload(whole))) {
       queue.add(whole);
@@ -79,6 +111,7 @@ final class Server {
         throw new AssertionError("the socket of " + host.name() + " overflows");
       }
       serve();
+      waitedMax = Math.max(waitedMax, queue.size());
     }
   }
 
@@ -90,16 +123,16 @@ final class Server {
     if (isStalled || isBusy || queue.isEmpty()) {
       return;
     }
-    byte[] request = queue.remove();
+    byte[] request = isConnected ? queue.removeLast() : queue.remove();
     received++;
     isBusy = true;
-    long delayNs = 0;
+    long busyNs = 0;
     for (String reply : handle(payload(request))) {
-      delayNs += stepNs;
-      rack.after(delayNs, () -> send(7_000, Udp.sourcePort(request, Udp.at(request)), reply));
+      busyNs += stepNs;
+      rack.after(busyNs, () -> send(7_000, Udp.sourcePort(request, Udp.at(request)), reply));
     }
     rack.after(
-        delayNs,
+        busyNs,
         () -> {
           isBusy = false;
           serve();
@@ -110,6 +143,7 @@ final class Server {
     byte[] frame =
         Udp.frame(1, host.mac(), host.ipv4(), rack.client.ipv4(), from, to, Rack.bytes(text));
     Ipv4.setIdentification(frame, IP, ++identification & 0xffff, false);
+    sent++;
     if (!loses.test(text)) {
       Ipv4.fragments(frame, IP, 1_500).forEach(each -> rack.fromHost(host, each));
     }

@@ -37,7 +37,7 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
   /** Client timeouts allowed for an answer. */
   private static final long RETRIES_MAX = 10;
 
-  private static final long HOST_WAITS_MAX = 10;
+  private static final long HOST_WAITS_MAX = 15;
 
   /** The simulated user needs three waits to notice a server, and may have to restart it twice. */
   private static final long USER_WAITS = 6;
@@ -47,6 +47,12 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
    * looks then all but stop the feed, and they delay each step of a host's way back.
    */
   private static final long SLOW_LOOK_WAITS = 50;
+
+  /** A server that cannot be fed again has three tries, and each may end with a missing reply. */
+  private static final long TRIES_WAITS = 150;
+
+  /** A host's proof and its client's retry may each wait for a late reply. */
+  private static final long LATE_WAITS = 50;
 
   public long ns() {
     return (ELECTIONS_MAX * fabric.group().electionTicksMax() + ticksSetBack())
@@ -70,6 +76,8 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
   private long hostWaits() {
     Set<ServerHabit> habits = ServerHabit.in(faults);
     return HOST_WAITS_MAX
+        + (habits.stream().anyMatch(ServerHabit::breaksConditions) ? TRIES_WAITS : 0)
+        + (habits.contains(ServerHabit.LATE) ? LATE_WAITS : 0)
         + (habits.contains(ServerHabit.OWN) ? USER_WAITS : 0)
         + (habits.contains(ServerHabit.SLOW_LOOKS) ? SLOW_LOOK_WAITS : 0);
   }

@@ -24,6 +24,9 @@ import java.util.Map;
  */
 public final class RightAnswers implements Observer, HostAgreement.Listener {
 
+  /** A datagram that begins like this is random, and not checked. */
+  public static final String NONCE = "* nonce";
+
   private record Answer(long session, String bytes) {
     String text() {
       return bytes.substring(0, Math.min(200, bytes.length()));
@@ -79,7 +82,7 @@ public final class RightAnswers implements Observer, HostAgreement.Listener {
     int port = Udp.destinationPort(whole, udp);
     Answer answer = answer(SessionId.ofPacket(client, port), Udp.payload(whole, udp));
     Integer left = due.remove(answer);
-    if (left == null) {
+    if (left == null && !answer.bytes().startsWith(NONCE)) {
       String right =
           due.keySet().stream()
               .filter(each -> each.session() == answer.session())
@@ -97,7 +100,7 @@ public final class RightAnswers implements Observer, HostAgreement.Listener {
                       answer.text(),
                       right))
               .aboutRequest(DuplicateRequestCache.request(Udp.payload(whole, udp))));
-    } else if (left > 1) {
+    } else if (left != null && left > 1) {
       due.put(answer, left - 1);
     }
   }

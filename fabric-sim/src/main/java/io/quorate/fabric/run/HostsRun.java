@@ -40,6 +40,7 @@ final class HostsRun {
 
   private final RunContext context;
   private final Set<ServerHabit> habits;
+  private final HabitsOfHosts ofHosts;
   private final Fabric serviceFabric;
   private final int serviceIndex;
   private final ViolationSink report;
@@ -75,6 +76,9 @@ final class HostsRun {
     }
     this.agreement =
         new HostAgreement(RequestId.of(context.scenario.application()), listener, report);
+    this.ofHosts =
+        new HabitsOfHosts(
+            context.simulator, habits, context.scenario.seed(), agreement::expected, report);
     if (hasHosts) {
       observers.add(agreement);
     }
@@ -87,13 +91,16 @@ final class HostsRun {
   /** Starts the service on one of its hosts. */
   void serve(HostNode host) {
     ServedPort server =
-        host.serve(serviceFabric.service().udpPort(), () -> withHabits(copy(host.name())));
+        host.serve(
+            serviceFabric.service().udpPort(),
+            () -> ofHosts.started(host.name(), withHabits(copy(host.name()))));
+    server.behave(ofHosts.of(host.name()));
     if (isSpared(host.name())) {
       server.watch(
           (port, _, _, payload) ->
               agreement.handed(host.name(), port.receivedCount() - 1, payload));
     }
-    if (habits.contains(ServerHabit.SLOW)) {
+    if (habits.contains(ServerHabit.SLOW) || habits.contains(ServerHabit.BATCHES)) {
       SeededRandom random = new SeededRandom(context.scenario.seed()).split(host.name() + "/pace");
       server.slowDown(context.simulator, DATAGRAM_NS + random.nextLong(2 * DATAGRAM_NS));
     }
@@ -153,6 +160,9 @@ final class HostsRun {
 
   void noted(HostEvent event) {
     events.add(event);
+    if (event.kind() == HostEvent.Kind.BACK) {
+      ofHosts.cameBack(event.host());
+    }
   }
 
   private HostStatus status(ServedPort server) {
@@ -174,16 +184,30 @@ final class HostsRun {
   }
 
   /**
-   * The hosts that must come back. One that cannot be saved need not, once the log has moved on.
+   * The hosts that must come back. One that cannot be saved need not, once the log has moved on;
+   * nor need one whose server cannot repeat its replies.
    */
   private Stream<ServedPort> awaited() {
-    return served().filter(each -> !(habits.contains(ServerHabit.UNSAVED) && isGivenUp(each)));
+    return served()
+        .filter(
+            each ->
+                !(habits.contains(ServerHabit.UNSAVED) && isGivenUp(each))
+                    && !(breaksConditions() && isKeptOut(each)));
+  }
+
+  private boolean breaksConditions() {
+    return habits.stream().anyMatch(ServerHabit::breaksConditions);
+  }
+
+  private boolean isKeptOut(ServedPort server) {
+    return status(server).state() == HostStatus.State.KEPT_OUT;
   }
 
   /** True if the hosts cannot answer any more: too few have the state, at switches that learn. */
   boolean areLost() {
     boolean areTooFew =
-        habits.contains(ServerHabit.UNSAVED) && awaited().count() < serviceFabric.service().agree();
+        (habits.contains(ServerHabit.UNSAVED) || breaksConditions())
+            && awaited().count() < Math.max(1, serviceFabric.service().agree());
     return !servers.isEmpty() && (areTooFew || served().allMatch(this::isGivenUp));
   }
 
@@ -248,6 +272,8 @@ final class HostsRun {
                 each ->
                     List.of(
                             HostEvent.Kind.CONTRADICTED,
+                            HostEvent.Kind.UNPROVEN,
+                            HostEvent.Kind.KEPT_OUT,
                             HostEvent.Kind.SPLIT,
                             HostEvent.Kind.VARIED)
                         .contains(each.kind()))

@@ -28,6 +28,8 @@ public enum HostCount {
   /** ICMP messages that told that a datagram of ours was not delivered. */
   UNREACHABLE_IN,
   ECHOES_ANSWERED,
+  /** Echo replies that answer no ping; switches probe their hosts with them. */
+  ECHO_REPLIES_IN,
   ARP_REQUESTS,
   /** Packets dropped because too many waited for an address. */
   ARP_QUEUE_FULL,

@@ -377,6 +377,7 @@ public final class HostNode implements FabricNode, ClientHost {
         count(HostCount.ECHOES_ANSWERED, 1);
         sendIp(Icmp.echoReply(frame, ip, icmp), Ipv4.source(frame, ip));
       }
+      case Icmp.ECHO_REPLY -> count(HostCount.ECHO_REPLIES_IN, 1);
       case Icmp.DESTINATION_UNREACHABLE -> count(HostCount.UNREACHABLE_IN, 1);
       default -> count(HostCount.UNKNOWN_PROTOCOL, 1);
     }

@@ -34,6 +34,42 @@ public final class ServedPort implements DatagramHandler {
     void received(ServedPort port, int sourceIp, int sourcePort, byte[] payload);
   }
 
+  /**
+   * How a server differs from one that has a socket of its own, starts empty, and answers at once.
+   */
+  public interface Manner {
+    default boolean keepsSocket() {
+      return false;
+    }
+
+    default boolean isConnected() {
+      return false;
+    }
+
+    /** True if a new server has the service of the one before it. */
+    default boolean keepsState() {
+      return false;
+    }
+
+    /** What the host's switch is told of that; empty if it can only tell by the replies. */
+    default String keptFile() {
+      return "";
+    }
+
+    /** A datagram has come, which is to be the server's request with this index. */
+    default void arrived(long index, boolean isBusy) {}
+
+    /** The server sends a datagram, and has read the requests up to this index. */
+    default void sent(long index) {}
+
+    default void restarted() {}
+
+    /** Has the reply to a request sent later; false if it is sent at once. */
+    default boolean putsOff(byte[] request, Runnable send) {
+      return false;
+    }
+  }
+
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Datagram(int sourceIp, int sourcePort, byte[] payload) {}
 
@@ -50,6 +86,7 @@ public final class ServedPort implements DatagramHandler {
   private @Nullable Watcher watcher;
   private long socket = 1;
   private long read;
+  private long sent;
   private int crashes;
   private int pauses;
 
@@ -58,6 +95,8 @@ public final class ServedPort implements DatagramHandler {
 
   /** What a server with a pace has yet to send, before it reads the next request. */
   private final ArrayDeque<Datagram> unsent = new ArrayDeque<>();
+
+  private Manner manner = new Manner() {};
 
   ServedPort(HostNode host, int port, Supplier<? extends UdpService> services) {
     this.host = host;
@@ -68,24 +107,26 @@ public final class ServedPort implements DatagramHandler {
 
   @Override
   public void received(int sourceIp, int sourcePort, byte[] payload) {
-    if (crashes > 0 || queue.size() == QUEUE_MAX) {
-      host.count(crashes > 0 ? HostCount.PORT_UNREACHABLE : HostCount.SOCKET_FULL, 1);
+    if (!isBound() || queue.size() == QUEUE_MAX) {
+      host.count(isBound() ? HostCount.SOCKET_FULL : HostCount.PORT_UNREACHABLE, 1);
       return;
     }
+    manner.arrived(handled.size() + queue.size(), !unsent.isEmpty() || !queue.isEmpty());
     queue.add(new Datagram(sourceIp, sourcePort, payload));
     serve();
   }
 
+  private boolean isBound() {
+    return crashes == 0 || manner.keepsSocket();
+  }
+
   private void serve() {
-    while (pauses == 0 && unsent.isEmpty() && !queue.isEmpty()) {
-      Datagram next = queue.remove();
+    while (isRunning() && unsent.isEmpty() && !queue.isEmpty()) {
+      Datagram next = manner.isConnected() ? queue.removeLast() : queue.remove();
       read++;
       byte[] answer = handle(next);
       if (answer != null) {
-        for (byte[] datagram : service.datagrams(answer)) {
-          unsent.add(new Datagram(next.sourceIp(), next.sourcePort(), datagram));
-        }
-        send();
+        reply(next, service.datagrams(answer));
       }
       if (watcher != null) {
         watcher.received(this, next.sourceIp(), next.sourcePort(), next.payload());
@@ -93,17 +134,35 @@ public final class ServedPort implements DatagramHandler {
     }
   }
 
+  private void reply(Datagram request, List<byte[]> payloads) {
+    List<Datagram> reply =
+        payloads.stream()
+            .map(each -> new Datagram(request.sourceIp(), request.sourcePort(), each))
+            .toList();
+    long sender = socket;
+    Runnable later =
+        () -> {
+          if (sender == socket) {
+            reply.forEach(this::send);
+          }
+        };
+    if (!manner.putsOff(request.payload(), later)) {
+      unsent.addAll(reply);
+      send();
+    }
+  }
+
   private void send() {
     if (pace == null) {
       while (!unsent.isEmpty()) {
-        sendNext();
+        send(unsent.remove());
       }
     } else if (!unsent.isEmpty()) {
       long sender = socket;
       pace.accept(
           () -> {
             if (sender == socket) {
-              sendNext();
+              send(unsent.remove());
               send();
               serve();
             }
@@ -111,9 +170,14 @@ public final class ServedPort implements DatagramHandler {
     }
   }
 
-  private void sendNext() {
-    Datagram next = unsent.remove();
+  private void send(Datagram next) {
+    sent++;
+    manner.sent(handled.size() - 1L);
     host.send(port, next.sourceIp(), next.sourcePort(), next.payload());
+  }
+
+  public void behave(Manner other) {
+    manner = other;
   }
 
   /** From now on the server takes this long for each datagram of a reply. */
@@ -130,7 +194,10 @@ public final class ServedPort implements DatagramHandler {
   /** Ends the server or, when the last such fault ends, starts an empty one. */
   public void crash(boolean on) {
     crashes += on ? 1 : -1;
-    restart();
+    if (on || !manner.keepsSocket()) {
+      restart();
+    }
+    serve();
   }
 
   /** Stops the server, whose socket still takes datagrams, or lets it go on. */
@@ -142,16 +209,34 @@ public final class ServedPort implements DatagramHandler {
   /** Replaces the server by an empty one at once; false if a crash keeps it from starting. */
   public boolean restart() {
     socket++;
-    queue.clear();
+    if (!manner.keepsSocket()) {
+      queue.clear();
+    }
     unsent.clear();
     handled.clear();
     received = new TraceDigest();
-    service = services.get();
+    service = manner.keepsState() ? service : services.get();
+    manner.restarted();
+    serve();
     return crashes == 0;
   }
 
+  /** The same, and also ends whatever has kept its socket. */
+  boolean restartWithSocket() {
+    queue.clear();
+    return restart();
+  }
+
   HostKeeper.Look look() {
-    return new HostKeeper.Look(crashes > 0 ? 0 : socket, !queue.isEmpty(), read);
+    return new HostKeeper.Look(
+        isBound() ? socket : 0,
+        !queue.isEmpty(),
+        read,
+        sent,
+        host.count(HostCount.ECHO_REPLIES_IN),
+        manner.isConnected(),
+        false,
+        manner.keptFile());
   }
 
   /** True unless the server has crashed or is paused. */

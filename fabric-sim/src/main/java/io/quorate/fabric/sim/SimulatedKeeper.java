@@ -64,7 +64,7 @@ public final class SimulatedKeeper implements HostKeeper {
       Runnable answered) {
     SimulatedKeeper keeper =
         new SimulatedKeeper(simulator, settings.habits(), random, servers, answered);
-    return new HostSetup(settings.logBytes(), settings.requestId(), keeper.files, keeper);
+    return new HostSetup(settings.logBytes(), settings.requestId(), null, keeper.files, keeper);
   }
 
   private <T> void answer(long delayNs, Consumer<T> callback, Supplier<T> result) {
@@ -79,7 +79,7 @@ public final class SimulatedKeeper implements HostKeeper {
   @Override
   public void look(Host host, Consumer<Look> seen) {
     ServedPort server = servers.apply(host);
-    Supplier<Look> look = () -> server == null ? new Look(0, false, 0) : server.look();
+    Supplier<Look> look = () -> server == null ? Look.NONE : server.look();
     if (!habits.contains(ServerHabit.SLOW_LOOKS)) {
       answer(LOOK_NS, seen, look);
       return;
@@ -104,7 +104,7 @@ public final class SimulatedKeeper implements HostKeeper {
   public void restart(Host host, Consumer<String> done) {
     assert canRestart() : "the switch restarts a server that is the user's";
     ServedPort server = servers.apply(host);
-    answer(COMMAND_NS, done, () -> server != null && server.restart() ? "" : STOPPED);
+    answer(COMMAND_NS, done, () -> server != null && server.restartWithSocket() ? "" : STOPPED);
   }
 
   @Override

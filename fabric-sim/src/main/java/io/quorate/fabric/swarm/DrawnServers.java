@@ -8,6 +8,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -23,6 +24,12 @@ public final class DrawnServers {
 
   /** A switch with the slowest looks notices a crash of this length before it feeds the host. */
   static final long SLOWLY_SEEN_NS = 400_000_000;
+
+  /**
+   * Habits that keep a proof from most replies: they leave the log, or their matches are unsure.
+   */
+  private static final Set<ServerHabit> HIDING =
+      EnumSet.of(ServerHabit.SHORT_LOG, ServerHabit.QUIET);
 
   private DrawnServers() {}
 
@@ -54,18 +61,26 @@ public final class DrawnServers {
 
   private static int oneIn(ServerHabit habit) {
     return switch (habit) {
-      case OWN, UNSAVED, SHORT_LOG -> 2;
-      case SLOW_LOOKS, SLOW, QUIET, GREETING, TRAILER -> 4;
+      case OWN, UNSAVED, SHORT_LOG, LATE -> 2;
+      case SLOW_LOOKS, SLOW, QUIET, GREETING, TRAILER, KEPT_SOCKET, CONNECTED, BATCHES -> 4;
+      case CLOCK, RANDOM, KEPT_FILES -> 6;
     };
   }
 
   /** True if the protocol's clients can cope with the habit, beside those drawn before it. */
   private static boolean suits(ServerHabit habit, Protocol protocol, Set<ServerHabit> others) {
     return switch (habit) {
-      case OWN, UNSAVED, SHORT_LOG, SLOW_LOOKS, SLOW -> true;
+      case OWN, UNSAVED, SHORT_LOG, SLOW_LOOKS, SLOW, KEPT_SOCKET, BATCHES -> true;
       // Each request without a reply costs a look.
       case QUIET -> protocol == Protocol.KEY_VALUE && !others.contains(ServerHabit.SLOW_LOOKS);
+      case CONNECTED -> !others.contains(ServerHabit.SLOW_LOOKS);
+      // Without an id, hosts that are fed again could give a client an old late reply once more.
+      case LATE -> !others.contains(ServerHabit.SLOW_LOOKS) && RequestId.of(protocol) != null;
       case GREETING, TRAILER -> protocol == Protocol.KEY_VALUE;
+      case CLOCK, RANDOM, KEPT_FILES ->
+          protocol == Protocol.KEY_VALUE
+              && others.stream()
+                  .noneMatch(each -> each.breaksConditions() || HIDING.contains(each));
     };
   }
 

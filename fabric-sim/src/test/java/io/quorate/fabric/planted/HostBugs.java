@@ -28,16 +28,13 @@ final class HostBugs {
           named(
                   "restarted-server-goes-on",
                   "A server that has restarted empty is taken for the one before it.")
-              .in(
-                  "fabric/hosts/HostSupervisor",
-                  "if (phase == Phase.FED && !isSame) {",
-                  "if (false) {"),
+              .in("fabric/hosts/HostSupervisor", "if (!isSame) {", "if (false) {"),
           named(
                   "all-unanswered-sent-again",
                   "After a loss, a host is sent again even the requests that it has read.")
               .in(
                   "fabric/hosts/HostFeed",
-                  "if (count != read() || !held.isEmpty()) {",
+                  "if (count != read() || isReplyAhead()) {",
                   "if (false) {"),
           named(
                   "saved-state-not-loaded",
@@ -45,11 +42,42 @@ final class HostBugs {
               .in("fabric/hosts/HostSupervisor", "if (origin.offset() == 0) {", "if (true) {"),
           named(
                   "reply-matched-by-count",
-                  "A reply is taken for that of the oldest unanswered request, of whichever client.")
+                  "A reply is taken for that of the latest request, of whichever client.")
               .in(
                   "fabric/hosts/ReplyMatcher",
-                  "if (second.request.socket() != socket) {",
-                  "if (first != null) {"),
+                  "SentRequest sent = named != null && isNamed ? named : oldestOpen(client);",
+                  "SentRequest sent = recent.getLast();"),
+          named("proof-never-fails", "A host that is fed again counts whatever it has answered.")
+              .in(
+                  "fabric/hosts/Proof",
+                  "return reply.digest.isBinding() && !isWaived && !site.mayDiffer(sent.request);",
+                  "return false;"),
+          named(
+                  "kept-socket-taken-for-empty",
+                  "A new server counts as empty, whatever it has found in its socket.")
+              .in(
+                  "fabric/hosts/HostSupervisor",
+                  "boolean isUnread = look.received() == seen.received() && !look.hasQueue();",
+                  "boolean isUnread = true;"),
+          named(
+                  "fed-again-at-once",
+                  "A host that is fed again gets as many requests as it can hold.")
+              .in(
+                  "fabric/hosts/Proof",
+                  "sent.isAwaited = !digest.isLate() || overlap(digest) == 0;",
+                  "sent.isAwaited = false;"),
+          named("restarts-without-end", "A host is restarted however often it has disagreed.")
+              .in(
+                  "fabric/hosts/Disagreements",
+                  "return counts && count >= TRIES;",
+                  "return false;"),
+          named(
+                  "silence-waited-out",
+                  "A request without a reply holds up all later ones for half a minute.")
+              .in(
+                  "fabric/hosts/ReplyMatcher",
+                  "(silences >= SILENCES ? LINGER_NS : site.patienceNs / 2)",
+                  "10 * site.lateNs"),
           named(
                   "pieces-joined-as-ordered",
                   "The pieces of a long request are joined without sorting them.")

@@ -25,9 +25,9 @@ class ScenarioTest {
   }
 
   @Test
-  void patienceIsTwentyElectionsTenRetriesAndASecondForTheHosts() {
+  void patienceIsTwentyElectionsTenRetriesAndFifteenWaitsForTheHosts() {
     assertThat(with().patienceNs())
-        .isEqualTo(20 * 120_000_000L + 10 * 160_000_000L + 1_000_000_000);
+        .isEqualTo(20 * 120_000_000L + 10 * 160_000_000L + 15 * 100_000_000L);
   }
 
   @Test

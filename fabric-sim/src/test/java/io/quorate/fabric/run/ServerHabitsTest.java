@@ -77,6 +77,29 @@ final class ServerHabitsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"clock", "kept-files"})
+  void aHostThatCannotRepeatItsRepliesDoesNotComeBack(String habit) {
+    RunResult run = with(habit).at("200ms", "reboot: h2").isFine();
+
+    assertThat(run.count(Figure.HOSTS_RESTARTED)).isOne();
+    assertThat(run.count(Figure.HOSTS_BACK)).isZero();
+  }
+
+  @Test
+  void aRandomBitCostsAHostItsPlaceAndNoClientItsAnswer() {
+    assertThat(with("random").lasting("2s").isFine().count(Figure.HOSTS_OUTVOTED))
+        .isBetween(1L, 9L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"late", "kept-socket", "connected", "batches"})
+  void aHostWithAnOrdinaryHabitComesBack(String habit) {
+    RunResult run = with(habit).at("200ms", "crash: h2", "for: 30ms").isFine();
+
+    assertThat(run.count(Figure.HOSTS_BACK)).isOne();
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"greeting", "trailer"})
   void theClientGetsTheFurtherDatagramOfEachReply(String habit) {
     RunContext run = new RunContext(with(habit).scenario(), Outputs.NONE);

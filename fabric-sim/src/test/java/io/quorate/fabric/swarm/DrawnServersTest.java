@@ -21,7 +21,14 @@ final class DrawnServersTest {
   private static List<FaultSchedule> drawn(Fabric fabric, TimedFault... faults) {
     FaultSchedule given = new FaultSchedule(List.of(faults));
     return LongStream.range(0, 200)
-        .mapToObj(seed -> DrawnServers.add(given, fabric, Protocol.KEY_VALUE, seed, 1_000 * MS))
+        .mapToObj(
+            seed ->
+                DrawnServers.add(
+                    given,
+                    fabric,
+                    seed % 4 == 0 ? Protocol.DNS : Protocol.KEY_VALUE,
+                    seed,
+                    1_000 * MS))
         .toList();
   }
 

@@ -161,7 +161,10 @@ final class GroupProgress {
         }
       }
       boolean isFinal =
-          lagging.stream().allMatch(each -> each.state() == HostStatus.State.GIVEN_UP);
+          lagging.stream()
+              .map(HostStatus::state)
+              .allMatch(
+                  each -> each == HostStatus.State.GIVEN_UP || each == HostStatus.State.KEPT_OUT);
       if (isFinal || System.nanoTime() - progressNs > patience.toNanos()) {
         return lagging.stream().map(GroupProgress::describe).toList();
       }

@@ -112,6 +112,16 @@ public final class LiveFabrics {
    * @param fabricName null if only one running or attached fabric has that host
    */
   public static String resync(String host, @Nullable String fabricName) {
+    return tellSwitchOf(host, fabricName, new SwitchRequest.Resync(host));
+  }
+
+  /** As {@link #resync}, but lets the host count as it is. */
+  public static String trust(String host, @Nullable String fabricName) {
+    return tellSwitchOf(host, fabricName, new SwitchRequest.Trust(host));
+  }
+
+  private static String tellSwitchOf(
+      String host, @Nullable String fabricName, SwitchRequest request) {
     List<SwitchProcesses> found =
         Stream.concat(
                 deployments(fabricName),
@@ -133,9 +143,7 @@ public final class LiveFabrics {
           host, "is a service host of " + String.join(" and ", names), "choose one with --fabric");
     }
     SwitchProcesses live = found.getFirst();
-    live.tell(
-        serviceHost(live.fabric(), host).orElseThrow().attachedTo(),
-        new SwitchRequest.Resync(host));
+    live.tell(serviceHost(live.fabric(), host).orElseThrow().attachedTo(), request);
     return names.getFirst();
   }
 

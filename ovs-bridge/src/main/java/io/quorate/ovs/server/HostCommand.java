@@ -1,5 +1,6 @@
 package io.quorate.ovs.server;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
@@ -8,6 +9,7 @@ import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +23,9 @@ import java.util.stream.Stream;
 final class HostCommand implements Server {
 
   private static final int LAST_WORDS_BYTES = 300;
+
+  /** The mode 1777. */
+  private static final int LIKE_TMP = 0b1_111_111_111;
 
   private final Deployment live;
   private final Path namespace;
@@ -40,11 +45,32 @@ final class HostCommand implements Server {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
     builder.environment().putAll(on.environment());
+    builder.environment().put("SERVER_DIR", folder(live, on).toString());
     builder.environment().putAll(variables);
     try {
       this.process = builder.start();
     } catch (IOException e) {
       throw new TopologyException("cannot start sh: " + e.getMessage(), e);
+    }
+  }
+
+  private static Path folder(Deployment live, ServicePort of) {
+    return RunFile.SERVERS
+        .in(live.runDirectory())
+        .resolve(of.host().name() + ".files")
+        .toAbsolutePath();
+  }
+
+  /** Gives the host's next server an empty folder, in which it may write as any user. */
+  static void emptyFolder(Deployment live, ServicePort of) {
+    Path folder = folder(live, of);
+    try {
+      if (Files.exists(folder)) {
+        FileTrees.delete(folder);
+      }
+      Files.setAttribute(Files.createDirectory(folder), "unix:mode", LIKE_TMP);
+    } catch (IOException e) {
+      throw new TopologyException("cannot empty " + folder + ": " + e.getMessage(), e);
     }
   }
 

@@ -2,6 +2,7 @@ package io.quorate.ovs.server;
 
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.RequestId;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,21 +12,28 @@ import org.jspecify.annotations.Nullable;
  * @param logBytes the size of each member's packet log
  * @param save shell command that writes a server's state; null if {@code load} is
  * @param ownServers true if the user starts the servers
+ * @param mayDiffer a regular expression for the requests whose replies may differ; null for none
  */
 public record HostOptions(
     @Nullable String requestId,
     long logBytes,
     @Nullable String save,
     @Nullable String load,
-    boolean ownServers) {
+    boolean ownServers,
+    @Nullable String mayDiffer) {
 
   public static final HostOptions DEFAULT =
-      new HostOptions(null, HostSetup.LOG_BYTES_DEFAULT, null, null, false);
+      new HostOptions(null, HostSetup.LOG_BYTES_DEFAULT, null, null, false, null);
+
+  /** Reads a pattern for requests, which are bytes and have no lines. */
+  public static Pattern pattern(String mayDiffer) {
+    return Pattern.compile(mayDiffer, Pattern.DOTALL);
+  }
 
   /** Takes the request id of a workload's protocol, unless one is set. */
   public HostOptions orRequestId(@Nullable RequestId implied) {
     return requestId != null || implied == null
         ? this
-        : new HostOptions(implied.toString(), logBytes, save, load, ownServers);
+        : new HostOptions(implied.toString(), logBytes, save, load, ownServers, mayDiffer);
   }
 }

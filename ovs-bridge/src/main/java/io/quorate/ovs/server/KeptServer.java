@@ -11,6 +11,9 @@ final class KeptServer {
   /** Many servers may start at once, at normal priority. */
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
+  /** The time that a server gets between its socket for IPv6 and that for IPv4. */
+  private static final long IPV6_ONLY_NS = 10_000_000_000L;
+
   private final String host;
   private final PortSockets sockets;
 
@@ -20,6 +23,7 @@ final class KeptServer {
   private Server server;
   private boolean crashed;
   private boolean paused;
+  private long sinceIpv6Ns;
 
   KeptServer(String host, PortSockets sockets, Supplier<Server> starter) {
     this.host = host;
@@ -30,6 +34,7 @@ final class KeptServer {
 
   /** Waits for the socket, or the switch would take a slow start for another failure. */
   synchronized void awaitListening() {
+    sinceIpv6Ns = Long.MAX_VALUE;
     Wait.until(
         START_TIMEOUT,
         "the server on " + host + " is not listening",
@@ -38,7 +43,19 @@ final class KeptServer {
             throw new TopologyException(
                 "the server on %s has ended: %s".formatted(host, server.lastWords()));
           }
-          return sockets.isBound();
+          if (sockets.isBound()) {
+            return true;
+          }
+          sinceIpv6Ns =
+              sockets.hasWildcardOfIpv6()
+                  ? Math.min(sinceIpv6Ns, System.nanoTime())
+                  : Long.MAX_VALUE;
+          if (sinceIpv6Ns < System.nanoTime() - IPV6_ONLY_NS) {
+            throw new TopologyException(
+                "the server on %s takes only IPv6; let it listen on $HOST_ADDRESS or 0.0.0.0"
+                    .formatted(host));
+          }
+          return false;
         });
   }
 

@@ -11,7 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,25 +37,33 @@ public final class PortSockets implements AutoCloseable {
   private static final int QUEUES = 4;
   private static final int INODE = 9;
 
-  private record Socket(long inode, boolean hasQueue) {}
+  private record Socket(String address, long inode, boolean hasQueue, boolean isConnected) {
+    boolean isIpv6Wildcard() {
+      return address.startsWith("0".repeat(32));
+    }
+  }
 
   /** A table, and how it writes a local address that takes the service's datagrams. */
   private record Binding(FileChannel table, String address) {}
 
   private final List<FileChannel> files = new ArrayList<>();
 
-  /** In the order in which the kernel prefers them. */
+  /** Those of IPv4 come first. */
   private final List<Binding> bindings = new ArrayList<>();
 
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(8_192);
+  private final Supplier<ServerFacts> facts;
   private @Nullable FileChannel counters;
   private long known;
 
-  private PortSockets() {}
+  private PortSockets(Supplier<ServerFacts> facts) {
+    this.facts = facts;
+  }
 
   /** On a host that is gone, no socket is ever found. */
   public static PortSockets open(Deployment live, ServicePort of) {
-    PortSockets sockets = new PortSockets();
+    Path facts = ServerFacts.file(live.runDirectory(), of);
+    PortSockets sockets = new PortSockets(() -> ServerFacts.read(facts));
     Path namespace = live.hostNamespace(of.host().name());
     if (live.isShared()) {
       // Anybody may read a process's tables, but entering its namespace needs more.
@@ -62,8 +74,8 @@ public final class PortSockets implements AutoCloseable {
   }
 
   /** Looks at the namespace of this process. */
-  static PortSockets openHere(ServicePort of) {
-    return new PortSockets().open(Path.of("/proc/self/net"), of);
+  static PortSockets openHere(ServicePort of, Supplier<ServerFacts> facts) {
+    return new PortSockets(facts).open(Path.of("/proc/self/net"), of);
   }
 
   private PortSockets open(Path tables, ServicePort of) {
@@ -79,6 +91,7 @@ public final class PortSockets implements AutoCloseable {
     }
     if (six != null) {
       bindings.add(new Binding(six, any + any + word(0xffff) + own + port));
+      bindings.add(new Binding(six, any + any + word(0xffff) + any + port));
       bindings.add(new Binding(six, any.repeat(4) + port));
     }
     return this;
@@ -106,53 +119,96 @@ public final class PortSockets implements AutoCloseable {
   /** Of several sockets that share the port, one stands for all as long as it exists. */
   public HostKeeper.Look look() {
     try {
+      ServerFacts facts = this.facts.get();
       List<Socket> sockets = sockets();
-      if (sockets.stream().noneMatch(each -> each.inode() == known)) {
-        known = sockets.stream().mapToLong(Socket::inode).min().orElse(0);
+      List<Long> listening = listening(sockets, facts);
+      if (known != 0 && !listening.contains(known)) {
+        // A socket that closes between the reads of two pages hides another one.
+        sockets = sockets();
+        listening = listening(sockets, facts);
       }
-      return new HostKeeper.Look(known, sockets.stream().anyMatch(Socket::hasQueue), received());
+      if (!listening.contains(known)) {
+        known = listening.stream().min(Long::compare).orElse(0L);
+      }
+      String counts = counters == null ? "" : read(counters);
+      int restarts = facts.restartsByNow();
+      return new HostKeeper.Look(
+          known == 0 ? 0 : known + ((long) restarts << Integer.SIZE),
+          sockets.stream().anyMatch(Socket::hasQueue),
+          counter(counts, "Udp", "InDatagrams"),
+          counter(counts, "Udp", "OutDatagrams"),
+          counter(counts, "Icmp", "InEchoReps"),
+          sockets.stream().anyMatch(Socket::isConnected),
+          facts.sockets().contains(known) && !facts.survivorsByNow(restarts).isEmpty(),
+          restarts == facts.restarts() && facts.sockets().contains(known) ? facts.keptFile() : "");
     } catch (IOException hostIsGone) {
-      return new HostKeeper.Look(0, false, 0);
+      return HostKeeper.Look.NONE;
     }
   }
 
+  /** The sockets that get the datagrams of a new client. */
+  private static List<Long> listening(List<Socket> sockets, ServerFacts facts) {
+    return sockets.stream()
+        .filter(each -> !each.isConnected())
+        .filter(each -> !each.isIpv6Wildcard() || facts.dualStack().contains(each.inode()))
+        .map(Socket::inode)
+        .toList();
+  }
+
+  /** The sockets that may take the service's datagrams, and are not connected. */
+  Set<Long> listeningInodes() {
+    return unconnected().map(Socket::inode).collect(Collectors.toSet());
+  }
+
+  boolean hasWildcardOfIpv6() {
+    return unconnected().anyMatch(Socket::isIpv6Wildcard);
+  }
+
+  private Stream<Socket> unconnected() {
+    try {
+      return sockets().stream().filter(each -> !each.isConnected());
+    } catch (IOException hostIsGone) {
+      return Stream.empty();
+    }
+  }
+
+  /** The table of IPv6 is read only if that of IPv4 has none. */
   private List<Socket> sockets() throws IOException {
+    List<Socket> found = new ArrayList<>();
     FileChannel table = null;
     String text = "";
     for (Binding binding : bindings) {
       if (!binding.table().equals(table)) {
+        if (found.stream().anyMatch(each -> !each.isConnected())) {
+          break;
+        }
         table = binding.table();
         text = read(table);
       }
-      List<Socket> found = sockets(text, binding.address());
-      if (!found.isEmpty()) {
-        return found;
-      }
-    }
-    return List.of();
-  }
-
-  /** A connected socket is left out, because it serves one peer only. */
-  private static List<Socket> sockets(String table, String address) {
-    List<Socket> found = new ArrayList<>();
-    for (String line : table.lines().filter(each -> each.contains(address)).toList()) {
-      String[] fields = BLANKS.split(line.strip(), -1);
-      if (fields[LOCAL].equals(address) && fields[REMOTE].endsWith(":0000")) {
-        found.add(new Socket(Long.parseLong(fields[INODE]), !fields[QUEUES].endsWith(":00000000")));
-      }
+      addSockets(text, binding.address(), found);
     }
     return found;
   }
 
-  /** The first number in the second line that begins with {@code Udp:}. */
-  private long received() throws IOException {
-    String text = counters == null ? "" : read(counters);
-    int line = text.lastIndexOf("\nUdp: ");
-    if (line < 0) {
-      return 0;
+  private static void addSockets(String table, String address, List<Socket> found) {
+    for (String line : table.lines().filter(each -> each.contains(address)).toList()) {
+      String[] fields = BLANKS.split(line.strip(), -1);
+      if (fields[LOCAL].equals(address)) {
+        found.add(
+            new Socket(
+                address,
+                Long.parseLong(fields[INODE]),
+                !fields[QUEUES].endsWith(":00000000"),
+                !fields[REMOTE].endsWith(":0000")));
+      }
     }
-    int from = line + "\nUdp: ".length();
-    return Long.parseLong(text, from, text.indexOf(' ', from), 10);
+  }
+
+  /** A protocol has a line of names, and then one of numbers; 0 if the counter is not there. */
+  private static long counter(String counts, String protocol, String name) {
+    List<String> lines = counts.lines().filter(each -> each.startsWith(protocol + ": ")).toList();
+    int column = lines.size() < 2 ? -1 : List.of(lines.getFirst().split(" ", -1)).indexOf(name);
+    return column < 0 ? 0 : Long.parseLong(lines.get(1).split(" ", -1)[column]);
   }
 
   /** Avoids the read that finds the end, for which the kernel would walk all its sockets again. */

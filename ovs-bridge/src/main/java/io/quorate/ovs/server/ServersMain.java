@@ -8,7 +8,9 @@ import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +25,11 @@ public final class ServersMain {
 
   private static final long FLUSH_MS = 100;
 
+  /** The pauses of the {@link ServerWatch}es, while some server is new and otherwise. */
+  private static final long CLOSE_WATCH_MS = 20;
+
+  private static final long WATCH_MS = 250;
+
   /** {@code server} is null if the user starts it; {@code loaded} begins its log anew. */
   private record Served(
       ServicePort port, @Nullable KeptServer server, DatagramLog log, Runnable loaded) {}
@@ -31,6 +38,7 @@ public final class ServersMain {
   private final HostOptions options;
   private final StateCommands states;
   private final Map<String, Served> hosts = new LinkedHashMap<>();
+  private final List<ServerWatch> watches = new ArrayList<>();
   private final Map<String, Lock> turns = new ConcurrentHashMap<>();
 
   /** {@code asSwitch} runs work with the file permissions of the switch processes. */
@@ -49,6 +57,9 @@ public final class ServersMain {
     for (ServicePort port : ServicePort.here(live)) {
       hosts.put(port.host().name(), serve(port, command, application));
     }
+    if (!watches.isEmpty()) {
+      Thread.ofPlatform().daemon().name("watch").start(this::watch);
+    }
     hosts.values().stream()
         .map(Served::server)
         .filter(Objects::nonNull)
@@ -62,6 +73,13 @@ public final class ServersMain {
     while (true) {
       Wait.sleep(FLUSH_MS);
       hosts.values().forEach(each -> each.log().flush());
+    }
+  }
+
+  private void watch() {
+    while (true) {
+      long young = watches.stream().filter(ServerWatch::update).count();
+      Wait.sleep(young > 0 ? CLOSE_WATCH_MS : WATCH_MS);
     }
   }
 
@@ -87,10 +105,14 @@ public final class ServersMain {
       return new Served(port, keep(port, builtIn), log, () -> log.clear(true));
     }
     HostTap tap = new HostTap(namespace, port, log);
+    ServerWatch watch = new ServerWatch(live, port);
+    watches.add(watch);
     Supplier<Server> external =
         () -> {
           tap.clear(false);
-          return new HostCommand(live, port, "exec " + command, Map.of());
+          watch.beforeStart();
+          HostCommand.emptyFolder(live, port);
+          return new HostCommand(live, port, String.valueOf(command), Map.of());
         };
     return new Served(
         port, command == null ? null : keep(port, external), log, () -> tap.clear(true));

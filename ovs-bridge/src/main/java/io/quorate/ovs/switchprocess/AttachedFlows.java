@@ -8,6 +8,7 @@ import io.quorate.fabric.flow.Field;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Group;
 import io.quorate.fabric.flow.Match;
+import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.ovs.openflow.Detours;
@@ -96,7 +97,7 @@ final class AttachedFlows {
         Match narrow = match.with(Field.ETH_TYPE, type.code());
         all.add(moved(flow, narrow, flow.actions(), PRIORITY));
       }
-    } else if (!flow.actions().isEmpty() && !isPing(match)) {
+    } else if (!flow.actions().isEmpty() && !isPing(match) && !isFromOtherPort(match)) {
       all.add(moved(flow, match, flow.actions(), PRIORITY));
     }
   }
@@ -104,6 +105,11 @@ final class AttachedFlows {
   /** Pings from hosts are left to the owner's flows. */
   private boolean isPing(Match match) {
     return is(match, Field.IP_PROTO, ICMP) && hostPorts.contains((int) match.value(Field.IN_PORT));
+  }
+
+  /** So is a service host's UDP from other ports than the service's. */
+  private static boolean isFromOtherPort(Match match) {
+    return is(match, Field.IP_PROTO, Ipv4.PROTOCOL_UDP) && !match.has(Field.TP_SRC);
   }
 
   private static boolean is(Match match, Field field, long value) {

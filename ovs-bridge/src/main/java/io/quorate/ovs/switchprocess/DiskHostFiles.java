@@ -87,12 +87,17 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
 
   @Override
   public boolean append(String name, byte[] bytes) {
+    return write(name, size(name), bytes);
+  }
+
+  @Override
+  public boolean write(String name, long at, byte[] bytes) {
     long before = size(name);
     try {
       Open file = open(name);
-      ByteBuffer rest = ByteBuffer.wrap(bytes);
-      while (rest.hasRemaining()) {
-        file.size += file.channel.write(rest, file.size);
+      for (ByteBuffer rest = ByteBuffer.wrap(bytes); rest.hasRemaining(); ) {
+        var _ = file.channel.write(rest, at + rest.position());
+        file.size = Math.max(file.size, at + rest.position());
       }
       return true;
     } catch (IOException noRoom) {

@@ -47,6 +47,7 @@ final class HostNotebook {
 
   void note(HostEvent event) {
     logger.accept(event.text());
+    event.dump().forEach(logger);
     notes = notes.with(System.nanoTime(), event);
     hasNews = true;
   }

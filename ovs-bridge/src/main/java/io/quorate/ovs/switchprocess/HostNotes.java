@@ -10,6 +10,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,17 +31,37 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
   private static final int EVENTS_MAX = 100;
 
   private static final int TEXT_CHARS_MAX = 240;
+  private static final int DUMPS_MAX = 8;
 
   private static final String DIFFERING = ProgramCounters.Reason.DIFFERING_REPLIES.meaning();
 
   /** A {@link HostEvent} at a time of the machine's monotonic clock. */
-  public record Event(long timeNs, HostEvent.Kind kind, String host, String text) {
+  public record Event(
+      long timeNs, HostEvent.Kind kind, String host, String text, List<String> dump) {
+
+    public Event {
+      dump = Objects.requireNonNullElse(dump, List.of()); // Older files lack it.
+    }
+
+    public Event(long timeNs, HostEvent.Kind kind, String host, String text) {
+      this(timeNs, kind, host, text, List.of());
+    }
 
     /** True if it is a violation, unless a fault explains it. */
     public boolean isFinding() {
       return switch (kind) {
-        case CONTRADICTED, SPLIT, RESTARTED -> true;
-        case VARIED, SILENT, MISSED, NEEDS_HELP, SAVED, BACK -> false;
+        case CONTRADICTED, UNPROVEN, SPLIT, RESTARTED -> true;
+        case KEPT_OUT,
+            UNCHECKED,
+            LOG_FULL,
+            OTHER_PORT,
+            VARIED,
+            SILENT,
+            MISSED,
+            NEEDS_HELP,
+            SAVED,
+            BACK ->
+            false;
       };
     }
 
@@ -62,7 +83,14 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
     String text = event.text();
     text = text.length() > TEXT_CHARS_MAX ? text.substring(0, TEXT_CHARS_MAX) + "..." : text;
     List<Event> all = new ArrayList<>(events);
-    all.add(new Event(timeNs, event.kind(), event.host(), text));
+    all.add(new Event(timeNs, event.kind(), event.host(), text, event.dump()));
+    List<Event> dumps = all.stream().filter(each -> !each.dump().isEmpty()).toList();
+    if (dumps.size() > DUMPS_MAX) {
+      Event oldest = dumps.getFirst();
+      all.set(
+          all.indexOf(oldest),
+          new Event(oldest.timeNs(), oldest.kind(), oldest.host(), oldest.text()));
+    }
     if (all.size() > EVENTS_MAX) {
       all.remove(leastNeeded(all));
     }
@@ -87,7 +115,11 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
             .map(
                 each ->
                     new Event(
-                        clock.applyAsLong(each.timeNs()), each.kind(), each.host(), each.text()))
+                        clock.applyAsLong(each.timeNs()),
+                        each.kind(),
+                        each.host(),
+                        each.text(),
+                        each.dump()))
             .toList(),
         counts);
   }
@@ -110,7 +142,10 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
   public List<String> describe(List<HostStatus> hosts) {
     List<String> lines = new ArrayList<>();
     for (HostStatus host : hosts) {
-      Optional<Event> gravest = troubles(host.name()).min(Comparator.comparing(Event::kind));
+      Optional<Event> gravest =
+          troubles(host.name())
+              .filter(each -> each.kind() != HostEvent.Kind.KEPT_OUT)
+              .min(Comparator.comparing(Event::kind));
       boolean counts = host.state() == HostStatus.State.IN_STEP;
       if (gravest.isPresent() || !(counts || host.state() == HostStatus.State.NOT_SERVED)) {
         String now = counts ? "in step again" : host.state().words();
@@ -123,6 +158,9 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
                 .orElse("");
         lines.add(host.name() + " is " + now + why + before);
       }
+      if (host.state() == HostStatus.State.KEPT_OUT) {
+        latest(host.name(), HostEvent.Kind.KEPT_OUT).ifPresent(each -> add(each, lines));
+      }
     }
     if (differing() > 0) {
       lines.add(differing() + " " + DIFFERING);
@@ -130,10 +168,21 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
     Set<HostEvent.Kind> told = EnumSet.noneOf(HostEvent.Kind.class);
     for (Event each : troubles("").toList()) {
       if (told.add(each.kind())) {
-        lines.add(each.text());
+        add(
+            each.kind() == HostEvent.Kind.LOG_FULL ? latest("", each.kind()).orElse(each) : each,
+            lines);
       }
     }
     return lines;
+  }
+
+  private static void add(Event event, List<String> lines) {
+    lines.add(event.text());
+    event.dump().forEach(each -> lines.add("  " + each));
+  }
+
+  private Optional<Event> latest(String host, HostEvent.Kind kind) {
+    return troubles(host).filter(each -> each.kind() == kind).reduce((_, later) -> later);
   }
 
   private Stream<Event> troubles(String host) {

@@ -54,11 +54,16 @@ record InstanceFactory(
   private LiveInstance.Hosts hosts(int serviceIndex) {
     HostOptions wanted = options.hosts();
     String requestId = wanted.requestId();
+    String mayDiffer = wanted.mayDiffer();
     DiskHostFiles disk = new DiskHostFiles(files.hosts(serviceIndex));
     LiveKeeper keeper = new LiveKeeper(files.runDirectory(), wanted, sockets, disk, loop);
     return new LiveInstance.Hosts(
         new HostSetup(
-            wanted.logBytes(), requestId == null ? null : RequestId.parse(requestId), disk, keeper),
+            wanted.logBytes(),
+            requestId == null ? null : RequestId.parse(requestId),
+            mayDiffer == null ? null : HostOptions.pattern(mayDiffer),
+            disk,
+            keeper),
         keeper,
         new HostNotebook(files.hostNotes(serviceIndex), logger));
   }

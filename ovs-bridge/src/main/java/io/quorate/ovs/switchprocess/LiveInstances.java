@@ -1,5 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchcontrol.TickClock;
 import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Configuration;
@@ -10,6 +11,7 @@ import io.quorate.paxos.wire.ConfigurationBytes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,9 +120,10 @@ final class LiveInstances {
     return instance(serviceIndex).notes();
   }
 
-  void resync(String host) {
+  /** {@code command} returns false for an instance that lacks the host. */
+  void command(String host, BiPredicate<SwitchInstance, String> command) {
     for (LiveInstance instance : instances) {
-      if (instance.logic().resync(host)) {
+      if (command.test(instance.logic(), host)) {
         return;
       }
     }

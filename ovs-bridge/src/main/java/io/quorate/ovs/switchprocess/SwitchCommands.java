@@ -1,5 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.net.socket.ControlSocket;
 import java.util.function.Supplier;
 
@@ -19,7 +20,8 @@ record SwitchCommands(
       case SwitchRequest.Notes(int serviceIndex) -> {
         return instances.notes(serviceIndex);
       }
-      case SwitchRequest.Resync(String host) -> instances.resync(host);
+      case SwitchRequest.Resync(String host) -> instances.command(host, SwitchInstance::resync);
+      case SwitchRequest.Trust(String host) -> instances.command(host, SwitchInstance::trust);
       case SwitchRequest.HandOver(String to) -> instances.handOver(to);
       case SwitchRequest.Notice() -> notice.run();
       case SwitchRequest.SaveCounts() -> cache.saveCounts();

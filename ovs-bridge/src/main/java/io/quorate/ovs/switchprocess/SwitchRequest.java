@@ -16,6 +16,9 @@ public sealed interface SwitchRequest {
   /** Restarts a service host of this switch and feeds it again. */
   record Resync(String host) implements SwitchRequest {}
 
+  /** Lets a service host of this switch count, whatever it has answered. */
+  record Trust(String host) implements SwitchRequest {}
+
   /** Each leader in this process hands over to the member at that switch. */
   record HandOver(String to) implements SwitchRequest {}
 

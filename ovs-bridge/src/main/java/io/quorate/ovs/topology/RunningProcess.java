@@ -98,11 +98,20 @@ public record RunningProcess(String name, long pid, long startTicks) {
 
   /** The processes of a session in a network namespace, which guards against a reused id. */
   public static List<RunningProcess> ofSession(long session, Path namespace) {
+    return in(namespace).stream()
+        .filter(each -> field(each.pid, SESSION) == session)
+        .map(each -> new RunningProcess(read(each.pid, "comm").strip(), each.pid, each.startTicks))
+        .toList();
+  }
+
+  /** The processes in a network namespace. */
+  public static List<RunningProcess> in(Path namespace) {
     try {
       Set<Long> number = Set.of((Long) Files.getAttribute(namespace, "unix:ino"));
       return pids().stream()
-          .filter(pid -> field(pid, SESSION) == session && isIn(pid, number))
-          .map(pid -> of(read(pid, "comm").strip(), pid))
+          .filter(pid -> isIn(pid, number))
+          .map(pid -> of("", pid))
+          .filter(each -> each.startTicks >= 0)
           .toList();
     } catch (IOException namespaceIsGone) {
       return List.of();

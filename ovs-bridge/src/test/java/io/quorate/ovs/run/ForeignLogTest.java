@@ -56,7 +56,7 @@ final class ForeignLogTest implements InstanceOutput, HostKeeper {
   private final Queue<Consumer<Look>> looks = new ArrayDeque<>();
   private int emitted;
   private final HostSetup hosts =
-      new HostSetup(HostSetup.LOG_BYTES_MIN, null, new MemoryFiles(), this);
+      new HostSetup(HostSetup.LOG_BYTES_MIN, null, null, new MemoryFiles(), this);
   private int handedOver;
 
   @TempDir private Path folder;
@@ -107,7 +107,7 @@ final class ForeignLogTest implements InstanceOutput, HostKeeper {
       // An empty server is looked at first, and then fed.
       machine.instance().pump();
       while (!looks.isEmpty()) {
-        looks.remove().accept(new Look(1, false, 0));
+        looks.remove().accept(new Look(1, false, 0, 0, 0, false, false, ""));
       }
       machine.instance().pump();
     }

@@ -68,7 +68,7 @@ final class ServiceHostsLiveTest {
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
     HostOptions hosts =
-        new HostOptions("memcached", HostSetup.LOG_BYTES_DEFAULT, null, null, false);
+        new HostOptions("memcached", HostSetup.LOG_BYTES_DEFAULT, null, null, false, null);
     standing = fabric(folder, FABRIC.formatted("", "h3"), hosts);
     client = client(standing);
   }
@@ -208,6 +208,8 @@ final class ServiceHostsLiveTest {
   @Test
   void aHostThatWasChangedByHandIsOutvotedNamedAndRepaired() throws IOException {
     client.ask(MemcachedClient.set("colour", "red"));
+    // Once other tests have restarted h1 and h2, an original h3 would overrule them.
+    bringsBack(standing, "h3", () -> standing.processes.tell("S3", new SwitchRequest.Resync("h3")));
     awaitInStep(standing);
     askDirectly(standing, "h3", MemcachedClient.set("colour", "blue"));
 
@@ -278,7 +280,7 @@ final class ServiceHostsLiveTest {
   @Tag("long")
   @Test
   void aHistoryLongerThanTheLogComesFromASavedState(@TempDir Path folder) throws IOException {
-    HostOptions hosts = new HostOptions(null, HostSetup.LOG_BYTES_MIN, SAVE, LOAD, false);
+    HostOptions hosts = new HostOptions(null, HostSetup.LOG_BYTES_MIN, SAVE, LOAD, false, null);
     try (TestFabric racks = fabric(folder, FABRIC.formatted("", "h3"), hosts);
         MemcachedClient writer = client(racks)) {
       writer.ask(MemcachedClient.set("saved", "0"));

@@ -1,13 +1,16 @@
 package io.quorate.ovs.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostKeeper;
+import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.ReservedPorts;
 import io.quorate.ovs.run.TestFabric;
+import io.quorate.ovs.topology.RunningProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,9 +33,13 @@ final class PortSocketsTest {
 
   private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
 
-  private static PortSockets sockets(int port) {
+  private ServerFacts facts = ServerFacts.NONE;
+
+  private PortSockets sockets(int port) {
     Host some = FabricFile.read(TestFabric.SHIPPED.resolve("wan-three.yaml")).hosts().getFirst();
-    return PortSockets.openHere(new ServicePort(some, port));
+    int loopback = Ipv4Address.parse(LOOPBACK.getHostAddress());
+    Host here = new Host("h1", some.role(), "S1", loopback, 1, 0, 8, 0, List.of(), List.of());
+    return PortSockets.openHere(new ServicePort(here, port), () -> facts);
   }
 
   private static DatagramChannel shared(int port) throws IOException {
@@ -48,6 +55,9 @@ final class PortSocketsTest {
     try (DatagramChannel server = dualStack ? DatagramChannel.open().bind(null) : shared(0);
         PortSockets sockets = sockets(server.socket().getLocalPort());
         DatagramChannel client = DatagramChannel.open()) {
+      facts =
+          new ServerFacts(
+              0, List.of(), List.of(), List.of(), List.copyOf(sockets.listeningInodes()), "");
       HostKeeper.Look idle = sockets.look();
       assertThat(idle.socket()).isNotZero();
       assertThat(idle.hasQueue()).isFalse();
@@ -61,6 +71,49 @@ final class PortSocketsTest {
       assertThat(read.socket()).isEqualTo(idle.socket());
       assertThat(read.hasQueue()).isFalse();
       assertThat(read.received()).isGreaterThan(idle.received());
+    }
+  }
+
+  @Test
+  void aSocketAtTheWildcardOfIpv6CountsOnlyIfItIsKnownToTakeIpv4() throws IOException {
+    try (DatagramChannel server = DatagramChannel.open().bind(null);
+        PortSockets sockets = sockets(server.socket().getLocalPort())) {
+      assumeTrue(sockets.hasWildcardOfIpv6(), "this machine has no IPv6");
+
+      assertThat(sockets.isBound()).isFalse();
+    }
+  }
+
+  @Test
+  void aConnectedSocketHasAQueueButDoesNotListen() throws IOException {
+    try (DatagramChannel server = shared(0);
+        PortSockets sockets = sockets(server.socket().getLocalPort());
+        DatagramChannel client = shared(0)) {
+      InetSocketAddress address = new InetSocketAddress(LOOPBACK, server.socket().getLocalPort());
+      long listening = sockets.look().socket();
+      try (DatagramChannel own = shared(address.getPort())) {
+        own.connect(new InetSocketAddress(LOOPBACK, client.socket().getLocalPort()));
+        client.send(ByteBuffer.allocate(1), address);
+
+        Patience.until("nothing is queued", () -> sockets.look().hasQueue());
+        assertThat(sockets.look().isConnected()).isTrue();
+        assertThat(sockets.listeningInodes()).containsExactly(listening);
+      }
+    }
+  }
+
+  @Test
+  void theEndOfAProcessThatHeldTheSocketIsAnotherServer() throws IOException {
+    try (DatagramChannel server = shared(0);
+        PortSockets sockets = sockets(server.socket().getLocalPort())) {
+      long before = sockets.look().socket();
+      RunningProcess ended = new RunningProcess("", ProcessHandle.current().pid(), 1);
+
+      facts = new ServerFacts(0, List.of(), List.of(ended), List.of(), List.of(), "");
+      long after = sockets.look().socket();
+      facts = new ServerFacts(1, List.of(), List.of(), List.of(), List.of(), "");
+
+      assertThat(after).isNotIn(0L, before).isEqualTo(sockets.look().socket());
     }
   }
 

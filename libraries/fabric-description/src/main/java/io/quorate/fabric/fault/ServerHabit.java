@@ -38,7 +38,33 @@ public enum ServerHabit {
   GREETING,
 
   /** Each reply ends with a datagram that has its first two words, which hold the request's id. */
-  TRAILER;
+  TRAILER,
+
+  /** A few replies come most of a second late, while the server goes on. */
+  LATE,
+
+  /** The socket outlives a server that crashes, and the next server reads what waits in it. */
+  KEPT_SOCKET,
+
+  /** Each client has a connected socket, and the server reads the latest datagram first. */
+  CONNECTED,
+
+  /** A server commits together the requests that wait for it, so they must not wait needlessly. */
+  BATCHES,
+
+  /** A server refuses requests that are older than itself, as if their signatures had expired. */
+  CLOCK,
+
+  /** Each reply has a further datagram, which now and then has a random bit. */
+  RANDOM,
+
+  /** A server that restarts has the state of the one before it. */
+  KEPT_FILES;
+
+  /** True if a server with this habit may fail to repeat its replies, and is then kept out. */
+  public boolean breaksConditions() {
+    return this == CLOCK || this == RANDOM || this == KEPT_FILES;
+  }
 
   /** The habit's name in a fault file. */
   public String word() {

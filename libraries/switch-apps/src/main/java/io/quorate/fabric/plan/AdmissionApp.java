@@ -101,6 +101,8 @@ final class AdmissionApp extends PaxosApp {
         admit(own, 200, in + ",udp,tp_src=" + service.udpPort(), run(Programs.ON_REPLY), onward);
         // Flows see no ports in fragments, not even in the first.
         admit(own, 210, in + ",udp,nw_frag=yes", run(Programs.ON_REPLY), onward);
+        // What comes from another port is only counted and named.
+        admit(own, 190, in + ",udp", run(Programs.ON_REPLY));
       }
     } else if (service.delivery() == Service.Delivery.PACKETS) {
       admit(

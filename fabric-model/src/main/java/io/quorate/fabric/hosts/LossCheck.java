@@ -1,0 +1,51 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.packet.Icmp;
+
+/**
+ * Tells whether requests that a host lacks are lost, or only late. It sends a probe after them on
+ * the same way: an ICMP echo reply, which the host's kernel counts and does not answer.
+ */
+final class LossCheck {
+
+  private final Site site;
+  private final Host host;
+
+  /** The host's count of probes before the first one that followed the requests; else -1. */
+  private long before = -1;
+
+  /** True if an earlier look has already shown the probe. */
+  private boolean hasArrived;
+
+  LossCheck(Site site, Host host) {
+    this.site = site;
+    this.host = host;
+  }
+
+  /** Call when a request is sent, or a look does not miss any. */
+  void reset() {
+    before = -1;
+    hasArrived = false;
+  }
+
+  /**
+   * Takes a look that misses requests. They are lost if two such looks have shown the probe, since
+   * one look does not read all of the kernel's figures at the same moment.
+   */
+  boolean isLost(HostKeeper.Look look) {
+    if (before >= 0 && look.probes() > before) {
+      boolean isSecond = hasArrived;
+      hasArrived = true;
+      return isSecond;
+    }
+    before = look.probes();
+    Service service = site.fabric.service();
+    byte[] probe =
+        Icmp.echoRequest(host.mac(), service.mac(), service.ipv4(), host.ipv4(), 1, 0, new byte[0]);
+    Icmp.setType(probe, Icmp.at(probe), Icmp.ECHO_REPLY);
+    var _ = site.output.toHost(host, probe); // The next look sends another.
+    return false;
+  }
+}

@@ -1,0 +1,208 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.hosts.HostOutput.Count;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that a host which gets old requests gives the replies that clients got for them, and lets
+ * only those requests overlap that overlapped then.
+ *
+ * <p>A reply that does not come is a failure, unless the host's kernel has sent more datagrams than
+ * have arrived: the link has then lost it.
+ */
+final class Proof {
+
+  /**
+   * A host has not repeated a reply; {@code sent} is its wrong datagram, or null if it has none.
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  record Failure(Request request, byte @Nullable [] sent) {
+    String describe() {
+      return (sent == null ? "did not answer %s as before" : "answered %s otherwise than before")
+              .formatted(request.describe())
+          + ", as if its server were not deterministic";
+    }
+  }
+
+  private static final int EXPECTED_MAX = 1 << 10;
+
+  private static final class Expected {
+    final ReplyDigest digest;
+    boolean hasFirst;
+    boolean isExcused;
+    byte @Nullable [] suspect;
+
+    Expected(ReplyDigest digest) {
+      this.digest = digest;
+    }
+  }
+
+  private final Site site;
+  private final ReplyDigests digests;
+  private DigestFetch fetch;
+
+  /** The requests whose replies are still to be checked, oldest first. */
+  private final LinkedHashMap<SentRequest, Expected> expected = new LinkedHashMap<>();
+
+  /** The number of the last request to check. */
+  private long last;
+
+  private boolean isWaived;
+
+  /** The host's datagrams that are known not to have come, and that excuse nothing more. */
+  private long lost = Long.MAX_VALUE;
+
+  Proof(Site site, ReplyDigests digests) {
+    this.site = site;
+    this.digests = digests;
+    this.fetch = new DigestFetch(site);
+  }
+
+  /** Checks the replies to the requests up to this one too. */
+  void extendTo(long number) {
+    last = Math.max(last, number);
+  }
+
+  boolean covers(long number) {
+    return number <= last;
+  }
+
+  /** While this is on, requests are still paced, but no reply is wrong. */
+  void waive(boolean on) {
+    isWaived = on;
+  }
+
+  void forget() {
+    expected.clear();
+    last = 0;
+    fetch = new DigestFetch(site);
+  }
+
+  void received(int node, Note.DigestsPart part) {
+    fetch.received(node, part);
+  }
+
+  /**
+   * Returns the present time if this request may be sent, and otherwise when to ask again, unless a
+   * reply or a look comes first.
+   *
+   * @param insists as in {@link DigestFetch#knownNs}
+   */
+  long allowsNs(long number, boolean insists) {
+    for (Map.Entry<SentRequest, Expected> each : expected.entrySet()) {
+      SentRequest earlier = each.getKey();
+      if (earlier.isAwaited
+          && number - earlier.request.number() > overlap(each.getValue().digest)) {
+        return Long.MAX_VALUE;
+      }
+    }
+    if (expected.size() == EXPECTED_MAX) {
+      return Long.MAX_VALUE;
+    }
+    return covers(number) ? fetch.knownNs(number, last, insists && !isWaived) : site.nowNs();
+  }
+
+  private static int overlap(ReplyDigest digest) {
+    return digest.overlap() == ReplyDigest.OVERLAP_UNKNOWN ? 0 : digest.overlap();
+  }
+
+  void sent(SentRequest sent) {
+    long number = sent.request.number();
+    ReplyDigest digest = covers(number) ? digests.of(number) : ReplyDigest.NONE;
+    if (digest.source() != ReplyDigest.Source.NOBODY) {
+      expected.put(sent, new Expected(digest));
+      sent.isAwaited = !digest.isLate() || overlap(digest) == 0;
+    }
+  }
+
+  /** The request was lost, and will be sent again. */
+  void unsent(SentRequest sent) {
+    expected.remove(sent);
+  }
+
+  /** Takes a datagram that {@code sent} has counted. */
+  void replied(SentRequest sent, byte[] datagram) {
+    Expected reply = expected.isEmpty() ? null : expected.get(sent);
+    if (reply == null) {
+      return;
+    }
+    ReplyDigest digest = reply.digest;
+    reply.hasFirst |= ReplyDigest.hash(datagram) == digest.first();
+    // The digest may be of a reply that lacked a datagram, so only an equal count can differ.
+    boolean isRight = sent.datagrams > digest.datagrams() || sent.sum == digest.sum();
+    if (sent.datagrams >= digest.datagrams()
+        && (!isChecked(sent, reply) || (reply.hasFirst && isRight))) {
+      expected.remove(sent);
+      sent.isAwaited = false;
+      sent.isComplete = true;
+    } else if (reply.suspect == null || reply.hasFirst) {
+      reply.suspect = datagram;
+    }
+  }
+
+  private boolean isChecked(SentRequest sent, Expected reply) {
+    return reply.digest.isBinding() && !isWaived && !site.mayDiffer(sent.request);
+  }
+
+  /** True while the reply to this request, or to an earlier one, is still to be checked. */
+  boolean isOpenAt(long offset) {
+    return !expected.isEmpty() && expected.firstEntry().getKey().request.offset() <= offset;
+  }
+
+  /** At most so many datagrams are missing. Some that were taken for lost may have come late. */
+  void lostAtMost(long unseen) {
+    lost = lost == Long.MAX_VALUE ? lost : Math.min(lost, unseen);
+  }
+
+  /**
+   * Ends the waits that are over, and returns the first failure, if any.
+   *
+   * @param unseen how many more datagrams the host has ever sent than have arrived
+   * @param read the offset below which the server has read all requests
+   * @param isQuiet true if no datagram can be under way
+   */
+  @Nullable Failure looked(long unseen, long askedNs, long read, boolean isQuiet) {
+    if (expected.isEmpty()) {
+      lost = isQuiet || lost == Long.MAX_VALUE ? unseen : lost;
+      return null;
+    }
+    long excuses = unseen - lost - expected.values().stream().filter(e -> e.isExcused).count();
+    for (Iterator<Map.Entry<SentRequest, Expected>> all = expected.entrySet().iterator();
+        all.hasNext(); ) {
+      Map.Entry<SentRequest, Expected> each = all.next();
+      SentRequest sent = each.getKey();
+      Expected reply = each.getValue();
+      if (sent.request.offset() >= read) {
+        break;
+      }
+      boolean isShort = sent.datagrams < reply.digest.datagrams();
+      if (!reply.isExcused && (isShort || sent.isUnsure) && excuses-- > 0) {
+        reply.isExcused = true;
+        sent.isAwaited = false;
+      }
+      if (askedNs - sent.activeNs < waitNs(sent, reply)) {
+        continue;
+      }
+      boolean isForgiven =
+          isShort && reply.digest.isLate() && (reply.hasFirst || sent.datagrams == 0);
+      if (isChecked(sent, reply) && !reply.isExcused && !isForgiven) {
+        return new Failure(sent.request, reply.suspect);
+      }
+      site.output.count(Count.UNCHECKED_REPLY);
+      lost += reply.isExcused ? 1 : 0;
+      sent.isAwaited = false;
+      all.remove();
+    }
+    return null;
+  }
+
+  private long waitNs(SentRequest sent, Expected reply) {
+    boolean hasAnswered = reply.hasFirst || (sent.datagrams > 0 && !sent.isUnsure);
+    return hasAnswered || reply.isExcused || !isChecked(sent, reply)
+        ? site.patienceNs
+        : site.lateNs;
+  }
+}

@@ -1,0 +1,222 @@
+package io.quorate.fabric.run;
+
+import io.quorate.fabric.app.UdpService;
+import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.fault.ServerHabit;
+import io.quorate.fabric.invariant.RightAnswers;
+import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.server.DuplicateRequestCache;
+import io.quorate.fabric.sim.ServedPort;
+import io.quorate.fabric.sim.Simulator;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link ServerHabit}s of one service that depend on a server's host, its start or the time.
+ */
+final class HabitsOfHosts {
+
+  /** A signature is valid for so long. */
+  private static final long VALID_NS = 20_000_000;
+
+  private static final long LATE_NS = 600_000_000;
+  private static final int LATE_ONE_IN = 256;
+  private static final int RANDOM_ONE_IN = 64;
+
+  /** A few requests may overlap anew, whose replies no switch has remembered. */
+  private static final int OVERLAPS_MAX = 100;
+
+  /** A few may be refused unnoticed, for the same reason. */
+  private static final int REFUSALS_MAX = 20;
+
+  private final Simulator simulator;
+  private final Set<ServerHabit> habits;
+  private final SeededRandom random;
+  private final IntSupplier ordered;
+  private final ViolationSink report;
+
+  /** By the hash of a request, when any server first had it. */
+  private final Map<Integer, Long> firstNs = new TreeMap<>();
+
+  /** By host, the requests that its present server has refused. */
+  private final Map<String, Integer> refusals = new TreeMap<>();
+
+  /** By index, the requests that some host's first server has had, and that overlapped one. */
+  private final BitSet arrived = new BitSet();
+
+  private final BitSet waited = new BitSet();
+
+  /** {@code ordered} counts the requests that Paxos has ordered. */
+  HabitsOfHosts(
+      Simulator simulator,
+      Set<ServerHabit> habits,
+      long seed,
+      IntSupplier ordered,
+      ViolationSink report) {
+    this.ordered = ordered;
+    this.simulator = simulator;
+    this.habits = habits;
+    this.random = new SeededRandom(seed).split("habits");
+    this.report = report;
+  }
+
+  /** The service of a server that starts now. */
+  UdpService started(String host, UdpService service) {
+    refusals.remove(host);
+    boolean hasClock = habits.contains(ServerHabit.CLOCK);
+    if (!hasClock && !habits.contains(ServerHabit.RANDOM)) {
+      return service;
+    }
+    long startNs = simulator.nowNs();
+    return new UdpService() {
+      @Override
+      public byte @Nullable [] answer(byte[] request) {
+        long signedNs = firstNs.computeIfAbsent(Arrays.hashCode(request), _ -> simulator.nowNs());
+        if (!hasClock || signedNs + VALID_NS >= startNs) {
+          return service.answer(request);
+        }
+        refusals.merge(host, 1, Integer::sum);
+        return bytes(DuplicateRequestCache.request(request) + " error expired");
+      }
+
+      @Override
+      public List<byte[]> datagrams(byte[] reply) {
+        List<byte[]> datagrams = new ArrayList<>(service.datagrams(reply));
+        if (!hasClock) {
+          datagrams.add(
+              bytes(RightAnswers.NONCE + (isOneIn(RANDOM_ONE_IN, reply) ? random.nextInt(2) : 0)));
+        }
+        return datagrams;
+      }
+
+      @Override
+      public long stateDigest() {
+        return service.stateDigest();
+      }
+    };
+  }
+
+  /** The host's switch has let it count again. */
+  void cameBack(String host) {
+    int refused = refusals.getOrDefault(host, 0);
+    if (refused > REFUSALS_MAX) {
+      report.violation(
+          Invariant.PROVEN_HOSTS
+              .broken(
+                  "%s counts again, although it has refused %d requests that others had executed"
+                      .formatted(host, refused))
+              .at(host));
+    }
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  private static boolean isOneIn(int all, byte[] bytes) {
+    return SeededRandom.mix(Arrays.hashCode(bytes) + 1L) % all == 0;
+  }
+
+  ServedPort.Manner of(String host) {
+    return new Manner(host, habits.contains(ServerHabit.KEPT_FILES) && random.nextBoolean());
+  }
+
+  private final class Manner implements ServedPort.Manner {
+    private final String host;
+    private final boolean showsFiles;
+    private boolean isFirst = true;
+
+    /** The hashes of the requests whose replies were put off once. */
+    private final Set<Integer> putOff = new TreeSet<>();
+
+    /**
+     * The requests that overlapped no other at first, and those of them that waited for this one.
+     */
+    private int apart;
+
+    private int overlaps;
+
+    Manner(String host, boolean showsFiles) {
+      this.host = host;
+      this.showsFiles = showsFiles;
+    }
+
+    @Override
+    public boolean keepsSocket() {
+      return habits.contains(ServerHabit.KEPT_SOCKET);
+    }
+
+    @Override
+    public boolean isConnected() {
+      return habits.contains(ServerHabit.CONNECTED);
+    }
+
+    @Override
+    public boolean keepsState() {
+      return habits.contains(ServerHabit.KEPT_FILES);
+    }
+
+    @Override
+    public String keptFile() {
+      return showsFiles && !isFirst ? "journal" : "";
+    }
+
+    @Override
+    public void restarted() {
+      isFirst = false;
+      putOff.clear();
+      apart = 0;
+      overlaps = 0;
+    }
+
+    @Override
+    public boolean putsOff(byte[] request, Runnable send) {
+      boolean isLate =
+          habits.contains(ServerHabit.LATE)
+              && isOneIn(LATE_ONE_IN, request)
+              && putOff.add(Arrays.hashCode(request));
+      if (isLate) {
+        simulator.after(LATE_NS, send);
+      }
+      return isLate;
+    }
+
+    @Override
+    public void sent(long index) {
+      if (isFirst) {
+        waited.set((int) index + 1, Math.max((int) index + 1, ordered.getAsInt()));
+      }
+    }
+
+    @Override
+    public void arrived(long index, boolean isBusy) {
+      int at = (int) index;
+      if (isFirst) {
+        arrived.set(at);
+        waited.set(at, isBusy || waited.get(at));
+      } else if (habits.contains(ServerHabit.BATCHES) && arrived.get(at) && !waited.get(at)) {
+        apart++;
+        overlaps += isBusy ? 1 : 0;
+        if (overlaps > OVERLAPS_MAX && 10 * overlaps > 9 * apart) {
+          report.violation(
+              Invariant.FED_AS_FIRST
+                  .broken(
+                      "%s was fed again, and committed %d of %d requests together that the first servers had one by one"
+                          .formatted(host, overlaps, apart))
+                  .at(host));
+          overlaps = 0;
+        }
+      }
+    }
+  }
+}

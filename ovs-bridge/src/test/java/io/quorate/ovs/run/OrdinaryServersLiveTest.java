@@ -1,0 +1,258 @@
+package io.quorate.ovs.run;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.fabric.hosts.HostEvent.Kind;
+import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.HostStatus.State;
+import io.quorate.fixture.Patience;
+import io.quorate.ovs.Live;
+import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.port.NetworkNamespace;
+import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.ServerRequest;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.switchprocess.SwitchRequest;
+import io.quorate.ovs.topology.LinkMode;
+import io.quorate.ovs.topology.RunFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Servers with the habits of those that people run, on a live fabric with three hosts. */
+@Live(openVSwitch = true, programs = "python3")
+final class OrdinaryServersLiveTest {
+
+  private static final String FABRIC =
+      """
+      fabric: habits
+      service: {ip: 10.0.0.100, port: 7000}
+      paxos: {members: [S1, S2, S3], heartbeat: 50 ticks, election: 600..900 ticks}
+      switches: [S1, S2, S3]
+      hosts:
+        - {client: c1, on: S1}
+        - {service-host: h1, on: S1}
+        - {service-host: h2, on: S2}
+        - {service-host: h3, on: S3}
+      links: [{between: [S1, S2]}, {between: [S2, S3]}, {between: [S1, S3]}]
+      """;
+
+  private static final Path SERVER =
+      TestFabric.SHIPPED.resolveSibling("ovs-bridge/src/test/python/habits.py").toAbsolutePath();
+  private static final List<String> HOSTS = List.of("h1", "h2", "h3");
+
+  @TempDir private Path folder;
+  private @Nullable TestFabric started;
+  private final List<DatagramSocket> sockets = new ArrayList<>();
+  private int requests;
+
+  /** The command has several parts, and gives each host a working directory that outlasts it. */
+  private TestFabric start(String habits) throws IOException {
+    String command =
+        "mkdir -p %s/$HOST_NAME; cd %1$s/$HOST_NAME && python3 %s %s"
+            .formatted(folder, SERVER, habits);
+    HostOptions hosts = new HostOptions(null, HostSetup.LOG_BYTES_MIN, null, null, false, null);
+    LaunchOptions options = new LaunchOptions(PortKind.FFM, 1, false).withHosts(hosts);
+    Path file = Files.writeString(folder.resolve("habits.yaml"), FABRIC);
+    started =
+        new TestFabric(file.toString(), LinkMode.DIRECT, options.withServers(command, ""), _ -> {});
+    return started;
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    sockets.forEach(DatagramSocket::close);
+    if (started != null) {
+      started.close();
+    }
+  }
+
+  private DatagramSocket client(TestFabric of) {
+    sockets.add(
+        NetworkNamespace.callIn(of.live.hostNamespace("c1"), OrdinaryServersLiveTest::open));
+    return sockets.getLast();
+  }
+
+  private static DatagramSocket open() {
+    try {
+      DatagramSocket socket = new DatagramSocket();
+      socket.setSoTimeout(Patience.LIMIT_MS);
+      socket.connect(InetAddress.ofLiteral("10.0.0.100"), 7000);
+      return socket;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void send(DatagramSocket client, String verb) throws IOException {
+    byte[] request = (requests++ + " " + verb).getBytes(US_ASCII);
+    client.send(new DatagramPacket(request, request.length));
+  }
+
+  /** The next datagram, without its id. */
+  private static String receive(DatagramSocket client) throws IOException {
+    DatagramPacket packet = new DatagramPacket(new byte[999], 999);
+    client.receive(packet);
+    return new String(packet.getData(), 0, packet.getLength(), US_ASCII).split(" ", 2)[1];
+  }
+
+  private String ask(DatagramSocket client, String verb) throws IOException {
+    send(client, verb);
+    return receive(client);
+  }
+
+  private static HostStatus status(TestFabric of, String host) {
+    return FabricProcesses.hosts(of.processes.answering().values(), 0).stream()
+        .filter(each -> each.name().equals(host))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static long count(TestFabric of, Kind kind) {
+    return of.processes.notes(0).events().stream().filter(each -> each.kind() == kind).count();
+  }
+
+  /** Kills the server as a crash would, so that Quorate starts the next. */
+  private static void crash(TestFabric of, String host) {
+    assertThat(new ServerRequest.Faults(host, true, false).send(of.live.runDirectory())).isEmpty();
+    Patience.until(host + " is not down", () -> status(of, host).state() == State.DOWN);
+    assertThat(new ServerRequest.Faults(host, false, false).send(of.live.runDirectory())).isEmpty();
+  }
+
+  @Test
+  void aWriteThatCannotBeRepeatedStaysAndTheCauseIsNamed() throws IOException {
+    TestFabric fabric = start("");
+    DatagramSocket client = client(fabric);
+    Path expiry = folder.resolve("expired");
+    assertThat(ask(client, "until " + expiry)).isEqualTo("done");
+    Files.createFile(expiry);
+
+    List.of("h1", "h2").forEach(host -> crash(fabric, host));
+    Patience.until("two hosts are not kept out", () -> count(fabric, Kind.KEPT_OUT) == 2);
+
+    assertThat(ask(client, "get")).isEqualTo("1");
+    assertThat(String.join("\n", fabric.processes.describe()))
+        .contains(
+            "h1 is kept out (answered request 1 of",
+            "not deterministic",
+            "|0 expired|",
+            "|0 done|",
+            "^^");
+
+    fabric.processes.tell("S1", new SwitchRequest.Trust("h1"));
+    Patience.until("h1 does not count", () -> status(fabric, "h1").hasAll());
+  }
+
+  @Tag("long")
+  @Test
+  void aWorkerThatIsReplacedBehindAKeptSocketIsFedAgain() throws IOException {
+    TestFabric fabric = start("master");
+    DatagramSocket client = client(fabric);
+    assertThat(ask(client, "add")).isEqualTo("done");
+
+    for (String host : HOSTS) {
+      Path facts = RunFile.SERVERS.in(fabric.live.runDirectory()).resolve(host + ".json");
+      String worker = Files.readString(folder.resolve(host).resolve("worker"));
+      Patience.until(
+          "the worker is not known",
+          () -> read(facts).matches("(?s).*\"pid\": ?" + worker + "\\b.*"));
+      ProcessHandle.of(Long.parseLong(worker)).orElseThrow().destroy();
+      Patience.until(host + " is not back", () -> count(fabric, Kind.BACK) > HOSTS.indexOf(host));
+    }
+
+    assertThat(ask(client, "get")).isEqualTo("1");
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Tag("long")
+  @Test
+  void aRequestThatWaitsInAConnectedSocketRunsOnce() throws IOException {
+    TestFabric fabric = start("connected");
+    DatagramSocket client = client(fabric);
+    ask(client, "add");
+
+    send(client, "slow 3");
+    send(client, "add");
+
+    assertThat(List.of(receive(client), receive(client))).containsOnly("done");
+    assertThat(ask(client, "get")).isEqualTo("2");
+    assertThat(count(fabric, Kind.MISSED) + count(fabric, Kind.CONTRADICTED)).isZero();
+  }
+
+  @Tag("long")
+  @Test
+  void aServerThatStartsFromItsJournalIsKeptOutAlthoughItsRepliesAreTheSame() throws IOException {
+    TestFabric fabric = start("journal");
+    ask(client(fabric), "add");
+
+    crash(fabric, "h2");
+    Patience.until("h2 is not kept out", () -> status(fabric, "h2").state() == State.KEPT_OUT);
+
+    assertThat(status(fabric, "h2").reason()).contains(folder.resolve("h2/journal").toString());
+  }
+
+  @Tag("long")
+  @Test
+  void missingLateAndMisplacedRepliesHoldUpNobodyAndAreNamed() throws IOException {
+    TestFabric fabric = start("");
+    DatagramSocket writer = client(fabric);
+    DatagramSocket waiter = client(fabric);
+    DatagramSocket reader = client(fabric);
+    assertThat(ask(reader, "files")).isEqualTo("1");
+
+    send(waiter, "later");
+    for (int round = 1; round <= 50; round++) {
+      for (int line = 0; line < 20; line++) {
+        send(writer, "quiet " + "x".repeat(900));
+      }
+      assertThat(ask(reader, "get")).isEqualTo(Integer.toString(20 * round));
+    }
+    assertThat(receive(waiter)).isEqualTo("rejected");
+
+    send(writer, "aside");
+    Patience.until("the port is not named", () -> count(fabric, Kind.OTHER_PORT) == 3);
+    assertThat(String.join("\n", fabric.processes.describe()))
+        .contains("from port ", "another port", "the packet log", "--save");
+  }
+
+  @Tag("long")
+  @Test
+  void eachServerFindsItsFolderEmpty() throws IOException {
+    TestFabric fabric = start("");
+    assertThat(ask(client(fabric), "files")).isEqualTo("1");
+
+    crash(fabric, "h3");
+
+    Patience.until(
+        "h3 is not back", () -> count(fabric, Kind.BACK) + count(fabric, Kind.UNPROVEN) > 0);
+    assertThat(count(fabric, Kind.UNPROVEN)).isZero();
+  }
+
+  @Tag("long")
+  @Test
+  void aServerThatTakesOnlyIpv6IsNamedAtTheStart() {
+    assertThatThrownBy(() -> start("six")).hasMessageContaining("takes only IPv6");
+  }
+}
