@@ -14,6 +14,8 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The services that {@link LiveTable} compares. Each is built and warmed up when it is first
@@ -134,12 +136,21 @@ final class LiveContenders implements AutoCloseable {
   }
 
   Entrant released(Setup setup, String commit) {
-    return released.computeIfAbsent(
-        setup.title + ", " + commit,
-        title -> {
-          Testbed testbed =
-              Testbed.of(new ReleasedCommand(checkout, commit), write(text(setup)), disk);
+    return started(setup, commit, () -> new ReleasedCommand(checkout, commit));
+  }
 
+  /** As {@code live up} of this commit starts it; null for this checkout. */
+  Entrant launched(Setup setup, @Nullable String commit) {
+    return commit == null
+        ? started(setup, "live up", () -> ReleasedCommand.launcher(checkout))
+        : started(setup, "live up of " + commit, () -> ReleasedCommand.launcher(checkout, commit));
+  }
+
+  private Entrant started(Setup setup, String name, Supplier<ReleasedCommand> command) {
+    return released.computeIfAbsent(
+        setup.title + ", " + name,
+        title -> {
+          Testbed testbed = Testbed.of(command.get(), write(text(setup)), disk);
           return enter(title, testbed, ClientCodec.of(testbed.live.fabric()), warmUpMs(setup));
         });
   }

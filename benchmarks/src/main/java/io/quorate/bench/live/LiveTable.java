@@ -63,6 +63,7 @@ public final class LiveTable {
     this.contenders = contenders;
     rows.put("volatile", () -> latency(Setup.VOLATILE, RELEASE, "0.15"));
     rows.put("packets", this::packets);
+    rows.put("proofs", this::proofs);
     rows.put("durable", this::durable);
     rows.put("rate", this::rate);
     rows.put("hosts", this::hosts);
@@ -151,6 +152,20 @@ public final class LiveTable {
     latency(Setup.PACKETS, release, "0.55");
     rate(Setup.PACKETS, release, "1.7");
     rate(Setup.DURABLE_PACKETS, release, "1.5");
+  }
+
+  /** What the digests of replies cost. Each version is started by its own launcher. */
+  private void proofs() {
+    String release = ReleasedCommand.UNPROVED;
+    Entrant today = contenders.launched(Setup.THREE_HOSTS, null);
+    Entrant before = contenders.launched(Setup.THREE_HOSTS, release);
+    ratios.add(
+        "%s, one client, p50 ÷ %s (aim ≤ 1.1)".formatted(Setup.THREE_HOSTS.title, release),
+        read(today, 1).p50Us() / read(before, 1).p50Us());
+    ratios.add(
+        "%s, %d clients, commits/s ÷ %s (aim ≥ 0.9)"
+            .formatted(Setup.THREE_HOSTS.title, CLIENTS, release),
+        read(today, CLIENTS).perSecond() / read(before, CLIENTS).perSecond());
   }
 
   private void rate() {

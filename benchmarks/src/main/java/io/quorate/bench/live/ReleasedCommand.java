@@ -1,5 +1,6 @@
 package io.quorate.bench.live;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.bench.Command;
 import io.quorate.ovs.topology.UpOptions;
 import java.io.File;
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** The {@code quorate} command of a release, compiled from the Git history with today's jars. */
+/** The {@code quorate} command of a release, from the Git history. */
 final class ReleasedCommand {
 
   /** The release before the XDP cache. */
@@ -25,11 +26,43 @@ final class ReleasedCommand {
   /** The release that handed packets to service hosts without a log or a vote. */
   static final String UNLOGGED = "32a25b8c";
 
+  /** The release before hosts had to prove themselves. */
+  static final String UNPROVED = "e70acd71";
+
   private static final String GENERATED = "io/quorate/store/proto";
 
-  private final String classPath;
+  /** The words that start the command, and its options for {@code live up}. */
+  private final String command;
 
-  /** Compiles it, unless an earlier run has. */
+  private final String options;
+
+  private ReleasedCommand(String command, String options) {
+    this.command = command;
+    this.options = options;
+  }
+
+  /** The launcher of a checkout, which builds it. */
+  static ReleasedCommand launcher(Path checkout) {
+    return new ReleasedCommand(checkout.toAbsolutePath().resolve("quorate").toString(), "");
+  }
+
+  /** The launcher of a commit, which has its own jars and resources. */
+  static ReleasedCommand launcher(Path checkout, String commit) {
+    Path folder = checkout.toAbsolutePath().resolve("benchmarks/target/" + commit);
+    if (Files.notExists(folder.resolve("quorate"))) {
+      UncheckedIo.get(() -> unpack(checkout, commit, folder));
+    }
+    return launcher(folder);
+  }
+
+  private static Path unpack(Path checkout, String commit, Path folder) throws IOException {
+    Files.createDirectories(folder);
+    Command.run("git -C %s archive -o %s/sources.tar %s".formatted(checkout, folder, commit));
+    Command.run("tar -C %s -xf %s/sources.tar".formatted(folder, folder));
+    return folder;
+  }
+
+  /** Compiles it with today's jars, unless an earlier run has. */
   ReleasedCommand(Path checkout, String commit) {
     Path folder = checkout.toAbsolutePath().resolve("benchmarks/target/" + commit);
     String libraries =
@@ -37,13 +70,13 @@ final class ReleasedCommand {
             .filter(ReleasedCommand::isLibrary)
             .collect(Collectors.joining(File.pathSeparator));
     Path classes = folder.resolve("classes");
-    this.classPath = classes + File.pathSeparator + libraries;
+    this.command =
+        "%s/bin/java --enable-native-access=ALL-UNNAMED -cp %s io.quorate.cli.Main"
+            .formatted(System.getProperty("java.home"), classes + File.pathSeparator + libraries);
+    this.options = " --port-type system";
     try {
       if (Files.notExists(classes)) {
-        Files.createDirectories(folder);
-        Command.run("git -C %s archive -o %s/sources.tar %s".formatted(checkout, folder, commit));
-        Command.run("tar -C %s -xf %s/sources.tar".formatted(folder, folder));
-        Files.move(compile(folder, libraries), classes);
+        Files.move(compile(unpack(checkout, commit, folder), libraries), classes);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -92,9 +125,7 @@ final class ReleasedCommand {
   /** Builds and starts a fabric under this root. */
   void liveUp(Path fabricFile, Path root) {
     Command.run(
-        "%s/bin/java --enable-native-access=ALL-UNNAMED -cp %s io.quorate.cli.Main live up %s"
-                .formatted(System.getProperty("java.home"), classPath, fabricFile)
-            + " --links direct --port-type system --no-record",
+        command + " live up " + fabricFile + " --links direct --no-record" + options,
         Map.of(UpOptions.ROOT_VARIABLE, root.toString()));
   }
 }
