@@ -184,7 +184,7 @@ final class HostSupervisor {
    * regular ones are at the same times for all hosts, so that an idle machine wakes once for them.
    */
   private long lookNs() {
-    long doubtNs = phase == Phase.FED ? feed.doubtNs() : phaseNs;
+    long doubtNs = phase == Phase.FED ? Math.min(feed.doubtNs(), feed.proof.doubtNs()) : phaseNs;
     long soonNs =
         doubtNs > seenNs ? doubtNs : seenNs + Math.max(LOOK_MIN_NS, (seenNs - doubtNs) / 2);
     long everyNs = isIdle() ? IDLE_LOOK_NS : LOOK_NS;

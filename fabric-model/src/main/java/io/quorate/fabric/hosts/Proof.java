@@ -29,6 +29,9 @@ final class Proof {
 
   private static final int EXPECTED_MAX = 1 << 10;
 
+  /** An earlier loss must not excuse a reply that is merely under way. */
+  private static final long MISSING_NS = 10 * Site.MS;
+
   private static final class Expected {
     final ReplyDigest digest;
     boolean hasFirst;
@@ -152,6 +155,16 @@ final class Proof {
     return !expected.isEmpty() && expected.firstEntry().getKey().request.offset() <= offset;
   }
 
+  /** The time from which a look may excuse a reply that holds up the feed. */
+  long doubtNs() {
+    for (SentRequest each : expected.keySet()) {
+      if (each.isAwaited) {
+        return each.activeNs + MISSING_NS;
+      }
+    }
+    return Long.MAX_VALUE;
+  }
+
   /** At most so many datagrams are missing. Some that were taken for lost may have come late. */
   void lostAtMost(long unseen) {
     lost = lost == Long.MAX_VALUE ? lost : Math.min(lost, unseen);
@@ -179,7 +192,8 @@ final class Proof {
         break;
       }
       boolean isShort = sent.datagrams < reply.digest.datagrams();
-      if (!reply.isExcused && (isShort || sent.isUnsure) && excuses-- > 0) {
+      boolean isMissing = (isShort || sent.isUnsure) && askedNs - sent.activeNs >= MISSING_NS;
+      if (!reply.isExcused && isMissing && excuses-- > 0) {
         reply.isExcused = true;
         sent.isAwaited = false;
       }

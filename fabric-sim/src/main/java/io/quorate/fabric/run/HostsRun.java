@@ -188,11 +188,10 @@ final class HostsRun {
    * nor need one whose server cannot repeat its replies.
    */
   private Stream<ServedPort> awaited() {
+    boolean mayBeGivenUp = habits.contains(ServerHabit.UNSAVED) || breaksConditions();
     return served()
-        .filter(
-            each ->
-                !(habits.contains(ServerHabit.UNSAVED) && isGivenUp(each))
-                    && !(breaksConditions() && isKeptOut(each)));
+        .filter(each -> !(mayBeGivenUp && isGivenUp(each)))
+        .filter(each -> !(breaksConditions() && isKeptOut(each)));
   }
 
   private boolean breaksConditions() {
