@@ -86,7 +86,8 @@ public final class DrawnServers {
 
   /**
    * A server with habits may be late to come back, or never, so only one host reboots. A crash is
-   * made so long that slow looks see it, or left out.
+   * made so long that slow looks see it, or left out. So is a reboot before slow looks have let all
+   * hosts begin, since nothing checks the only one that counts.
    */
   private static List<TimedFault> bearable(
       List<TimedFault> faults, Set<ServerHabit> habits, long endNs) {
@@ -95,7 +96,8 @@ public final class DrawnServers {
     for (TimedFault each : faults) {
       if (each.fault() instanceof Fault.HostReboot) {
         rebooted = rebooted == null ? each.fault() : rebooted;
-        if (each.fault().equals(rebooted)) {
+        boolean isEarly = habits.contains(ServerHabit.SLOW_LOOKS) && each.atNs() < SLOWLY_SEEN_NS;
+        if (each.fault().equals(rebooted) && !isEarly) {
           kept.add(each);
         }
       } else if (each.fault() instanceof Fault.HostCrash

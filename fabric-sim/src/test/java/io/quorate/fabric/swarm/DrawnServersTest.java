@@ -51,8 +51,8 @@ final class DrawnServersTest {
 
   @Test
   void onlyOneHostWithHabitsReboots() {
-    TimedFault first = new TimedFault(MS, 0, new Fault.HostReboot("h1"));
-    TimedFault other = new TimedFault(2 * MS, 0, new Fault.HostReboot("h2"));
+    TimedFault first = new TimedFault(500 * MS, 0, new Fault.HostReboot("h1"));
+    TimedFault other = new TimedFault(600 * MS, 0, new Fault.HostReboot("h2"));
 
     for (FaultSchedule each : drawn(WAN_THREE, first, other)) {
       assertThat(ofHosts(each))
