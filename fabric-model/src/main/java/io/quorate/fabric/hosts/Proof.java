@@ -55,6 +55,9 @@ final class Proof {
 
   private boolean isWaived;
 
+  /** True if no datagram has come since one was excused, so that the next need not be awaited. */
+  private boolean isLosing;
+
   /** The host's datagrams that are known not to have come, and that excuse nothing more. */
   private long lost = Long.MAX_VALUE;
 
@@ -128,6 +131,7 @@ final class Proof {
 
   /** Takes a datagram that {@code sent} has counted. */
   void replied(SentRequest sent, byte[] datagram) {
+    isLosing = false;
     Expected reply = expected.isEmpty() ? null : expected.get(sent);
     if (reply == null) {
       return;
@@ -192,9 +196,11 @@ final class Proof {
         break;
       }
       boolean isShort = sent.datagrams < reply.digest.datagrams();
-      boolean isMissing = (isShort || sent.isUnsure) && askedNs - sent.activeNs >= MISSING_NS;
+      boolean isMissing =
+          (isShort || sent.isUnsure) && (isLosing || askedNs - sent.activeNs >= MISSING_NS);
       if (!reply.isExcused && isMissing && excuses-- > 0) {
         reply.isExcused = true;
+        isLosing = true;
         sent.isAwaited = false;
       }
       if (askedNs - sent.activeNs < waitNs(sent, reply)) {
