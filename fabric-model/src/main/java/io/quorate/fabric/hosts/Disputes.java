@@ -224,16 +224,18 @@ final class Disputes {
   private void settle(Poll poll) {
     int first = 0;
     int sum = 0;
+    // The rounds of hosts that have lost different datagrams do not add up to any host's reply.
+    BitSet witnesses = poll.sure(poll.rounds.getFirst().voted);
     boolean holds = !poll.differs && site.fabric.service().agree() == Service.MAJORITY;
     for (int index = poll.agreed - 1; index >= 0; index--) {
       Option agreed = poll.rounds.get(index).agreed;
-      holds &= agreed != null && !poll.sure(agreed.hosts).isEmpty();
+      witnesses.and(agreed == null ? new BitSet() : agreed.hosts);
       first = agreed == null ? 0 : ReplyDigest.hash(agreed.payload);
       sum += first;
     }
     ReplyDigest digest =
         new ReplyDigest(
-            holds && poll.agreed > 0 ? Source.EDGE : Source.UNSURE_EDGE,
+            holds && poll.agreed > 0 && !witnesses.isEmpty() ? Source.EDGE : Source.UNSURE_EDGE,
             first,
             sum,
             Math.max(1, poll.agreed),

@@ -225,15 +225,15 @@ final class Poll {
   }
 
   /**
-   * True if the client has got the option's datagram here, from other hosts, and one side was
-   * unsure. The option's hosts then count as having sent it here.
+   * True if the client has got the option's datagram here, from other hosts, and either may be
+   * misplaced. The option's hosts then count as having sent it here.
    */
-  boolean absorbs(Option option, boolean isUnsure) {
+  boolean absorbs(Option option, boolean mayBeMisplaced) {
     for (Round round : rounds) {
       Option got = round.passed;
       if (got != null
           && !got.senders.intersects(option.hosts)
-          && (isUnsure || sure(got.senders).isEmpty())
+          && (mayBeMisplaced || sure(got.senders).isEmpty())
           && Arrays.equals(got.payload, option.payload)) {
         got.senders.or(option.hosts);
         return true;

@@ -4,7 +4,7 @@ import static io.quorate.fabric.hosts.HostRegisters.Field.HAS_LONG_REPLIES;
 import static io.quorate.fabric.hosts.HostRegisters.Field.REPLIES;
 
 import java.util.ArrayDeque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -59,10 +59,9 @@ final class ReplyMatcher {
   private final HostRegisters registers;
   private final RequestId place;
 
-  /** These two are only looked up, so their order does not matter. */
-  private final Map<Long, Client> clients = new HashMap<>();
+  private final Map<Long, Client> clients = new LinkedHashMap<>();
 
-  private final Map<Key, SentRequest> latestWithId = new HashMap<>();
+  private final Map<Key, SentRequest> latestWithId = new LinkedHashMap<>();
 
   /** The latest requests, and older ones without a reply; oldest first. */
   private final ArrayDeque<SentRequest> recent = new ArrayDeque<>();

@@ -290,21 +290,23 @@ final class ReplyVotes {
 
   /**
    * True if the client has got this datagram from other hosts, which took it for the reply to
-   * another request. That needs an unsure match, and a minority that was enough.
+   * another request. That needs a minority that was enough, and an unsure or a later match.
    */
   private boolean isCopy(Poll poll, Option option) {
     long nowNs = site.nowNs();
     minorityNs = 2 * option.hosts.cardinality() > site.hosts.size() ? minorityNs : nowNs;
     unsureNs = poll.unsure.isEmpty() ? unsureNs : nowNs;
-    if (Math.min(minorityNs, unsureNs) < nowNs - site.lateNs) {
+    if (minorityNs < nowNs - site.lateNs) {
       return false;
     }
     boolean isUnsure = poll.sure(option.hosts).isEmpty();
     for (Poll each : polls.sequencedValues().reversed()) {
-      if (nowNs - each.openedNs > site.lateNs) {
+      if (nowNs - each.openedNs > site.lateNs || (each == poll && unsureNs < nowNs - site.lateNs)) {
         break;
       }
-      if (each != poll && each.socket == poll.socket && each.absorbs(option, isUnsure)) {
+      if (each != poll
+          && each.socket == poll.socket
+          && each.absorbs(option, isUnsure || each.request > poll.request)) {
         return true;
       }
     }

@@ -41,10 +41,11 @@ final class HostStoriesTest {
 
   @Tag("slow")
   @Test
-  void aServerThatRestartsEmptyIsOutvotedAndNamedWithTheRequest() {
+  void aServerThatRestartsEmptyIsNotBlamedForItsFirstReplies() {
     RunResult run = scenario("wan-three").at("101ms", "reboot: h1").isFine();
 
-    assertThat(run.troubles()).singleElement().asString().startsWith("h1 answered request ");
+    assertThat(run.troubles()).isEmpty();
+    assertThat(run.count(Figure.HOSTS_RESTARTED)).isEqualTo(1);
     assertThat(run.count(Figure.HOSTS_BACK)).isEqualTo(1);
   }
 
