@@ -110,6 +110,8 @@ final class ForeignLogTest implements InstanceOutput, HostKeeper {
         looks.remove().accept(new Look(1, false, 0, 0, 0, false, false, ""));
       }
       machine.instance().pump();
+      machine.advanceTo(40_000_000); // No other member sends its digests of the replies.
+      machine.instance().pump();
     }
   }
 
