@@ -25,6 +25,9 @@ final class MemcachedChannel extends NumberedChannel {
   /** True if datagrams with the latest id may come from several executions of the request. */
   private boolean mayMix;
 
+  /** True once the latest read has its result. The reply to its retry may have a newer one. */
+  private boolean hasRead;
+
   MemcachedChannel(
       ClientHost host, int port, ClientProcesses.ServiceAddress service, boolean retriesRunOnce) {
     super(host, port, service);
@@ -41,6 +44,7 @@ final class MemcachedChannel extends NumberedChannel {
     mayMix = isRetry && !retriesRunOnce;
     if (!isRetry) {
       parts = new MemcachedFrame.Parts();
+      hasRead = false;
     }
     latestCommand = command.split(" ", -1);
     return new MemcachedFrame(id, text(latestCommand)).bytes();
@@ -79,6 +83,7 @@ final class MemcachedChannel extends NumberedChannel {
       return;
     }
     String answer = translate(text);
+    hasRead = true;
     if (answer.isEmpty()) {
       target.lost(requestId, text.strip());
     } else {
@@ -107,7 +112,9 @@ final class MemcachedChannel extends NumberedChannel {
         || !words[1].equals(latestCommand[1])) {
       return "";
     }
-    seen.put(latestCommand[1], new Seen(lines[1], words[4]));
+    if (!hasRead) {
+      seen.put(latestCommand[1], new Seen(lines[1], words[4]));
+    }
     return "ok " + lines[1];
   }
 }
