@@ -7,6 +7,7 @@ import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
@@ -21,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 interface ClientCodec {
 
   int CLIENT_PORT = 40_000;
+
+  /** The source port of a client's packets: each has a socket, as separate programs have. */
+  static int portOf(long session) {
+    return CLIENT_PORT + SessionId.low(session);
+  }
 
   /** The EtherTypes of answers. */
   List<Integer> types();
@@ -118,7 +124,7 @@ interface ClientCodec {
           from.mac(),
           from.ipv4(),
           service.ipv4(),
-          CLIENT_PORT,
+          portOf(command.session()),
           service.udpPort(),
           payload);
     }

@@ -66,6 +66,7 @@ final class LoadGenerator implements AutoCloseable {
     }
   }
 
+  private final LiveFabric live;
   private final ClientCodec codec;
   private final List<byte[]> commands =
       IntStream.range(0, KEYS).mapToObj(LoadGenerator::command).toList();
@@ -93,6 +94,7 @@ final class LoadGenerator implements AutoCloseable {
   }
 
   LoadGenerator(LiveFabric live, ClientCodec codec) {
+    this.live = live;
     this.codec = codec;
 
     this.hosts =
@@ -104,7 +106,6 @@ final class LoadGenerator implements AutoCloseable {
           NetworkNamespace.callIn(namespace, () -> RawPorts.open(PortKind.FFM, "eth0", options));
       ports.add(port);
       poller.add(port, this::taken);
-      sinks.add(NetworkNamespace.callIn(namespace, LoadGenerator::sink));
     }
     thread = Thread.ofPlatform().daemon().name("callers").start(this::run);
   }
@@ -112,12 +113,12 @@ final class LoadGenerator implements AutoCloseable {
   /**
    * Answers are read from the raw port. This socket only keeps the kernel from sending ICMP errors.
    */
-  private static DatagramSocket sink() {
+  private static DatagramSocket sink(int port) {
     try {
       DatagramSocket socket = new DatagramSocket(null);
       socket.setReuseAddress(true);
       socket.setReceiveBufferSize(1);
-      socket.bind(new InetSocketAddress(ClientCodec.CLIENT_PORT));
+      socket.bind(new InetSocketAddress(port));
       return socket;
     } catch (SocketException e) {
       throw new UncheckedIOException(e);
@@ -134,6 +135,8 @@ final class LoadGenerator implements AutoCloseable {
             int number = sessions.size() / hosts.size();
             long id = SessionId.ofClient(hosts.get(host).mac(), number);
             sessions.add(new Session(host, id));
+            Path namespace = live.hostNamespace(hosts.get(host).name());
+            sinks.add(NetworkNamespace.callIn(namespace, () -> sink(ClientCodec.portOf(id))));
           }
           long now = System.nanoTime();
           for (int i = active; i < next.sessions(); i++) {
