@@ -2,10 +2,8 @@ package io.quorate.cli;
 
 import io.quorate.ovs.run.LiveFabrics;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 
 @Command(
     name = "resync",
@@ -24,14 +22,7 @@ final class LiveResyncVerb implements Callable<Integer> {
 
   private final Console console;
 
-  @Parameters(index = "0", paramLabel = "HOST", description = "Name of a service host.")
-  private String host = "";
-
-  @Option(
-      names = "--fabric",
-      paramLabel = "NAME",
-      description = "Name of a running or attached fabric. Default: the only one with that host.")
-  private @Nullable String fabric;
+  @Mixin private NamedHost host = new NamedHost();
 
   LiveResyncVerb(Console console) {
     this.console = console;
@@ -39,15 +30,6 @@ final class LiveResyncVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String name = LiveVerb.told(console, () -> LiveFabrics.resync(host, fabric));
-    console
-        .out()
-        .print(
-            "live: %s of %s is being fed again; %s%n"
-                .formatted(
-                    host,
-                    name,
-                    ShellText.asCalled(console, "quorate live status shows when it is in step")));
-    return ExitCode.FINE;
+    return host.tell(console, LiveFabrics::resync, "being fed again");
   }
 }
