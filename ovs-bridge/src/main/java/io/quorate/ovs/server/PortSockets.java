@@ -73,9 +73,9 @@ public final class PortSockets implements AutoCloseable {
         namespace, () -> sockets.open(Path.of("/proc/thread-self/net"), of));
   }
 
-  /** Looks at the namespace of this process. */
-  static PortSockets openHere(ServicePort of, Supplier<ServerFacts> facts) {
-    return new PortSockets(facts).open(Path.of("/proc/self/net"), of);
+  /** Reads the tables in this folder. */
+  static PortSockets openIn(Path tables, ServicePort of, Supplier<ServerFacts> facts) {
+    return new PortSockets(facts).open(tables, of);
   }
 
   private PortSockets open(Path tables, ServicePort of) {
@@ -98,7 +98,7 @@ public final class PortSockets implements AutoCloseable {
   }
 
   /** The tables print four bytes of an address as a number of this machine. */
-  private static String word(int bytes) {
+  static String word(int bytes) {
     ByteBuffer word = ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes);
     return "%08X".formatted(word.order(ByteOrder.nativeOrder()).getInt(0));
   }

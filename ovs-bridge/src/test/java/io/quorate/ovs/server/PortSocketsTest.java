@@ -18,12 +18,15 @@ import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,10 +39,14 @@ final class PortSocketsTest {
   private ServerFacts facts = ServerFacts.NONE;
 
   private PortSockets sockets(int port) {
+    return PortSockets.openIn(Path.of("/proc/self/net"), service(port), () -> facts);
+  }
+
+  private static ServicePort service(int port) {
     Host some = FabricFile.read(TestFabric.SHIPPED.resolve("wan-three.yaml")).hosts().getFirst();
     int loopback = Ipv4Address.parse(LOOPBACK.getHostAddress());
     Host here = new Host("h1", some.role(), "S1", loopback, 1, 0, 8, 0, List.of(), List.of());
-    return PortSockets.openHere(new ServicePort(here, port), () -> facts);
+    return new ServicePort(here, port);
   }
 
   private static DatagramChannel shared(int port) throws IOException {
@@ -82,6 +89,22 @@ final class PortSocketsTest {
 
       assertThat(sockets.isBound()).isFalse();
     }
+  }
+
+  @Test
+  void aSocketAtTheMappedWildcardListens(@TempDir Path tables) throws IOException {
+    String mapped = "0".repeat(16) + PortSockets.word(0xffff) + "0".repeat(8);
+    Files.writeString(tables.resolve("udp6"), row(mapped, 77));
+
+    try (PortSockets sockets = PortSockets.openIn(tables, service(53), () -> facts)) {
+      assertThat(sockets.look().socket()).isEqualTo(77);
+    }
+  }
+
+  /** A row of the kernel's table, for an unconnected socket at port 53. */
+  private static String row(String address, long inode) {
+    return " 1: %s:0035 %s:0000 07 00000000:00000000 00:00000000 00000000 0 0 %d 2 0 0%n"
+        .formatted(address, "0".repeat(address.length()), inode);
   }
 
   @Test
