@@ -38,6 +38,7 @@
     <module>libraries/telemetry</module>
     <module>libraries/fabric-description</module>
     <module>libraries/switch-apps</module>
+    <module>libraries/service-hosts</module>
     <module>services/paxos-store</module>
     <module>services/store-sim</module>
     <module>services/controller</module>

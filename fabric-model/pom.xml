@@ -10,7 +10,7 @@
   </parent>
   <artifactId>fabric-model</artifactId>
   <name>Quorate: fabric-model</name>
-  <description>Paxos in switches: programs, service hosts, clients, observers and traces.</description>
+  <description>Paxos in switches: programs, clients, observers and traces.</description>
 
   <dependencies>
     <dependency>
@@ -21,6 +21,11 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>switch-apps</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>service-hosts</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -43,6 +43,11 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>service-hosts</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>fabric-model</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
@@ -117,7 +118,7 @@ final class AttachRunOptions {
   /** The request id that the built-in clients' protocol implies, if any. */
   @Nullable RequestId requestId(boolean ownServers) {
     Workload parsed = workload(ownServers);
-    return parsed == null ? null : RequestId.of(parsed.protocol());
+    return parsed == null ? null : RetryIds.of(parsed.protocol());
   }
 
   private @Nullable Workload workload(boolean ownServers) {

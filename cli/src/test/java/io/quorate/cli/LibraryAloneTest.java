@@ -70,7 +70,7 @@ final class LibraryAloneTest {
   @CsvSource({
     "checkers, base",
     "trunk, base",
-    "fabric-model, base fabric-flow telemetry fabric-description switch-apps snakeyaml-engine",
+    "fabric-model, base fabric-flow telemetry fabric-description switch-apps service-hosts snakeyaml-engine",
     "controller, fabric-model",
     "ovs-bridge, openflow"
   })

@@ -7,11 +7,11 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.hosts.HostStatus;
-import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.invariant.RightAnswers;
 import io.quorate.fabric.observe.HostAgreement;
@@ -75,7 +75,7 @@ final class HostsRun {
       listener = answers;
     }
     this.agreement =
-        new HostAgreement(RequestId.of(context.scenario.application()), listener, report);
+        new HostAgreement(RetryIds.of(context.scenario.application()), listener, report);
     this.ofHosts =
         new HabitsOfHosts(
             context.simulator, habits, context.scenario.seed(), agreement::expected, report);

@@ -9,12 +9,12 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
+import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.HostSetup;
-import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.invariant.RecoverySilence;
 import io.quorate.fabric.network.Network;
 import io.quorate.fabric.observe.BreachLog;
@@ -165,7 +165,7 @@ final class RunContext {
             : scenario.fabric().group().windowSlots();
     return new SimulatedKeeper.Settings(
         areShort ? LOG_BYTES_PER_SLOT * slots : HostSetup.LOG_BYTES_DEFAULT,
-        RequestId.of(scenario.application()),
+        RetryIds.of(scenario.application()),
         habits);
   }
 

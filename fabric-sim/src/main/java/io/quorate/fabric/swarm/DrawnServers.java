@@ -4,11 +4,11 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -75,7 +75,7 @@ public final class DrawnServers {
       case QUIET -> protocol == Protocol.KEY_VALUE && !others.contains(ServerHabit.SLOW_LOOKS);
       case CONNECTED -> !others.contains(ServerHabit.SLOW_LOOKS);
       // Without an id, hosts that are fed again could give a client an old late reply once more.
-      case LATE -> !others.contains(ServerHabit.SLOW_LOOKS) && RequestId.of(protocol) != null;
+      case LATE -> !others.contains(ServerHabit.SLOW_LOOKS) && RetryIds.of(protocol) != null;
       case GREETING, TRAILER -> protocol == Protocol.KEY_VALUE;
       case CLOCK, RANDOM, KEPT_FILES ->
           protocol == Protocol.KEY_VALUE

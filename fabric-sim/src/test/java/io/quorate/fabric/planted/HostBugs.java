@@ -34,7 +34,7 @@ final class HostBugs {
                   "After a loss, a host is sent again even the requests that it has read.")
               .in(
                   "fabric/hosts/HostFeed",
-                  "if (count != read() || isReplyAhead()) {",
+                  "if (count != read() || held.isAnyAhead()) {",
                   "if (false) {"),
           named(
                   "saved-state-not-loaded",
@@ -101,7 +101,7 @@ final class HostBugs {
                   "slow-look-always-stale",
                   "A look is too old after a fixed time, however long looks take.")
               .in(
-                  "fabric/hosts/HostSupervisor",
+                  "fabric/hosts/LookTimes",
                   "2 * (LOOK_NS + Math.min(tookNs, lookTookNs))",
                   "2 * LOOK_NS"));
 

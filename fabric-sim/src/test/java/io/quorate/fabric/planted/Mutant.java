@@ -97,6 +97,7 @@ public final class Mutant extends ClassLoader {
                 "services/paxos-store",
                 "libraries/fabric-description",
                 "libraries/switch-apps",
+                "libraries/service-hosts",
                 "fabric-model",
                 "fabric-report",
                 "fabric-sim",

@@ -6,9 +6,9 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.scenario.LivenessBound;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ public record LiveScenario(
   public LaunchOptions launch(LaunchOptions given) {
     return given
         .withServers(given.server(), ownService())
-        .withHosts(given.hosts().orRequestId(RequestId.of(application)));
+        .withHosts(given.hosts().orRequestId(RetryIds.of(application)));
   }
 
   /**

@@ -8,10 +8,10 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.machines.RemoteClock;
 import io.quorate.fabric.report.Report;
@@ -105,7 +105,7 @@ public final class MachineRun implements AutoCloseable {
       throw BadFile.whole(
           fabric.name(), "has only clients outside the fabric", "add one without an interface");
     }
-    String requestId = Objects.toString(RequestId.of(scenario.application()), "");
+    String requestId = Objects.toString(RetryIds.of(scenario.application()), "");
     if (!Wait.atMost(LINK_TIMEOUT, () -> joined.survey().linksDown().isEmpty())) {
       throw new TopologyException(
           "nothing was run or erased, because these links are down: %s; `quorate doctor` may say why"

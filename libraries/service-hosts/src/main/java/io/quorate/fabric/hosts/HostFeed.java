@@ -13,8 +13,6 @@ import static io.quorate.fabric.hosts.HostRegisters.Field.UNANSWERED;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import java.util.ArrayDeque;
-import java.util.Iterator;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,31 +57,21 @@ final class HostFeed {
   private static final int CAUTION_MIN = 1 << 8;
   private static final int CAUTION_MAX = 1 << 20;
 
-  private record Held(SentRequest sent, Reply reply) {}
-
   final Proof proof;
+  final HeldReplies held;
   private final Site site;
   private final Host host;
   private final int index;
   private final OrderedPackets packets;
   private final PacketLog log;
-  private final ReplyDigests digests;
   private final LossCheck lossCheck;
   private final HostRegisters registers;
-  private final LocalVotes votes;
   private final ReplyMatcher matcher;
-  private final FirstReplies firstReplies;
 
   /** From the first request that is not known to be read, oldest first. */
   private final ArrayDeque<SentRequest> unread = new ArrayDeque<>();
 
   private int unreadBytes;
-
-  /** Replies that wait until the requests before theirs are known to be read, and are proved. */
-  private final ArrayDeque<Held> held = new ArrayDeque<>();
-
-  /** Replies that have voted since the last look. A new server may have sent them. */
-  private final ArrayDeque<Held> unconfirmed = new ArrayDeque<>();
 
   /**
    * The datagrams that have come from the host, and how many more it had sent at the last start.
@@ -132,13 +120,11 @@ final class HostFeed {
     this.index = index;
     this.packets = packets;
     this.log = packets.log;
-    this.digests = digests;
     this.proof = new Proof(site, digests);
     this.lossCheck = new LossCheck(site, host);
     this.registers = registers;
-    this.votes = votes;
     this.matcher = new ReplyMatcher(site, registers);
-    this.firstReplies = new FirstReplies(packets.retryReachBytes());
+    this.held = new HeldReplies(site, registers, proof, votes, digests, packets.retryReachBytes());
     this.sentNs = site.nowNs();
     this.progressNs = sentNs;
     this.resentNs = sentNs;
@@ -213,9 +199,6 @@ final class HostFeed {
   void forget() {
     matcher.clear();
     proof.forget();
-    firstReplies.clear();
-    unconfirmed.clear();
-    held.forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
     held.clear();
     dropUnread();
     registers.set(FEARS_COPY, 0);
@@ -273,17 +256,7 @@ final class HostFeed {
     if (unread.isEmpty()) {
       return Long.MAX_VALUE;
     }
-    return unread.element().sentNs + (isReplyAhead() ? 0 : isBlocked ? BLOCKED_NS : SUSPECT_NS);
-  }
-
-  /** True if a request has been answered that is not known to be read, or follows such a one. */
-  private boolean isReplyAhead() {
-    for (Iterator<Held> newestFirst = held.descendingIterator(); newestFirst.hasNext(); ) {
-      if (newestFirst.next().sent().request.offset() >= registers.get(READ)) {
-        return true;
-      }
-    }
-    return false;
+    return unread.element().sentNs + (held.isAnyAhead() ? 0 : isBlocked ? BLOCKED_NS : SUSPECT_NS);
   }
 
   /** Sends what may be sent; returns when to call again, if no reply or look comes first. */
@@ -378,21 +351,12 @@ final class HostFeed {
     }
     Request request = Request.of(offset, retry.number(), retry.packet());
     // It waits for the requests before it, so that the client gets its replies in order.
-    boolean isNext = unread.isEmpty() && held.isEmpty();
+    boolean isNext = unread.isEmpty() && held.size() == 0;
     long doneNs = isNext ? matcher.closesNs(request, retry.original()) : Long.MAX_VALUE;
     if (doneNs > nowNs) {
       return doneNs;
     }
-    List<Reply> first = firstReplies.to(retry.original());
-    site.output.count(first.isEmpty() ? Count.RETRY_UNANSWERED : Count.RETRY_ANSWERED);
-    if (first.isEmpty()) {
-      votes.abstain(voter(), request);
-    }
-    for (Reply each : first) {
-      Request again = Request.of(offset, each.request().number(), retry.packet());
-      votes.add(
-          voter(), new Reply(again, each.datagram(), each.tos(), each.payload(), each.mayDiffer()));
-    }
+    held.repeat(voter(), offset, retry);
     return nowNs;
   }
 
@@ -412,8 +376,7 @@ final class HostFeed {
       return;
     }
     proof.replied(sent, payload);
-    boolean mayDiffer = sent.isUnsure || site.mayDiffer(sent.request);
-    held.add(new Held(sent, new Reply(sent.request, sent.datagrams - 1, tos, payload, mayDiffer)));
+    held.add(sent, tos, payload);
     advance();
   }
 
@@ -424,47 +387,9 @@ final class HostFeed {
       progressNs = site.nowNs();
     }
     Request first = unread.isEmpty() ? null : unread.element().request;
-    long read = first == null ? sent() : first.offset();
-    registers.set(READ, read);
+    registers.set(READ, first == null ? sent() : first.offset());
     registers.set(READ_NUMBER, first == null ? registers.get(SENT_NUMBER) : first.number() - 1);
-    for (int left = held.size(); left > 0; left--) {
-      Held each = held.remove();
-      long offset = each.sent().request.offset();
-      // Replies that do not vote need not wait for the proof.
-      if (offset < read && (offset < registers.get(COUNTS_FROM) || !proof.isOpenAt(offset))) {
-        release(each);
-      } else {
-        held.add(each);
-      }
-    }
-  }
-
-  private void release(Held each) {
-    Reply reply = each.reply();
-    RequestId id = site.setup.requestId();
-    // A datagram that may be an earlier request's would be repeated with every retry of this one.
-    if (id != null
-        && (!each.sent().isUnsure
-            || id.hash(reply.payload()) == id.hash(reply.request().payload()))) {
-      firstReplies.add(reply);
-    }
-    if (reply.request().offset() < registers.get(COUNTS_FROM)) {
-      site.output.count(Count.WITHHELD_REPLY);
-    } else {
-      votes.add(voter(), reply);
-      unconfirmed.add(each);
-    }
-  }
-
-  /**
-   * Keeps the digests of the replies that were whole before a look which has shown no other server.
-   */
-  void confirm(long askedNs) {
-    while (!unconfirmed.isEmpty()
-        && unconfirmed.element().sent().activeNs <= askedNs - ReplyMatcher.LINGER_NS) {
-      Held each = unconfirmed.remove();
-      digests.add(each.sent().request.number(), each.sent().digest(each.reply().mayDiffer()));
-    }
+    held.release(voter());
   }
 
   /** True unless it is still being fed what others have served before it began. */
@@ -486,7 +411,7 @@ final class HostFeed {
         proof.looked(look.sent() - datagrams, askedNs, registers.get(READ), isQuiet);
     if (failure == null) {
       advance();
-      confirm(askedNs);
+      held.confirm(askedNs);
     }
     return failure;
   }
@@ -527,7 +452,7 @@ final class HostFeed {
       return Finding.UNREACHED;
     }
     cautious = caution;
-    if (count != read() || isReplyAhead()) {
+    if (count != read() || held.isAnyAhead()) {
       caution = Math.min(CAUTION_MAX, 4 * caution);
       return Finding.GAP;
     }

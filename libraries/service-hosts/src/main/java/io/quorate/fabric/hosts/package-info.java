@@ -3,10 +3,10 @@
  *
  * <p>Start in {@code ServiceHosts}. A member appends each ordered packet to its {@code PacketLog},
  * and gets what it has missed from other members ({@code LogRepair}). One {@code HostFeed} for each
- * local host sends it the log and matches its replies to their requests. A {@code HostSupervisor}
- * brings it back after a fault, if it passes a {@code Proof} against the {@code ReplyDigests}. The
- * replies travel as votes to the client's edge switch, where {@code ReplyVotes} passes on what a
- * majority has sent.
+ * local host sends it the log and matches its replies to their requests; they wait in {@code
+ * HeldReplies}. A {@code HostSupervisor} brings it back after a fault, if it passes a {@code Proof}
+ * against the {@code ReplyDigests}. The replies travel as votes to the client's edge switch, where
+ * {@code ReplyVotes} passes on what a majority has sent.
  *
  * <p>These classes do no I/O: a driver gives them the time, files and a look at the hosts.
  *

@@ -1,11 +1,8 @@
 package io.quorate.fabric.hosts;
 
-import io.quorate.fabric.app.Application;
-import io.quorate.fabric.app.Protocol;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** The place in a request's payload that holds its id. A reply has the id in the same place. */
 public record RequestId(int offset, int length) {
@@ -41,12 +38,6 @@ public record RequestId(int offset, int length) {
           "write memcached, dns, or OFFSET:LENGTH in bytes, like 0:4");
     }
     return new RequestId(Integer.parseInt(place.group(1)), Integer.parseInt(place.group(2)));
-  }
-
-  /** The id by which the fabric must recognise the retries of these clients; null for none. */
-  public static @Nullable RequestId of(Application application) {
-    boolean needsOne = application == Protocol.MEMCACHED_RETRY || application == Protocol.DNS;
-    return needsOne ? FIRST_TWO_BYTES : null;
   }
 
   boolean fits(byte[] payload) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServiceHosts {
 
-  private static final long PATIENCE_MIN_NS = 2 * HostSupervisor.LOOK_NS;
+  private static final long PATIENCE_MIN_NS = 2 * LookTimes.LOOK_NS;
 
   /** The register of an edge; those of the hosts follow it. */
   private static final int ANSWERED = 0;

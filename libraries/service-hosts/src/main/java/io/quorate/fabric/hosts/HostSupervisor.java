@@ -40,16 +40,6 @@ final class HostSupervisor {
   /** When a look was asked for, and how far the feed was then. */
   private record Asked(long timeNs, long read, long datagrams) {}
 
-  /** The time between looks while nothing is in doubt. */
-  static final long LOOK_NS = 50 * Site.MS;
-
-  /** The same for a host that has had nothing to do for a second. A request waits for a look. */
-  private static final long IDLE_LOOK_NS = 8 * LOOK_NS;
-
-  private static final long IDLE_NS = 1_000 * Site.MS;
-
-  private static final long LOOK_MIN_NS = Site.MS / 4;
-
   /** A server that has ended gets this long to be restarted by its own service manager. */
   private static final long RESTART_NS = 1_000 * Site.MS;
 
@@ -66,6 +56,7 @@ final class HostSupervisor {
   private final HostRegisters registers;
   private final PacketLog log;
   private final SavedStates states;
+  private final LookTimes looks = new LookTimes();
   private final Backoff backoff;
   private final Disagreements disagreements;
 
@@ -82,19 +73,8 @@ final class HostSupervisor {
   private boolean isSaving;
   private boolean isLoading;
 
-  /** The latest look, and when it was asked for. */
+  /** The latest look. */
   private Look seen = new Look(-1, false, -1, 0, 0, false, false, "");
-
-  private long seenNs = Long.MIN_VALUE / 2;
-
-  /** How long the keeper took for that look. */
-  private long lookTookNs;
-
-  /**
-   * From then on the latest look is too old to show that the server is still the same, and nothing
-   * is sent. That happens when the switch was paused, off or no learner.
-   */
-  private long staleNs = Long.MIN_VALUE;
 
   /** Why the host does not count; empty if it does. */
   private String reason = "";
@@ -168,7 +148,7 @@ final class HostSupervisor {
       isBusy = false;
       answer.run();
     }
-    long dueNs = phase == Phase.FED && site.nowNs() < staleNs ? feed(maySave) : Long.MAX_VALUE;
+    long dueNs = phase == Phase.FED && looks.isFresh(site.nowNs()) ? feed(maySave) : Long.MAX_VALUE;
     if (phase != Phase.FED && phase != Phase.KEPT && keeper.canSave() && states.origin() == null) {
       dueNs = states.search();
     }
@@ -179,23 +159,13 @@ final class HostSupervisor {
     return isBusy ? dueNs : Math.min(dueNs, lookNs());
   }
 
-  /**
-   * Looks follow each other quickly when a doubt is new, and ever more slowly while it lasts. The
-   * regular ones are at the same times for all hosts, so that an idle machine wakes once for them.
-   */
   private long lookNs() {
-    long doubtNs = phase == Phase.FED ? Math.min(feed.doubtNs(), feed.proof.doubtNs()) : phaseNs;
-    long soonNs =
-        doubtNs > seenNs ? doubtNs : seenNs + Math.max(LOOK_MIN_NS, (seenNs - doubtNs) / 2);
-    long everyNs = isIdle() ? IDLE_LOOK_NS : LOOK_NS;
-    return Math.min(soonNs, seenNs + everyNs - Math.floorMod(seenNs, everyNs));
-  }
-
-  private boolean isIdle() {
-    return phase == Phase.FED
-        && feed.isIdle()
-        && feed.sent() == log.end()
-        && seenNs >= feed.quietNs() + IDLE_NS;
+    if (phase != Phase.FED) {
+      return looks.nextNs(phaseNs, Long.MAX_VALUE);
+    }
+    boolean isIdle = feed.isIdle() && feed.sent() == log.end();
+    return looks.nextNs(
+        Math.min(feed.doubtNs(), feed.proof.doubtNs()), isIdle ? feed.quietNs() : Long.MAX_VALUE);
   }
 
   private <T> Consumer<T> answer(Consumer<T> handler) {
@@ -352,7 +322,7 @@ final class HostSupervisor {
     long askedNs = asked.timeNs();
     boolean isSame = look.socket() == registers.get(SOCKET);
     if (phase == Phase.FED && look.socket() == 0) {
-      feed.confirm(Long.MAX_VALUE);
+      feed.held.confirm(Long.MAX_VALUE);
     }
     if (!isSame) {
       discard(
@@ -382,11 +352,7 @@ final class HostSupervisor {
     }
     disagreements.warnOthers();
     seen = look;
-    seenNs = askedNs;
-    // One slow look may have been a pause. A keeper that is always slow must not stop the feed.
-    long tookNs = site.nowNs() - askedNs;
-    staleNs = askedNs + 2 * (LOOK_NS + Math.min(tookNs, lookTookNs));
-    lookTookNs = tookNs;
+    looks.looked(askedNs, site.nowNs());
   }
 
   private void check(Look look, Asked asked) {
@@ -425,11 +391,12 @@ final class HostSupervisor {
       registers.set(SOCKET, look.socket());
     } else if (look.socket() != 0 && look.socket() != registers.get(SOCKET)) {
       boolean isUnread = look.received() == seen.received() && !look.hasQueue();
-      if (seenNs < feed.quietNs() && isUnread && nowNs < feed.quietNs()) {
+      boolean wasQuiet = looks.seenNs() >= feed.quietNs();
+      if (!wasQuiet && isUnread && nowNs < feed.quietNs()) {
         return;
       }
       // A socket may outlive its server, and the next one then reads what waits in it.
-      if (isUnread || (seenNs >= feed.quietNs() && !seen.hasQueue() && !look.hasQueue())) {
+      if (isUnread || (wasQuiet && !seen.hasQueue() && !look.hasQueue())) {
         enter(Phase.EMPTY);
         return;
       }

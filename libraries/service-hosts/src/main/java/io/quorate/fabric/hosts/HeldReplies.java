@@ -1,0 +1,132 @@
+package io.quorate.fabric.hosts;
+
+import static io.quorate.fabric.hosts.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.HostRegisters.Field.READ;
+
+import io.quorate.fabric.hosts.HostOutput.Count;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * One host's replies from their arrival to their vote and their digest. A reply votes once the
+ * requests before its own are known to be read, and are proved. Its digest is kept once a look has
+ * shown that no new server can have sent it.
+ */
+final class HeldReplies {
+
+  private record Held(SentRequest sent, Reply reply) {}
+
+  private final Site site;
+  private final HostRegisters registers;
+  private final Proof proof;
+  private final LocalVotes votes;
+  private final ReplyDigests digests;
+  private final FirstReplies firstReplies;
+
+  /** Replies that have yet to vote, and those that have voted since the last look; oldest first. */
+  private final ArrayDeque<Held> held = new ArrayDeque<>();
+
+  private final ArrayDeque<Held> unconfirmed = new ArrayDeque<>();
+
+  HeldReplies(
+      Site site,
+      HostRegisters registers,
+      Proof proof,
+      LocalVotes votes,
+      ReplyDigests digests,
+      long retryReachBytes) {
+    this.site = site;
+    this.registers = registers;
+    this.proof = proof;
+    this.votes = votes;
+    this.digests = digests;
+    this.firstReplies = new FirstReplies(retryReachBytes);
+  }
+
+  /** The datagrams that have yet to vote. */
+  int size() {
+    return held.size();
+  }
+
+  /** Takes the datagram that {@code sent} has just counted. */
+  void add(SentRequest sent, int tos, byte[] payload) {
+    boolean mayDiffer = sent.isUnsure || site.mayDiffer(sent.request);
+    held.add(new Held(sent, new Reply(sent.request, sent.datagrams - 1, tos, payload, mayDiffer)));
+  }
+
+  /** True if a request has been answered that is not known to be read, or follows such a one. */
+  boolean isAnyAhead() {
+    for (Iterator<Held> newestFirst = held.descendingIterator(); newestFirst.hasNext(); ) {
+      if (newestFirst.next().sent().request.offset() >= registers.get(READ)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Lets the replies go that need wait no longer. */
+  void release(Note.Voter voter) {
+    for (int left = held.size(); left > 0; left--) {
+      Held each = held.remove();
+      long offset = each.sent().request.offset();
+      // Replies that do not vote need not wait for the proof.
+      if (offset < registers.get(READ)
+          && (offset < registers.get(COUNTS_FROM) || !proof.isOpenAt(offset))) {
+        release(voter, each);
+      } else {
+        held.add(each);
+      }
+    }
+  }
+
+  private void release(Note.Voter voter, Held each) {
+    Reply reply = each.reply();
+    RequestId id = site.setup.requestId();
+    // A datagram that may be an earlier request's would be repeated with every retry of this one.
+    if (id != null
+        && (!each.sent().isUnsure
+            || id.hash(reply.payload()) == id.hash(reply.request().payload()))) {
+      firstReplies.add(reply);
+    }
+    if (reply.request().offset() < registers.get(COUNTS_FROM)) {
+      site.output.count(Count.WITHHELD_REPLY);
+    } else {
+      votes.add(voter, reply);
+      unconfirmed.add(each);
+    }
+  }
+
+  /** Answers the retry at this offset with the first reply, or abstains if that is not known. */
+  void repeat(Note.Voter voter, long offset, LogEntry retry) {
+    List<Reply> first = firstReplies.to(retry.original());
+    site.output.count(first.isEmpty() ? Count.RETRY_UNANSWERED : Count.RETRY_ANSWERED);
+    if (first.isEmpty()) {
+      votes.abstain(voter, Request.of(offset, retry.number(), retry.packet()));
+    }
+    for (Reply each : first) {
+      Request again = Request.of(offset, each.request().number(), retry.packet());
+      votes.add(
+          voter, new Reply(again, each.datagram(), each.tos(), each.payload(), each.mayDiffer()));
+    }
+  }
+
+  /**
+   * Keeps the digests of the replies that were whole before a look which has shown no other server.
+   */
+  void confirm(long askedNs) {
+    while (!unconfirmed.isEmpty()
+        && unconfirmed.element().sent().activeNs <= askedNs - ReplyMatcher.LINGER_NS) {
+      Held each = unconfirmed.remove();
+      digests.add(each.sent().request.number(), each.sent().digest(each.reply().mayDiffer()));
+    }
+  }
+
+  /** Drops all replies, because the server's state is wrong. */
+  void clear() {
+    firstReplies.clear();
+    unconfirmed.clear();
+    held.forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
+    held.clear();
+  }
+}
