@@ -24,15 +24,14 @@ import io.quorate.ovs.record.Input;
 import io.quorate.ovs.record.InputLogReader;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.RunFile;
-import io.quorate.ovs.topology.Wait;
 import io.quorate.paxos.wire.EtherType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,17 +102,13 @@ final class AgreementTest {
       int port = new LinkPorts(fabric).port(link, "S2");
       List<SwitchAction> toS3 = SwitchAction.of(List.of(new Action.Output(port)));
       s2.awaitConnected();
-      Patience.until("S3 records no JOIN", () -> joinOfNodeOne(inputs).length > 0);
-      BooleanSupplier trustsNobody =
-          () -> standing.processes.status("S3").instance(0).trusts() == 0;
-      Patience.until(
-          "S3 keeps its leader",
-          () -> {
-            // Repeated, since a heartbeat of the start may still be on its way.
-            s2.packetOut(joinOfNodeOne(inputs), FlowPlan.PAXOS_PORT, toS3);
-            return Wait.atMost(Duration.ofSeconds(5), trustsNobody);
-          });
+      Patience.until("S3 records no JOIN", () -> !joinsOfNodeOne(inputs).isEmpty());
+      List<byte[]> joins = joinsOfNodeOne(inputs);
 
+      s2.packetOut(joins.getFirst(), FlowPlan.PAXOS_PORT, toS3);
+      Patience.until("S3 gets no late JOIN", () -> joinsOfNodeOne(inputs).size() > joins.size());
+
+      assertThat(standing.processes.status("S3").instance(0).trusts()).isEqualTo(1);
       Comparison found = compare(standing);
 
       assertThat(found.differences()).isEmpty();
@@ -121,8 +116,8 @@ final class AgreementTest {
     }
   }
 
-  /** Empty until the recording has one. */
-  private static byte[] joinOfNodeOne(Path recording) {
+  private static List<byte[]> joinsOfNodeOne(Path recording) {
+    List<byte[]> joins = new ArrayList<>();
     // The end of the source address, and the EtherType.
     int wanted = (1 << Short.SIZE) | EtherType.JOIN.code();
     if (InputLogReader.isBegun(recording)) {
@@ -130,12 +125,12 @@ final class AgreementTest {
         for (Input input = reader.next(); input != null; input = reader.next()) {
           if (input instanceof Input.Arrived(_, _, byte[] frame)
               && ByteBuffer.wrap(frame).getInt(10) == wanted) {
-            return frame;
+            joins.add(frame);
           }
         }
       }
     }
-    return new byte[0];
+    return joins;
   }
 
   private String patient(String shipped) throws IOException {
