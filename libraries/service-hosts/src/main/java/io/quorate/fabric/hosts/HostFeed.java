@@ -373,6 +373,9 @@ final class HostFeed {
     SentRequest sent = matcher.match(socket, payload, log.requests());
     if (sent == null || sent.datagrams > Reply.DATAGRAMS_MAX) {
       site.output.count(Count.UNASKED_REPLY);
+      if (sent == null && matcher.expectsUnknownReplies()) {
+        proof.cameLate();
+      }
       return;
     }
     proof.replied(sent, payload);

@@ -169,6 +169,11 @@ final class Proof {
     return Long.MAX_VALUE;
   }
 
+  /** A datagram has come that had waited in the host. It must not hide the loss of another. */
+  void cameLate() {
+    lost -= lost == Long.MAX_VALUE ? 0 : 1;
+  }
+
   /** At most so many datagrams are missing. Some that were taken for lost may have come late. */
   void lostAtMost(long unseen) {
     lost = lost == Long.MAX_VALUE ? lost : Math.min(lost, unseen);

@@ -216,9 +216,13 @@ final class ReplyMatcher {
     unknownUntilNs = site.nowNs() + site.lateNs;
   }
 
+  boolean expectsUnknownReplies() {
+    return site.nowNs() < unknownUntilNs;
+  }
+
   /** True if the reply to a request that the server has read may still come. */
   boolean isAnyReplyDue() {
-    return site.nowNs() < unknownUntilNs
+    return expectsUnknownReplies()
         || recent.stream().anyMatch(each -> each.isRead && isDue(each))
         || (!overdue.isEmpty() && isDue(overdue.getLast()));
   }

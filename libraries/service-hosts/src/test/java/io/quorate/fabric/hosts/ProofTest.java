@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.hosts.HostEvent.Kind;
 import io.quorate.fabric.hosts.HostStatus.State;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,23 @@ class ProofTest {
         .allMatch(e -> e.contains("not deterministic"));
     assertThat(rack.ask("get")).containsExactly("=1");
     assertThat(rack.server("h3").starts).isOne();
+  }
+
+  @Test
+  void aDatagramThatWaitedInTheHostDoesNotHideTheLossOfAReply() {
+    Server server = rack.server("h1");
+    rack.started().ask("add");
+    server.holdsBack = true;
+    rack.send(4_001, "get");
+    rack.run(333);
+    server.holdsBack = false;
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    server.loses = text -> text.equals("=1") && isFirst.getAndSet(false);
+
+    restartAndWait("h1");
+
+    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    assertThat(rack.status("h1").hasAll()).isTrue();
   }
 
   @Test

@@ -23,6 +23,9 @@ final class Server {
   /** The link loses the requests and replies that match. */
   Predicate<String> loses = _ -> false;
 
+  /** While true, datagrams wait in the host, as for ARP. They leave with the next one. */
+  boolean holdsBack;
+
   /** The time between two datagrams that the server sends. */
   long stepNs = Rack.MS / 100;
 
@@ -55,6 +58,7 @@ final class Server {
   private final Supplier<Function<String, List<String>>> programs;
   private final Reassembly fragments = new Reassembly();
   private final ArrayDeque<byte[]> queue = new ArrayDeque<>();
+  private final ArrayDeque<byte[]> unsent = new ArrayDeque<>();
   private Function<String, List<String>> program;
   private boolean isStalled;
   private boolean isBusy;
@@ -145,7 +149,10 @@ final class Server {
     Ipv4.setIdentification(frame, IP, ++identification & 0xffff, false);
     sent++;
     if (!loses.test(text)) {
-      Ipv4.fragments(frame, IP, 1_500).forEach(each -> rack.fromHost(host, each));
+      unsent.addAll(Ipv4.fragments(frame, IP, 1_500));
+    }
+    while (!holdsBack && !unsent.isEmpty()) {
+      rack.fromHost(host, unsent.remove());
     }
   }
 }
