@@ -249,9 +249,24 @@ class Roles(Network):
         self.assertRegex(self.verdict(), r"spanning tree blocks: s2-s3(.2)?\n")
         self.assertIn("10.0.0.4 is the address of root-eth0", self.refusal("--service 10.0.0.4:7000"))
         net["h3"].setIP("10.0.0.2")
-        self.assertRegex(self.refusal(""), r"live: [^:]*10.0.0.2[^:]*; change that in Mininet")
+        self.assertRegex(self.refusal(""), r"attach: [^:]*10.0.0.2[^:]*; change that in Mininet")
         net.configLinkStatus("a-long_name1", "s2", "down")
         self.assertIn("because a link is down", self.refusal(""))
+
+    def test_port_100_is_in_use(self):
+        """By links, a client, a service host, and a host that takes no part."""
+        topo = Topo()
+        for name in ("s1", "s2", "s3", "s4"):
+            topo.addSwitch(name)
+        for host, switch, port in [("h1", "s1", 100), ("h2", "s2", 1), ("h3", "s3", 100), ("h4", "s4", 100)]:
+            topo.addLink(topo.addHost(host), switch, port2=port)
+        topo.addLink("s1", "s2", port1=101, port2=100)
+        topo.addLink("s2", "s3", port1=2, port2=1)
+        topo.addLink("s3", "s4", port1=2, port2=1)
+        self.network(topo)
+        fault = self.faults("at: 200ms, link-down: s1-s2, for: 300ms")
+        self.verdict("--switches s1,s2,s3,s4 --clients h1 --hosts h2,h3 " + fault, "1s")
+        self.verdict("--cache --fast-path")
 
 
 class Paths(Network):

@@ -15,6 +15,7 @@ final class AttachNetworksIT extends BesideMininet {
         "Roles.test_all_switches_of_a_small_network",
         "Roles.test_one_switch",
         "Roles.test_leaves_of_a_tree",
+        "Roles.test_port_100_is_in_use",
         "Paths.test_a_blocked_port_is_avoided",
         "Faults.test_a_partition_cuts_a_member_off"
       })

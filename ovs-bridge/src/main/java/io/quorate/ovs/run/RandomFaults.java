@@ -1,19 +1,23 @@
 package io.quorate.ovs.run;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.plan.Routes;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.paxos.Durability;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -22,6 +26,7 @@ import java.util.random.RandomGenerator;
  * its quorum for good; these last long enough for real processes to notice, and are survivable.
  *
  * <p>Switches, links and service hosts each suffer one fault at a time, so up to three overlap.
+ * Only those that carry the service while nothing has failed are struck.
  */
 public final class RandomFaults {
 
@@ -35,14 +40,52 @@ public final class RandomFaults {
   private static final int LENGTH_MS_MAX = 3_000;
 
   private final Fabric fabric;
+  private final List<Link> carriers;
   private final RandomGenerator random;
   private final long durationNs;
   private final List<TimedFault> drawn = new ArrayList<>();
 
   private RandomFaults(Fabric fabric, long seed, long durationNs) {
     this.fabric = fabric;
+    this.carriers = carriers(fabric);
     this.random = new Random(new SeededRandom(seed).nextLong());
     this.durationNs = durationNs;
+  }
+
+  /** The links of clients and service hosts, and the shortest paths between those and members. */
+  private static List<Link> carriers(Fabric fabric) {
+    Set<String> hosts = new LinkedHashSet<>();
+    Set<String> ends = new LinkedHashSet<>();
+    for (Fabric service : fabric.perService()) {
+      ends.addAll(service.group().members());
+      for (Host host : service.hosts()) {
+        if (host.role() == Host.Role.CLIENT || service.serves(host)) {
+          hosts.add(host.name());
+          ends.add(host.attachedTo());
+        }
+      }
+    }
+    Routes routes = new Routes(fabric, _ -> true);
+    return fabric.links().stream()
+        .filter(
+            link ->
+                fabric.switchLinks().contains(link)
+                    ? !link.backup() && joinsAny(ends, link, routes)
+                    : hosts.contains(link.a()) || hosts.contains(link.b()))
+        .toList();
+  }
+
+  private static boolean joinsAny(Set<String> ends, Link link, Routes routes) {
+    long length = routes.distance(link.a(), link.b());
+    for (String from : ends) {
+      for (String to : ends) {
+        if (routes.distance(from, link.a()) + length + routes.distance(link.b(), to)
+            == routes.distance(from, to)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Direct links get no faults. */
@@ -67,7 +110,13 @@ public final class RandomFaults {
   }
 
   private List<Supplier<Fault>> ofSwitches() {
-    List<String> all = fabric.switches().stream().map(Switch::name).toList();
+    List<String> all =
+        fabric.switches().stream()
+            .map(Switch::name)
+            .filter(
+                name ->
+                    carriers.stream().anyMatch(link -> List.of(link.a(), link.b()).contains(name)))
+            .toList();
     List<String> members = fabric.group().acceptors();
     List<Supplier<Fault>> kinds = new ArrayList<>();
     kinds.add(() -> new Fault.Pause(pick(all)));
@@ -106,11 +155,11 @@ public final class RandomFaults {
   }
 
   private List<Supplier<Fault>> ofLinks() {
-    List<String> links = fabric.links().stream().map(Link::name).toList();
+    List<String> links = carriers.stream().map(Link::name).toList();
     // No switch can see that a host's own link doubles or reorders a request.
     List<String> hosts = serviceHosts();
     List<String> others =
-        fabric.links().stream()
+        carriers.stream()
             .filter(each -> !hosts.contains(each.a()) && !hosts.contains(each.b()))
             .map(Link::name)
             .toList();

@@ -14,6 +14,7 @@ import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.openflow.Scope;
 import io.quorate.ovs.topology.AttachedTables;
+import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.ovs.topology.RoutedClient;
 import io.quorate.paxos.wire.EtherType;
 import java.util.ArrayList;
@@ -37,8 +38,10 @@ final class AttachedFlows {
   private final Fabric fabric;
   private final List<Integer> hostPorts;
   private final RouterPorts routers;
+  private final PortNumbers numbers;
 
-  AttachedFlows(Fabric fabric, Switch of, List<RoutedClient> routed) {
+  AttachedFlows(Fabric fabric, Switch of, List<RoutedClient> routed, PortNumbers numbers) {
+    this.numbers = numbers;
     this.fabric = fabric;
     this.routers = new RouterPorts(fabric, of, routed);
     List<String> hosts = fabric.hosts().stream().map(Host::name).toList();
@@ -71,7 +74,7 @@ final class AttachedFlows {
       all.add(new Flow(0, PRIORITY, cookie, 0, 0, match, List.of()));
     }
     return new FlowBook.Entries(
-        groups.stream().map(AttachedFlows::moved).toList(), routers.substituted(all));
+        groups.stream().map(this::moved).toList(), routers.substituted(all));
   }
 
   private void admission(Flow flow, List<Flow> all) {
@@ -116,26 +119,38 @@ final class AttachedFlows {
     return match.has(field) && match.value(field) == value;
   }
 
-  private static Flow moved(Flow flow, Match match, List<Action> actions, int higher) {
+  private Flow moved(Flow flow, Match match, List<Action> actions, int higher) {
     return new Flow(
         table(flow.table()),
         flow.priority() + higher,
         cookie(flow.cookie()),
         flow.idleTimeoutS(),
         flow.hardTimeoutS(),
-        match,
-        actions.stream().map(AttachedFlows::moved).toList());
+        match.has(Field.IN_PORT)
+            ? match.with(Field.IN_PORT, numbers.swapped((int) match.value(Field.IN_PORT)))
+            : match,
+        actions.stream().map(this::moved).toList());
   }
 
-  private static Group moved(Group group) {
-    return new Group(id(group.id()), group.type(), group.hashFields(), group.buckets());
+  private Group moved(Group group) {
+    List<Group.Bucket> buckets = group.buckets().stream().map(this::moved).toList();
+    return new Group(id(group.id()), group.type(), group.hashFields(), buckets);
   }
 
-  private static Action moved(Action action) {
-    if (action instanceof Action.GotoTable(int table)) {
-      return new Action.GotoTable(table(table));
-    }
-    return action instanceof Action.ToGroup(long group) ? new Action.ToGroup(id(group)) : action;
+  private Group.Bucket moved(Group.Bucket bucket) {
+    List<Action> actions = bucket.actions().stream().map(this::moved).toList();
+    return new Group.Bucket(bucket.weight(), numbers.swapped(bucket.watchPort()), actions);
+  }
+
+  private Action moved(Action action) {
+    return switch (action) {
+      case Action.GotoTable(int table) -> new Action.GotoTable(table(table));
+      case Action.ToGroup(long group) -> new Action.ToGroup(id(group));
+      case Action.Output(int port) -> new Action.Output(numbers.swapped(port));
+      case Action.Clone(List<Action> inner) ->
+          new Action.Clone(inner.stream().map(this::moved).toList());
+      default -> action;
+    };
   }
 
   static int table(int table) {

@@ -54,7 +54,8 @@ final class DesiredTables {
     this.samplers = new CurrentSamplers(live, of, book);
     this.guest =
         live instanceof AttachedFabric attached
-            ? new AttachedFlows(live.fabric(), of, attached.routedClients())
+            ? new AttachedFlows(
+                live.fabric(), of, attached.routedClients(), live.portNumbers(of.name()))
             : null;
     Routes routes = new Routes(live.fabric(), _ -> true);
     List<Integer> nobody = book.plans().stream().map(plan -> 0).toList();

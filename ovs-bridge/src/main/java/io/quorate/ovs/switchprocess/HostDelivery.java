@@ -9,6 +9,7 @@ import io.quorate.ovs.openflow.Bytes;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowSwitch.FrameOut;
 import io.quorate.ovs.openflow.SwitchAction;
+import io.quorate.ovs.topology.PortNumbers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -71,6 +72,7 @@ final class HostDelivery {
    */
   HostDelivery(
       Switch of,
+      PortNumbers numbers,
       OpenFlowSwitch connection,
       FlowCache cache,
       boolean counts,
@@ -81,7 +83,7 @@ final class HostDelivery {
     this.connection = connection;
     this.loop = loop;
     this.inDoubt = inDoubt;
-    of.ports().forEach(port -> ports.put(port.peer(), port.number()));
+    of.ports().forEach(port -> ports.put(port.peer(), numbers.swapped(port.number())));
   }
 
   /** Takes a frame for a host if it can be sent now. */

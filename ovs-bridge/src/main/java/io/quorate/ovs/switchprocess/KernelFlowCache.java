@@ -41,6 +41,7 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   private record Source(SwitchTables wanted, SwitchTables held, List<SwitchPort> ports) {}
 
   private final XdpCache cache;
+  private final int paxosPort;
   private final CacheLease lease;
 
   /** Guarded by itself, so that the event loop does not wait for the file. */
@@ -71,7 +72,8 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   private boolean closed;
   private String trouble = "";
 
-  KernelFlowCache(XdpCache cache, SwitchFiles files, Consumer<String> logger) {
+  KernelFlowCache(XdpCache cache, int paxosPort, SwitchFiles files, Consumer<String> logger) {
+    this.paxosPort = paxosPort;
     this.cache = cache;
     this.logger = logger;
     this.lease = new CacheLease(files.cacheLease());
@@ -197,12 +199,12 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
 
   @Override
   public boolean forwards(int port, byte[] frame) {
-    return source != null && cache.forwards(FlowPlan.PAXOS_PORT, port, frame);
+    return source != null && cache.forwards(paxosPort, port, frame);
   }
 
   @Override
   public void send(int port, byte[] frame) {
-    cache.send(FlowPlan.PAXOS_PORT, port, frame);
+    cache.send(paxosPort, port, frame);
   }
 
   @Override

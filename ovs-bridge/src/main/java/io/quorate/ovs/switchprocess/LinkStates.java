@@ -11,6 +11,7 @@ import io.quorate.ovs.openflow.SwitchFeatures;
 import io.quorate.ovs.openflow.SwitchListener;
 import io.quorate.ovs.openflow.SwitchPort;
 import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.PortNumbers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -38,6 +40,7 @@ final class LinkStates implements AutoCloseable {
   private final Fabric fabric;
   private final Supplier<Set<String>> blockedLinks;
   private final LinkPorts plugs;
+  private final Function<String, PortNumbers> numbers;
   private final List<Switch> asked;
 
   /**
@@ -77,6 +80,7 @@ final class LinkStates implements AutoCloseable {
       BiConsumer<String, Boolean> ownLinkChanged) {
     this.fabric = live.fabric();
     this.plugs = new LinkPorts(fabric);
+    this.numbers = live::portNumbers;
     this.blockedLinks = blockedLinks;
     this.asked = live.switches();
     boolean hasBfd = fabric.links().stream().anyMatch(link -> link.bfdIntervalNs() > 0);
@@ -174,7 +178,7 @@ final class LinkStates implements AutoCloseable {
       return connection.ports().stream()
           .collect(
               Collectors.toMap(
-                  SwitchPort::number,
+                  port -> numbers.apply(of.name()).swapped(port.number()),
                   port -> port.isLive(plugs.hasBfd(of.name(), port.number())),
                   (one, other) -> other));
     } catch (OpenFlowException goneOrSlow) {

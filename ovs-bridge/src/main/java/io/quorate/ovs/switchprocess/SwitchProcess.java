@@ -15,6 +15,7 @@ import io.quorate.ovs.port.PortState;
 import io.quorate.ovs.port.PortStatistics;
 import io.quorate.ovs.port.RawPort;
 import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.xdp.XdpCache;
 import io.quorate.paxos.Ballot;
@@ -92,8 +93,12 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     this.frames = new PaxosPort(fabric, !live.isCaptured(), access.key(), port::send);
     this.turn = new SwitchTurn(fabric, frames, this);
     this.files = new SwitchFiles(live, switchName);
+    PortNumbers numbers = live.portNumbers(switchName);
     XdpCache loaded = access.cache();
-    this.cache = loaded == null ? FlowCache.NONE : new KernelFlowCache(loaded, files, logger);
+    this.cache =
+        loaded == null
+            ? FlowCache.NONE
+            : new KernelFlowCache(loaded, numbers.paxos(), files, logger);
     this.flows =
         new LiveFlows(
             live,
@@ -104,7 +109,13 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
             logger);
     this.line =
         new HostDelivery(
-            of, flows.connection(), cache, !live.isShared(), this::post, this::hostsInDoubt);
+            of,
+            numbers,
+            flows.connection(),
+            cache,
+            !live.isShared(),
+            this::post,
+            this::hostsInDoubt);
 
     this.barrier = new StartBarrier(live, switchName);
     this.factory =

@@ -107,7 +107,7 @@ public final class AttachedFabric implements Deployment {
     }
     state.write(directory);
     for (Switch each : fabric.switches()) {
-      ports.add(each.name());
+      ports.add(each.name(), portNumbers(each.name()));
     }
     for (HostEnd each : state.hosts()) {
       if (each.offload()) {
@@ -246,7 +246,7 @@ public final class AttachedFabric implements Deployment {
 
   /** Gives our port back to a bridge that its owner has deleted and created again. */
   public void rejoin(String switchName) {
-    ports.plug(switchName);
+    ports.plug(switchName, portNumbers(switchName));
   }
 
   /** Known only to the process that attached. */
@@ -257,6 +257,11 @@ public final class AttachedFabric implements Deployment {
   /** Known only to the process that attached. */
   public TreeWatch tree() {
     return Objects.requireNonNull(tree);
+  }
+
+  @Override
+  public synchronized PortNumbers portNumbers(String switchName) {
+    return state.numbers().getOrDefault(switchName, PortNumbers.AS_PLANNED);
   }
 
   @Override

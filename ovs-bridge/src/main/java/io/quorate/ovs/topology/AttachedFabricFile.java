@@ -6,7 +6,6 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.packet.MacAddress;
-import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.ovs.topology.Mininet.FoundHost;
 import io.quorate.ovs.topology.Mininet.Port;
@@ -68,7 +67,10 @@ final class AttachedFabricFile {
 
   private void route(FoundHost client) {
     Port port = roles.portOf(client);
-    int highest = Math.max(FlowPlan.PAXOS_PORT, found.ports(port.switchName()).getLast().number());
+    int highest =
+        Math.max(
+            found.numbers(port.switchName()).paxos(),
+            found.ports(port.switchName()).getLast().number());
     long mac = MacAddress.parse(roles.entryOf(client).end().mac());
     int planned = highest + 1 + routed.size();
     routed.add(new RoutedClient(client.name(), port.switchName(), planned, port.number(), mac));
@@ -167,14 +169,14 @@ final class AttachedFabricFile {
     Map<Integer, String> ports = new TreeMap<>();
     for (Trunk each : trunks) {
       if (each.a().switchName().equals(switchName)) {
-        ports.put(each.a().number(), each.b().switchName());
+        ports.put(found.planned(each.a()), each.b().switchName());
       } else if (each.b().switchName().equals(switchName)) {
-        ports.put(each.b().number(), each.a().switchName());
+        ports.put(found.planned(each.b()), each.a().switchName());
       }
     }
     roles.participants().stream()
         .filter(each -> each.switchName().equals(switchName))
-        .forEach(each -> ports.put(roles.portOf(each).number(), each.name()));
+        .forEach(each -> ports.put(found.planned(roles.portOf(each)), each.name()));
     routed.stream()
         .filter(each -> each.switchName().equals(switchName))
         .forEach(each -> ports.put(each.planned(), each.name()));

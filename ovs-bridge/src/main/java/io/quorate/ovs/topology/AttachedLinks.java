@@ -31,7 +31,7 @@ public final class AttachedLinks {
       Trunk trunk =
           discovery.trunks().stream()
               .filter(each -> each.a().switchName().equals(link.a()))
-              .filter(each -> each.a().number() == plugs.port(link, link.a()))
+              .filter(each -> found.planned(each.a()) == plugs.port(link, link.a()))
               .findFirst()
               .orElseThrow();
       trunks.put(link.name(), trunk);

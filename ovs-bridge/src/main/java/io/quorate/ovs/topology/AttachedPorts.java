@@ -2,11 +2,13 @@ package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.plan.FlowPlan;
 import java.nio.file.Path;
 
-/** The veth pairs that connect port 100 of existing switches to their processes. */
+/** The veth pairs that connect existing switches to their processes. */
 final class AttachedPorts {
+
+  /** Begins the names of their interfaces. */
+  static final String PREFIX = "q-";
 
   private static final int INTERFACE_CHARS_MAX = 15;
 
@@ -22,9 +24,9 @@ final class AttachedPorts {
 
   /** The switch's end. */
   String port(String switchName) {
-    String base = "q-" + switchName;
+    String base = PREFIX + switchName;
     int index = fabric.switches().stream().map(Switch::name).toList().indexOf(switchName);
-    return base.length() < INTERFACE_CHARS_MAX ? base : "q-sw" + (index + 1);
+    return base.length() < INTERFACE_CHARS_MAX ? base : PREFIX + "sw" + (index + 1);
   }
 
   String processEnd(String switchName) {
@@ -41,12 +43,12 @@ final class AttachedPorts {
     }
   }
 
-  void add(String switchName) {
+  void add(String switchName, PortNumbers numbers) {
     int mtu = fabric.mtuBytes() + 4; // a VLAN tag on the longest frame
     shell.feed(
         vethScript(port(switchName), processEnd(switchName), mtu),
         Shell.in(ovs.namespace(), "sh -e -s"));
-    plug(switchName);
+    plug(switchName, numbers);
   }
 
   /** Makes a veth pair that carries frames as they are, and on which the kernel sends nothing. */
@@ -63,9 +65,9 @@ final class AttachedPorts {
   }
 
   /** Makes the existing veth a port of the switch, which forwards at once under a spanning tree. */
-  void plug(String switchName) {
+  void plug(String switchName, PortNumbers numbers) {
     String port = port(switchName);
-    String wanted = Integer.toString(FlowPlan.PAXOS_PORT);
+    String wanted = Integer.toString(numbers.paxos());
     ovs.vsctl(
         "--may-exist",
         "add-port",

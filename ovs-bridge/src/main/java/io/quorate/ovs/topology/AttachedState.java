@@ -2,12 +2,14 @@ package io.quorate.ovs.topology;
 
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
+import io.quorate.fabric.Switch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Lists what an attachment creates. It is written first and deleted last, so that a crash leaves
@@ -24,7 +26,8 @@ record AttachedState(
     List<String> interfacesDown,
     Map<String, List<String>> cached,
     List<RoutedClient> routed,
-    List<Diversion> diversions) {
+    List<Diversion> diversions,
+    Map<String, PortNumbers> numbers) {
 
   static final String FILE = "attached.json";
 
@@ -59,6 +62,7 @@ record AttachedState(
     interfacesDown = interfacesDown == null ? List.of() : List.copyOf(interfacesDown);
     routed = routed == null ? List.of() : List.copyOf(routed);
     diversions = diversions == null ? List.of() : List.copyOf(diversions);
+    numbers = numbers == null ? Map.of() : Map.copyOf(numbers);
   }
 
   /** Before anything is built or started. */
@@ -73,25 +77,46 @@ record AttachedState(
         List.of(),
         cached,
         discovery.routed(),
-        List.of());
+        List.of(),
+        discovery.fabric().switches().stream()
+            .collect(
+                Collectors.toMap(Switch::name, each -> discovery.found().numbers(each.name()))));
   }
 
   AttachedState with(Diversion diversion) {
     List<Diversion> all = new ArrayList<>(diversions);
     all.add(diversion);
     return new AttachedState(
-        owner, ovsDirectory, hosts, processes, ready, interfacesDown, cached, routed, all);
+        owner, ovsDirectory, hosts, processes, ready, interfacesDown, cached, routed, all, numbers);
   }
 
   AttachedState readyNow() {
     return new AttachedState(
-        owner, ovsDirectory, hosts, processes, true, interfacesDown, cached, routed, diversions);
+        owner,
+        ovsDirectory,
+        hosts,
+        processes,
+        true,
+        interfacesDown,
+        cached,
+        routed,
+        diversions,
+        numbers);
   }
 
   /** Notes the interfaces that faults have taken down. */
   AttachedState withDown(List<String> interfaces) {
     return new AttachedState(
-        owner, ovsDirectory, hosts, processes, ready, interfaces, cached, routed, diversions);
+        owner,
+        ovsDirectory,
+        hosts,
+        processes,
+        ready,
+        interfaces,
+        cached,
+        routed,
+        diversions,
+        numbers);
   }
 
   /** Adds a process or replaces the one of the same name. */
@@ -100,7 +125,16 @@ record AttachedState(
     all.removeIf(each -> each.name().equals(process.name()));
     all.add(process);
     return new AttachedState(
-        owner, ovsDirectory, hosts, all, ready, interfacesDown, cached, routed, diversions);
+        owner,
+        ovsDirectory,
+        hosts,
+        all,
+        ready,
+        interfacesDown,
+        cached,
+        routed,
+        diversions,
+        numbers);
   }
 
   void write(Path directory) {

@@ -37,6 +37,10 @@ public interface Deployment {
   /** Unix socket on which a switch takes OpenFlow connections. */
   Path openFlowSocket(String switchName);
 
+  default PortNumbers portNumbers(String switchName) {
+    return PortNumbers.AS_PLANNED;
+  }
+
   /** The end of a switch's Paxos port where its process reads and writes frames. */
   String processInterface(String switchName);
 

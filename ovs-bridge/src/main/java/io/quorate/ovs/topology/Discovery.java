@@ -5,7 +5,6 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.ovs.topology.Mininet.Port;
 import io.quorate.ovs.topology.Mininet.Trunk;
 import io.quorate.paxos.Durability;
@@ -45,7 +44,7 @@ record Discovery(
     Map<Trunk, Long> delaysNs = usable(LinkProbe.measure(found, ovs), found, options);
     SwitchGraph graph = new SwitchGraph(List.copyOf(delaysNs.keySet()));
     AttachRoles roles = new AttachRoles(found, graph, options);
-    roles.needed().forEach(each -> refuseTakenPort(found, each));
+    roles.needed().forEach(each -> refuseAttached(found, each));
     List<Trunk> trunks =
         graph.trunks().stream()
             .filter(each -> roles.segment().containsAll(each.switches()))
@@ -121,7 +120,10 @@ record Discovery(
           boolean crosses =
               usable.keySet().stream()
                   .filter(earlier -> earlier.switches().equals(trunk.switches()))
-                  .anyMatch(earlier -> earlier.b().number() > trunk.b().number());
+                  .anyMatch(
+                      earlier ->
+                          (found.planned(earlier.a()) < found.planned(trunk.a()))
+                              != (found.planned(earlier.b()) < found.planned(trunk.b())));
           if (!crosses && trunk.switches().stream().noneMatch(taken::contains)) {
             usable.put(trunk, delayNs);
           }
@@ -130,23 +132,13 @@ record Discovery(
   }
 
   private static boolean hasOurPort(Mininet found, String switchName) {
-    return found.ports(switchName).stream().anyMatch(port -> port.number() == FlowPlan.PAXOS_PORT);
+    return found.ports(switchName).stream().anyMatch(Port::isOurs);
   }
 
-  private static void refuseTakenPort(Mininet found, String switchName) {
-    for (Port port : found.ports(switchName)) {
-      if (port.number() == FlowPlan.PAXOS_PORT) {
-        throw new TopologyException(
-            port.name().startsWith("q-")
-                ? switchName
-                    + " is already attached; stop that process, or run quorate attach --clean"
-                : "%s already has a port %d, which Quorate needs; run ovs-vsctl set interface %s ofport_request=%d"
-                    .formatted(
-                        switchName,
-                        port.number(),
-                        port.name(),
-                        found.ports(switchName).getLast().number() + 1));
-      }
+  private static void refuseAttached(Mininet found, String switchName) {
+    if (hasOurPort(found, switchName)) {
+      throw new TopologyException(
+          switchName + " is already attached; stop that process, or run quorate attach --clean");
     }
   }
 }

@@ -37,7 +37,13 @@ public final class Mininet {
   private static final String MARK = "mininet:";
 
   /** A port of a bridge; {@code name} is that of its interface. */
-  record Port(String switchName, int number, String name) {}
+  record Port(String switchName, int number, String name) {
+
+    /** True if an attachment has added it. */
+    boolean isOurs() {
+      return name.startsWith(AttachedPorts.PREFIX);
+    }
+  }
 
   /** A link between two bridges. */
   record Trunk(Port a, Port b) {
@@ -140,6 +146,21 @@ public final class Mininet {
     return ports.values().stream().filter(each -> each.switchName.equals(switchName)).toList();
   }
 
+  /** The process's port gets the lowest free number from 100 on. */
+  PortNumbers numbers(String switchName) {
+    List<Integer> taken = ports(switchName).stream().map(Port::number).toList();
+    int paxos = FlowPlan.PAXOS_PORT;
+    while (taken.contains(paxos)) {
+      paxos++;
+    }
+    return new PortNumbers(paxos);
+  }
+
+  /** The port's number in the fabric. */
+  int planned(Port port) {
+    return numbers(port.switchName).swapped(port.number);
+  }
+
   /** Empty for a patch port, which exists only inside Open vSwitch. */
   Optional<NetworkInterface> end(Port port) {
     return Optional.ofNullable(interfaces.get(port.name));
@@ -191,7 +212,7 @@ public final class Mininet {
   List<Port> looseEnds() {
     return ports.values().stream()
         .filter(each -> !hostPorts.contains(each) && !ports.containsKey(peers.get(each.name)))
-        .filter(each -> each.number != FlowPlan.PAXOS_PORT)
+        .filter(each -> !each.isOurs())
         .filter(each -> end(each).filter(NetworkInterface::hasPeer).isPresent())
         .toList();
   }

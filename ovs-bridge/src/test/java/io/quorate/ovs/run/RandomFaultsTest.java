@@ -38,6 +38,29 @@ final class RandomFaultsTest {
   }
 
   @Test
+  void whatCarriesNoFrameOfTheServiceIsSpared() {
+    String detour =
+        """
+        fabric: detour
+        paxos: {members: [S1, S2, S3], durability: durable}
+        switches: [S1, S2, S3, near, far1, far2]
+        hosts: [{client: c1, on: S1}, {service-host: h1, on: S2}]
+        links:
+          - {between: [S1, S2]}
+          - {between: [S2, near]}
+          - {between: [near, S3]}
+          - {between: [S2, far1]}
+          - {between: [far1, far2]}
+          - {between: [far2, S3]}
+        """;
+    Fabric fabric = FabricFile.parse(new TextFile("detour.yaml", detour));
+
+    FaultSchedule drawn = RandomFaults.draw(fabric, LinkMode.EMULATED, 1, DURATION_NS);
+
+    assertThat(FaultFile.write(drawn)).contains("near-S3", "pause: near").doesNotContain("far");
+  }
+
+  @Test
   void directLinksAreSpared() {
     assertThat(RandomFaults.draw(FABRIC, LinkMode.DIRECT, 1, DURATION_NS).faults())
         .isNotEmpty()

@@ -13,6 +13,7 @@ import io.quorate.fabric.plan.Routes;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.openflow.SwitchFlow;
 import io.quorate.ovs.topology.AttachedTables;
+import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.ovs.topology.Scratch;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,9 @@ final class AttachedFlowsTest {
       List<Flow> flows = new ArrayList<>(detours.compile(plain.flows()));
       flows.addAll(detours.returns());
 
-      FlowBook.Entries guest = new AttachedFlows(fabric, of, List.of()).of(plain.groups(), flows);
+      FlowBook.Entries guest =
+          new AttachedFlows(fabric, of, List.of(), PortNumbers.AS_PLANNED)
+              .of(plain.groups(), flows);
 
       assertThat(guest.flows()).isNotEmpty().allSatisfy(AttachedFlowsTest::isApart);
       assertThat(guest.groups()).hasSameSizeAs(plain.groups());

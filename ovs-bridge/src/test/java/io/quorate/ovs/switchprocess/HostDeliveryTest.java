@@ -16,6 +16,7 @@ import io.quorate.ovs.openflow.FlowStatistics;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.openflow.SwitchTables;
+import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.ovs.topology.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -126,7 +127,9 @@ final class HostDeliveryTest {
             return refused[0]++;
           }
         };
-    HostDelivery line = new HostDelivery(of, real(), cache, true, loop::add, () -> inDoubt = true);
+    HostDelivery line =
+        new HostDelivery(
+            of, PortNumbers.AS_PLANNED, real(), cache, true, loop::add, () -> inDoubt = true);
 
     assertThat(line.offer(host, new byte[100])).isTrue();
     line.flush();
@@ -139,7 +142,14 @@ final class HostDeliveryTest {
 
   private void handOver(boolean counts) throws InterruptedException {
     HostDelivery line =
-        new HostDelivery(of, real(), FlowCache.NONE, counts, loop::add, () -> inDoubt = true);
+        new HostDelivery(
+            of,
+            PortNumbers.AS_PLANNED,
+            real(),
+            FlowCache.NONE,
+            counts,
+            loop::add,
+            () -> inDoubt = true);
     byte[] frame = new byte[100];
     Ethernet.putHeader(frame, host.mac(), 0x0200_0000_0063L, Ethernet.TYPE_IPV4);
     for (int i = 0; i < PACKETS; i++) {
