@@ -84,6 +84,7 @@ nav:
   - Reference:
       - reference/commands.md
       - reference/keys.md
+      - reference/summary.md
       - reference/javadoc.md
       - reference/planted-bugs.md
       - reference/replica-host.md

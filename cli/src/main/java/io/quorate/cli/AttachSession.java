@@ -5,6 +5,7 @@ import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunOutcome;
@@ -96,8 +97,8 @@ final class AttachSession implements AttachListener, AutoCloseable {
             .formatted(quorate, fabric, faults, Units.time(ran.durationNs()), ran.seed(), workload);
     String soak = "%s soak %s --seeds 1..1000".formatted(quorate, fabric);
     return List.of(
-        Line.of("simulate it", run).with("run-command", run),
-        Line.of("other faults", soak).with("soak-command", soak));
+        Line.of(Label.SIMULATE_IT, run).with("run-command", run),
+        Line.of(Label.OTHER_FAULTS, soak).with("soak-command", soak));
   }
 
   /** Reports a failure that the ending process would otherwise take with it. */

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.run.SimulatedReport;
@@ -40,7 +41,7 @@ final class DemoVerb implements Callable<Integer> {
     return console.print(
         SimulatedReport.of(scenario, saved.result())
             .plus(runs.footer(saved))
-            .plus(Line.of("view it", view)),
+            .plus(Line.of(Label.VIEW_IT, view)),
         false);
   }
 

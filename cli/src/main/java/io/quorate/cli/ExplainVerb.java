@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.fabric.cause.CauseText;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description = {
       "Prints the rule that broke, the faults that this needs and the step at which the run went"
-          + " wrong, and then the story, in at most 40 lines. Shrink the run first for the clearest"
+          + " wrong, with the few steps that show why. Shrink the run first for the clearest"
           + " story; see docs/test/explain.md."
     },
     footer = {"  ./quorate explain runs/wan-three-1"})
@@ -25,7 +26,10 @@ final class ExplainVerb implements Callable<Integer> {
   @Option(names = "--json", description = "Print the outcome and the cause as JSON.")
   private boolean json;
 
-  @Option(names = "--steps", description = "Give each step of a routine exchange its own line.")
+  @Option(names = "--story", description = "Tell all that led to it, in at most 40 sentences.")
+  private boolean story;
+
+  @Option(names = "--steps", description = "As --story, with a sentence for each routine step.")
   private boolean steps;
 
   ExplainVerb(Console console) {
@@ -35,11 +39,11 @@ final class ExplainVerb implements Callable<Integer> {
   @Override
   public Integer call() {
     CauseText explanation = CauseText.of(ExplainedRuns.open(run));
-    String text =
-        json
-            ? explanation.json()
-            : String.join("\n", steps ? explanation.steps() : explanation.lines());
-    console.out().print(text + "\n");
+    List<String> sentences =
+        steps ? explanation.steps() : story ? explanation.story() : explanation.lines();
+    console
+        .out()
+        .print(json ? explanation.json() + "\n" : CauseText.wrapped(sentences, console.columns()));
     return ExitCode.FINE;
   }
 }

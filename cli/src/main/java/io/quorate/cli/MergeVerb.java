@@ -4,6 +4,7 @@ import io.quorate.fabric.campaign.SavedSoak;
 import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.campaign.SoakMerge;
 import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
@@ -74,6 +75,6 @@ final class MergeVerb implements Callable<Integer> {
     return new Report(outcome, true, report.lines())
         .plus(
             RunLines.outcome(outcome),
-            Line.of("missing", "seeds " + String.join(", ", gaps)).with("missing", gaps));
+            Line.of(Label.MISSING, "seeds " + String.join(", ", gaps)).with("missing", gaps));
   }
 }

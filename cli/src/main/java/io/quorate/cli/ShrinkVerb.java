@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunOutcome;
@@ -125,7 +126,7 @@ final class ShrinkVerb implements Callable<Integer> {
     Report report =
         json
             ? SimulatedReport.of(shrunk.scenario(), saved.result())
-            : Report.indented(RunOutcome.VIOLATION, Line.each(null, List.of("")));
+            : Report.indented(RunOutcome.VIOLATION, Line.rows(List.of("")));
     List<Line> footer = runs.footer(saved, classes.asArguments());
     var _ = console.print(report.plus(lines(shrunk)).plus(footer), json);
     return ExitCode.VIOLATION;
@@ -145,11 +146,11 @@ final class ShrinkVerb implements Callable<Integer> {
     String option = limitNs == null ? "--runs gives it more" : "--for gives it more time";
     String more = shrunk.isFinished() ? "" : "; the search is incomplete, " + option;
     return List.of(
-        Line.of("shrunk to", shrunk.describe().strip())
+        Line.of(Label.SHRUNK_TO, shrunk.describe().strip())
             .with("failure", shrunk.failure().toString())
             .with("shrunk-to", shrunk.describe().strip()),
         Line.format(
-                "fails",
+                Label.FAILS,
                 "with %s seeds and election time-outs; %d runs%s",
                 shrunk.odds(),
                 shrunk.runs(),

@@ -9,6 +9,7 @@ import io.quorate.fabric.campaign.SoakProgress;
 import io.quorate.fabric.campaign.SoakReport;
 import io.quorate.fabric.campaign.SoakSummary;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
@@ -158,7 +159,7 @@ final class SoakVerb implements Callable<Integer> {
         SoakSummary.of(
             soak.part().report(),
             seed -> Scenarios.command(console, soak.fabric(), seed, soak.faults(), soak.options()));
-    Line heading = Line.of("fabric", soak.fabric()).when(isOneOfSeveral);
+    Line heading = Line.of(Label.FABRIC, soak.fabric()).when(isOneOfSeveral);
     return Report.indented(summary.outcome(), heading).plus(summary.lines());
   }
 

@@ -40,19 +40,26 @@ final class ExplainVerbTest {
     assertThat(text.exitCode()).isEqualTo(ExitCode.FINE);
     assertThat(text.out())
         .startsWith("Broken rule: odd: slot 3.\n")
-        .endsWith("S1 delivers slot 3 = no-op.\n");
+        .contains("S1 delivers slot 3 = no-op.\n");
     assertThat(cause.number("slot")).isEqualTo(3);
     assertThat(cause.objects("story").getFirst().number("time-ns")).isEqualTo(9);
   }
 
   @Tag("long")
   @Test
-  void aStaleReadIsTracedToItsLeaseAndItsFaults() {
+  void aStaleReadIsTracedToItsLeaseAndItsFaults() throws IOException {
     Path run = ShrinkVerbTest.staleRead(temp);
 
-    String text = Invocation.of("explain", run).out();
+    String text = Invocation.of("explain", run, "--story").out();
 
-    List<String> lines = text.lines().toList();
+    assertThat(text.lines()).allMatch(line -> line.length() <= 120);
+    assertThat(Invocation.of("explain", run).out())
+        .contains("Key steps")
+        .doesNotContain("The run failed at");
+    assertThat(Files.readString(run.resolve("summary.txt")))
+        .containsPattern("VIOLATION.*c1.0 \\d")
+        .contains("NOT linearizable", "c1.0  ");
+    List<String> lines = text.replace("\n    ", " ").lines().toList();
     assertThat(lines.get(0)).startsWith("Broken rule: fresh reads").contains("S1 answers", "c1.0");
     assertThat(lines.get(1)).contains("The failure needs", "clock-rate", "partition");
     assertThat(lines.get(2))
@@ -62,7 +69,7 @@ final class ExplainVerbTest {
         .filteredOn(line -> line.contains("ACCEPT"))
         .as("a line for each of the two writes")
         .hasSize(2);
-    assertThat(Invocation.of("explain", run, "--steps").out().lines())
+    assertThat(Invocation.of("explain", run, "--steps").out().replace("\n    ", " ").lines())
         .hasSizeGreaterThan(lines.size())
         .hasSizeLessThanOrEqualTo(40);
   }

@@ -1,10 +1,12 @@
 package io.quorate.cli;
 
+import io.quorate.fabric.report.Label;
 import io.quorate.fixture.Recorded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +23,24 @@ final class ReferencePagesTest {
   @Test
   void theKeysAreThoseOfTheReaders() throws IOException, ReflectiveOperationException {
     assertCurrent("keys.md", KeysPage.text());
+  }
+
+  @Test
+  void theLinesOfASummaryAreThoseOfTheLabels() {
+    StringBuilder page =
+        new StringBuilder(
+            """
+            # The lines of a summary
+
+            A run prints only the lines that apply to it. Those in capitals mean that it has failed. The page is generated from the class `Label`.
+            """);
+    for (Label.Part part : Label.Part.values()) {
+      page.append("\n## %s\n\n| line | meaning |\n| --- | --- |\n".formatted(part.title()));
+      Stream.of(Label.values())
+          .filter(each -> each.part() == part)
+          .forEach(each -> page.append("| `%s` | %s |\n".formatted(each.word(), each.meaning())));
+    }
+    assertCurrent("summary.md", page.toString());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.quorate.testkit;
 
+import io.quorate.base.text.Printable;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.cause.Cause;
@@ -12,6 +13,7 @@ import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.run.SimulatedReport;
 import io.quorate.fabric.shrink.FaultsNeeded;
 import io.quorate.fabric.shrink.Shrinker;
 import io.quorate.fabric.shrink.Shrunk;
@@ -53,7 +55,7 @@ final class FailedRun {
           %s
         %s
         Delete that directory to try other seeds."""
-            .formatted(trial.name, place, problems(result), story(place)));
+            .formatted(trial.name, place, problem(scenario, result), story(place)));
   }
 
   /** Reports a new failure, followed by its shrunk form. */
@@ -69,7 +71,7 @@ final class FailedRun {
                 trial.name,
                 scenario.fabric().name(),
                 scenario.seed(),
-                problems(result),
+                problem(scenario, result),
                 Trial.SEED_PROPERTY,
                 scenario.seed(),
                 place);
@@ -100,13 +102,11 @@ final class FailedRun {
         """
         %s
         Shrunk to %s
-          %s
         saved in %s.
         %s%s"""
             .formatted(
                 original,
                 shrunk.describe().strip().replace("\n", "\n  "),
-                problems(left),
                 smaller,
                 story(smaller),
                 shrunk.isFinished() ? "" : limit));
@@ -127,8 +127,9 @@ final class FailedRun {
     }
   }
 
-  private static String problems(RunResult result) {
-    return String.join("\n  ", result.problems());
+  /** The first line only, since the story tells the rest. */
+  private static String problem(Scenario run, RunResult result) {
+    return Printable.visible(SimulatedReport.problems(run, result).getFirst());
   }
 
   private AssertionError error(String message) {

@@ -10,6 +10,7 @@ import io.quorate.fabric.cause.CauseText;
 import io.quorate.fabric.cause.ViolationFile;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
+import io.quorate.spi.TextService;
 import io.quorate.testkit.example.Raft;
 import io.quorate.testkit.example.Stock;
 import java.io.IOException;
@@ -17,12 +18,17 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failed trial tells its story. */
 final class ExplainedTrialTest {
@@ -133,6 +139,57 @@ final class ExplainedTrialTest {
     assertThat(story())
         .containsSubsequence(
             "\"4\". The model's state is then 4.", "\"4\". The model refuses this");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"wan-three", "wan-three-kv"})
+  void aServiceThatThrowsIsToldByItsRequestsAndItsOwnFrames(String fabric) {
+    class Shelf implements TextService {
+      private final List<String> places = Arrays.asList("", "");
+      private int used;
+
+      @Override
+      public String answer(String request) {
+        places.set(used++, request);
+        return "ok";
+      }
+    }
+    Trial trial =
+        quick(Trial.service(Shelf::new))
+            .on(fabric)
+            .withoutFaults()
+            .requests(List.of("a", "b", "c"));
+
+    assertThatThrownBy(trial::check)
+        .hasCauseInstanceOf(IndexOutOfBoundsException.class)
+        .message()
+        .containsSubsequence(
+            "your service threw",
+            "on the request \"c\", at ",
+            "Shelf.answer(",
+            "\"a\" → \"ok\"",
+            "\"b\" → \"ok\"",
+            "its request number 3")
+        .doesNotContain("nothing is thrown", "OwnService", "FirstException", "LEARN", "ballot");
+  }
+
+  @Test
+  void requestsThatRanOneAfterTheOtherAreToldInThatOrderAndByOneName() {
+    Trial trial =
+        quick(Trial.service(() -> new TrialTest.Careless(9)))
+            .withoutFaults()
+            .requests(Collections.nCopies(9, "next"))
+            .model(0L, TrialTest::next);
+
+    assertThatThrownBy(trial::check).message().doesNotContain("process ", "out of order");
+
+    assertThat(
+            Pattern.compile("Request \\S+ 1 in slot (\\d)")
+                .matcher(story())
+                .results()
+                .map(each -> each.group(1)))
+        .hasSizeGreaterThan(5)
+        .isSorted();
   }
 
   @Tag("slow")

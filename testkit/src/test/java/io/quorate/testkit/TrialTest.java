@@ -334,7 +334,7 @@ class TrialTest {
   @Test
   void anAnswerThatIsNoneIsTheServicesFault() {
     assertThatThrownBy(quick(Trial.service(() -> TrialTest::none))::check)
-        .hasMessageContaining("the service answered null to 'request ");
+        .hasMessageContaining("your service answered null to the request \"request ");
   }
 
   @Tag("long")

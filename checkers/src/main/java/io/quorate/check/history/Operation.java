@@ -30,8 +30,13 @@ public record Operation(
 
   /** Formats the operation as an indented row of an explanation. */
   public String row() {
+    return row("process " + process);
+  }
+
+  /** As {@link #row()}, with this name for its process. */
+  public String row(String client) {
     return String.format(
-        "  operation %-5d process %-4d events %d..%s  %s",
-        id, process, invokedAt, returnedAt == History.NEVER ? "" : returnedAt, call);
+        "  operation %-5d %-12s events %d..%s  %s",
+        id, client, invokedAt, returnedAt == History.NEVER ? "" : returnedAt, call);
   }
 }

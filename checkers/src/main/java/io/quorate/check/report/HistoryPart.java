@@ -23,6 +23,7 @@ public final class HistoryPart {
       String name,
       boolean timed,
       List<Integer> process,
+      Map<Integer, String> clients,
       List<Integer> call,
       List<String> calls,
       List<String> outcomes,
@@ -52,6 +53,16 @@ public final class HistoryPart {
    * @param originNs the history's time at which the page's axis starts
    */
   public void add(String name, History history, Findings findings, long originNs) {
+    add(name, history, findings, originNs, Map.of());
+  }
+
+  /** The same, with names for some of the processes. */
+  public void add(
+      String name,
+      History history,
+      Findings findings,
+      long originNs,
+      Map<Integer, String> clients) {
     long[] times = times(history);
     boolean timed =
         times.length > 0
@@ -63,6 +74,7 @@ public final class HistoryPart {
             name,
             timed,
             IntStream.range(0, history.size()).mapToObj(history::processOf).toList(),
+            clients,
             IntStream.range(0, history.size()).mapToObj(history::callOf).toList(),
             history.calls().stream().map(call -> Page.label(call.toString())).toList(),
             history.calls().stream().map(HistoryPart::outcome).toList(),

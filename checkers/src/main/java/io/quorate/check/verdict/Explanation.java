@@ -2,15 +2,21 @@ package io.quorate.check.verdict;
 
 import io.quorate.check.history.Edn;
 import io.quorate.check.history.Operation;
+import java.util.function.IntFunction;
 
 /** Formats a verdict as text. */
 final class Explanation {
   /** Only the end of a long prefix is printed. */
   private static final int PREFIX_SHOWN = 10;
 
-  private Explanation() {}
+  private final IntFunction<String> clients;
 
-  static String of(Verdict verdict) {
+  /** {@code clients} gives the name of a process. */
+  Explanation(IntFunction<String> clients) {
+    this.clients = clients;
+  }
+
+  String of(Verdict verdict) {
     return switch (verdict) {
       case Verdict.Valid v -> valid(v.effort());
       case Verdict.Invalid v -> invalid(v.deadEnd());
@@ -34,21 +40,21 @@ final class Explanation {
     return count > 0 ? "; " + count + " failed or had no observable effect" : "";
   }
 
-  private static String invalid(DeadEnd end) {
+  private String invalid(DeadEnd end) {
     StringBuilder text = new StringBuilder("not linearizable");
     text.append(about(end));
     Operation first = end.stuck().getFirst().operation();
     text.append(
         String.format(
-            ": no order explains it up to the return of %s (operation %d, process %d)\n",
-            first.call(), first.id(), first.process()));
+            ": no order explains it up to the return of %s (operation %d, %s)\n",
+            first.call(), first.id(), clients.apply(first.process())));
     text.append(prefix(end, "the longest order places"));
     text.append("the state is then ").append(end.state());
     text.append(next(end));
     return text.toString();
   }
 
-  private static String unknown(Verdict.Unknown v) {
+  private String unknown(Verdict.Unknown v) {
     StringBuilder text = new StringBuilder("unknown: ");
     text.append(
         switch (v.why()) {
@@ -84,7 +90,7 @@ final class Explanation {
     return end.partition() == null ? "" : " (key " + Edn.print(end.partition()) + ")";
   }
 
-  private static String prefix(DeadEnd end, String places) {
+  private String prefix(DeadEnd end, String places) {
     Order prefix = end.prefix();
     // An engine may know only the end of the order.
     int size = Math.max(end.placed(), prefix.size());
@@ -96,20 +102,24 @@ final class Explanation {
     text.append(places).append(' ').append(operations(size));
     text.append(size - prefix.size() + from > 0 ? ", ending with\n" : ":\n");
     for (Operation operation : prefix.subList(from, prefix.size())) {
-      text.append(operation.row()).append('\n');
+      text.append(row(operation)).append('\n');
     }
     return text.toString();
+  }
+
+  private String row(Operation operation) {
+    return operation.row(clients.apply(operation.process()));
   }
 
   private static String operations(int count) {
     return count == 1 ? "1 operation" : count + " operations";
   }
 
-  private static String next(DeadEnd end) {
+  private String next(DeadEnd end) {
     StringBuilder text = new StringBuilder();
     text.append(end.stuck().isEmpty() ? "" : ", and of the operations that might come next");
     for (Stuck stuck : end.stuck()) {
-      text.append('\n').append(stuck.operation().row());
+      text.append('\n').append(row(stuck.operation()));
       text.append(
           stuck.refused()
               ? "  -- rejected in this state"

@@ -39,6 +39,7 @@ import { json, numbers, sums, times } from 'report/packed.js';
  * @property {string} name
  * @property {boolean} timed
  * @property {number[]} process
+ * @property {Record<number, string>} clients
  * @property {number[]} call
  * @property {string[]} calls
  * @property {string[]} outcomes
@@ -141,7 +142,7 @@ entries.forEach((entry, index) => {
   const own = entry.call.map((call, number) => ({
     id: operations.length + number,
     number,
-    process: `process ${entry.process[number]}`,
+    process: entry.clients[entry.process[number]] ?? `process ${entry.process[number]}`,
     row: 0,
     text: entry.calls[call].replace(/^request (?=")/, '').replace(/^txn \[\[.*\]\] → (?=\[\[)/s, 'txn '),
     outcome: entry.outcomes[call],

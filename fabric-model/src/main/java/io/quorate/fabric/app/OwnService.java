@@ -2,6 +2,7 @@ package io.quorate.fabric.app;
 
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.model.Model;
+import io.quorate.fabric.breach.ServiceFailure;
 import io.quorate.fabric.client.RequestSource;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.server.DuplicateRequestCache;
@@ -13,7 +14,6 @@ import io.quorate.paxos.machine.StateMachine;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.TextService;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -40,11 +40,20 @@ public record OwnService(
   /** The function name of every operation in the history. */
   public static final String REQUEST = "request";
 
-  /** Wraps an instance so that a null reply is reported as a bug of the service. */
+  /** Wraps an instance so that an exception or a null reply is reported as a bug of the service. */
   public static UnaryOperator<String> answering(TextService copy) {
-    return request ->
-        Objects.requireNonNull(
-            copy.answer(request), () -> "the service answered null to '" + request + "'");
+    return request -> {
+      String answer;
+      try {
+        answer = copy.answer(request);
+      } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
+        throw new ServiceFailure(request, thrown);
+      }
+      if (answer == null) {
+        throw new ServiceFailure(request, null);
+      }
+      return answer;
+    };
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A violation of an invariant, with the nodes, slots and requests that it is about, each kind with
@@ -16,6 +17,11 @@ import java.util.stream.Stream;
  * result. Programs get only name, time and sentence, as a {@code Violation}.
  */
 public final class Breach {
+  /** In the sentence about an exception, these precede its place and that place's callers. */
+  public static final String THROWN_AT = ", at ";
+
+  public static final String CALLERS = ", called from ";
+
   private static final Pattern REQUEST_NAME = Pattern.compile("[\\w-]{1,99}\\.\\d{1,9} \\d{1,9}");
 
   private final Invariant invariant;
@@ -26,6 +32,7 @@ public final class Breach {
   private final List<Value> values = new ArrayList<>();
   private final String what;
   private int group;
+  private byte @Nullable [] reply;
 
   Breach(Invariant invariant, String what) {
     this.invariant = invariant;
@@ -85,6 +92,16 @@ public final class Breach {
         .flatMap(value -> Stream.of(names.apply(value).split(", ", -1)))
         .forEach(this::aboutRequest);
     return this;
+  }
+
+  /** Adds the frame with the wrong reply, which is on its way to a client. */
+  public Breach withReply(byte[] frame) {
+    reply = frame;
+    return this;
+  }
+
+  public byte @Nullable [] reply() {
+    return reply;
   }
 
   /** Says which of a fabric's several groups the members and slots belong to. */

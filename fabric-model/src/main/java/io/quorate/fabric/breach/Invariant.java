@@ -39,7 +39,9 @@ public record Invariant(String name, String demand, List<Evidence> evidence) {
     /** The state when the time is up; no single step breaks the rule. */
     FINAL_STATE,
     /** Ordinary hosts and their apps; no step of Paxos breaks the rule. */
-    NETWORK
+    NETWORK,
+    /** The requests that a user's service has run; no step of Paxos breaks the rule. */
+    REQUESTS
   }
 
   private static final Map<String, Invariant> KNOWN = new LinkedHashMap<>();
@@ -65,7 +67,7 @@ public record Invariant(String name, String demand, List<Evidence> evidence) {
       known(
           "answers fit a packet",
           "a service's answer is no longer than a switch passes on",
-          Evidence.ALL_HOSTS);
+          Evidence.REQUESTS);
   public static final Invariant BALLOT_OWNER =
       known("ballot owner", "a member leads only in its own ballots");
   public static final Invariant BOUNDED_MEMORY =
@@ -86,7 +88,7 @@ public record Invariant(String name, String demand, List<Evidence> evidence) {
       known(
           "copies answer alike",
           "all hosts of a service give the same answer to a request",
-          Evidence.ALL_HOSTS);
+          Evidence.REQUESTS);
   public static final Invariant DELIVERED_WHEN_CHOSEN =
       known(
           "delivered when chosen",
@@ -217,6 +219,8 @@ public record Invariant(String name, String demand, List<Evidence> evidence) {
       known(
           "same packets in the same order",
           "every service host gets the log's packets in the log's order");
+  public static final Invariant SERVICE_ANSWERS =
+      known("every request gets an answer", "", Evidence.REQUESTS);
   public static final Invariant SESSIONS_KEPT =
       known(
           "sessions kept",

@@ -75,7 +75,11 @@ public final class ClientProcesses {
 
   /** The name of a process, which is also the prefix of its requests. */
   public static String processName(ClientHost host, int number) {
-    return host.name() + "." + number;
+    return processName(host.name(), number);
+  }
+
+  public static String processName(String host, int number) {
+    return host + "." + number;
   }
 
   /**

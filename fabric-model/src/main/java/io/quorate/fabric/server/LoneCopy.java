@@ -1,6 +1,7 @@
 package io.quorate.fabric.server;
 
 import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.breach.ServiceFailure;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.Step;
 import io.quorate.spi.TextService;
@@ -101,8 +102,10 @@ public final class LoneCopy implements ServiceModel<LoneCopy.Requests> {
   private static String answer(TextService copy, String request) {
     try {
       return OwnService.answering(copy).apply(request);
-    } catch (RuntimeException e) {
-      return "threw " + e; // The run's verdict reports the exception.
+    } catch (ServiceFailure e) {
+      return e.getCause() == null
+          ? "null"
+          : "threw " + e.getCause(); // The run's verdict reports the exception.
     }
   }
 

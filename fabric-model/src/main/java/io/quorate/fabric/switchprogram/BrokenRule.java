@@ -2,14 +2,12 @@ package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.breach.ServiceFailure;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Ends a step in which an invariant does not hold. */
 public final class BrokenRule extends RuntimeException {
-  /** Follows the place at which an exception was thrown. */
-  public static final String CALLERS = ", called from ";
-
   private static final String DRIVER = "io\\.quorate\\.fabric\\.(sim|explore|nodes)\\..*";
   private static final int CALLERS_MAX = 8;
 
@@ -22,12 +20,15 @@ public final class BrokenRule extends RuntimeException {
 
   /** What the code under test has thrown, where, and on whose behalf. */
   public static BrokenRule of(Throwable thrown) {
+    if (thrown instanceof ServiceFailure failure) {
+      return new BrokenRule(failure.breach());
+    }
     StackTraceElement[] trace = thrown.getStackTrace();
     return thrown instanceof BrokenRule rule
         ? rule
         : new BrokenRule(
             Invariant.NOTHING_THROWN.broken(
-                thrown + (trace.length == 0 ? "" : ", at " + trace[0] + callers(trace))));
+                thrown + (trace.length == 0 ? "" : Breach.THROWN_AT + trace[0] + callers(trace))));
   }
 
   /** The nearest callers, up to the simulator that drives the code. */
@@ -41,7 +42,7 @@ public final class BrokenRule extends RuntimeException {
             .distinct()
             .limit(CALLERS_MAX)
             .toList();
-    return names.isEmpty() ? "" : CALLERS + String.join(" < ", names);
+    return names.isEmpty() ? "" : Breach.CALLERS + String.join(" < ", names);
   }
 
   public Breach breach() {

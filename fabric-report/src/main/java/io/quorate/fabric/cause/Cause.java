@@ -66,6 +66,13 @@ public record Cause(
    * @throws io.quorate.fabric.file.BadFile if a file is damaged
    */
   public static @Nullable Cause of(SavedRun run) {
+    if (run.isOfService() && !run.histories().isEmpty()) {
+      int group = Suspects.of(run).group();
+      List<SavedRun.CheckedHistory> all = run.histories();
+      return ServiceCause.of(
+          run,
+          all.stream().filter(each -> each.group() == group).findFirst().orElse(all.getFirst()));
+    }
     if (!run.violations().isEmpty()) {
       return ViolationCause.of(run);
     }

@@ -12,10 +12,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A run's {@link Cause} as at most 40 lines of printable text. */
+/** A run's {@link Cause} as at most 40 sentences of printable text. */
 public final class CauseText {
   private static final int LINE_CHARS_MAX = 800;
   private static final int LINES_MAX = 40;
+  private static final String INDENT = "    ";
 
   private final SavedRun run;
   private final @Nullable Cause cause;
@@ -73,14 +74,46 @@ public final class CauseText {
     return fields;
   }
 
-  /** The summary, the key steps, and the story with a line for each routine exchange. */
+  /** The summary with the key steps or, if there are none, with the story. */
   public List<String> lines() {
-    return cause == null ? withoutCause() : withStory(cause, opening(), cause.outline());
+    return cause == null || cause.keySteps().isEmpty() ? story() : opening();
+  }
+
+  /** The summary, and the story with a line for each routine exchange. */
+  public List<String> story() {
+    return cause == null ? withoutCause() : withStory(cause, cause.outline());
   }
 
   /** The summary, and the story with a line for each step. */
   public List<String> steps() {
-    return cause == null ? withoutCause() : withStory(cause, cause.summary(), cause.story());
+    return cause == null ? withoutCause() : withStory(cause, cause.story());
+  }
+
+  /** A story of requests ends with the step at which the failure shows, so this leaves it out. */
+  private List<String> beforeStory(Cause failure) {
+    return failure.summary().stream().limit(run.violations().isEmpty() ? 2 : 3).toList();
+  }
+
+  /** Breaks sentences between words, and indents the rest. A longer word gets a line to itself. */
+  public static String wrapped(List<String> sentences, int columns) {
+    StringBuilder text = new StringBuilder();
+    for (String sentence : sentences) {
+      String rest = sentence;
+      for (int end = breakAt(rest, columns); end > 0; end = breakAt(rest, columns)) {
+        text.append(rest, 0, end).append('\n');
+        rest = INDENT + rest.substring(end + 1);
+      }
+      text.append(rest).append('\n');
+    }
+    return text.toString();
+  }
+
+  /** The blank at which a line must end; -1 if it fits, or has none. */
+  private static int breakAt(String line, int columns) {
+    int last = line.lastIndexOf(' ', columns);
+    return line.length() <= columns
+        ? -1
+        : last > INDENT.length() ? last : line.indexOf(' ', Math.max(columns, INDENT.length() + 1));
   }
 
   /** The summary and the key steps, in at most ten lines; nothing if the run did not fail. */
@@ -103,13 +136,13 @@ public final class CauseText {
     if (cause == null || !cause.keySteps().isEmpty()) {
       return opening();
     }
-    return Stream.concat(cause.summary().stream(), last(cause.outline(), sentences))
+    return Stream.concat(beforeStory(cause).stream(), last(cause.outline(), sentences))
         .map(CauseText::printable)
         .toList();
   }
 
-  private List<String> withStory(Cause failure, List<String> opening, List<Cause.Sentence> story) {
-    List<String> lines = new ArrayList<>(opening);
+  private List<String> withStory(Cause failure, List<Cause.Sentence> story) {
+    List<String> lines = new ArrayList<>(beforeStory(failure));
     if (!run.hasTimeline()) {
       lines.add("The run has no timeline, so the members' steps are not known.");
     }
@@ -131,8 +164,10 @@ public final class CauseText {
 
   private String legend() {
     if (run.violations().isEmpty()) {
-      return " These operations matter, in the longest order that the model accepts; times are"
-          + " those of the requests.";
+      return " These operations matter; times are those of the requests.";
+    }
+    if (run.isOfService()) {
+      return " The service ran these requests in this order; times are those of the requests.";
     }
     List<String> members = Suspects.of(run).members();
     if (members.isEmpty()) {

@@ -1,11 +1,9 @@
 package io.quorate.fabric.cause;
 
-import io.quorate.check.history.Call;
 import io.quorate.check.history.History;
 import io.quorate.check.history.Operation;
 import io.quorate.check.report.Findings;
 import io.quorate.fabric.app.OwnService;
-import io.quorate.fabric.cause.Requests.Request;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import java.util.ArrayList;
@@ -29,9 +27,7 @@ final class HistoryCause {
   private final Findings findings;
   private final Suspects suspects;
   private final EventGraph graph;
-  private final Requests requests;
-  private final List<Integer> told = new ArrayList<>();
-  private final List<Cause.Sentence> story = new ArrayList<>();
+  private final RequestStory story;
 
   private HistoryCause(SavedRun run, SavedRun.CheckedHistory checked) {
     this.checked = checked;
@@ -43,19 +39,11 @@ final class HistoryCause {
             .reduce(0, Math::max);
     this.suspects = Suspects.none(run.fabric(), checked.group(), timeNs);
     this.graph = EventGraph.read(run, suspects);
-    this.requests = new Requests(history, graph);
+    this.story = new RequestStory(history, graph, suspects);
   }
 
   static Cause of(SavedRun run, SavedRun.CheckedHistory checked) {
     return new HistoryCause(run, checked).cause(run);
-  }
-
-  /** Orders operations as the members executed them, and puts the others last. */
-  private int executedAt(int id) {
-    Request request = requests.of(id);
-    return request == null || request.executed == null
-        ? Integer.MAX_VALUE
-        : request.executed.position;
   }
 
   private Cause cause(SavedRun run) {
@@ -70,21 +58,23 @@ final class HistoryCause {
     String rule = findings.explanation().lines().findFirst().orElse("");
     String step = "";
     if (refused.isEmpty() || findings.orders().isEmpty()) {
-      findings.involved().stream().limit(ORDERED_MAX).forEach(id -> tell(id, ""));
+      findings.involved().stream().limit(ORDERED_MAX).forEach(id -> story.tell(id, ""));
     } else {
       Findings.Sequence order = findings.orders().getFirst();
-      tellOrder(order, executedAt(refused.getFirst().operation()));
-      tellPreceding(refused);
-      refused.forEach(each -> tell(each.operation(), refusal(each, order)));
-      Cause.Sentence first = story.get(story.size() - refused.size());
+      tellOrder(order, refused.stream().map(Findings.Blocked::operation).toList());
+      refused.forEach(each -> story.tell(each.operation(), refusal(each, order)));
+      Cause.Sentence first = story.sentences.get(story.sentences.size() - refused.size());
       step = "It shows at " + Words.seconds(first.timeNs()) + ": " + oneSentence(first.text());
       rule =
           "linearizability (the answers fit one order of the operations that respects real time): "
               + "no order explains the answer to "
-              + name(refused.getFirst().operation())
+              + story.name(refused.getFirst().operation())
               + (key.isEmpty() ? "" : " on key " + key);
     }
-    story.addAll(0, surroundings());
+    // The observers have found nothing wrong, so a user's service got its requests in one order.
+    boolean isOfService =
+        history.calls().stream().allMatch(each -> each.f().equals(OwnService.REQUEST));
+    story.sentences.addAll(0, isOfService ? List.of() : surroundings());
     return new Cause(
         Cause.summary(rule, FaultSentence.of(run.neededFaults(), graph), step),
         rule,
@@ -92,11 +82,11 @@ final class HistoryCause {
         TraceEvent.NO_SLOT,
         key,
         checked.file(),
-        told,
-        events(),
+        story.told,
+        story.events(isOfService ? run.fabric() : null),
         List.of(),
-        story,
-        story);
+        story.sentences,
+        story.sentences);
   }
 
   private static String oneSentence(String refused) {
@@ -105,57 +95,75 @@ final class HistoryCause {
   }
 
   /**
-   * Tells the end of the longest valid order, from the step before the model's last change that the
-   * members executed before the refused operation.
+   * Tells the end of the longest valid order, and what the members executed just before the refused
+   * operation. If all of that has a slot, it is told in the order of the slots.
    */
-  private void tellOrder(Findings.Sequence order, int refusedAt) {
+  private void tellOrder(Findings.Sequence order, List<Integer> refused) {
+    List<Integer> ids = order.operations();
+    List<Integer> shown = new ArrayList<>(preceding(refused));
+    List<Integer> end = end(order, story.executedAt(refused.getFirst()));
+    shown.removeAll(end);
+    shown.addAll(end);
+    boolean haveSlots = shown.stream().allMatch(id -> story.executedAt(id) < Integer.MAX_VALUE);
+    shown.sort(Comparator.comparingInt(haveSlots ? story::executedAt : ids::indexOf));
+    String before = "";
+    int last = -1;
+    for (int id : shown) {
+      int step = ids.indexOf(id);
+      long skipped =
+          last < 0 || step <= last
+              ? 0
+              : ids.subList(last, step).stream().filter(each -> !shown.contains(each)).count();
+      if (skipped > 0) {
+        String text = "The next operations, " + skipped + " in all, are not shown.";
+        story.sentences.add(
+            new Cause.Sentence(story.sentences.getLast().timeNs(), text, List.of()));
+      }
+      String state = step < 0 ? "" : stateAfter(order, step);
+      String verb =
+          state.equals(before) ? " The model's state stays " : " The model's state is then ";
+      story.tell(id, state.isEmpty() ? "" : verb + state + ".");
+      before = state;
+      last = Math.max(last, step);
+    }
+  }
+
+  /**
+   * The order from the step before the model's last change that the members executed before the
+   * refused operation; of a long rest, only the end.
+   */
+  private List<Integer> end(Findings.Sequence order, int refusedAt) {
     List<Integer> ids = order.operations();
     int change = ids.size() - 1;
     while (change > 0
-        && (executedAt(ids.get(change)) > refusedAt
+        && (story.executedAt(ids.get(change)) > refusedAt
             || stateAfter(order, change).equals(stateAfter(order, change - 1)))) {
       change--;
     }
     int from = Math.max(0, Math.min(change - 1, ids.size() - 3));
     int skipped = Math.max(0, ids.size() - from - ORDERED_MAX);
-    for (int i = from; i < ids.size(); i++) {
-      String state = stateAfter(order, i);
-      boolean isNew = i == from || !state.equals(stateAfter(order, i - 1));
-      boolean isSkipped = i > change && i <= change + skipped;
-      if (!isSkipped) {
-        String verb = isNew ? " The model's state is then " : " The model's state stays ";
-        tell(ids.get(i), state.isEmpty() ? "" : verb + state + ".");
-      } else if (i == change + 1) {
-        String text = "The next operations, " + skipped + " in all, are not shown.";
-        story.add(new Cause.Sentence(story.getLast().timeNs(), text, List.of()));
-      }
-    }
+    List<Integer> end = new ArrayList<>(ids.subList(from, change + 1));
+    end.addAll(ids.subList(change + 1 + skipped, ids.size()));
+    return end;
   }
 
   private static String stateAfter(Findings.Sequence order, int step) {
     return step + 1 < order.states().size() ? order.states().get(step + 1) : "";
   }
 
-  /** Tells what the members executed just before the refused operation, if it is not told yet. */
-  private void tellPreceding(List<Findings.Blocked> refused) {
-    Operation first = history.operation(refused.getFirst().operation());
-    int until = executedAt(first.id());
-    if (until == Integer.MAX_VALUE) {
-      return;
-    }
-    IntStream.range(0, history.size())
+  /** What the members executed just before the first refused operation, on its key. */
+  private List<Integer> preceding(List<Integer> refused) {
+    Operation first = history.operation(refused.getFirst());
+    int until = story.executedAt(first.id());
+    return IntStream.range(0, until == Integer.MAX_VALUE ? 0 : history.size())
         .filter(id -> history.operation(id).invokedAt() < first.returnedAt())
         .filter(id -> Objects.equals(history.operation(id).call().key(), first.call().key()))
-        .filter(id -> executedAt(id) < until)
+        .filter(id -> story.executedAt(id) < until && !refused.contains(id))
         .boxed()
-        .sorted(Comparator.comparingInt(this::executedAt).reversed())
+        .sorted(Comparator.comparingInt(story::executedAt).reversed())
         .limit(OTHERS_MAX)
-        .filter(id -> !told.contains(id))
-        .filter(id -> refused.stream().noneMatch(each -> each.operation() == id))
         .toList()
-        .reversed()
-        .forEach(
-            id -> tell(id, " It ran shortly before the refused one, and is out of order here."));
+        .reversed();
   }
 
   private static String refusal(Findings.Blocked refused, Findings.Sequence order) {
@@ -166,49 +174,9 @@ final class HistoryCause {
         + ".";
   }
 
-  private String name(int id) {
-    Request request = requests.of(id);
-    return request == null || Narration.isOfNode(request.sent.event)
-        ? "operation " + id + " of client " + history.operation(id).process()
-        : "request " + request.sent.event.requestName();
-  }
-
-  private void tell(int id, String remark) {
-    Operation operation = history.operation(id);
-    Request request = requests.of(id);
-    List<Integer> events = new ArrayList<>();
-    String slot = "";
-    if (request != null) {
-      if (!Narration.isOfNode(request.sent.event)) {
-        suspects.requests().add(request.sent.event.requestName());
-      }
-      events.add(request.sent.position);
-      if (request.executed != null) {
-        slot = " in slot " + request.executed.event.slot();
-      }
-      if (request.answered != null) {
-        events.add(request.answered.position);
-      }
-    }
-    String name = name(id);
-    String who = Character.toUpperCase(name.charAt(0)) + name.substring(1);
-    told.add(id);
-    story.add(
-        new Cause.Sentence(
-            Math.max(0, operation.invokedNs()),
-            who + slot + ": " + words(operation.call()) + "." + remark,
-            events));
-  }
-
-  /** The function of a user's service is always the same. */
-  private static String words(Call call) {
-    String text = call.toString();
-    return call.f().equals(OwnService.REQUEST) ? text.substring(call.f().length() + 1) : text;
-  }
-
   /** The faults and elections since the first operation that is told. */
   private List<Cause.Sentence> surroundings() {
-    long fromNs = story.stream().mapToLong(Cause.Sentence::timeNs).min().orElse(0);
+    long fromNs = story.sentences.stream().mapToLong(Cause.Sentence::timeNs).min().orElse(0);
     List<Occurrence> events =
         graph.events().stream()
             .filter(each -> each.event.timeNs() >= fromNs)
@@ -220,15 +188,5 @@ final class HistoryCause {
         .map(narration::sentence)
         .toList()
         .reversed();
-  }
-
-  private List<Integer> events() {
-    return IntStream.concat(
-            graph.events().stream().filter(suspects::hasRequestOf).mapToInt(each -> each.position),
-            story.stream().flatMap(each -> each.events().stream()).mapToInt(each -> each))
-        .distinct()
-        .sorted()
-        .boxed()
-        .toList();
   }
 }

@@ -9,6 +9,7 @@ import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.report.Findings;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.observe.Violation;
@@ -162,6 +163,13 @@ public final class SavedRun {
   /** What a live run has found outside its replay has no name, and counts as at its end. */
   public List<Violation> violations() {
     return violations;
+  }
+
+  /** True if the first violation is that of a user's service, and not of the switches. */
+  boolean isOfService() {
+    return !violations.isEmpty()
+        && Invariant.named(violations.getFirst().invariant())
+            .isShownBy(Invariant.Evidence.REQUESTS);
   }
 
   /** What the first violation is about; null if the run has recorded only its sentence. */

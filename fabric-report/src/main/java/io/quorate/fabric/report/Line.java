@@ -18,26 +18,31 @@ import org.jspecify.annotations.Nullable;
 public record Line(@Nullable String label, List<String> texts, Map<String, Object> fields) {
 
   /** Adds nothing to a report. */
-  public static final Line NONE = each(null, List.of());
+  public static final Line NONE = rows(List.of());
 
   public Line {
     texts = List.copyOf(texts);
     fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
   }
 
-  public static Line of(String label, String text) {
+  public static Line of(Label label, String text) {
     return each(label, List.of(text));
   }
 
   /** Formats numbers in the same way in every locale. */
   @SuppressWarnings("AnnotateFormatMethod") // The annotation would be a dependency.
-  public static Line format(String label, String format, Object... arguments) {
+  public static Line format(Label label, String format, Object... arguments) {
     return of(label, String.format(Locale.ROOT, format, arguments));
   }
 
   /** A line of output for each text. */
-  public static Line each(@Nullable String label, List<String> texts) {
-    return new Line(label, texts, object());
+  public static Line each(Label label, List<String> texts) {
+    return new Line(label.word(), texts, object());
+  }
+
+  /** Texts that stand alone. */
+  public static Line rows(List<String> texts) {
+    return new Line(null, texts, object());
   }
 
   /** Appears only in JSON. */

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 public final class RunLines {
 
   /** Labels what a verdict does not cover. */
-  public static final String NOT_CHECKED = "not checked";
+  public static final String NOT_CHECKED = Label.NOT_CHECKED.word();
 
   private RunLines() {}
 
   /** The first line: the fabric's name, then how it was run. */
   public static Line fabric(Fabric fabric, String how) {
-    return Line.of("fabric", fabric.name() + ", " + how).with("fabric", fabric.name());
+    return Line.of(Label.FABRIC, fabric.name() + ", " + how).with("fabric", fabric.name());
   }
 
   public static Line outcome(RunOutcome outcome) {
@@ -32,7 +32,7 @@ public final class RunLines {
   public static Line operations(long made, long answered, long givenUp, String more) {
     long open = made - answered - givenUp;
     return Line.of(
-        "operations",
+        Label.OPERATIONS,
         (made + " made, " + answered + " answered")
             + (givenUp == 0 ? "" : ", " + givenUp + " given up")
             + (open == 0 ? "" : ", " + open + " open at the end")
@@ -53,7 +53,7 @@ public final class RunLines {
     if (begun < faults) {
       parts.add((faults - begun) + " of " + Line.counted(faults, "fault"));
     }
-    return Line.of("left out", String.join(" and ", parts) + ", whose turn did not come")
+    return Line.of(Label.LEFT_OUT, String.join(" and ", parts) + ", whose turn did not come")
         .with("requests-left-out", Math.max(0, requests - sent))
         .with("faults-left-out", Math.max(0, faults - begun))
         .when(!parts.isEmpty());
@@ -76,7 +76,7 @@ public final class RunLines {
       long p50Ns, long p90Ns, long p99Ns, @Nullable Long p999Ns, long maxNs, String clock) {
     String p999 = p999Ns == null ? "" : ", p99.9 " + ms(p999Ns);
     return Line.format(
-            "latency",
+            Label.LATENCY,
             "p50 %s ms, p90 %s, p99 %s%s, max %s (%s)",
             ms(p50Ns),
             ms(p90Ns),
@@ -95,11 +95,11 @@ public final class RunLines {
   }
 
   public static Line faults(long count) {
-    return Line.of("faults", Long.toString(count));
+    return Line.of(Label.FAULTS, Long.toString(count));
   }
 
   public static Line violations(List<String> texts) {
-    return Line.each("VIOLATION", texts);
+    return Line.each(Label.VIOLATION, texts);
   }
 
   /** The verdict on a history, which is null if it was not checked, and then {@code details}. */
@@ -111,7 +111,7 @@ public final class RunLines {
           case Verdict.Invalid _ -> "NOT linearizable";
           case Verdict.Unknown _ -> "unknown: the checker's budget was spent";
         };
-    return Line.of("history", words + details);
+    return Line.of(Label.HISTORY, words + details);
   }
 
   /** Follows the histories, where it says how all can be linearizable in a run that failed. */
@@ -126,15 +126,15 @@ public final class RunLines {
 
   /** Indented lines that explain the line before them. */
   public static Line explanation(List<String> texts) {
-    return Line.each(null, texts.stream().map(each -> "  " + each).toList());
+    return Line.rows(texts.stream().map(each -> "  " + each).toList());
   }
 
   public static Line directory(Path place) {
-    return Line.of("run directory", place.toString());
+    return Line.of(Label.RUN_DIRECTORY, place.toString());
   }
 
   public static Line runItAgain(String command) {
-    return Line.of("run it again", command);
+    return Line.of(Label.RUN_IT_AGAIN, command);
   }
 
   /** Names the version that recorded a run, and this one. */

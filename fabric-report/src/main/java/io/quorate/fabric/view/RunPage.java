@@ -8,6 +8,7 @@ import io.quorate.fabric.Latency;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Tenant;
 import io.quorate.fabric.cause.Cause;
+import io.quorate.fabric.cause.ClientNames;
 import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.file.TextFile;
 import java.nio.file.Path;
@@ -62,14 +63,19 @@ public final class RunPage {
   public static void write(
       SavedRun run, @Nullable Cause cause, Path file, long fromNs, int eventsMax) {
     Page page = new Page(String.valueOf(run.file(".").toAbsolutePath().normalize().getFileName()));
+    TimelinePart timeline = new TimelinePart(cause, fromNs, eventsMax);
+    ClientNames clients = new ClientNames();
+    run.forEachEvent(
+        (event, position) -> {
+          timeline.add(event, position);
+          clients.add(event);
+        });
     HistoryPart histories = new HistoryPart(page);
     for (SavedRun.CheckedHistory each : run.histories()) {
       String name = run.histories().size() == 1 ? "" : "group " + each.group();
-      histories.add(name, each.history(), each.findings(), 0);
+      histories.add(name, each.history(), each.findings(), 0, clients.of(each.history()));
     }
     histories.finish();
-    TimelinePart timeline = new TimelinePart(cause, fromNs, eventsMax);
-    run.forEachEvent(timeline::add);
     timeline.addTo(page, run);
     page.json("run", describe(run, cause));
     page.write(file, RunPage.class, "view/run.js");

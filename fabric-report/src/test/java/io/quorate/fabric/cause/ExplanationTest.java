@@ -280,6 +280,12 @@ final class ExplanationTest {
   }
 
   @Test
+  void sentencesAreWrappedBetweenWords() {
+    assertThat(CauseText.wrapped(List.of("one two three averylongword four", "", "end"), 10))
+        .isEqualTo("one two\n    three\n    averylongword\n    four\n\nend\n");
+  }
+
+  @Test
   void aRunThatPassedHasNoCause() throws IOException {
     write("summary.json", "{'outcome':'fine'}");
 

@@ -3,6 +3,7 @@ package io.quorate.fabric.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The two forms of a report. */
@@ -12,9 +13,9 @@ final class ReportTest {
       Report.compact(
           RunOutcome.UNKNOWN,
           RunLines.outcome(RunOutcome.UNKNOWN),
-          Line.of("hosts", Line.counted(1, "packet")).with("packets", 1).with("absent", null),
-          Line.of("a label that is long", "hidden").with("hidden", true).when(false),
-          Line.each("a label that is long", List.of("one", "two")),
+          Line.of(Label.HOSTS, Line.counted(1, "packet")).with("packets", 1).with("absent", null),
+          Line.of(Label.HOST, "hidden").with("hidden", true).when(false),
+          new Line("a label that is long", List.of("one", "two"), Map.of()),
           RunLines.explanation(List.of("because")),
           RunLines.violations(List.of()).with("violations", List.of()),
           RunLines.latency(1_500_000, 2_000_000, 3_000_000, null, 4_000_000, "real time"));

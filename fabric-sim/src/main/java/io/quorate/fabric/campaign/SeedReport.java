@@ -5,6 +5,7 @@ import io.quorate.fabric.run.FailOvers;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.run.SimulatedReport;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,7 +36,7 @@ record SeedReport(
     return new SeedReport(
         scenario.seed(),
         result.outcome(),
-        result.problems(),
+        SimulatedReport.problems(scenario, result),
         result.counts(),
         result.failOvers(),
         result.drops(),

@@ -3,6 +3,7 @@ package io.quorate.fabric.campaign;
 import static io.quorate.fabric.run.SimulatedReport.byWord;
 import static io.quorate.fabric.run.SimulatedReport.line;
 
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
@@ -49,7 +50,7 @@ public final class SoakSummary {
             faults(soak),
             RunLines.leftOut(0, 0, scheduled(soak), soak.total(Figure.FAULTS)),
             Line.format(
-                "simulator",
+                Label.SIMULATOR,
                 "%d events, %.1f s of virtual time",
                 soak.total(Figure.EVENTS),
                 soak.total(Figure.END_NS) / NS_PER_S),
@@ -62,7 +63,7 @@ public final class SoakSummary {
 
   private static Line seeds(SoakReport soak) {
     return Line.format(
-            "seeds",
+            Label.SEEDS,
             "%d of %s in %.1f s, %.2f a second; slowest %d, %.2f s",
             soak.done(),
             soak.seeds(),
@@ -85,8 +86,8 @@ public final class SoakSummary {
             soak.total(Figure.ANSWERED),
             soak.total(Figure.EXPIRED) + soak.total(Figure.GIVEN_UP),
             ""),
-        line(soak::total, "slots", "{slots} delivered, {noops} no-ops"),
-        line(soak::total, "elections", "{elections} won"),
+        line(soak::total, Label.SLOTS, "{slots} delivered, {noops} no-ops"),
+        line(soak::total, Label.ELECTIONS, "{elections} won"),
         SimulatedReport.disks(soak::total).when(soak.total(Figure.SYNCS) > 0));
   }
 
@@ -110,7 +111,7 @@ public final class SoakSummary {
             .map(each -> each.getValue() + " " + each.getKey())
             .collect(Collectors.joining(", "));
     return Line.of(
-            "faults",
+            Label.FAULTS,
             soak.total(Figure.FAULTS) + ": " + (kinds.isEmpty() ? "none scheduled" : kinds))
         .with("faults", soak.faults());
   }
@@ -126,14 +127,15 @@ public final class SoakSummary {
     int more = missed.size() - MISSED_MAX;
     int all = Probe.values().length;
     return List.of(
-        Line.of("situations", (all - missed.size()) + " of " + all + " occurred"),
-        Line.of("", "never: " + first + (more > 0 ? "; and " + more + " more (--json)" : ""))
+        Line.of(Label.SITUATIONS, (all - missed.size()) + " of " + all + " occurred"),
+        RunLines.explanation(
+                List.of("never: " + first + (more > 0 ? "; and " + more + " more (--json)" : "")))
             .when(!missed.isEmpty()));
   }
 
   private static Line verdicts(SoakReport soak) {
     return Line.format(
-            "verdicts",
+            Label.VERDICTS,
             "%d fine, %s, %d unknown",
             soak.count(RunResult.Outcome.FINE),
             Line.counted(soak.count(RunResult.Outcome.VIOLATION), "violation"),
@@ -148,7 +150,7 @@ public final class SoakSummary {
       texts.add("seed " + seed + ": " + command.apply(seed));
       objects.add(Line.object("seed", seed, "replay-command", command.apply(seed)));
     }
-    return Line.each("unknown", texts).with("unknown", objects);
+    return Line.each(Label.UNKNOWN, texts).with("unknown", objects);
   }
 
   private static List<Line> failure(SoakReport soak, LongFunction<String> command) {

@@ -4,6 +4,7 @@ import io.quorate.base.disk.StagedDirectory;
 import io.quorate.fabric.cause.ViolationFile;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
@@ -40,7 +41,7 @@ public record Explored(
             : isComplete ? RunOutcome.FINE : RunOutcome.UNKNOWN;
     Line states =
         Line.format(
-                "states",
+                Label.STATES,
                 "%,d of the group, %,d of single members; %.1f s, %,d MiB",
                 extent.states(),
                 extent.memberStates(),
@@ -53,7 +54,7 @@ public record Explored(
     return Report.indented(
             outcome,
             RunLines.outcome(outcome),
-            Line.of("scope", scope.toString()).with("scope", scope.toString()),
+            Line.of(Label.SCOPE, scope.toString()).with("scope", scope.toString()),
             states,
             Line.field("ending", word(ending).replace(' ', '-')).with("depth", extent.depth()))
         .plus(counterexample == null ? List.of(verdict()) : violation(counterexample));
@@ -65,7 +66,7 @@ public record Explored(
 
   private Line verdict() {
     return Line.of(
-        "verdict",
+        Label.VERDICT,
         ending == Ending.COMPLETE
             ? "no violation in any run of this scope"
             : "unknown, %s; no violation in any run of up to %s"
@@ -87,7 +88,7 @@ public record Explored(
                         broken.timeNs(),
                         "what",
                         broken.what()))),
-        Line.of("run", Line.counted(found.steps(), "step") + " after the start; " + others)
+        Line.of(Label.RUN, Line.counted(found.steps(), "step") + " after the start; " + others)
             .with("steps", found.steps())
             .with("end-ns", broken.timeNs()));
   }

@@ -4,9 +4,11 @@ import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.switchprogram.PaxosFrame;
+import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution;
+import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
 import java.util.LinkedHashMap;
@@ -102,7 +104,10 @@ public final class FreshReads implements Observer {
               .by(node)
               .belowSlot(shows)
               .inSlot(floor - 1)
-              .about(result));
+              .about(result)
+              .withReply(
+                  PaxosFrame.of(
+                      SessionId.mac(result.session()), 0, new Envelope(1, node, 0, message))));
     }
   }
 

@@ -99,7 +99,8 @@ public final class RightAnswers implements Observer, HostAgreement.Listener {
                       port,
                       answer.text(),
                       right))
-              .aboutRequest(DuplicateRequestCache.request(Udp.payload(whole, udp))));
+              .aboutRequest(DuplicateRequestCache.request(Udp.payload(whole, udp)))
+              .withReply(whole));
     } else if (left != null && left > 1) {
       due.put(answer, left - 1);
     }

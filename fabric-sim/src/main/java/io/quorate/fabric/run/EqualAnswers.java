@@ -2,9 +2,11 @@ package io.quorate.fabric.run;
 
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.breach.ServiceFailure;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.server.DuplicateRequestCache;
+import io.quorate.fabric.switchprogram.BrokenRule;
 import io.quorate.fabric.trace.TraceDigest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -39,7 +41,13 @@ final class EqualAnswers {
 
       @Override
       public byte @Nullable [] answer(byte[] request) {
-        byte[] answer = copy.answer(request);
+        byte[] answer;
+        try {
+          answer = copy.answer(request);
+        } catch (ServiceFailure e) {
+          throw new BrokenRule(
+              e.breach().at(host).aboutRequest(DuplicateRequestCache.request(request)));
+        }
         requests.add(0, 0, 0, 0, request);
         compare(requests.value(), host, request, answer == null ? NONE : answer);
         return answer;

@@ -193,6 +193,7 @@ final class PaxosRun implements Simulation {
 
   @Override
   public RunResult result(Budget budget) {
+    context.deliverWrongReply();
     return new RunEvaluator(context, drainedNs, caughtUpNs).judge(budget);
   }
 

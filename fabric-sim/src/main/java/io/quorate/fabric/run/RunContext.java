@@ -20,6 +20,7 @@ import io.quorate.fabric.network.Network;
 import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.Cable;
@@ -92,6 +93,8 @@ final class RunContext {
 
   /** Used only to describe frames; null for Paxos. */
   private final @Nullable Traceable protocol;
+
+  private byte @Nullable [] wrongReply;
 
   /**
    * @throws io.quorate.fabric.file.BadFile if a flow in the fabric file is wrong
@@ -249,17 +252,26 @@ final class RunContext {
   }
 
   private void keep(Breach breach) {
+    if (violations.isEmpty()) {
+      wrongReply = breach.reply();
+    }
     if (violations.size() < RunResult.VIOLATIONS_MAX) {
-      violations.add(new Violation(breach.invariant().name(), simulator.nowNs(), breach.what()));
+      String what = requests.withNames(breach.what());
+      violations.add(new Violation(breach.invariant().name(), simulator.nowNs(), what));
       if (timeline.isOn()) {
-        BreachLog.note(
-            timeline,
-            simulator.nowNs(),
-            breach.nameRequests(requests::of),
-            requests.withNames(breach.what()));
+        BreachLog.note(timeline, simulator.nowNs(), breach.nameRequests(requests::of), what);
       }
     }
     simulator.stop();
+  }
+
+  /** Gives a client the reply at which the run has stopped, so that the history shows it. */
+  void deliverWrongReply() {
+    for (HostNode host : fabric.hosts().values()) {
+      if (wrongReply != null && host.host().mac() == Ethernet.destination(wrongReply)) {
+        host.receive(1, wrongReply);
+      }
+    }
   }
 
   /** What all clients did so far. */

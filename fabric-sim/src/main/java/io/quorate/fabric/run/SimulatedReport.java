@@ -5,7 +5,11 @@ import static io.quorate.fabric.report.Line.object;
 import static io.quorate.fabric.report.RunLines.ms;
 
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
@@ -63,7 +67,7 @@ public final class SimulatedReport {
   }
 
   private static Line replay(String word, String text) {
-    return Line.of("replay", text).with("replay", word);
+    return Line.of(Label.REPLAY, text).with("replay", word);
   }
 
   public static RunOutcome outcome(RunResult.Outcome outcome) {
@@ -87,9 +91,9 @@ public final class SimulatedReport {
             Line.fields(byWord(result.counts(), Figure::word)))
         .plus(figures())
         .plus(leftOut())
-        .plus(samplers(), Line.of("invariants", "all held").when(held()), violations())
+        .plus(samplers(), Line.of(Label.INVARIANTS, "all held").when(held()), violations())
         .plus(histories())
-        .plus(line("digest", digest + " over {events} events").with("digest", digest))
+        .plus(line(Label.DIGEST, digest + " over {events} events").with("digest", digest))
         .plus(Line.field("drops", result.drops()));
   }
 
@@ -121,23 +125,23 @@ public final class SimulatedReport {
     return List.of(
         line(
             count,
-            "API",
+            Label.API,
             "{api-requests request}: {api-changes} changed something, {api-refusals} refused, {api-unanswered} unanswered"),
         line(
             count,
-            "store",
+            Label.STORE,
             "{commits commit}, {commit-conflicts conflict}, {watches-compacted} watches compacted, {elections election}"),
         line(
             count,
-            "switches",
+            Label.SWITCHES,
             "{takeovers takeover}, {resyncs resync}, {fenced} refusals to former owners, {switches-lost} lost"),
         line(
             count,
-            "guests",
+            Label.GUESTS,
             "{guest-starts start}, {moves move}, {renumberings} renumbered; {guest-frames frame} checked, {tunnelled} tunnelled"),
         line(
             count,
-            "after healing",
+            Label.AFTER_HEALING,
             "{flows-compared flow} compared; paths: {paths-switched} switched, {paths-routed} routed, {paths-translated} by NAT, {paths-closed} closed"));
   }
 
@@ -153,11 +157,11 @@ public final class SimulatedReport {
             has(Figure.ANSWERED_TWICE)
                 ? ", " + result.count(Figure.ANSWERED_TWICE) + " answered twice"
                 : ""),
-        line("packets", "{sent} sent, of these {retries} retries" + lost),
-        line("slots", "{slots} delivered, of these {noops} no-ops and {repeated} repeats"),
-        line("service hosts", serviceHosts()).when(has(Figure.HOST_PACKETS)),
+        line(Label.PACKETS, "{sent} sent, of these {retries} retries" + lost),
+        line(Label.SLOTS, "{slots} delivered, of these {noops} no-ops and {repeated} repeats"),
+        line(Label.SERVICE_HOSTS, serviceHosts()).when(has(Figure.HOST_PACKETS)),
         line(
-                "out of step",
+                Label.OUT_OF_STEP,
                 "{hosts-restarted} restarted, {hosts-missed} missed a packet, {hosts-outvoted} outvoted, {hosts-silent} silent; {hosts-back} came back")
             .when(
                 Stream.of(
@@ -166,25 +170,27 @@ public final class SimulatedReport {
                         Figure.HOSTS_OUTVOTED,
                         Figure.HOSTS_SILENT)
                     .anyMatch(this::has)),
-        line("not served", "{hosts-not-served service host} at switches that are not learners")
+        line(Label.NOT_SERVED, "{hosts-not-served service host} at switches that are not learners")
             .when(has(Figure.HOSTS_NOT_SERVED)),
-        line("given up", "{hosts-given-up service host} missed packets that no switch still has")
+        line(
+                Label.GIVEN_UP,
+                "{hosts-given-up service host} missed packets that no switch still has")
             .when(has(Figure.HOSTS_GIVEN_UP)),
-        Line.each("dropped", losses()),
-        line("configuration", changes).when(has(Figure.CHANGES_ASKED)),
-        line("elections", "{elections} won; {faults fault}"),
+        Line.each(Label.DROPPED, losses()),
+        line(Label.CONFIGURATION, changes).when(has(Figure.CHANGES_ASKED)),
+        line(Label.ELECTIONS, "{elections} won; {faults fault}"),
         disks(result::count).when(has(Figure.SYNCS)),
-        troubles("needs help"),
+        troubles(Label.NEEDS_HELP),
         latency(),
         failOver(),
-        Line.of("healing", healing()));
+        Line.of(Label.HEALING, healing()));
   }
 
   private List<Line> network() {
 
     List<Line> lines = new ArrayList<>(networkTraffic(result::count));
     lines.add(RunLines.faults(result.count(Figure.FAULTS)));
-    lines.add(troubles("warning"));
+    lines.add(troubles(Label.WARNING));
     return lines;
   }
 
@@ -193,8 +199,8 @@ public final class SimulatedReport {
         new ArrayList<>(scenario.fabric().hasPaxos() ? probes(result::count) : List.of());
     lines.add(
         has(Figure.EXPECTATIONS)
-            ? line("expect", "holds for {expectations probe}").when(held())
-            : Line.of("expect", "no rules, so reachability is not checked"));
+            ? line(Label.EXPECT, "holds for {expectations probe}").when(held())
+            : Line.of(Label.EXPECT, "no rules, so reachability is not checked"));
     return lines;
   }
 
@@ -203,15 +209,15 @@ public final class SimulatedReport {
     String controller =
         "{packet-ins} packet-ins, {packet-outs} packet-outs, {bundles} bundles, {reconnects} reconnects";
     List<Line> lines = new ArrayList<>(probes(count));
-    lines.add(line(count, "controller", controller));
+    lines.add(line(count, Label.CONTROLLER, controller));
     return lines;
   }
 
   /** Those about ordinary hosts. */
   public static List<Line> probes(ToLongFunction<Figure> count) {
     return List.of(
-        line(count, "probes", "{probes} before healing, {probes-answered} answered"),
-        line(count, "DHCP", "{leases} of {dhcp-hosts} hosts have a lease")
+        line(count, Label.PROBES, "{probes} before healing, {probes-answered} answered"),
+        line(count, Label.DHCP, "{leases} of {dhcp-hosts} hosts have a lease")
             .when(count.applyAsLong(Figure.DHCP_HOSTS) > 0));
   }
 
@@ -221,15 +227,14 @@ public final class SimulatedReport {
         (double) count.applyAsLong(Figure.RECORDS_STORED) / count.applyAsLong(Figure.SYNCS);
     String syncs =
         String.format(Locale.ROOT, "{records-stored} records in {syncs} syncs (%.2f each)", each);
-    return line(
-        count,
-        "disks",
-        syncs + ", of these {checkpoints} checkpoints; {torn-bytes} torn bytes cut off");
+    String torn =
+        count.applyAsLong(Figure.TORN_BYTES) > 0 ? "; {torn-bytes} torn bytes cut off" : "";
+    return line(count, Label.DISKS, syncs + ", of these {checkpoints} checkpoints" + torn);
   }
 
   /** The times without service after the loss of a leader, in one run or many. */
   public static Line failOver(String text, long count, long p50Ns, long p99Ns, long maxNs) {
-    return Line.of("fail-over", text)
+    return Line.of(Label.FAIL_OVER, text)
         .with("fail-over-ns", object("count", count, "p50", p50Ns, "p99", p99Ns, "max", maxNs));
   }
 
@@ -259,7 +264,7 @@ public final class SimulatedReport {
         .toList();
   }
 
-  private Line troubles(String label) {
+  private Line troubles(Label label) {
     return Line.each(label, result.troubles())
         .with("needs-help", result.troubles())
         .when(!result.troubles().isEmpty());
@@ -290,7 +295,8 @@ public final class SimulatedReport {
 
   private Line samplers() {
     List<SamplerResult> all = result.samplers();
-    return Line.each("sampler", all.stream().map(each -> each.name() + ": " + each.text()).toList())
+    return Line.each(
+            Label.SAMPLER, all.stream().map(each -> each.name() + ": " + each.text()).toList())
         .with("samplers", all.stream().map(SimulatedReport::json).toList())
         .when(!all.isEmpty());
   }
@@ -331,7 +337,7 @@ public final class SimulatedReport {
               .formatted(each.group(), each.answered(), counted(each.slots(), "slot"));
       lines.add(RunLines.history(each.verdict(), several ? group : ""));
       if (each.verdict() instanceof Verdict.Invalid invalid) {
-        lines.add(RunLines.explanation(invalid.explanation().lines().toList()));
+        lines.add(RunLines.explanation(explanation(each, invalid)));
       }
       groups.add(
           object(
@@ -344,6 +350,33 @@ public final class SimulatedReport {
     lines.add(RunLines.despite(outcome(result.outcome()), verdicts));
     lines.add(Line.field("groups", groups).when(several));
     return lines;
+  }
+
+  /** As {@link RunResult#problems}, with the clients' names. */
+  public static List<String> problems(Scenario scenario, RunResult result) {
+    for (ServiceVerdict each : result.services()) {
+      if (result.violations().isEmpty() && each.verdict() instanceof Verdict.Invalid invalid) {
+        return new SimulatedReport(scenario, result).explanation(each, invalid);
+      }
+    }
+    return result.problems();
+  }
+
+  private List<String> explanation(ServiceVerdict service, Verdict.Invalid invalid) {
+    if (scenario.application() instanceof OwnMachine) {
+      return invalid.explanation().lines().toList();
+    }
+    List<Host> clients =
+        scenario.fabric().hosts().stream().filter(each -> each.role() == Host.Role.CLIENT).toList();
+    int many = scenario.workload().processesPerClient();
+    int first = result.services().indexOf(service) * many;
+    return invalid
+        .explanation(
+            process ->
+                ClientProcesses.processName(
+                    clients.get(process / many).name(), first + process % many))
+        .lines()
+        .toList();
   }
 
   static String word(Verdict verdict) {
@@ -374,7 +407,7 @@ public final class SimulatedReport {
     return result.count(figure) > 0;
   }
 
-  private Line line(String label, String template) {
+  private Line line(Label label, String template) {
     return line(result::count, label, template);
   }
 
@@ -382,7 +415,7 @@ public final class SimulatedReport {
    * Fills in the figures that a template names by their JSON keys: <code>{faults}</code> becomes
    * "2", and <code>{faults fault}</code> becomes "2 faults" or "1 fault".
    */
-  public static Line line(ToLongFunction<Figure> count, String label, String template) {
+  public static Line line(ToLongFunction<Figure> count, Label label, String template) {
     Function<MatchResult, String> fill =
         found -> {
           String name = found.group(1).toUpperCase(Locale.ROOT).replace('-', '_');

@@ -1,10 +1,11 @@
 package io.quorate.fabric.shrink;
 
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.run.RunResult;
-import io.quorate.fabric.switchprogram.BrokenRule;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,7 +17,9 @@ import java.util.Optional;
 public record Failure(String invariant, String place) {
 
   private static final Failure HISTORY = new Failure("not linearizable", "");
-  private static final String THROWN = ", at ";
+
+  private static final List<String> THROWING =
+      List.of(Invariant.NOTHING_THROWN.name(), Invariant.SERVICE_ANSWERS.name());
 
   /** The first failure of a run; empty if it passed or its verdict is unknown. */
   public static Optional<Failure> of(RunResult result) {
@@ -28,12 +31,12 @@ public record Failure(String invariant, String place) {
 
   /** Exceptions from different places are different failures. */
   private static Failure of(Violation violation) {
-    int callers = violation.what().lastIndexOf(BrokenRule.CALLERS);
+    int callers = violation.what().lastIndexOf(Breach.CALLERS);
     String what = callers < 0 ? violation.what() : violation.what().substring(0, callers);
-    int place = what.lastIndexOf(THROWN);
-    boolean thrown = violation.invariant().equals(Invariant.NOTHING_THROWN.name()) && place >= 0;
+    int place = what.lastIndexOf(Breach.THROWN_AT);
+    boolean thrown = THROWING.contains(violation.invariant()) && place >= 0;
     return new Failure(
-        violation.invariant(), thrown ? what.substring(place + THROWN.length()) : "");
+        violation.invariant(), thrown ? what.substring(place + Breach.THROWN_AT.length()) : "");
   }
 
   /** True if the run broke this property, possibly among others. */

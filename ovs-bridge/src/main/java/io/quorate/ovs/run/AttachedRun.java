@@ -5,6 +5,7 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Report;
 import io.quorate.ovs.host.PortRecorder;
 import io.quorate.ovs.launch.Attachment;
@@ -271,9 +272,10 @@ public final class AttachedRun {
             load == null
                 ? null
                 : LiveLoad.histories(attached.fabric().hosts(), directory.resolve("clients"), 0));
-    figures.putIfAbsent("operations", observed.operations());
-    figures.put("slots", progress.positions());
-    figures.put("faults", Long.toString(faults.player().injected() + outside.faults().size()));
+    figures.putIfAbsent(Label.OPERATIONS.word(), observed.operations());
+    figures.put(Label.SLOTS.word(), progress.positions());
+    figures.put(
+        Label.FAULTS.word(), Long.toString(faults.player().injected() + outside.faults().size()));
     List<MergedHistory.FaultMark> marks = new ArrayList<>(faults.player().marks());
     marks.addAll(outside.marks());
     marks.sort(Comparator.comparingLong(MergedHistory.FaultMark::timeNs));
@@ -286,7 +288,7 @@ public final class AttachedRun {
     unchecked.addAll(observed.unchecked());
     LiveResult result =
         ending.finish(counters, observed.recordedBy(), originNs, problems, unchecked);
-    return result.withFigure("members", members(result.replayed()));
+    return result.withFigure(Label.MEMBERS.word(), members(result.replayed()));
   }
 
   /** The user's servers may end with the run, and do end with Mininet. */

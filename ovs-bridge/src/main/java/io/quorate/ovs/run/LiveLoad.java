@@ -3,6 +3,7 @@ package io.quorate.ovs.run;
 import io.quorate.check.history.History;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.client.ClientCounts;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.ovs.host.ClientStatus;
@@ -228,12 +229,12 @@ final class LiveLoad {
                 most(ClientStatus::maxNs),
                 "real time; of the slowest client host"))
         .forEach(line -> figures.put(line.label(), line.texts().getFirst()));
-    figures.put("slots", progress.positions());
-    figures.put("fast path", progress.fastPath());
+    figures.put(Label.SLOTS.word(), progress.positions());
+    figures.put(Label.FAST_PATH.word(), progress.fastPath());
     if (!operators.summary().isEmpty()) {
-      figures.put("changes", operators.summary());
+      figures.put(Label.CHANGES.word(), operators.summary());
     }
-    figures.put("faults", player.injected() + "");
+    figures.put(Label.FAULTS.word(), player.injected() + "");
     Line leftOut =
         RunLines.leftOut(
             RunLines.requests(scenario.workload(), scenario.fabric()),
@@ -243,7 +244,8 @@ final class LiveLoad {
     leftOut.texts().forEach(text -> figures.put(leftOut.label(), text));
     if (drainedNs != 0) {
       double healing = Math.max(0, drainedNs - healedNs) / 1e9;
-      figures.put("healing", String.format(Locale.ROOT, "all answered after %.2f s", healing));
+      figures.put(
+          Label.HEALING.word(), String.format(Locale.ROOT, "all answered after %.2f s", healing));
     }
     return figures;
   }

@@ -6,6 +6,7 @@ import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
@@ -46,9 +47,11 @@ public final class LiveReport {
                 result.outcome(),
                 result.services().stream().map(LiveResult.ServiceResult::verdict).toList()),
             Line.field("services", result.services().stream().map(LiveReport::json).toList()),
-            Line.each(RunLines.NOT_CHECKED, result.unchecked())
+            Line.each(Label.NOT_CHECKED, result.unchecked())
                 .with("not-checked", result.unchecked()),
-            Line.of("outcome", "unknown: nothing was found wrong, but not everything was checked")
+            Line.of(
+                    Label.OUTCOME,
+                    "unknown: nothing was found wrong, but not everything was checked")
                 .when(result.outcome() == RunOutcome.UNKNOWN));
   }
 
@@ -57,19 +60,19 @@ public final class LiveReport {
     RunOutcome outcome = result.isFine() ? RunOutcome.FINE : RunOutcome.VIOLATION;
 
     return Report.compact(
-            outcome, Line.each(null, result.reachability().matrix()), Line.each(null, List.of("")))
+            outcome, Line.rows(result.reachability().matrix()), Line.rows(List.of("")))
         .plus(begin(fabric, "live", result.durationNs(), outcome).lines())
         .plus(
             RunLines.faults(result.faults()).with("faults", result.faults()),
-            Line.of("reachability", result.reachability().summary())
+            Line.of(Label.REACHABILITY, result.reachability().summary())
                 .with("probes", result.reachability().documents()))
         .plus(labelled(result.sampling()))
         .plus(
             Line.field("sampling", result.sampling()).when(!result.sampling().isEmpty()),
-            Line.each("APP FAILED", result.appFailures())
+            Line.each(Label.APP_FAILED, result.appFailures())
                 .with("app-failures", result.appFailures()),
             RunLines.violations(result.violations()).with("violations", result.violations()),
-            Line.of("expect", expect(fabric, result.violations())));
+            Line.of(Label.EXPECT, expect(fabric, result.violations())));
   }
 
   static String expect(Fabric fabric, List<String> violations) {
@@ -89,7 +92,7 @@ public final class LiveReport {
                 : RunOutcome.VIOLATION;
     return Report.compact(
         outcome,
-        Line.each(null, replayed.instances().stream().map(LiveReport::row).toList()),
+        Line.rows(replayed.instances().stream().map(LiveReport::row).toList()),
         replay(replayed).with("replay", replayed.isFine() ? "same" : "different"),
         violations(replayed).with("violations", replayed.violations()),
         Line.field("logs", logs(replayed)));
@@ -104,14 +107,17 @@ public final class LiveReport {
         RunLines.outcome(outcome));
   }
 
+  /** Each key is a {@link Label}'s word, which the name of a group or a sampler may follow. */
   private static List<Line> labelled(Map<String, String> texts) {
-    return texts.entrySet().stream().map(each -> Line.of(each.getKey(), each.getValue())).toList();
+    return texts.entrySet().stream()
+        .map(each -> new Line(each.getKey(), List.of(each.getValue()), Map.of()))
+        .toList();
   }
 
   private static List<Line> hosts(HostLogs logs, HostVerdict said) {
     return List.of(
         Line.format(
-                "hosts",
+                Label.HOSTS,
                 "%d received %s, %s%s%s",
                 logs.hosts().size(),
                 counted(logs.packets(), "packet"),
@@ -119,8 +125,8 @@ public final class LiveReport {
                 logs.givenUp().isEmpty() ? "" : "; given up: " + logs.givenUp(),
                 logs.notServed().isEmpty() ? "" : "; not served: " + logs.notServed())
             .when(!logs.hosts().isEmpty()),
-        Line.each("host", said.notes().describe(said.hosts())),
-        Line.each("dropped", said.notes().describeLosses()),
+        Line.each(Label.HOST, said.notes().describe(said.hosts())),
+        Line.each(Label.DROPPED, said.notes().describeLosses()),
         RunLines.violations(said.violations().stream().map(each -> "hosts: " + each).toList()),
         RunLines.violations(logs.differences().stream().map(each -> "hosts: " + each).toList()));
   }
@@ -183,7 +189,7 @@ public final class LiveReport {
   private static Line replay(ReplayedRun replayed) {
     List<ReplayReport> logs = replayed.instances();
     return Line.format(
-        "replay",
+        Label.REPLAY,
         "%s, %s, %s, %s",
         counted(logs.size(), "log"),
         counted(logs.stream().mapToLong(ReplayReport::inputs).sum(), "input"),
@@ -203,12 +209,12 @@ public final class LiveReport {
   private static String row(ReplayReport log) {
     return String.format(
         Locale.ROOT,
-        "%-22s %,12d inputs, digest %016x, next slot %d, state %016x%s",
+        "%-22s %,12d inputs, digest %016x, next slot %d%s%s",
         log.instance(),
         log.inputs(),
         log.digest(),
         log.nextSlot(),
-        log.stateDigest(),
+        log.stateDigest() == 0 ? "" : ", state %016x".formatted(log.stateDigest()),
         log.agrees() ? "" : "  DIFFERS");
   }
 

@@ -3,6 +3,7 @@ package io.quorate.ovs.run;
 import io.quorate.check.history.History;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.tally.SwitchTally;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -167,8 +168,8 @@ public final class LiveRun {
     LiveNetwork.Probed probed = new LiveNetwork(live, logger).probeAround(work);
     probed.violations().forEach(each -> problems.add("expect: " + each));
     Map<String, String> lines = new LinkedHashMap<>();
-    lines.put("reachability", probed.reachability().summary());
-    lines.put("expect", LiveReport.expect(live.fabric(), probed.violations()));
+    lines.put(Label.REACHABILITY.word(), probed.reachability().summary());
+    lines.put(Label.EXPECT.word(), LiveReport.expect(live.fabric(), probed.violations()));
     return lines;
   }
 

@@ -12,6 +12,7 @@ import io.quorate.fabric.cause.ViolationFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.observe.BreachLog;
+import io.quorate.fabric.report.Label;
 import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
@@ -90,7 +91,7 @@ final class RunEnding {
     int group = serviceFabric.group().id();
     if (workload != null) {
       figures.put(
-          index == 0 ? "longest wait" : "longest wait " + group,
+          Label.LONGEST_WAIT.word() + (index == 0 ? "" : " " + group),
           ClientWaits.text(serviceFabric, workload, faults, seen.estimate()));
     }
     HostLogs hosts = compareHosts(index, seen.said(), true);

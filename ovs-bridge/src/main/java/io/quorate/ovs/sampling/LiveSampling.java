@@ -9,6 +9,7 @@ import io.quorate.fabric.export.Statistic;
 import io.quorate.fabric.flow.Action;
 import io.quorate.fabric.flow.CountedFlow;
 import io.quorate.fabric.plan.FlowBook;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.sampling.SamplerResults;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.sampling.Selection;
@@ -125,19 +126,19 @@ public final class LiveSampling implements AutoCloseable {
       capture.observed(startNs, System.currentTimeMillis() * 1_000_000);
     }
     if (counted.isEmpty()) {
-      return Map.of("samplers", "not compared: the flow counters could not be read");
+      return Map.of(Label.SAMPLERS.word(), "not compared: the flow counters could not be read");
     }
     List<CountedFlow> flows = counted.stream().flatMap(each -> each.flows().stream()).toList();
     Map<String, String> lines = new LinkedHashMap<>();
     for (Sampling.Rule rule : settings.flows()) {
-      lines.put("sampler " + rule.name(), summary(rule, flows));
+      lines.put(Label.SAMPLER.word() + " " + rule.name(), summary(rule, flows));
     }
     if (settings.flows().stream().anyMatch(Sampling.Rule::selectsDrops)) {
-      lines.put("table misses", SamplerTables.misses(flows) + " counted, not sampled");
+      lines.put(Label.TABLE_MISSES.word(), SamplerTables.misses(flows) + " counted, not sampled");
     }
     long lost = decoder.statistics().get(Statistic.LOST_RECORDS);
     if (lost > 0) {
-      lines.put("samples lost", lost + " on the way from Open vSwitch");
+      lines.put(Label.SAMPLES_LOST.word(), lost + " on the way from Open vSwitch");
     }
     return lines;
   }

@@ -1,0 +1,67 @@
+package io.quorate.fabric.cause;
+
+import io.quorate.check.history.History;
+import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.trace.TraceEvent;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Tells how a user's service has failed although the switches did right: the requests that it had
+ * run, in their order, and then the one at which it failed.
+ */
+final class ServiceCause {
+
+  /** They fit the message of a trial, with the one that failed. */
+  private static final int EARLIER_MAX = 10;
+
+  private ServiceCause() {}
+
+  static Cause of(SavedRun run, SavedRun.CheckedHistory checked) {
+    Violation violation = run.violations().getFirst();
+    Suspects suspects = Suspects.none(run.fabric(), checked.group(), violation.timeNs());
+    EventGraph graph = EventGraph.read(run, suspects);
+    History history = checked.history();
+    RequestStory story = new RequestStory(history, graph, suspects);
+    ViolationFile subjects = run.subjects();
+    List<Integer> failed =
+        new Requests(history, graph)
+            .operations(subjects == null ? Set.of() : Set.copyOf(subjects.requests()));
+    int failedAt = failed.isEmpty() ? Integer.MAX_VALUE : story.executedAt(failed.getFirst());
+    List<Integer> earlier =
+        IntStream.range(0, history.size())
+            .filter(id -> story.executedAt(id) < failedAt)
+            .boxed()
+            .sorted(Comparator.comparingInt(story::executedAt))
+            .toList();
+    int skipped = Math.max(0, earlier.size() - EARLIER_MAX);
+    if (skipped > 0) {
+      long firstNs = history.operation(earlier.getFirst()).invokedNs();
+      String text = "The service runs %d requests that are not shown.".formatted(skipped);
+      story.sentences.add(new Cause.Sentence(firstNs, text, List.of()));
+    }
+    earlier.stream().skip(skipped).forEach(id -> story.tell(id, ""));
+    String fails =
+        "The service fails here, at its request number %d.".formatted(earlier.size() + 1);
+    if (failed.isEmpty()) {
+      story.sentences.add(new Cause.Sentence(violation.timeNs(), fails, List.of()));
+    } else {
+      story.tell(failed.getFirst(), " " + fails);
+    }
+    String rule = violation.invariant() + ": " + violation.what();
+    return new Cause(
+        Cause.summary(rule, FaultSentence.of(run.neededFaults(), graph), ""),
+        rule,
+        violation.timeNs(),
+        TraceEvent.NO_SLOT,
+        "",
+        checked.file(),
+        story.told,
+        story.events(run.fabric()),
+        List.of(),
+        story.sentences,
+        story.sentences);
+  }
+}
