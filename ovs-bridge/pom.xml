@@ -68,6 +68,14 @@
       <artifactId>net</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http2</artifactId>
+    </dependency>
     <!-- For base.json. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -168,14 +168,14 @@ final class AttachVerb implements Callable<Integer> {
   @Override
   public Integer call() {
     if (clean) {
-      boolean any = LiveVerb.told(console, () -> Attachment.clean(directory()));
+      boolean any = LiveVerb.told("attach", console, () -> Attachment.clean(directory()));
       console.out().print("attach: %s%n".formatted(any ? name + " is gone" : "nothing was left"));
       return ExitCode.FINE;
     }
     AttachOptions options = options();
     Function<FaultSchedule, AttachPlan> plan = run.plan(console, ownServers);
     Function<Fabric, FaultSchedule> faults = run.faults(console);
-    return LiveVerb.told(console, () -> attach(options, faults, plan));
+    return LiveVerb.told("attach", console, () -> attach(options, faults, plan));
   }
 
   private Path directory() {

@@ -9,6 +9,8 @@ import io.quorate.ovs.agent.AgentOptions;
 import io.quorate.ovs.machine.MachineKeys;
 import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.topology.AgentFiles;
+import io.quorate.trunk.config.Address;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -54,6 +56,12 @@ final class LiveJoinVerb implements Callable<Integer> {
           "Use no keys. Anyone who reaches the machines can then forge frames, and read, stop or"
               + " erase the fabric.")
   private boolean insecure;
+
+  @Option(
+      names = "--metrics",
+      paramLabel = "HOST:PORT",
+      description = "Serve /metrics, /health, /readyz and /livez there, by plain HTTP.")
+  private @Nullable String metrics;
 
   @Mixin private LiveBuildOptions building = new LiveBuildOptions();
 
@@ -105,8 +113,18 @@ final class LiveJoinVerb implements Callable<Integer> {
             building.options().withRoot(AgentFiles.root()),
             building.launch(),
             keys == null ? null : new MachineKeys(keys.toAbsolutePath()),
+            metrics == null ? null : address(metrics),
             ProgramVersion.ofJarWith(Agent.class));
     return LiveVerb.told(console, () -> keep(new Agent(options, console::complain), fabric.name()));
+  }
+
+  private static InetSocketAddress address(String text) {
+    try {
+      return Address.parseUrl(text, false).resolve();
+    } catch (IllegalArgumentException e) {
+      throw BadFile.whole(
+          "--metrics", String.valueOf(e.getMessage()), "write it like 127.0.0.1:9740");
+    }
   }
 
   private int keep(Agent agent, String name) {

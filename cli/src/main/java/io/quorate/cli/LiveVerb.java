@@ -55,6 +55,7 @@ final class LiveVerb implements Runnable {
     line.addSubcommand(new Down(console));
     line.addSubcommand(new LiveKeysVerb(console));
     line.addSubcommand(LiveJoinVerb.commandLine(console));
+    line.addSubcommand(new LiveReplaceVerb(console));
     return line;
   }
 
@@ -68,6 +69,10 @@ final class LiveVerb implements Runnable {
 
   /** Turns failures into one-line errors; the remedy follows a semicolon in the message. */
   static <T> T told(Console console, Supplier<T> action) {
+    return told("live", console, action);
+  }
+
+  static <T> T told(String verb, Console console, Supplier<T> action) {
     try {
       return action.get();
     } catch (TopologyException | PortException e) {
@@ -75,11 +80,11 @@ final class LiveVerb implements Runnable {
       int remedy = message.indexOf("; ");
       throw remedy < 0
           ? BadFile.whole(
-              "live",
+              verb,
               message,
               ShellText.asCalled(console, "quorate doctor checks what this machine lacks"))
           : BadFile.whole(
-              "live",
+              verb,
               message.substring(0, remedy),
               ShellText.asCalled(console, message.substring(remedy + 2)));
     }

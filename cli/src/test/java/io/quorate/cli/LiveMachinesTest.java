@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.check.verdict.Budget;
@@ -29,6 +30,7 @@ import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -36,6 +38,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,6 +60,7 @@ final class LiveMachinesTest {
   private static final String FILE = "fabric.yaml";
   private static final String MEMCACHED =
       "memcached -u nobody -l $HOST_ADDRESS -U $SERVICE_PORT -p 0 -t 1";
+  private static final int METRICS_PORT = 9740;
   private static final long SECOND_NS = 1_000_000_000;
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -88,17 +92,12 @@ final class LiveMachinesTest {
   }
 
   private void boot(String machine) throws IOException {
-    machines.boot(
-        machine,
-        FILE,
-        "--keys",
-        "keys/" + machine,
-        "--links",
-        "direct",
-        "--request-id",
-        "memcached",
-        "--server",
-        MEMCACHED);
+    List<String> words = new ArrayList<>(List.of(FILE, "--keys", "keys/" + machine));
+    words.addAll(List.of("--links", "direct", "--request-id", "memcached", "--server", MEMCACHED));
+    if (!machines.launchers.containsKey(machine)) {
+      words.addAll(List.of("--metrics", "127.0.0.1:" + METRICS_PORT));
+    }
+    machines.boot(machine, words.toArray(String[]::new));
   }
 
   private void awaitLog(String machine, String text) {
@@ -124,6 +123,12 @@ final class LiveMachinesTest {
     assertThat(report.text()).contains("linearizable", "all the same in the same order", "widened");
     assertThat(Files.readString(root.resolve("run/timeline.jsonl")))
         .contains("restart m3", "silence m2");
+    assertThat(LiveRunDirectory.scenario(root.resolve("run")).faults().faults())
+        .map(TimedFault::fault)
+        .contains(
+            new Fault.Crash("S3"),
+            new Fault.HostCrash("h3"),
+            new Fault.Partition(List.of("S2"), List.of("S1", "S3"), false));
     assertThat(LiveRunDirectory.replay(root.resolve("run")))
         .satisfies(
             replayed -> {
@@ -134,11 +139,102 @@ final class LiveMachinesTest {
             });
     assertThat(joined.status()).filteredOn(line -> line.contains("1 of 1 host in step")).hasSize(3);
 
-    assertThat(machines.onFirst("live", "down").out()).contains(NAME + " is gone");
+    assertThat(machines.on("m1", "live", "down").out()).contains(NAME + " is gone");
     for (String each : TestMachines.NAMES) {
       assertThat(machines.awaitExit(each)).as(machines.log(each)).isZero();
       assertThat(machines.runDirectory(each, NAME)).doesNotExist();
     }
+  }
+
+  @Test
+  void clientsLoseNothingWhileAllMachinesAreUpgradedAndOneIsReplaced() throws Exception {
+    Path former = formerRelease();
+    for (String each : TestMachines.NAMES) {
+      machines.launchers.put(each, former);
+      boot(each);
+    }
+    TestMachines.NAMES.forEach(each -> awaitLog(each, each + " runs S"));
+    try (DatagramSocket outside =
+        NetworkNamespace.callIn(machines.namespace("lan"), LiveMachinesTest::open)) {
+      assertThat(ask(outside, "set outside 0 0 1\r\n0")).isEqualTo("STORED");
+      countUntil(outside, () -> counter > 100);
+      upgradeInTurn(outside);
+      // The client's own edge, so its socket gets an answer only if the new one numbers on.
+      replace("m1", outside);
+      replace("m3", outside);
+
+      machines.kill("m2");
+      countUntil(outside, () -> page("m1", "/metrics").contains("quorate_fabric_links_down 2"));
+      assertThat(page("m1", "/metrics"))
+          .contains("quorate_fabric_host_in_step{switch=\"S1\",group=\"1\",host=\"h1\"} 1");
+      machines.kill("m3");
+      Patience.until("m1 seems well", () -> page("m1", "/health").contains("S1 has no leader"));
+    }
+  }
+
+  /** The launcher of release 0.4, which builds it. */
+  private static Path formerRelease() throws IOException, InterruptedException {
+    Path checkout = Invocation.ROOT.resolve("cli/target/e70acd71");
+    String archive = "test -e $0/quorate || { mkdir -p $0 && git archive e70acd71 | tar -xC $0; }";
+    assumeTrue(
+        Invocation.of(Invocation.ROOT, List.of("sh", "-c", archive, checkout.toString())).exitCode()
+            == 0,
+        "it needs git, and the commit e70acd71 in this checkout's history");
+    Invocation built = Invocation.of(checkout, List.of("./quorate", "live", "--help"));
+    assertThat(built.exitCode()).as(built.err()).isZero();
+    return checkout.resolve("quorate");
+  }
+
+  private void upgradeInTurn(DatagramSocket outside) throws Exception {
+    for (String machine : TestMachines.NAMES.reversed()) {
+      machines.stop(machine);
+      machines.launchers.remove(machine);
+      boot(machine);
+      if (machine.equals("m3")) {
+        countUntil(outside, () -> page(machine, "/readyz").contains("h3 is catching up"));
+        assertThat(machines.on(machine, "live", "trust", "h3").out()).contains("is trusted");
+      }
+      countUntil(outside, () -> isReady(machine));
+    }
+  }
+
+  private void replace(String machine, DatagramSocket outside) throws Exception {
+    machines.kill(machine);
+    FileTrees.delete(root.resolve(machine));
+    Files.delete(root.resolve(machine + ".log"));
+    boot(machine);
+    awaitLog(machine, "quorate live replace " + machine);
+    assertThat(page(machine, "/readyz")).startsWith("HTTP/1.1 503");
+
+    FutureTask<Invocation> replacing =
+        new FutureTask<>(() -> machines.on("m2", "live", "replace", machine));
+    Thread.ofPlatform().daemon().start(replacing);
+    if (!machine.equals("m1")) {
+      countUntil(outside, replacing::isDone);
+    }
+
+    assertThat(replacing.get().out()).as(replacing.get().err()).contains(machine + " takes part");
+    countUntil(outside, () -> isReady(machine));
+    assertThat(machines.on("m2", "live", "replace", machine).out()).contains("nothing was changed");
+  }
+
+  private boolean isReady(String machine) {
+    return page(machine, "/readyz").startsWith("HTTP/1.1 200");
+  }
+
+  /** The whole answer of a machine's agent; empty if it does not listen. */
+  private String page(String machine, String path) {
+    return NetworkNamespace.callIn(
+        machines.namespace(machine),
+        () -> {
+          try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), METRICS_PORT)) {
+            String request = "GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+          } catch (IOException notYet) {
+            return "";
+          }
+        });
   }
 
   @Test
@@ -174,7 +270,7 @@ final class LiveMachinesTest {
     boot("m2");
     awaitLog("m1", "m3 does not answer m1 at 192.0.2.3:7400");
     awaitLog("m1", "the network from m2 to m1 does not carry packets of 1500 bytes");
-    assertThat(machines.onFirst("doctor").out())
+    assertThat(machines.on("m1", "doctor").out())
         .contains("m3 does not answer", "does not carry packets");
     assertThat(machines.runDirectory("m1", NAME).resolve("state.json")).doesNotExist();
 
@@ -211,6 +307,10 @@ final class LiveMachinesTest {
             "the run does not begin", () -> said.contains("the clients begin") || running.isDone());
         if (!running.isDone()) {
           assertThat(ask(outside, "set outside 0 0 1\r\n0")).isEqualTo("STORED");
+          for (int bytes : List.of(1_440, 4_000)) { // The LAN has a larger MTU than the fabric.
+            assertThat(ask(outside, "set long 0 0 " + bytes + "\r\n" + "x".repeat(bytes)))
+                .isEqualTo("STORED");
+          }
           rebootTheLeader(joined, outside);
           countUntil(outside, () -> said.stream().anyMatch(it -> it.startsWith("m3 is away")));
           machines.connect("m2", false);

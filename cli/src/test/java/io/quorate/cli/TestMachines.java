@@ -45,6 +45,9 @@ final class TestMachines implements AutoCloseable {
       ip netns exec $P-lan ethtool -K eth0 tx off
       """;
 
+  /** The machines that have another version installed. */
+  final Map<String, Path> launchers = new LinkedHashMap<>();
+
   private final Path root;
   private final String prefix = "machines" + ProcessHandle.current().pid();
   private final Map<String, Process> agents = new LinkedHashMap<>();
@@ -76,13 +79,16 @@ final class TestMachines implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of("env", "QUORATE_RUN=" + root.resolve(machine)));
     command.add(
         "JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1"); // For the children; it halves their cost.
-    command.addAll(JavaCommand.quick(Main.class, "-Xmx512m"));
+    command.addAll(
+        launchers.containsKey(machine)
+            ? List.of(launchers.get(machine).toString())
+            : JavaCommand.quick(Main.class, "-Xmx512m"));
     command.addAll(words);
     return command;
   }
 
-  Invocation onFirst(String... words) throws IOException, InterruptedException {
-    return Invocation.of(root, quorate("m1", List.of(words)));
+  Invocation on(String machine, String... words) throws IOException, InterruptedException {
+    return Invocation.of(root, quorate(machine, List.of(words)));
   }
 
   /** Boots a machine, with another clock each time, and runs {@code live join} on it. */
@@ -122,6 +128,21 @@ final class TestMachines implements AutoCloseable {
     Process outer = Objects.requireNonNull(agents.remove(machine));
     outer.children().forEach(ProcessHandle::destroyForcibly);
     var _ = outer.onExit().join();
+  }
+
+  /** As {@code systemctl stop}. */
+  void stop(String machine) {
+    Process outer = Objects.requireNonNull(agents.remove(machine));
+    outer
+        .children()
+        .flatMap(ProcessHandle::children)
+        .filter(TestMachines::isAgent)
+        .forEach(ProcessHandle::destroy);
+    var _ = outer.onExit().join();
+  }
+
+  private static boolean isAgent(ProcessHandle process) {
+    return process.info().arguments().map(List::of).orElse(List.of()).contains("join");
   }
 
   boolean hasEnded(String machine) {

@@ -394,6 +394,14 @@ public final class Replica {
     return parts.appliedState.stateDigest();
   }
 
+  /**
+   * The highest sequence that any client session has used in the slots delivered so far. A client
+   * that has lost its own count can go on above it. Takes time in proportion to the sessions.
+   */
+  public long highestSequence() {
+    return parts.appliedState.highestSequence();
+  }
+
   /** For diagnosis: which client sessions this replica has evicted; empty if none. */
   public String describeEvictions() {
     return parts.appliedState.describeEvictions();

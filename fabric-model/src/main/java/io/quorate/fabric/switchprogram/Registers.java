@@ -35,6 +35,20 @@ public interface Registers {
     giveHostsUp(registers);
   }
 
+  /**
+   * Fills the empty registers of a switch that replaces a lost one, with numbers beyond those that
+   * the lost one has used.
+   *
+   * @param sequence the highest that the group knows of
+   * @param epoch above every epoch of the lost switch's hosts
+   */
+  static void succeed(Registers registers, int hosts, long sequence, int epoch) {
+    registers.set(Places.STAMPED, sequence);
+    for (int host = 0; host < hosts; host++) {
+      registers.set(Places.HOSTS + ServiceHosts.epochRegister(host), epoch);
+    }
+  }
+
   /** True if the local service hosts have had the packets of another cluster than this one. */
   static boolean areOfAnotherCluster(Registers registers, int clusterId) {
     long own = registers.get(Places.CLUSTER);

@@ -78,6 +78,7 @@ public final class Agent {
   private final Map<String, Long> loggedSeenNs = new HashMap<>();
 
   private @Nullable Set<String> linksDown;
+  private volatile MachineRequest.@Nullable Succeed succession;
   private volatile boolean leaving;
   private volatile boolean stopping;
 
@@ -151,6 +152,7 @@ public final class Agent {
   public void run() {
     try (ControlSocket _ = ControlSocket.listen(files.socket(), AgentRequest.class, this::answer);
         ControlSocket _ = ControlSocket.listen(files.peersSocket(), PeerRequest.class, this::pass);
+        AgentPages _ = AgentPages.serve(options.metrics(), this::health, logger);
         peers;
         probe) {
       peers.start();
@@ -182,6 +184,11 @@ public final class Agent {
 
   private void keepPart() throws IOException {
     while (!stopping) {
+      MachineRequest.Succeed order = succession;
+      if (kept.founding() == null && order != null) {
+        probe.close();
+        kept.succeed(order);
+      }
       if (kept.founding() == null) {
         tryToFound();
       }
@@ -293,6 +300,17 @@ public final class Agent {
 
   // ---------------------------------------------------------------- requests
 
+  private MachineHealth health() {
+    KeptPart.Built built = kept.built();
+    List<Switch> own = options.part().switches(options.fabric());
+    Map<String, ProcessStatus> statuses =
+        built == null ? Map.of() : built.processes().answering(own);
+    synchronized (roster) {
+      return new MachineHealth(
+          options.fabric(), own, statuses, roster.problems().size(), roster.linksDown().size());
+    }
+  }
+
   private Record pass(PeerRequest request) {
     peers.pass(request);
     return new ControlSocket.Done();
@@ -319,6 +337,7 @@ public final class Agent {
     Class<? extends Record> answerType =
         switch (request) {
           case SwitchRequest.Status _ -> ProcessStatus.class;
+          case SwitchRequest.HighestSequence _ -> SwitchRequest.HighestSequence.Answer.class;
           case SwitchRequest.Notes _ -> HostNotes.class;
           case SwitchRequest.Objection _ -> SwitchRequest.Objection.Answer.class;
           default -> ControlSocket.Done.class;
@@ -365,6 +384,8 @@ public final class Agent {
           case MachineRequest.Ping(long run) -> ping(run);
           case MachineRequest.Ask(String switchName, String text) ->
               ask(switchName, ControlSocket.request(SwitchRequest.class, text));
+          case MachineRequest.Origin() -> kept.origin();
+          case MachineRequest.Succeed order -> succeed(order);
           case MachineRequest.OfRun step -> kept.execute(step);
           case MachineRequest.Down() -> {
             kept.stop();
@@ -376,6 +397,21 @@ public final class Agent {
       } catch (IOException e) {
         throw unwritable(e);
       }
+    }
+
+    private Record succeed(MachineRequest.Succeed order) {
+      var _ = options.launch(order.requestId()); // A wrong one must not be stored.
+      if (order.succession().sequences().size() != options.fabric().services().size()) {
+        throw new TopologyException("the fabric has another number of services");
+      }
+      synchronized (roster) {
+        String objection = roster.objectionToSucceeding(order.founding());
+        if (!objection.isEmpty()) {
+          throw new TopologyException(objection);
+        }
+      }
+      succession = order;
+      return new ControlSocket.Done();
     }
 
     private Record ping(long run) {

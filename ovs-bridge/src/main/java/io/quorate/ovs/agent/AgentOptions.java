@@ -18,6 +18,7 @@ import io.quorate.ovs.topology.OuterEnds;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.UpOptions;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param up how its part is built; the root is one that outlasts a reboot
  * @param keys null for neither TLS nor authenticated frames
+ * @param metrics where to serve metrics and health; null for nowhere
  * @param version that of this program
  */
 public record AgentOptions(
@@ -37,6 +39,7 @@ public record AgentOptions(
     UpOptions up,
     LaunchOptions launch,
     @Nullable MachineKeys keys,
+    @Nullable InetSocketAddress metrics,
     String version) {
   /** The part of the machine that has its address in the fabric file. */
   public static Part partOfThisMachine(Machines machines, String file) {

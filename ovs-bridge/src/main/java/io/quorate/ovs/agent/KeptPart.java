@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +81,23 @@ final class KeptPart {
     state = state.founded(founding, "").store(files);
   }
 
+  MachineRequest.Origin.Answer origin() {
+    return new MachineRequest.Origin.Answer(state.founding(), state.requestId());
+  }
+
+  /** Stores the founding last and as one that has its logs, so that no initial log is written. */
+  synchronized void succeed(MachineRequest.Succeed order) throws IOException {
+    if (stopped) {
+      return;
+    }
+    LiveFabric live = up();
+    new FabricProcesses(live, options.launch(order.requestId())).erase();
+    order.succession().write(live);
+    sync();
+    state = state.founded(order.founding(), order.requestId()).withLogs().store(files);
+    start(live);
+  }
+
   /** Call it once a second after the founding. Processes that a run has killed stay dead. */
   synchronized void keep() throws IOException {
     Built now = built;
@@ -129,11 +147,20 @@ final class KeptPart {
   }
 
   private void build() throws IOException {
+    start(up());
+  }
+
+  private LiveFabric up() {
     interfaces = options.outerEnds().indexes();
     LiveFabric.stop(files.runDirectory());
     LiveFabric live = LiveFabric.up(options.fabric(), files.file("fabric.yaml"), options.up());
-    live.warnings().forEach(each -> logger.accept("warning: " + each));
+    Stream.concat(live.warnings().stream(), options.outerEnds().warnings().stream())
+        .forEach(each -> logger.accept("warning: " + each));
     RunUser.of(files.runDirectory()).ownSockets(List.of(files.peersSocket()));
+    return live;
+  }
+
+  private void start(LiveFabric live) throws IOException {
     FabricProcesses processes = startProcesses(live);
     built = new Built(live, processes, new MachineSwitches(live, portsChanged));
     logger.accept(
@@ -152,11 +179,15 @@ final class KeptPart {
     } else {
       processes.erase();
       processes.writeLogs(Objects.requireNonNull(state.founding()).clusterId());
-      new Shell(files.runDirectory()).run("sync", "--file-system", files.runDirectory().toString());
+      sync();
       state = state.withLogs().store(files);
     }
     processes.startPart();
     return processes;
+  }
+
+  private void sync() {
+    new Shell(files.runDirectory()).run("sync", "--file-system", files.runDirectory().toString());
   }
 
   void heard(long id) {

@@ -38,8 +38,12 @@ public interface SwitchProcesses {
 
   /** The status of each process that answers, by switch name, in the fabric's order. */
   default Map<String, ProcessStatus> answering() {
+    return answering(fabric().switches());
+  }
+
+  default Map<String, ProcessStatus> answering(List<Switch> switches) {
     Map<String, ProcessStatus> statuses = new LinkedHashMap<>();
-    for (Switch each : fabric().switches()) {
+    for (Switch each : switches) {
       try {
         statuses.put(each.name(), status(each.name()));
       } catch (TopologyException silent) {

@@ -3,6 +3,7 @@ package io.quorate.ovs.link;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.process.JavaCommand;
@@ -60,7 +61,7 @@ public final class LinkProcess {
         fabric.links().stream().filter(each -> !isPart || named.contains(each.name())).toList();
     LinkCapture capture =
         arguments.length == 4 && !isPart ? new LinkCapture(fabric, Path.of(arguments[3])) : null;
-    LinkRelay relay = new LinkRelay(links, fabric.mtuBytes(), random, capture);
+    LinkRelay relay = new LinkRelay(links, Part.mtuBytesMax(fabric), random, capture);
     LinkFaults faults = new LinkFaults(links, relay, LinkProcess::setCarrier);
     LinkServer server = new LinkServer(Path.of(arguments[0]), fabric, relay, faults);
     ControlSocket control = ControlSocket.listen(socket, LinkRequest.class, server::answer);

@@ -71,6 +71,11 @@ public final class JoinedFabric implements SwitchProcesses {
     return part.machines();
   }
 
+  /** The name of this machine. */
+  public String self() {
+    return part.name();
+  }
+
   public AgentRequest.Survey.Answer survey() {
     return askAgent(new AgentRequest.Survey(), AgentRequest.Survey.Answer.class);
   }

@@ -1,9 +1,11 @@
 package io.quorate.ovs.machine;
 
 import io.quorate.base.text.Printable;
+import io.quorate.fabric.machines.Founding;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.fabric.tally.FlowsFile;
 import io.quorate.ovs.host.ClientStatus;
+import io.quorate.ovs.launch.Succession;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
 import java.util.List;
@@ -32,6 +34,22 @@ public sealed interface MachineRequest {
 
   /** Passes the text of a {@link SwitchRequest} to a switch's process, and returns its answer. */
   record Ask(String switchName, String request) implements MachineRequest {}
+
+  /** Asks how the machine came to take part. */
+  record Origin() implements MachineRequest {
+
+    /**
+     * What an empty machine must share with the others.
+     *
+     * @param founding null if the machine has no files of the fabric
+     * @param requestId as for {@link Renew}
+     */
+    public record Answer(@Nullable Founding founding, String requestId) {}
+  }
+
+  /** An empty machine takes the place of a dead one, whose members have left their groups. */
+  record Succeed(Founding founding, String requestId, Succession succession)
+      implements MachineRequest {}
 
   /** Removes the part with all its files, and ends the agent. */
   record Down() implements MachineRequest {}

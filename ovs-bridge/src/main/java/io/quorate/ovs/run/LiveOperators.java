@@ -60,6 +60,10 @@ final class LiveOperators {
     return groups.stream().flatMap(each -> each.operator.pending().stream()).toList();
   }
 
+  boolean anyWasImpossible() {
+    return groups.stream().anyMatch(each -> each.impossible > 0);
+  }
+
   /** Polls the members and retries pending changes; call it periodically. */
   void goOn() {
     if (groups.stream().noneMatch(GroupOperator::isBusy)) {

@@ -73,6 +73,10 @@ public final class LiveRunDirectory implements AutoCloseable {
           scenario.workload().toString(),
           scenario.faults());
     }
+
+    Heading with(FaultSchedule happened) {
+      return new Heading(fabric, kind, seed, durationNs, workload, happened);
+    }
   }
 
   private LiveRunDirectory(StagedDirectory draft) {

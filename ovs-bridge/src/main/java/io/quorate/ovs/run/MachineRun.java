@@ -10,10 +10,12 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.machines.RemoteClock;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Report;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.machine.MachineRequest;
@@ -55,6 +57,7 @@ public final class MachineRun implements AutoCloseable {
   private final GroupProgress progress;
   private final FaultPlayer player;
   private final List<String> unchecked = new ArrayList<>();
+  private final List<TimedFault> outages = new ArrayList<>();
   private long originNs;
 
   /** Changes nothing yet. Throws if the machines have found a problem. */
@@ -127,7 +130,9 @@ public final class MachineRun implements AutoCloseable {
         () -> joined.isLed() && joined.survey().linksDown().isEmpty());
     try {
       LiveResult result = run(scenario, directory.draft(), budget, cancelled);
-      return directory.finish(LiveRunDirectory.Heading.of(scenario), result);
+      return directory.finish(
+          LiveRunDirectory.Heading.of(scenario).with(withOutages(scenario.faults().faults())),
+          result);
     } catch (IOException e) {
       throw new TopologyException(
           "cannot write into " + directory.draft() + ": " + e.getMessage(), e);
@@ -156,10 +161,14 @@ public final class MachineRun implements AutoCloseable {
     load.run(clients, this::begin, cancelled, machines::awaitAll);
     machines.awaitAll();
     var _ = counters.writeFlows(directory);
-    RunEnding ending =
-        new RunEnding(fabric, scenario.workload(), scenario.faults(), progress, directory);
-    ending.addFigures(load.figures());
+    Map<String, String> figures = load.figures();
     collect(directory);
+    machines.watches().forEach(each -> outages.addAll(each.outages(originNs)));
+    FaultSchedule faults = withOutages(scenario.faults().faults());
+    RunEnding ending = new RunEnding(fabric, scenario.workload(), faults, progress, directory);
+    ending.addFigures(figures);
+    ending.addFigures(
+        Map.of(Label.FAULTS.word(), Long.toString(player.injected() + outages.size())));
     boolean widens = machines.withClients().size() > 1;
     int stride = fabric.hosts().size() * scenario.workload().processesPerClient();
     for (int serviceIndex = 0; serviceIndex < fabric.services().size(); serviceIndex++) {
@@ -176,10 +185,15 @@ public final class MachineRun implements AutoCloseable {
       if (widens && serviceIndex == 0) {
         double errorMs = WidenedHistory.errorNs(recorded) / 1e6;
         ending.addFigures(
-            Map.of("clocks", "operations are widened by up to %.1f ms".formatted(errorMs)));
+            Map.of(
+                Label.CLOCKS.word(), "operations are widened by up to %.1f ms".formatted(errorMs)));
       }
     }
     return ending.finish(counters, scenario.workload(), originNs, load.problems(), unchecked);
+  }
+
+  private FaultSchedule withOutages(List<TimedFault> injected) {
+    return FaultSchedule.inOrder(Stream.concat(injected.stream(), outages.stream()).toList());
   }
 
   private long begin() {
@@ -225,9 +239,7 @@ public final class MachineRun implements AutoCloseable {
    */
   private HostVerdict hostVerdict(int serviceIndex) {
     HostNotes notes = HostNotes.NONE;
-    List<TimedFault> faults = new ArrayList<>(player.begun());
     for (MachineWatch machine : machines.watches()) {
-      faults.addAll(machine.reboots(originNs));
       for (Switch each : new Part(joined.machines(), machine.machine().name()).switches(fabric)) {
         HostNotes own =
             machines.send(each.name(), new SwitchRequest.Notes(serviceIndex), HostNotes.class);
@@ -243,7 +255,7 @@ public final class MachineRun implements AutoCloseable {
         fabric.perService().get(serviceIndex),
         progress.hosts(serviceIndex),
         notes,
-        faults,
+        withOutages(player.begun()).faults(),
         originNs,
         Long.MAX_VALUE);
   }

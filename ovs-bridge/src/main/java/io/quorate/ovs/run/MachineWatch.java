@@ -1,6 +1,8 @@
 package io.quorate.ovs.run;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Machine;
+import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.machines.RemoteClock;
@@ -31,14 +33,16 @@ final class MachineWatch implements AutoCloseable {
   /** Of so many pings in a row the quickest counts. */
   private static final int BURST = 2;
 
+  /** From the last answer until the machine has its part again; the longest while it has not. */
+  private record Outage(long fromNs, long untilNs, boolean isRestart) {}
+
   private final JoinedFabric joined;
   private final Machine machine;
   private final long run;
   private final Consumer<String> logger;
   private final List<MergedHistory.FaultMark> marks = new ArrayList<>();
 
-  /** For each restart, the last time at which the former agent had answered. */
-  private final List<Long> restartsNs = new ArrayList<>();
+  private final List<Outage> outages = new ArrayList<>();
 
   /** The ends of faults that came while it was away. */
   private final Queue<MachineRequest> owed = new ConcurrentLinkedQueue<>();
@@ -111,12 +115,16 @@ final class MachineWatch implements AutoCloseable {
   private synchronized boolean answered(Timed<Ping.Answer> ping) {
     if (!closed && ping.sentNs() >= last.sentNs()) {
       if (ping.answer().life() != last.answer().life()) {
-        restartsNs.add(last.sentNs());
+        away(true);
         clock = new RemoteClock();
         mark("start", "restart " + machine.name(), ping.receivedNs(), "has restarted");
       }
       if (silent) {
         mark("stop", "silence " + machine.name(), ping.receivedNs(), "answers again");
+      }
+      if (ping.answer().datapath() != null && isInOutage()) {
+        Outage over = outages.removeLast();
+        outages.add(new Outage(over.fromNs(), ping.receivedNs(), over.isRestart()));
       }
       silent = false;
       last = ping;
@@ -128,8 +136,20 @@ final class MachineWatch implements AutoCloseable {
   private synchronized void unanswered() {
     if (!silent) {
       mark("start", "silence " + machine.name(), last.receivedNs(), "does not answer");
+      away(false);
     }
     silent = true;
+  }
+
+  private boolean isInOutage() {
+    return !outages.isEmpty() && outages.getLast().untilNs() == Long.MAX_VALUE;
+  }
+
+  private void away(boolean hasRestarted) {
+    if (!closed) {
+      Outage begun = isInOutage() ? outages.removeLast() : new Outage(last.sentNs(), 0, false);
+      outages.add(new Outage(begun.fromNs(), Long.MAX_VALUE, begun.isRestart() || hasRestarted));
+    }
   }
 
   private void mark(String what, String fault, long timeNs, String words) {
@@ -160,18 +180,38 @@ final class MachineWatch implements AutoCloseable {
     return List.copyOf(marks);
   }
 
-  /** Each restart as a reboot of the machine's service hosts. */
-  synchronized List<TimedFault> reboots(long originNs) {
-    return ServicePort.of(joined.fabric()).stream()
-        .map(each -> each.host().name())
-        .filter(machine.runs()::contains)
-        .flatMap(
-            host ->
-                restartsNs.stream()
-                    .map(
-                        atNs ->
-                            new TimedFault(
-                                Math.max(0, atNs - originNs), 0, new Fault.HostReboot(host))))
+  /**
+   * The times at which it was away since {@code originNs}, as faults that the simulator can play: a
+   * restart crashes its switches and servers, and a silence cuts it off from the others.
+   */
+  synchronized List<TimedFault> outages(long originNs) {
+    List<TimedFault> all = new ArrayList<>();
+    for (Outage each : outages) {
+      long fromNs = Math.max(originNs, each.fromNs());
+      long lengthNs = Math.min(each.untilNs(), System.nanoTime()) - fromNs;
+      if (lengthNs > 0) {
+        faults(each).forEach(fault -> all.add(new TimedFault(fromNs - originNs, lengthNs, fault)));
+      }
+    }
+    return all;
+  }
+
+  private List<Fault> faults(Outage outage) {
+    Fabric fabric = joined.fabric();
+    List<String> switches = fabric.switches().stream().map(Switch::name).toList();
+    List<String> own = switches.stream().filter(machine.runs()::contains).toList();
+    if (!outage.isRestart()) {
+      List<String> others = switches.stream().filter(each -> !own.contains(each)).toList();
+      return own.isEmpty() || others.isEmpty()
+          ? List.of()
+          : List.of(new Fault.Partition(own, others, false));
+    }
+    Stream<String> servers =
+        ServicePort.of(fabric).stream()
+            .map(each -> each.host().name())
+            .filter(machine.runs()::contains);
+    return Stream.<Fault>concat(
+            own.stream().map(Fault.Crash::new), servers.map(Fault.HostCrash::new))
         .toList();
   }
 

@@ -116,6 +116,14 @@ final class LiveInstances {
     return replica == null ? "the switch is not a member" : replica.objection(next);
   }
 
+  long highestSequence(int serviceIndex) {
+    Replica replica = instance(serviceIndex).machine().replica();
+    if (replica == null) {
+      throw new IllegalArgumentException("the switch is not a member");
+    }
+    return replica.highestSequence();
+  }
+
   HostNotes notes(int serviceIndex) {
     return instance(serviceIndex).notes();
   }

@@ -1,5 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.ovs.auth.GroupKey;
 import io.quorate.ovs.port.NetworkNamespace;
@@ -56,7 +57,7 @@ record SwitchAccess(
                 RawPorts.open(
                     options.port(),
                     site.processInterface(switchName),
-                    portOptions(site.fabric().mtuBytes())),
+                    portOptions(Part.mtuBytesMax(site.fabric()))),
                 key,
                 cached.isEmpty() ? null : XdpCache.load(cached),
                 FastPathAccess.open(site, switchName, options),

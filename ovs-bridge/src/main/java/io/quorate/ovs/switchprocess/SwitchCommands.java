@@ -20,6 +20,9 @@ record SwitchCommands(
       case SwitchRequest.Notes(int serviceIndex) -> {
         return instances.notes(serviceIndex);
       }
+      case SwitchRequest.HighestSequence(int serviceIndex) -> {
+        return new SwitchRequest.HighestSequence.Answer(instances.highestSequence(serviceIndex));
+      }
       case SwitchRequest.Resync(String host) -> instances.command(host, SwitchInstance::resync);
       case SwitchRequest.Trust(String host) -> instances.command(host, SwitchInstance::trust);
       case SwitchRequest.HandOver(String to) -> instances.handOver(to);

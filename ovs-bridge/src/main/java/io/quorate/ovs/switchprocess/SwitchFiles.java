@@ -187,10 +187,15 @@ public final class SwitchFiles {
 
   /** Creates the registers and the count of starts, so that a missing file is a lost one. */
   public void create(int serviceIndex, int count) {
+    create(serviceIndex, count, 0);
+  }
+
+  /** The same for a switch that counts as having started so often. */
+  public void create(int serviceIndex, int count, int starts) {
     try {
       Files.createDirectories(instance(serviceIndex));
       Files.write(registers(serviceIndex), new byte[count * Long.BYTES]);
-      Files.writeString(instance(serviceIndex).resolve(STARTS), "0\n");
+      Files.writeString(instance(serviceIndex).resolve(STARTS), starts + "\n");
     } catch (IOException e) {
       throw BadFile.whole(
           registers(serviceIndex).toString(),

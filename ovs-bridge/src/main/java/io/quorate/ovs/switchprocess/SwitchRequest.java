@@ -13,6 +13,11 @@ public sealed interface SwitchRequest {
   /** Answered with the {@link HostNotes} of a service. */
   record Notes(@JsonKey("place") int serviceIndex) implements SwitchRequest {}
 
+  /** Answered by a member with the highest sequence that a client of the service has used. */
+  record HighestSequence(@JsonKey("place") int serviceIndex) implements SwitchRequest {
+    public record Answer(long sequence) {}
+  }
+
   /** Restarts a service host of this switch and feeds it again. */
   record Resync(String host) implements SwitchRequest {}
 

@@ -62,13 +62,34 @@ public final class OuterEnds {
     return NetworkInterface.all(shell, Path.of("/proc/self/ns/net"));
   }
 
+  /** The machine's interface that the fabric file names for a link, if there is one. */
+  private Optional<NetworkInterface> below(Link link) {
+    return Optional.ofNullable(part.machine().interfaces().get(link.name()))
+        .flatMap(
+            name -> machinesOwn().stream().filter(each -> each.name().equals(name)).findFirst());
+  }
+
+  /** A line for each LAN whose computers may send longer frames than the fabric takes. */
+  public List<String> warnings() {
+    int mostBytes = Part.mtuBytesMax(fabric);
+    return part.links(fabric).stream()
+        .filter(link -> outsideClient(link).isPresent())
+        .flatMap(link -> below(link).stream())
+        .filter(lan -> lan.mtuBytes() > mostBytes)
+        .map(
+            lan ->
+                "%s has an MTU of %d, but longer packets than %d bytes are lost; give the clients' route to the service that MTU"
+                    .formatted(lan.name(), lan.mtuBytes(), mostBytes))
+        .distinct()
+        .toList();
+  }
+
   private String obstacle(Link link) {
     String name = part.machine().interfaces().get(link.name());
     if (name == null) {
       return "";
     }
-    NetworkInterface found =
-        machinesOwn().stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
+    NetworkInterface found = below(link).orElse(null);
     if (found == null) {
       return "%s has no interface %s; `ip link` lists them".formatted(part.name(), name);
     }
@@ -94,9 +115,13 @@ public final class OuterEnds {
       // An interface without an address is down after a boot.
       shell.run("ip", "link", "set", "dev", lower, "up");
     }
+    int mtuBytes =
+        Math.min(
+            part.mtuBytes(fabric, link),
+            below(link).map(NetworkInterface::mtuBytes).orElse(Integer.MAX_VALUE));
     String[] command =
         "ip link add name %s netns %s mtu %d %s"
-            .formatted(DRAFT, namespace, fabric.mtuBytes(), kind(link))
+            .formatted(DRAFT, namespace, mtuBytes, kind(link))
             .split(" ", -1);
     if (!Wait.atMost(RELEASE_TIMEOUT, () -> shell.attempt("", command).exit() == 0)) {
       shell.run(command);

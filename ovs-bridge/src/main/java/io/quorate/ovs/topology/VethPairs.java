@@ -63,7 +63,7 @@ final class VethPairs {
   private List<VethPair> wires(Parts parts, int firstNumber) {
     List<VethPair> wires = new ArrayList<>();
     for (Link link : parts.links()) {
-      int mtu = fabric.mtuBytes();
+      int mtu = part.mtuBytes(fabric, link);
       if (isRelayed(link)) {
         for (String node : List.of(link.a(), link.b())) {
           if (part.has(node)) {
@@ -87,6 +87,10 @@ final class VethPairs {
       }
     }
     String switches = names.switchNamespace();
+    int longestBytes =
+        part.links(fabric).stream()
+            .mapToInt(link -> part.mtuBytes(fabric, link))
+            .reduce(fabric.mtuBytes(), Math::max);
     for (String host : names.bonded(parts.hosts())) {
       wires.add(
           new VethPair(
@@ -103,7 +107,7 @@ final class VethPairs {
               names.processInterface(each.name()),
               switches,
               names.port(each.name(), FlowPlan.PAXOS_PORT),
-              fabric.mtuBytes() + VLAN_TAG_BYTES));
+              longestBytes + VLAN_TAG_BYTES));
     }
     return wires;
   }

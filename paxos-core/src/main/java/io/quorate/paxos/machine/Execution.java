@@ -168,6 +168,11 @@ public final class Execution {
     return sessions.describeEvictions();
   }
 
+  /** The highest sequence that any session has used. */
+  public long highestSequence() {
+    return sessions.highest();
+  }
+
   /** For diagnosis: the session table's size and horizon, which all replicas have alike. */
   public String describeSessions() {
     return sessions.describe();

@@ -81,6 +81,16 @@ public final class Sessions {
     return ahead > 0 && ahead <= LEAP_MAX ? Admission.FRESH : Admission.EXPIRED;
   }
 
+  /** The highest sequence of all sessions, or the horizon if that is higher; takes linear time. */
+  long highest() {
+    long highest = horizon;
+    Chain<SessionWindow> all = windows.order();
+    for (SessionWindow each = all.oldest(); each != null; each = all.after(each)) {
+      highest = each.highest() - highest > 0 ? each.highest() : highest;
+    }
+    return highest;
+  }
+
   /** The highest sequence of the session; the horizon if the session is not known. */
   public long highest(long session) {
     SessionWindow window = windows.get(session);

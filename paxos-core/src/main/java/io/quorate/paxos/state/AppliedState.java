@@ -137,4 +137,8 @@ public final class AppliedState {
   public String describeSessions() {
     return execution.describeSessions();
   }
+
+  public long highestSequence() {
+    return execution.highestSequence();
+  }
 }

@@ -7,6 +7,7 @@ import io.quorate.fabric.Machine;
 import io.quorate.fabric.Machines;
 import io.quorate.fabric.Switch;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What one machine runs of a fabric.
@@ -16,6 +17,8 @@ import java.util.List;
 public record Part(Machines machines, String name) {
   /** A fabric that is all on one machine. */
   public static final Part WHOLE = new Part(Machines.NONE, "");
+
+  private static final int LAN_MTU_BYTES = 1_500;
 
   public boolean isWhole() {
     return name.isEmpty();
@@ -41,6 +44,19 @@ public record Part(Machines machines, String name) {
   /** The links with at least one end here. */
   public List<Link> links(Fabric fabric) {
     return fabric.links().stream().filter(link -> has(link.a()) || has(link.b())).toList();
+  }
+
+  /** The longest packet on a link. A computer on a LAN sends by its own MTU, not the fabric's. */
+  public int mtuBytes(Fabric fabric, Link link) {
+    boolean isToLan =
+        !isWhole()
+            && Stream.of(link.a(), link.b()).anyMatch(end -> machines.running(end).isEmpty());
+    return isToLan ? mtuBytesMax(fabric) : fabric.mtuBytes();
+  }
+
+  /** The longest packet that can reach a switch of this fabric, on any machine. */
+  public static int mtuBytesMax(Fabric fabric) {
+    return Math.max(fabric.mtuBytes(), LAN_MTU_BYTES);
   }
 
   /** True if this machine applies the link's latency, loss and faults; exactly one does. */

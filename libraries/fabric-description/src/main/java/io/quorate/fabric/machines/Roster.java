@@ -5,6 +5,7 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.Machine;
 import io.quorate.fabric.Machines;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +122,23 @@ public final class Roster {
             .toList());
   }
 
+  /**
+   * Why this machine cannot replace a dead one of the fabric with that founding; empty if it can.
+   */
+  public String objectionToSucceeding(Founding theirs) {
+    if (founding != null) {
+      return founding.equals(theirs) ? "" : part.name() + " has logs of another group";
+    }
+    if (!obstacles.isEmpty()) {
+      return obstacles.getFirst();
+    }
+    return reports.entrySet().stream()
+        .filter(each -> theirs.equals(each.getValue().founding()))
+        .map(each -> difference(each.getKey(), each.getValue().setup()).orElse(""))
+        .max(Comparator.naturalOrder())
+        .orElse(part.name() + " has not heard from the other machines yet");
+  }
+
   private boolean namesOwnDisk(Founding other) {
     return other.disks().indexOf(disk) == part.machines().names().indexOf(part.name());
   }
@@ -170,7 +188,7 @@ public final class Roster {
   private Optional<String> difference(String other, MachineReport.Setup theirs) {
     if (!theirs.version().equals(setup.version())) {
       return Optional.of(
-          "%s runs version %s, and %s runs %s; install the same on all machines"
+          "%s runs version %s, and %s runs %s; install the same on all machines, one at a time if they serve"
               .formatted(other, theirs.version(), part.name(), setup.version()));
     }
     if (!theirs.file().equals(setup.file())) {
@@ -198,9 +216,8 @@ public final class Roster {
     return namesOwnDisk(theirs)
         ? Optional.empty()
         : Optional.of(
-            "%s no longer has the files with which the fabric began, so it stays out"
-                    .formatted(part.name())
-                + remedy);
+            "%s no longer has the files with which the fabric began, so it stays out; run `quorate live replace %<s` on another machine"
+                .formatted(part.name()));
   }
 
   private Optional<String> tunnelProblem(Machine other) {

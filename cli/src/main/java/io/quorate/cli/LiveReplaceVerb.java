@@ -1,0 +1,72 @@
+package io.quorate.cli;
+
+import io.quorate.fabric.file.BadFile;
+import io.quorate.ovs.machine.JoinedFabric;
+import io.quorate.ovs.run.MachineReplacement;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "replace",
+    header = "Lets an empty machine take the place of a dead one, while the others serve.",
+    description = {
+      "Start `live join` on the new machine, at the dead one's address and with its keys. Then run"
+          + " this on any other. The dead machine's disk must never be used again. If the command"
+          + " is interrupted, run it again (docs/run/machines.md)."
+    },
+    footer = {"  sudo ./quorate live replace m3"})
+final class LiveReplaceVerb implements Callable<Integer> {
+
+  private final Console console;
+
+  @Parameters(index = "0", paramLabel = "MACHINE", description = "Its name in the fabric file.")
+  private String machine = "";
+
+  @Option(
+      names = "--fabric",
+      paramLabel = "NAME",
+      description =
+          "Name of a fabric that this machine has joined. Default: the only one with that machine.")
+  private @Nullable String fabric;
+
+  LiveReplaceVerb(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    boolean isChanged =
+        LiveVerb.told(
+            console, () -> new MachineReplacement(joined(), machine, console::complain).execute());
+    String outcome =
+        isChanged
+            ? "takes part; "
+                + ShellText.asCalled(
+                    console, "quorate live status shows when its hosts are in step")
+            : "has its files and its votes; nothing was changed";
+    console.out().print("live: %s %s%n".formatted(machine, outcome));
+    return ExitCode.FINE;
+  }
+
+  private JoinedFabric joined() {
+    List<JoinedFabric> found =
+        JoinedFabric.names().stream()
+            .filter(name -> fabric == null || name.equals(fabric))
+            .flatMap(name -> JoinedFabric.named(name).stream())
+            .filter(each -> each.machines().names().contains(machine))
+            .toList();
+    if (found.size() != 1) {
+      throw found.isEmpty()
+          ? BadFile.whole(
+              machine,
+              "is no machine of a fabric that this one has joined",
+              "`quorate live status` lists them")
+          : BadFile.whole(machine, "is a machine of several fabrics", "name one with --fabric");
+    }
+    return found.getFirst();
+  }
+}
