@@ -32,7 +32,7 @@ final class ReferencePagesTest {
             """
             # The lines of a summary
 
-            A run prints only the lines that apply to it. Those in capitals mean that it has failed. The page is generated from the class `Label`.
+            A run prints only the lines that apply to it. `VIOLATION` and `APP FAILED` mean that it has failed. The page is generated from the class `Label`.
             """);
     for (Label.Part part : Label.Part.values()) {
       page.append("\n## %s\n\n| line | meaning |\n| --- | --- |\n".formatted(part.title()));

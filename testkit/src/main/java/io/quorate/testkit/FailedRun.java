@@ -3,17 +3,18 @@ package io.quorate.testkit;
 import io.quorate.base.text.Printable;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.CauseText;
 import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
-import io.quorate.fabric.run.SimulatedReport;
 import io.quorate.fabric.shrink.FaultsNeeded;
 import io.quorate.fabric.shrink.Shrinker;
 import io.quorate.fabric.shrink.Shrunk;
@@ -22,10 +23,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Saves, shrinks and reports a failed run. */
 final class FailedRun {
   private static final int STORY_SENTENCES = 12;
+  private static final int FAULTS_SHOWN = 20;
 
   private final TrialSettings<?> trial;
   private final SavedRuns saved;
@@ -55,7 +58,7 @@ final class FailedRun {
           %s
         %s
         Delete that directory to try other seeds."""
-            .formatted(trial.name, place, problem(scenario, result), story(place)));
+            .formatted(trial.name, place, problem(result), story(place)));
   }
 
   /** Reports a new failure, followed by its shrunk form. */
@@ -71,7 +74,7 @@ final class FailedRun {
                 trial.name,
                 scenario.fabric().name(),
                 scenario.seed(),
-                problem(scenario, result),
+                problem(result),
                 Trial.SEED_PROPERTY,
                 scenario.seed(),
                 place);
@@ -102,14 +105,14 @@ final class FailedRun {
         """
         %s
         Shrunk to %s
-        saved in %s.
-        %s%s"""
+        saved in %s.%s
+        %s"""
             .formatted(
                 original,
-                shrunk.describe().strip().replace("\n", "\n  "),
+                describe(shrunk),
                 smaller,
-                story(smaller),
-                shrunk.isFinished() ? "" : limit));
+                shrunk.isFinished() ? "" : limit,
+                story(smaller)));
   }
 
   /** Writes the run's page, and returns its cause and the page's path. */
@@ -127,9 +130,25 @@ final class FailedRun {
     }
   }
 
-  /** The first line only, since the story tells the rest. */
-  private static String problem(Scenario run, RunResult result) {
-    return Printable.visible(SimulatedReport.problems(run, result).getFirst());
+  /** Only the first, since the story tells the rest. */
+  private static String problem(RunResult result) {
+    if (result.violations().isEmpty()) {
+      return "not linearizable: a client got a wrong reply";
+    }
+    Violation first = result.violations().getFirst();
+    boolean isOwn = first.invariant().equals(Invariant.SERVICE_ANSWERS.name());
+    String text = isOwn ? first.what() : result.problems().getFirst();
+    return text.lines().map(Printable::visible).collect(Collectors.joining("\n  "));
+  }
+
+  /** Many faults would only hide the story. */
+  private static String describe(Shrunk shrunk) {
+    boolean areMany = shrunk.scenario().faults().faults().size() > FAULTS_SHOWN;
+    return shrunk
+        .describe()
+        .lines()
+        .limit(areMany ? 1 : Long.MAX_VALUE)
+        .collect(Collectors.joining("\n  "));
   }
 
   private AssertionError error(String message) {

@@ -10,6 +10,7 @@ import io.quorate.fabric.cause.CauseText;
 import io.quorate.fabric.cause.ViolationFile;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
+import io.quorate.spi.Step;
 import io.quorate.spi.TextService;
 import io.quorate.testkit.example.Raft;
 import io.quorate.testkit.example.Stock;
@@ -169,7 +170,7 @@ final class ExplainedTrialTest {
             "Shelf.answer(",
             "\"a\" → \"ok\"",
             "\"b\" → \"ok\"",
-            "its request number 3")
+            "\"c\". The service fails here")
         .doesNotContain("nothing is thrown", "OwnService", "FirstException", "LEARN", "ballot");
   }
 
@@ -189,6 +190,41 @@ final class ExplainedTrialTest {
                 .results()
                 .map(each -> each.group(1)))
         .hasSizeGreaterThan(5)
+        .isSorted();
+  }
+
+  @Test
+  void theFirstWrongReplyOfTheLogIsBlamedAmongConcurrentRequests() {
+    class Total implements TextService {
+      private int total;
+
+      @Override
+      public String answer(String request) {
+        total += request.equals("add") ? total == 40 ? 2 : 1 : 0;
+        return Integer.toString(total);
+      }
+    }
+    Trial trial =
+        quick(Trial.service(Total::new))
+            .withoutFaults()
+            .requests(random -> random.nextBoolean() ? "add" : "get")
+            .model(
+                0,
+                (total, request) ->
+                    request.equals("add")
+                        ? new Step<>(total + 1, "" + (total + 1))
+                        : new Step<>(total, "" + total));
+
+    assertThatThrownBy(trial::check).hasMessageContaining("the model refuses the answer to");
+
+    assertThat(story())
+        .endsWith(
+            "\"add\" → \"42\". The model refuses this in state 40: the right answer is \"41\".");
+    assertThat(
+            Pattern.compile("in slot (\\d+)")
+                .matcher(story())
+                .results()
+                .map(each -> Integer.valueOf(each.group(1))))
         .isSorted();
   }
 

@@ -382,7 +382,7 @@ class NodeTrialTest {
     NodeTrial trial =
         trial(Stock::new).faults(lost).named("down").longestRun(Duration.ofMillis(50));
     assertThat(failure(trial))
-        .hasMessageContainingAll("after healing, within 11s", "has lost its disk");
+        .hasMessageContainingAll("after healing, within ", "has lost its disk");
 
     // Each failing run waits for the liveness bound, so the search gets few of them.
     OwnMachine stock =

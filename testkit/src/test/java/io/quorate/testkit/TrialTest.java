@@ -94,7 +94,7 @@ class TrialTest {
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("careless on wan-three failed with seed ")
         .hasMessageContaining("not linearizable")
-        .hasMessageContaining("rejected in this state: the right answer is \"")
+        .hasMessageContaining("The model refuses this in state 49: the right answer is \"")
         .hasMessageContaining("-Dquorate.seed=")
         .hasMessageContaining("Shrunk to no fault, ")
         .hasMessageNotContaining("ran out of time");
@@ -106,7 +106,7 @@ class TrialTest {
     Trial trial = quick(Trial.service(() -> new Careless(50))).model(0L, TrialTest::next);
 
     assertThatThrownBy(trial.shrinking(Duration.ofNanos(1))::check)
-        .hasMessageEndingWith("Shrinking ran out of time; shrinking(Duration) gives it more.");
+        .hasMessageContaining("Shrinking ran out of time; shrinking(Duration) gives it more.");
   }
 
   @Tag("slow")

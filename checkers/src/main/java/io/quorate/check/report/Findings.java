@@ -40,7 +40,7 @@ public record Findings(
     List<Found> anomalies) {
 
   /** This many steps before a dead end count as part of the failure. */
-  private static final int LAST_STEPS = 5;
+  static final int LAST_STEPS = 5;
 
   /** How an edge's account names its key: a string, a collection or a single word. */
   private static final Pattern KEY =
@@ -163,7 +163,7 @@ public record Findings(
     return new Sequence(name(end.partition()), ids(end.prefix()), states.upTo(end));
   }
 
-  private static String name(@Nullable Object key) {
+  static String name(@Nullable Object key) {
     return key == null ? "" : Page.label(Edn.print(key));
   }
 

@@ -46,7 +46,7 @@ public record OwnService(
       String answer;
       try {
         answer = copy.answer(request);
-      } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
+      } catch (Exception | AssertionError | LinkageError | StackOverflowError thrown) {
         throw new ServiceFailure(request, thrown);
       }
       if (answer == null) {

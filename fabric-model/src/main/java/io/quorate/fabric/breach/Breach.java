@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ public final class Breach {
   private final List<Value> values = new ArrayList<>();
   private final String what;
   private int group;
+  private @Nullable String command;
   private byte @Nullable [] reply;
 
   Breach(Invariant invariant, String what) {
@@ -92,6 +94,17 @@ public final class Breach {
         .flatMap(value -> Stream.of(names.apply(value).split(", ", -1)))
         .forEach(this::aboutRequest);
     return this;
+  }
+
+  /** Adds a request by its text, where only the clients know its name. */
+  public Breach aboutCommand(String text) {
+    command = text;
+    return this;
+  }
+
+  /** {@code names} gives the name of a pending request with a text, or an empty one. */
+  public Breach nameCommand(UnaryOperator<String> names) {
+    return command == null || !requests.isEmpty() ? this : aboutRequest(names.apply(command));
   }
 
   /** Adds the frame with the wrong reply, which is on its way to a client. */

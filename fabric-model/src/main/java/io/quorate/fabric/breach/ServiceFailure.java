@@ -12,9 +12,12 @@ public final class ServiceFailure extends RuntimeException {
   private static final int FRAMES_MAX = 6;
   private static final int REQUEST_CHARS_MAX = 200;
 
+  private final String request;
+
   /** {@code thrown} is null if the service answered null. */
   public ServiceFailure(String request, @Nullable Throwable thrown) {
     super(describe(request, thrown), thrown);
+    this.request = request;
   }
 
   private static String describe(String request, @Nullable Throwable thrown) {
@@ -54,6 +57,6 @@ public final class ServiceFailure extends RuntimeException {
   }
 
   public Breach breach() {
-    return Invariant.SERVICE_ANSWERS.broken(String.valueOf(getMessage()));
+    return Invariant.SERVICE_ANSWERS.broken(String.valueOf(getMessage())).aboutCommand(request);
   }
 }

@@ -259,6 +259,14 @@ public final class ClientProcesses {
         .toList();
   }
 
+  /** The same for those with this text. */
+  public List<String> pendingNames(String command) {
+    return processes.stream()
+        .filter(each -> each.awaits(command))
+        .map(ClosedLoopClient::requestName)
+        .toList();
+  }
+
   /** Describes the pending requests, to explain why a run does not finish. */
   public List<String> pending() {
     return processes.stream()

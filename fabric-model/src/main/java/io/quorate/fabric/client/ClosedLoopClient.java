@@ -123,6 +123,10 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     }
   }
 
+  boolean awaits(String command) {
+    return pending != null && pending.command().equals(command);
+  }
+
   boolean isPending() {
     return pending != null;
   }

@@ -64,6 +64,9 @@ final class EventGraph {
   private boolean hasFrames;
   private boolean isOver;
 
+  /** True if the timeline is so long that its first events are left out. */
+  boolean isCut;
+
   private EventGraph(Suspects suspects) {
     this.suspects = suspects;
   }
@@ -92,6 +95,7 @@ final class EventGraph {
     track(next);
     recent.add(next);
     if (recent.size() > RECENT_MAX) {
+      isCut = true;
       Occurrence old = recent.remove();
       if (old.kind() == Kind.FAULT
           || old.changesRole()

@@ -4,6 +4,7 @@ import io.quorate.check.history.History;
 import io.quorate.check.history.Operation;
 import io.quorate.check.report.Findings;
 import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.report.Line;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Kind;
 import java.util.ArrayList;
@@ -29,6 +30,9 @@ final class HistoryCause {
   private final EventGraph graph;
   private final RequestStory story;
 
+  /** True for a user's service. No observer has objected, so it got its requests in one order. */
+  private final boolean isOfService;
+
   private HistoryCause(SavedRun run, SavedRun.CheckedHistory checked) {
     this.checked = checked;
     this.history = checked.history();
@@ -39,6 +43,8 @@ final class HistoryCause {
             .reduce(0, Math::max);
     this.suspects = Suspects.none(run.fabric(), checked.group(), timeNs);
     this.graph = EventGraph.read(run, suspects);
+    this.isOfService =
+        history.calls().stream().allMatch(each -> each.f().equals(OwnService.REQUEST));
     this.story = new RequestStory(history, graph, suspects);
   }
 
@@ -67,13 +73,15 @@ final class HistoryCause {
       step = "It shows at " + Words.seconds(first.timeNs()) + ": " + oneSentence(first.text());
       rule =
           "linearizability (the answers fit one order of the operations that respects real time): "
-              + "no order explains the answer to "
+              + (isOfService
+                  ? "the model refuses the answer to "
+                  : "no order explains the answer to ")
               + story.name(refused.getFirst().operation())
-              + (key.isEmpty() ? "" : " on key " + key);
+              + (key.isEmpty() ? "" : " on key " + key)
+              + (isOfService && !run.isLive()
+                  ? ", which follows " + Line.counted(order.operations().size(), "other")
+                  : "");
     }
-    // The observers have found nothing wrong, so a user's service got its requests in one order.
-    boolean isOfService =
-        history.calls().stream().allMatch(each -> each.f().equals(OwnService.REQUEST));
     story.sentences.addAll(0, isOfService ? List.of() : surroundings());
     return new Cause(
         Cause.summary(rule, FaultSentence.of(run.neededFaults(), graph), step),

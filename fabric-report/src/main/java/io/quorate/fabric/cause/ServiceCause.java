@@ -39,12 +39,16 @@ final class ServiceCause {
     int skipped = Math.max(0, earlier.size() - EARLIER_MAX);
     if (skipped > 0) {
       long firstNs = history.operation(earlier.getFirst()).invokedNs();
-      String text = "The service runs %d requests that are not shown.".formatted(skipped);
+      String text =
+          "The service runs %s%d requests that are not shown."
+              .formatted(graph.isCut ? "more than " : "", skipped);
       story.sentences.add(new Cause.Sentence(firstNs, text, List.of()));
     }
     earlier.stream().skip(skipped).forEach(id -> story.tell(id, ""));
+    boolean isCounted = !graph.isCut && failedAt < Integer.MAX_VALUE;
     String fails =
-        "The service fails here, at its request number %d.".formatted(earlier.size() + 1);
+        "The service fails here%s."
+            .formatted(isCounted ? ", at its request number " + (earlier.size() + 1) : "");
     if (failed.isEmpty()) {
       story.sentences.add(new Cause.Sentence(violation.timeNs(), fails, List.of()));
     } else {

@@ -12,10 +12,12 @@ import io.quorate.check.model.Model;
 import io.quorate.check.model.Models;
 import io.quorate.check.report.FailingStretch;
 import io.quorate.check.report.Findings;
+import io.quorate.check.report.FirstRefusal;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.RunLines;
+import io.quorate.fabric.server.RequestModel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,9 +39,13 @@ public final class VerdictFile {
   private VerdictFile() {}
 
   /** Saves the findings beside a history file, unless a built-in model can find them again. */
-  public static void write(Path historyFile, Verdict verdict, Model<?> model) {
+  public static void write(Path historyFile, History history, Verdict verdict, Model<?> model) {
     if (model.getClass().getPackage() != Models.class.getPackage()) {
-      String text = JsonText.write(new Saved(FORMAT, Findings.of(verdict, null, model)));
+      Findings findings = Findings.of(verdict, null, model);
+      if (findings.isInvalid() && model instanceof RequestModel) {
+        findings = FirstRefusal.in(history, model, findings);
+      }
+      String text = JsonText.write(new Saved(FORMAT, findings));
       if (text.length() < JsonText.CHARS_MAX) {
         AtomicFile.write(beside(historyFile), out -> out.append(text).append('\n'));
       }

@@ -16,7 +16,7 @@ public enum Label {
       "The clients' requests. One is *given up* if its client may not send it again, or its"
           + " session was forgotten; the check then allows that it ran once or not at all. One is"
           + " *open* if a violation or the loss of the whole service ended the run first. A retry"
-          + " may get a *spare reply* beside the first; that is normal. With your own clients, the"
+          + " may get a *spare reply* beside the first; that is normal. Only a run that fails has any *answered twice*, more often than it was sent. With your own clients, the"
           + " datagrams at their ports."),
   LEFT_OUT(
       Part.EVERY_RUN,

@@ -259,10 +259,24 @@ final class RunContext {
       String what = requests.withNames(breach.what());
       violations.add(new Violation(breach.invariant().name(), simulator.nowNs(), what));
       if (timeline.isOn()) {
-        BreachLog.note(timeline, simulator.nowNs(), breach.nameRequests(requests::of), what);
+        BreachLog.note(
+            timeline,
+            simulator.nowNs(),
+            breach.nameRequests(requests::of).nameCommand(this::onlyPendingWith),
+            what);
       }
     }
     simulator.stop();
+  }
+
+  /** The name of the pending request with this text; empty if there are several. */
+  private String onlyPendingWith(String command) {
+    List<String> names =
+        serviceRuns.stream()
+            .flatMap(each -> each.clients.stream())
+            .flatMap(each -> each.pendingNames(command).stream())
+            .toList();
+    return names.size() == 1 ? names.getFirst() : "";
   }
 
   /** Gives a client the reply at which the run has stopped, so that the history shows it. */

@@ -180,7 +180,8 @@ public final class RunDirectory implements AutoCloseable {
         String name = first ? "" : "-" + service.group();
         Path history = draft.file("history" + name + ".edn");
         HistoryWriter.writeEdn(service.history(), history);
-        VerdictFile.write(history, service.verdict(), scenario.application().model());
+        VerdictFile.write(
+            history, service.history(), service.verdict(), scenario.application().model());
         HistoryWriter.writeJsonLines(service.history(), draft.file("history" + name + ".jsonl"));
       }
       ViolationFile.write(draft.file(ViolationFile.NAME), breaches, 0);

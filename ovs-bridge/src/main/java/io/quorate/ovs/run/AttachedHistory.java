@@ -95,7 +95,7 @@ final class AttachedHistory implements RunEnding.HistoryCheck {
   public @Nullable Verdict checkAndSave(History history, Path historyFile) {
     Verdict verdict = check(history);
     if (verdict != null && model != null && !keyValue) {
-      VerdictFile.write(historyFile, verdict, model);
+      VerdictFile.write(historyFile, history, verdict, model);
     }
     return verdict;
   }

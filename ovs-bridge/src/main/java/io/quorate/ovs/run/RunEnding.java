@@ -40,7 +40,7 @@ final class RunEnding {
     static HistoryCheck against(Model<?> model, Budget budget) {
       return (history, historyFile) -> {
         Verdict verdict = Checker.check(history, model, budget);
-        VerdictFile.write(historyFile, verdict, model);
+        VerdictFile.write(historyFile, history, verdict, model);
         return verdict;
       };
     }
