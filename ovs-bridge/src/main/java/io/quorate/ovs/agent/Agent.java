@@ -385,6 +385,7 @@ public final class Agent {
           case MachineRequest.Ask(String switchName, String text) ->
               ask(switchName, ControlSocket.request(SwitchRequest.class, text));
           case MachineRequest.Origin() -> kept.origin();
+          case MachineRequest.CanSucceed(Founding founding) -> canSucceed(founding);
           case MachineRequest.Succeed order -> succeed(order);
           case MachineRequest.OfRun step -> kept.execute(step);
           case MachineRequest.Down() -> {
@@ -404,13 +405,18 @@ public final class Agent {
       if (order.succession().sequences().size() != options.fabric().services().size()) {
         throw new TopologyException("the fabric has another number of services");
       }
+      Record done = canSucceed(order.founding());
+      succession = order;
+      return done;
+    }
+
+    private Record canSucceed(Founding founding) {
       synchronized (roster) {
-        String objection = roster.objectionToSucceeding(order.founding());
+        String objection = roster.objectionToSucceeding(founding);
         if (!objection.isEmpty()) {
           throw new TopologyException(objection);
         }
       }
-      succession = order;
       return new ControlSocket.Done();
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.ovs.agent;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
@@ -34,6 +35,7 @@ record MachineHealth(
     DROPPED_TOTAL("counter", "Packets and replies that the switch has not passed on."),
     MEMBER_HAS_LEADER("gauge", "1 if the member trusts a leader."),
     MEMBER_IS_LEADER("gauge", "1 if the member leads."),
+    MEMBER_LACKS_VOTE("gauge", "1 if the member lacks the vote that the fabric file gives it."),
     MEMBER_NEXT_SLOT("gauge", "The slot that the member delivers next."),
     MEMBER_NEEDS_HELP("gauge", "1 if the member reports that an operator is needed."),
     HOST_IN_STEP("gauge", "1 if the service host's replies count."),
@@ -61,7 +63,7 @@ record MachineHealth(
     Stream<String> members =
         status.instances().stream()
             .filter(each -> each.node() > 0)
-            .map(MachineHealth::faultOfMember)
+            .map(this::faultOfMember)
             .filter(each -> !each.isEmpty())
             .map(each -> switchName + " " + each);
     Stream<String> hosts =
@@ -73,14 +75,26 @@ record MachineHealth(
     return Stream.concat(members, hosts);
   }
 
-  private static String faultOfMember(InstanceStatus member) {
+  private String faultOfMember(InstanceStatus member) {
     if (!member.refused().isEmpty() || member.diskFull()) {
       return "cannot use its log";
     }
     if (member.recovering()) {
       return "is without its state";
     }
+    if (lacksItsVote(member)) {
+      return "has no vote";
+    }
     return member.trusts() == 0 && member.newest().isMember(member.node()) ? "has no leader" : "";
+  }
+
+  private boolean lacksItsVote(InstanceStatus member) {
+    return group(member).initial().isAcceptor(member.node())
+        && !member.inForce().isAcceptor(member.node());
+  }
+
+  private PaxosGroup group(InstanceStatus status) {
+    return fabric.services().get(status.serviceIndex()).group();
   }
 
   /** In Prometheus's text format 0.0.4. */
@@ -108,8 +122,7 @@ record MachineHealth(
   }
 
   private void add(Map<Meter, List<String>> samples, String ofSwitch, InstanceStatus status) {
-    int group = fabric.services().get(status.serviceIndex()).group().id();
-    String labels = ofSwitch + "," + label("group", Integer.toString(group));
+    String labels = ofSwitch + "," + label("group", Integer.toString(group(status).id()));
     add(samples, Meter.CLIENT_PACKETS_TOTAL, labels, status.stamped());
     status
         .drops()
@@ -119,6 +132,7 @@ record MachineHealth(
     if (status.node() > 0) {
       add(samples, Meter.MEMBER_HAS_LEADER, labels, status.trusts() > 0 ? 1 : 0);
       add(samples, Meter.MEMBER_IS_LEADER, labels, status.leads() ? 1 : 0);
+      add(samples, Meter.MEMBER_LACKS_VOTE, labels, lacksItsVote(status) ? 1 : 0);
       add(samples, Meter.MEMBER_NEXT_SLOT, labels, status.nextSlot());
       add(samples, Meter.MEMBER_NEEDS_HELP, labels, status.needsHelp().isEmpty() ? 0 : 1);
     }

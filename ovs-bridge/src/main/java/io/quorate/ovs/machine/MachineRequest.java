@@ -47,6 +47,9 @@ public sealed interface MachineRequest {
     public record Answer(@Nullable Founding founding, String requestId) {}
   }
 
+  /** Refused if a {@link Succeed} with this founding would be; it changes nothing. */
+  record CanSucceed(Founding founding) implements MachineRequest {}
+
   /** An empty machine takes the place of a dead one, whose members have left their groups. */
   record Succeed(Founding founding, String requestId, Succession succession)
       implements MachineRequest {}

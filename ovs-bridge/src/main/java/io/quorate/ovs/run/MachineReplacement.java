@@ -1,10 +1,12 @@
 package io.quorate.ovs.run;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Link;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.fault.Change;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.machines.Founding;
+import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.launch.Succession;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class MachineReplacement {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration LINK_TIMEOUT = Duration.ofMinutes(1);
   private static final long POLL_MS = 100;
 
   private final JoinedFabric joined;
@@ -55,12 +59,17 @@ public final class MachineReplacement {
     if (isEmpty) {
       begin();
     }
-    boolean lacksRoles = groups().stream().anyMatch(group -> !lacking(group).isEmpty());
-    if (lacksRoles) {
-      change(group -> new Change.Steps(List.of(), List.of(), nonMembers(group)));
-      change(this::asInTheFile);
+    if (groups().stream().allMatch(group -> lacking(group).isEmpty())) {
+      if (!isEmpty) {
+        requireLogs();
+      }
+      return isEmpty;
     }
-    return isEmpty || lacksRoles;
+    awaitLinks();
+    change(group -> new Change.Steps(List.of(), List.of(), nonMembers(group)));
+    change(group -> new Change.Steps(List.of(), lacking(group), List.of()));
+    change(this::asInTheFile);
+    return true;
   }
 
   private void begin() {
@@ -70,15 +79,42 @@ public final class MachineReplacement {
       throw new TopologyException(
           joined.self() + " has no files of the fabric; run this on a machine that serves");
     }
-    groups().forEach(this::leader); // Without a quorum, nothing is asked for.
-    change(group -> new Change.Steps(own(group), List.of(), List.of()));
-    var _ =
-        joined.request(
-            machine,
-            new MachineRequest.Succeed(founding, origin.requestId(), succession()),
-            ControlSocket.Done.class);
+    // Whatever can refuse the replacement is asked before a group is changed.
+    tell(new MachineRequest.CanSucceed(founding));
+    var _ = succession(groups().size());
+    change(group -> new Change.Steps(switchesOf(group), List.of(), List.of()));
+    tell(new MachineRequest.Succeed(founding, origin.requestId(), succession(0)));
     logger.accept(machine + " builds its part");
     Wait.until(TIMEOUT, machine + " does not build its part; see its log", this::isBuilt);
+  }
+
+  private void tell(MachineRequest request) {
+    var _ = joined.request(machine, request, ControlSocket.Done.class);
+  }
+
+  /** A machine may have kept its own files, and have lost those of a member. */
+  private void requireLogs() {
+    for (PaxosGroup group : groups()) {
+      for (String each : own(group)) {
+        InstanceStatus status = joined.status(each).instance(groups().indexOf(group));
+        if (!status.refused().isEmpty() || status.recovering()) {
+          throw new TopologyException(
+              "%s is not empty, but %s lacks its state; stop the machine, delete its folder of this fabric, start it, and run this again"
+                  .formatted(machine, each));
+        }
+      }
+    }
+  }
+
+  /** Only a new fabric probes its tunnels before it is built. */
+  private void awaitLinks() {
+    List<String> links =
+        new Part(joined.machines(), machine)
+            .links(fabric).stream().filter(fabric.switchLinks()::contains).map(Link::name).toList();
+    Wait.until(
+        LINK_TIMEOUT,
+        "all links of " + machine + " stay down; open its tunnel port, and run this again",
+        () -> links.isEmpty() || !joined.survey().linksDown().containsAll(links));
   }
 
   private MachineRequest.Origin.Answer origin(String of) {
@@ -93,9 +129,13 @@ public final class MachineReplacement {
     return ping.answer().datapath() != null;
   }
 
-  /** Each replacement of a member has changed its group, so the versions give the generation. */
-  private Succession succession() {
-    long generation = 0;
+  /**
+   * Each replacement of a member has changed its group, so the versions give the generation.
+   *
+   * @param changes how many are still to come
+   */
+  private Succession succession(int changes) {
+    long generation = changes;
     List<Long> sequences = new ArrayList<>();
     for (PaxosGroup group : groups()) {
       MemberView leader = leader(group);
@@ -118,10 +158,15 @@ public final class MachineReplacement {
     return fabric.services().stream().map(each -> each.group()).toList();
   }
 
-  /** The machine's switches that the fabric file gives a role in the group. */
-  private List<String> own(PaxosGroup group) {
+  private List<String> switchesOf(PaxosGroup group) {
     return group.members().stream()
         .filter(joined.machines().named(machine).runs()::contains)
+        .toList();
+  }
+
+  /** The machine's switches that the fabric file gives a role in the group. */
+  private List<String> own(PaxosGroup group) {
+    return switchesOf(group).stream()
         .filter(each -> group.initial().isMember(group.node(each)))
         .toList();
   }
@@ -131,7 +176,7 @@ public final class MachineReplacement {
     return own(group).stream().filter(each -> !now.isMember(group.node(each))).toList();
   }
 
-  /** Those of them that have less than that role. */
+  /** Those of them that have no role, or lack their vote. */
   private List<String> lacking(PaxosGroup group) {
     Configuration now = leader(group).newest();
     Configuration wanted = group.initial();
@@ -143,31 +188,35 @@ public final class MachineReplacement {
         .toList();
   }
 
-  /** Gives them their roles and, unless other members are missing, the group its quorums. */
+  /** The file's roles and quorums, if the group has the file's members and acceptors again. */
   private Change asInTheFile(PaxosGroup group) {
     Configuration now = leader(group).newest();
     Configuration wanted = group.initial();
-    List<String> acceptors = new ArrayList<>();
-    List<String> learners = new ArrayList<>();
-    for (String each : group.members()) {
-      Configuration source = own(group).contains(each) ? wanted : now;
-      if (source.isAcceptor(group.node(each))) {
-        acceptors.add(each);
-      }
-      if (source.isLearner(group.node(each))) {
-        learners.add(each);
-      }
+    if (!names(group, now::isMember).equals(names(group, wanted::isMember))
+        || !now.acceptors().equals(wanted.acceptors())) {
+      return new Change.Steps(List.of(), List.of(), List.of());
     }
-    return acceptors.size() == wanted.acceptors().size()
-        ? new Change.Whole(
-            acceptors, learners, wanted.quorums().phase1(), wanted.quorums().phase2())
-        : new Change.Whole(acceptors, learners, Change.DEFAULT, Change.DEFAULT);
+    return new Change.Whole(
+        names(group, wanted::isAcceptor),
+        names(group, wanted::isLearner),
+        wanted.quorums().phase1(),
+        wanted.quorums().phase2());
+  }
+
+  private static List<String> names(PaxosGroup group, IntPredicate hasRole) {
+    return group.members().stream().filter(each -> hasRole.test(group.node(each))).toList();
   }
 
   /** Makes a change in each group, and waits until it is in force. */
   private void change(Function<PaxosGroup, Change> changes) {
-    groups()
-        .forEach(group -> operators.want(new Fault.Reconfigure(group.id(), changes.apply(group))));
+    for (PaxosGroup group : groups()) {
+      Change change = changes.apply(group);
+      MemberView leader = leader(group);
+      Configuration now = leader.newest();
+      if (!leader.isInForce() || !change.next(now, group).equals(now)) {
+        operators.want(new Fault.Reconfigure(group.id(), change));
+      }
+    }
     boolean isSettled =
         Wait.atMost(
             TIMEOUT,

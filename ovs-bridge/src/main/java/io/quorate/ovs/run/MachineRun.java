@@ -163,7 +163,10 @@ public final class MachineRun implements AutoCloseable {
     var _ = counters.writeFlows(directory);
     Map<String, String> figures = load.figures();
     collect(directory);
-    machines.watches().forEach(each -> outages.addAll(each.outages(originNs)));
+    List<Outage> seen =
+        machines.watches().stream().flatMap(each -> each.outages().stream()).toList();
+    outages.addAll(
+        Outage.asFaults(seen, fabric, new Part(joined.machines(), joined.self()), originNs));
     FaultSchedule faults = withOutages(scenario.faults().faults());
     RunEnding ending = new RunEnding(fabric, scenario.workload(), faults, progress, directory);
     ending.addFigures(figures);

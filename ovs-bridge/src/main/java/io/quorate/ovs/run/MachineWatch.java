@@ -1,10 +1,6 @@
 package io.quorate.ovs.run;
 
-import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Machine;
-import io.quorate.fabric.Switch;
-import io.quorate.fabric.fault.Fault;
-import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.machines.RemoteClock;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.machine.JoinedFabric;
@@ -12,7 +8,6 @@ import io.quorate.ovs.machine.JoinedFabric.Timed;
 import io.quorate.ovs.machine.MachineRequest;
 import io.quorate.ovs.machine.MachineRequest.Ping;
 import io.quorate.ovs.machine.SilentMachine;
-import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.util.ArrayList;
@@ -32,9 +27,6 @@ final class MachineWatch implements AutoCloseable {
 
   /** Of so many pings in a row the quickest counts. */
   private static final int BURST = 2;
-
-  /** From the last answer until the machine has its part again; the longest while it has not. */
-  private record Outage(long fromNs, long untilNs, boolean isRestart) {}
 
   private final JoinedFabric joined;
   private final Machine machine;
@@ -123,8 +115,7 @@ final class MachineWatch implements AutoCloseable {
         mark("stop", "silence " + machine.name(), ping.receivedNs(), "answers again");
       }
       if (ping.answer().datapath() != null && isInOutage()) {
-        Outage over = outages.removeLast();
-        outages.add(new Outage(over.fromNs(), ping.receivedNs(), over.isRestart()));
+        outages.add(outages.removeLast().until(ping.receivedNs()));
       }
       silent = false;
       last = ping;
@@ -147,8 +138,10 @@ final class MachineWatch implements AutoCloseable {
 
   private void away(boolean hasRestarted) {
     if (!closed) {
-      Outage begun = isInOutage() ? outages.removeLast() : new Outage(last.sentNs(), 0, false);
-      outages.add(new Outage(begun.fromNs(), Long.MAX_VALUE, begun.isRestart() || hasRestarted));
+      Outage begun =
+          isInOutage() ? outages.removeLast() : new Outage(machine, last.sentNs(), 0, false);
+      outages.add(
+          new Outage(machine, begun.fromNs(), Long.MAX_VALUE, begun.isRestart() || hasRestarted));
     }
   }
 
@@ -180,38 +173,10 @@ final class MachineWatch implements AutoCloseable {
     return List.copyOf(marks);
   }
 
-  /**
-   * The times at which it was away since {@code originNs}, as faults that the simulator can play: a
-   * restart crashes its switches and servers, and a silence cuts it off from the others.
-   */
-  synchronized List<TimedFault> outages(long originNs) {
-    List<TimedFault> all = new ArrayList<>();
-    for (Outage each : outages) {
-      long fromNs = Math.max(originNs, each.fromNs());
-      long lengthNs = Math.min(each.untilNs(), System.nanoTime()) - fromNs;
-      if (lengthNs > 0) {
-        faults(each).forEach(fault -> all.add(new TimedFault(fromNs - originNs, lengthNs, fault)));
-      }
-    }
-    return all;
-  }
-
-  private List<Fault> faults(Outage outage) {
-    Fabric fabric = joined.fabric();
-    List<String> switches = fabric.switches().stream().map(Switch::name).toList();
-    List<String> own = switches.stream().filter(machine.runs()::contains).toList();
-    if (!outage.isRestart()) {
-      List<String> others = switches.stream().filter(each -> !own.contains(each)).toList();
-      return own.isEmpty() || others.isEmpty()
-          ? List.of()
-          : List.of(new Fault.Partition(own, others, false));
-    }
-    Stream<String> servers =
-        ServicePort.of(fabric).stream()
-            .map(each -> each.host().name())
-            .filter(machine.runs()::contains);
-    return Stream.<Fault>concat(
-            own.stream().map(Fault.Crash::new), servers.map(Fault.HostCrash::new))
+  /** One that still lasts ends now. */
+  synchronized List<Outage> outages() {
+    return outages.stream()
+        .map(each -> each.until(Math.min(each.untilNs(), System.nanoTime())))
         .toList();
   }
 

@@ -174,12 +174,13 @@ final class LinkStates implements AutoCloseable {
     if (!connection.isConnected()) {
       return Map.of();
     }
+    PortNumbers planned = numbers.apply(of.name());
     try {
       return connection.ports().stream()
           .collect(
               Collectors.toMap(
-                  port -> numbers.apply(of.name()).swapped(port.number()),
-                  port -> port.isLive(plugs.hasBfd(of.name(), port.number())),
+                  port -> planned.swapped(port.number()),
+                  port -> port.isLive(plugs.hasBfd(of.name(), planned.swapped(port.number()))),
                   (one, other) -> other));
     } catch (OpenFlowException goneOrSlow) {
       reported.add(of.name());

@@ -41,7 +41,7 @@ public final class Mininet {
 
     /** True if an attachment has added it. */
     boolean isOurs() {
-      return name.startsWith(AttachedPorts.PREFIX);
+      return number >= FlowPlan.PAXOS_PORT && name.startsWith(AttachedPorts.PREFIX);
     }
   }
 
