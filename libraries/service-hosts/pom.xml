@@ -13,6 +13,11 @@
   <name>Quorate: service-hosts</name>
   <description>Keeps unmodified servers in step with a log of packets, and votes on their replies.</description>
 
+  <properties>
+    <!-- It offers no types to programs. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -22,7 +22,7 @@ final class PackageCyclesTest {
   private static final List<String> KNOWN =
       List.of(
           "check.guess check.history check.parse",
-          "fabric.app fabric.client fabric.hosts fabric.server fabric.switchprogram fabric.trace",
+          "fabric.app fabric.client fabric.server",
           "node node.backups node.commands node.engine node.membership node.peers node.snapshots"
               + " node.status",
           "paxos paxos.catchup paxos.consensus paxos.machine paxos.membership paxos.message"

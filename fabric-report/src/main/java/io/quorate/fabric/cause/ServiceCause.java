@@ -5,7 +5,7 @@ import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.trace.TraceEvent;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
@@ -28,7 +28,7 @@ final class ServiceCause {
     ViolationFile subjects = run.subjects();
     List<Integer> failed =
         new Requests(history, graph)
-            .operations(subjects == null ? Set.of() : Set.copyOf(subjects.requests()));
+            .operations(new TreeSet<>(subjects == null ? List.of() : subjects.requests()));
     int failedAt = failed.isEmpty() ? Integer.MAX_VALUE : story.executedAt(failed.getFirst());
     List<Integer> earlier =
         IntStream.range(0, history.size())
