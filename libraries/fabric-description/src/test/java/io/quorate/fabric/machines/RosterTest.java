@@ -49,6 +49,21 @@ class RosterTest {
   }
 
   @Test
+  void anEmptyMachineSucceedsADeadOneOnlyIfAllThatServeHaveItsVersion() {
+    Founding theirs = Founding.of(List.of(7L, 2L, 3L));
+    MachineReport.Setup older = new MachineReport.Setup("0", "file", "no key");
+    assertThat(first.objectionToSucceeding(theirs)).contains("has not heard");
+
+    first.heard("m2", new MachineReport(SETUP, 2, theirs, List.of(), List.of()));
+    first.heard("m3", new MachineReport(older, 3, theirs, List.of(), List.of()));
+    assertThat(first.objectionToSucceeding(theirs)).startsWith("m3 runs version 0");
+
+    first.heard("m3", new MachineReport(SETUP, 3, theirs, List.of(), List.of()));
+    assertThat(first.objectionToSucceeding(theirs)).isEmpty();
+    assertThat(first.founding()).as("it does not begin by itself").isNull();
+  }
+
+  @Test
   void aBlockedTunnelPortIsToldFromASmallMtu() {
     first.lost("m2", "reset");
     first.heard("m2", report(SETUP, 2));
