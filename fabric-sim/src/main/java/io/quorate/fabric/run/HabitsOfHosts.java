@@ -56,6 +56,9 @@ final class HabitsOfHosts {
 
   private final BitSet waited = new BitSet();
 
+  /** A saved state is a list of requests only here. A real one has no signatures that expire. */
+  private boolean isLoading;
+
   /** {@code ordered} counts the requests that Paxos has ordered. */
   HabitsOfHosts(
       Simulator simulator,
@@ -82,7 +85,7 @@ final class HabitsOfHosts {
       @Override
       public byte @Nullable [] answer(byte[] request) {
         long signedNs = firstNs.computeIfAbsent(Arrays.hashCode(request), _ -> simulator.nowNs());
-        if (!hasClock || signedNs + VALID_NS >= startNs) {
+        if (!hasClock || isLoading || signedNs + VALID_NS >= startNs) {
           return service.answer(request);
         }
         refusals.merge(host, 1, Integer::sum);
@@ -177,6 +180,11 @@ final class HabitsOfHosts {
       putOff.clear();
       apart = 0;
       overlaps = 0;
+    }
+
+    @Override
+    public void loads(boolean on) {
+      isLoading = on;
     }
 
     @Override

@@ -64,6 +64,9 @@ public final class ServedPort implements DatagramHandler {
 
     default void restarted() {}
 
+    /** The requests of a saved state begin or cease to be handled. */
+    default void loads(boolean on) {}
+
     /** Has the reply to a request sent later; false if it is sent at once. */
     default boolean putsOff(byte[] request, Runnable send) {
       return false;
@@ -256,11 +259,13 @@ public final class ServedPort implements DatagramHandler {
   }
 
   void load(byte[] saved) {
+    manner.loads(true);
     for (ByteBuffer in = ByteBuffer.wrap(saved); in.hasRemaining(); ) {
       Datagram next = new Datagram(in.getInt(), in.getInt(), new byte[in.getInt()]);
       in.get(next.payload());
       handle(next);
     }
+    manner.loads(false);
   }
 
   /** Who is told of datagrams; null for nobody. */
