@@ -84,6 +84,10 @@ final class Disagreements {
     difference = offset == request ? replies : difference;
   }
 
+  boolean awaitsLook() {
+    return isUnconfirmed;
+  }
+
   /** Takes the first look after a disagreement; true if the host has used up its tries. */
   boolean confirm(boolean isSameServer) {
     boolean counts = isUnconfirmed && isSameServer;

@@ -561,6 +561,8 @@ final class HostSupervisor {
     if (states.origin() == null && (!keeper.canSave() || states.isSearchLong())) {
       return State.GIVEN_UP;
     }
-    return phase == Phase.WRONG && !isLoading ? State.OUT_OF_STEP : State.CATCHING_UP;
+    // The next look may keep the host out, so the user must not be asked for a restart before it.
+    boolean needsRestart = phase == Phase.WRONG && !isLoading && !disagreements.awaitsLook();
+    return needsRestart ? State.OUT_OF_STEP : State.CATCHING_UP;
   }
 }

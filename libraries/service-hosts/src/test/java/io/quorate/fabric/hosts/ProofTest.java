@@ -84,6 +84,26 @@ class ProofTest {
   }
 
   @Test
+  void aUserWhoRestartsWhenTheStatusSaysSoStopsAfterThreeTries() {
+    rack.canRestart = false;
+    rack.lookDelayNs = 20 * Rack.MS;
+    rack.started().run(100);
+    rack.ask("signed add");
+    hasExpired = true;
+
+    rack.server("h1").restart();
+    for (int step = 0; step < 4_000; step++) {
+      boolean isAsked = rack.status("h1").state() == State.OUT_OF_STEP;
+      if (isAsked) {
+        rack.server("h1").restart();
+      }
+      rack.run(isAsked ? 300 : 5);
+    }
+
+    assertThat(rack.status("h1").state()).isEqualTo(State.KEPT_OUT);
+  }
+
+  @Test
   void bothRepliesAreShownWithTheDifferingBytesMarked() {
     writeAndExpire("signed add");
 
