@@ -143,6 +143,9 @@ final class Proof {
     if (sent.datagrams >= digest.datagrams()
         && (!isChecked(sent, reply) || (reply.hasFirst && isRight))) {
       expected.remove(sent);
+      if (reply.isExcused) {
+        cameLate();
+      }
       sent.isAwaited = false;
       sent.isComplete = true;
     } else if (reply.suspect == null || reply.hasFirst) {
@@ -191,7 +194,6 @@ final class Proof {
       lost = isQuiet || lost == Long.MAX_VALUE ? unseen : lost;
       return null;
     }
-    long excuses = unseen - lost - expected.values().stream().filter(e -> e.isExcused).count();
     for (Iterator<Map.Entry<SentRequest, Expected>> all = expected.entrySet().iterator();
         all.hasNext(); ) {
       Map.Entry<SentRequest, Expected> each = all.next();
@@ -203,7 +205,8 @@ final class Proof {
       boolean isShort = sent.datagrams < reply.digest.datagrams();
       boolean isMissing =
           (isShort || sent.isUnsure) && (isLosing || askedNs - sent.activeNs >= MISSING_NS);
-      if (!reply.isExcused && isMissing && excuses-- > 0) {
+      if (!reply.isExcused && isMissing && unseen > lost) {
+        lost++;
         reply.isExcused = true;
         isLosing = true;
         sent.isAwaited = false;
@@ -217,7 +220,6 @@ final class Proof {
         return new Failure(sent.request, reply.suspect);
       }
       site.output.count(Count.UNCHECKED_REPLY);
-      lost += reply.isExcused ? 1 : 0;
       sent.isAwaited = false;
       all.remove();
     }
