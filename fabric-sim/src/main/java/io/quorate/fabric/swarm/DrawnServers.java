@@ -86,8 +86,9 @@ public final class DrawnServers {
 
   /**
    * A server with habits may be late to come back, or never, so only one host reboots. A crash is
-   * made so long that slow looks see it, or left out. So is a reboot before slow looks have let all
-   * hosts begin, since nothing checks the only one that counts.
+   * made so long that slow looks see it, or left out. So is a reboot while one host may count
+   * alone, since nothing checks that one: before slow looks have let all begin, or with random
+   * replies, for which hosts are kept out without any fault.
    */
   private static List<TimedFault> bearable(
       List<TimedFault> faults, Set<ServerHabit> habits, long endNs) {
@@ -97,7 +98,7 @@ public final class DrawnServers {
       if (each.fault() instanceof Fault.HostReboot) {
         rebooted = rebooted == null ? each.fault() : rebooted;
         boolean isEarly = habits.contains(ServerHabit.SLOW_LOOKS) && each.atNs() < SLOWLY_SEEN_NS;
-        if (each.fault().equals(rebooted) && !isEarly) {
+        if (each.fault().equals(rebooted) && !isEarly && !habits.contains(ServerHabit.RANDOM)) {
           kept.add(each);
         }
       } else if (each.fault() instanceof Fault.HostCrash

@@ -55,8 +55,11 @@ final class DrawnServersTest {
     TimedFault other = new TimedFault(600 * MS, 0, new Fault.HostReboot("h2"));
 
     for (FaultSchedule each : drawn(WAN_THREE, first, other)) {
-      assertThat(ofHosts(each))
-          .isEqualTo(ServerHabit.in(each).isEmpty() ? List.of(first, other) : List.of(first));
+      int reboots =
+          ServerHabit.in(each).isEmpty()
+              ? 2
+              : ServerHabit.in(each).contains(ServerHabit.RANDOM) ? 0 : 1;
+      assertThat(ofHosts(each)).isEqualTo(List.of(first, other).subList(0, reboots));
     }
   }
 
