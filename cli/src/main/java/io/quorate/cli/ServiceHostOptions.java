@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 final class ServiceHostOptions {
 
   static final List<String> NAMES =
-      List.of("--request-id", "--host-log", "--save", "--load", "--may-differ");
+      List.of("--request-id", "--host-log", "--save", "--load", "--may-differ", "--deterministic");
 
   private static final long LOG_BYTES_MAX = 1L << 40;
 
@@ -57,6 +57,13 @@ final class ServiceHostOptions {
               + " first 512 bytes. No host is blamed for such a reply. Default: none.")
   private @Nullable String mayDiffer;
 
+  @Option(
+      names = "--deterministic",
+      description =
+          "Give the servers their clock and their random numbers from the log, and run their"
+              + " threads one at a time (docs/run/deterministic.md).")
+  private boolean deterministic;
+
   HostOptions read(boolean ownServers) {
     if ((save == null) != (load == null)) {
       throw BadFile.whole(
@@ -70,7 +77,8 @@ final class ServiceHostOptions {
         save,
         load,
         ownServers,
-        mayDiffer == null ? null : pattern(mayDiffer));
+        mayDiffer == null ? null : pattern(mayDiffer),
+        deterministic);
   }
 
   private static String pattern(String text) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param save shell command that writes a server's state; null if {@code load} is
  * @param ownServers true if the user starts the servers
  * @param mayDiffer a regular expression for the requests whose replies may differ; null for none
+ * @param deterministic see {@link #isDeterministic}; null in the files of earlier versions
  */
 public record HostOptions(
     @Nullable String requestId,
@@ -20,10 +21,16 @@ public record HostOptions(
     @Nullable String save,
     @Nullable String load,
     boolean ownServers,
-    @Nullable String mayDiffer) {
+    @Nullable String mayDiffer,
+    @Nullable Boolean deterministic) {
 
   public static final HostOptions DEFAULT =
-      new HostOptions(null, HostSetup.LOG_BYTES_DEFAULT, null, null, false, null);
+      new HostOptions(null, HostSetup.LOG_BYTES_DEFAULT, null, null, false, null, false);
+
+  /** True if the servers run under the log's clock. */
+  public boolean isDeterministic() {
+    return Boolean.TRUE.equals(deterministic);
+  }
 
   /** Reads a pattern for requests, which are bytes and have no lines. */
   public static Pattern pattern(String mayDiffer) {
@@ -34,6 +41,7 @@ public record HostOptions(
   public HostOptions orRequestId(@Nullable RequestId implied) {
     return requestId != null || implied == null
         ? this
-        : new HostOptions(implied.toString(), logBytes, save, load, ownServers, mayDiffer);
+        : new HostOptions(
+            implied.toString(), logBytes, save, load, ownServers, mayDiffer, deterministic);
   }
 }

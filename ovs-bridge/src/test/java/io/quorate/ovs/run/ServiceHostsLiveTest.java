@@ -68,7 +68,7 @@ final class ServiceHostsLiveTest {
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
     HostOptions hosts =
-        new HostOptions("memcached", HostSetup.LOG_BYTES_DEFAULT, null, null, false, null);
+        new HostOptions("memcached", HostSetup.LOG_BYTES_DEFAULT, null, null, false, null, false);
     standing = fabric(folder, FABRIC.formatted("", "h3"), hosts);
     client = client(standing);
   }
@@ -280,7 +280,8 @@ final class ServiceHostsLiveTest {
   @Tag("long")
   @Test
   void aHistoryLongerThanTheLogComesFromASavedState(@TempDir Path folder) throws IOException {
-    HostOptions hosts = new HostOptions(null, HostSetup.LOG_BYTES_MIN, SAVE, LOAD, false, null);
+    HostOptions hosts =
+        new HostOptions(null, HostSetup.LOG_BYTES_MIN, SAVE, LOAD, false, null, false);
     try (TestFabric racks = fabric(folder, FABRIC.formatted("", "h3"), hosts);
         MemcachedClient writer = client(racks)) {
       writer.ask(MemcachedClient.set("saved", "0"));

@@ -1,0 +1,86 @@
+package io.quorate.fabric.hosts;
+
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a switch sends to a server that runs under the log's clock. The server takes steps strictly
+ * in the order of their numbers, and answers each with {@link StepReport}s.
+ * docs/internals/wire-format.md has the layout.
+ *
+ * @param host the IPv4 address of the server's host
+ * @param number counts requests and ticks from 1; a start has that of the step before the first
+ * @param timeNs since 1970; the server's timers up to it fire before it gets the request
+ * @param client with {@code clientPort}, the sender of a request; otherwise 0
+ * @param port the server's port to which a request goes; otherwise 0
+ */
+@SuppressWarnings({"ArrayRecordComponent", "EnumOrdinal"}) // Never compared; kinds are only added.
+public record Step(
+    Kind kind,
+    int host,
+    long number,
+    long timeNs,
+    Seed seed,
+    int client,
+    int clientPort,
+    int port,
+    byte[] payload) {
+
+  public static final int HEADER_BYTES = 48;
+
+  /** The longest request, since its step must fit one datagram. */
+  public static final int PAYLOAD_BYTES_MAX = Reply.PAYLOAD_BYTES_MAX - HEADER_BYTES;
+
+  /** "QS" and the format's number, above the byte for the kind. */
+  private static final int MARK = 0x5153_0100;
+
+  public enum Kind {
+    /** Lets a new server run. One that runs already repeats its last report. */
+    START,
+    /** Only moves the clock. */
+    TICK,
+    REQUEST
+  }
+
+  /** The secret from which a service's random bytes come. */
+  public record Seed(long high, long low) {
+    @Override
+    public String toString() {
+      return "a secret seed";
+    }
+  }
+
+  /** A start or a tick. */
+  public static Step without(Kind kind, int host, long number, long timeNs, Seed seed) {
+    return new Step(kind, host, number, timeNs, seed, 0, 0, 0, new byte[0]);
+  }
+
+  public byte[] encode() {
+    ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + payload.length);
+    out.putInt(MARK + kind.ordinal()).putInt(host).putLong(number).putLong(timeNs);
+    out.putLong(seed.high()).putLong(seed.low());
+    out.putInt(client).putShort((short) clientPort).putShort((short) port);
+    return out.put(payload).array();
+  }
+
+  /** Null if the datagram is no step. */
+  public static @Nullable Step decode(byte[] datagram) {
+    ByteBuffer in = ByteBuffer.wrap(datagram);
+    int kind = datagram.length < HEADER_BYTES ? -1 : in.getInt() - MARK;
+    if (kind < 0 || kind >= Kind.values().length) {
+      return null;
+    }
+    byte[] payload = new byte[datagram.length - HEADER_BYTES];
+    in.get(HEADER_BYTES, payload);
+    return new Step(
+        Kind.values()[kind],
+        in.getInt(),
+        in.getLong(),
+        in.getLong(),
+        new Seed(in.getLong(), in.getLong()),
+        in.getInt(),
+        Short.toUnsignedInt(in.getShort()),
+        Short.toUnsignedInt(in.getShort()),
+        payload);
+  }
+}
