@@ -29,6 +29,7 @@ final class PortableScriptsTest {
         "tools/etcd/etcd",
         "benchmarks/run",
         "build/api",
+        "build/clock-library",
         "build/format",
         "build/install",
         "build/jdk",

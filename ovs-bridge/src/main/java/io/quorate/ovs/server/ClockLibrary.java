@@ -1,0 +1,109 @@
+package io.quorate.ovs.server;
+
+import io.quorate.ovs.topology.TopologyException;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the library that gives a server the log's clock, as {@code build/clock-library} made it.
+ */
+public final class ClockLibrary {
+
+  /** The loader splits LD_PRELOAD at the first two, and expands what follows the third. */
+  private static final Pattern UNLOADABLE = Pattern.compile("[\\s:$]");
+
+  private static final Set<PosixFilePermission> ONLY_OWNER_WRITES =
+      PosixFilePermissions.fromString("rwxr-xr-x");
+
+  private ClockLibrary() {}
+
+  /**
+   * An absolute path that LD_PRELOAD accepts.
+   *
+   * @throws TopologyException if the library is not built; the message says what to do
+   */
+  public static Path find() {
+    try {
+      var code = ClockLibrary.class.getProtectionDomain().getCodeSource().getLocation();
+      String machine = System.getProperty("os.arch").replace("amd64", "x86_64");
+      return loadable(near(Path.of(code.toURI()), machine), Path.of("/tmp"));
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** {@code code} is an installed jar, or a jar or a folder of classes in a checkout's module. */
+  static Path near(Path code, String machine) {
+    String name = "libquorate-" + machine + ".so";
+    Path installed = code.resolveSibling("clock/clock-library");
+    Path checkout = code.resolveSibling("../..").normalize();
+    boolean isInstalled = Files.exists(installed);
+    Path script = isInstalled ? installed : checkout.resolve("build/clock-library");
+    Path library =
+        isInstalled
+            ? installed.resolveSibling(name)
+            : checkout.resolve("ovs-bridge/target/clock").resolve(name);
+    if (Files.exists(library)) {
+      return library;
+    }
+    throw new TopologyException(
+        Files.exists(script)
+            ? "the library for the log's clock is not compiled for this machine; run " + script
+            : "the library for the log's clock does not come with %s; use a checkout or a package"
+                .formatted(code));
+  }
+
+  /** A link can stand in for a path that cannot be loaded, even where files may not be executed. */
+  static Path loadable(Path library, Path temporary) {
+    if (!UNLOADABLE.matcher(library.toString()).find()) {
+      return library;
+    }
+    try {
+      UUID name = UUID.nameUUIDFromBytes(library.toString().getBytes(StandardCharsets.UTF_8));
+      Path link = ownFolder(temporary).resolve(name + ".so");
+      try {
+        Files.createSymbolicLink(link, library);
+      } catch (FileAlreadyExistsException earlier) {
+        // Its name says where it leads.
+      }
+      return link;
+    } catch (IOException e) {
+      throw new TopologyException(
+          ("LD_PRELOAD cannot take the path %s, and no link to it can be made (%s); move Quorate to"
+                  + " a path without blanks, colons and $")
+              .formatted(library, e.getMessage()),
+          e);
+    }
+  }
+
+  /** Whoever can write to the folder chooses the code that the servers load. */
+  private static Path ownFolder(Path temporary) throws IOException {
+    Path self = Path.of("/proc/self");
+    Path folder = temporary.resolve("quorate-clock-" + Files.getAttribute(self, "unix:uid"));
+    try {
+      Files.createDirectory(folder, PosixFilePermissions.asFileAttribute(ONLY_OWNER_WRITES));
+      Files.setPosixFilePermissions(folder, ONLY_OWNER_WRITES);
+    } catch (FileAlreadyExistsException earlier) {
+      // It is checked below.
+    }
+    PosixFileAttributes found =
+        Files.readAttributes(folder, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+    if (!found.isDirectory()
+        || !found.owner().equals(Files.getOwner(self))
+        || !ONLY_OWNER_WRITES.containsAll(found.permissions())) {
+      throw new IOException("other users can write to " + folder);
+    }
+    return folder;
+  }
+}
