@@ -1,0 +1,131 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.StepReport.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a Java program under the log's clock, as the preloaded library runs other servers: it takes
+ * {@link Step}s and returns {@link StepReport}s. One thread uses it.
+ */
+public final class SteppedServer {
+
+  /** The time of the next timer if there is none. */
+  public static final long NEVER = Long.MAX_VALUE;
+
+  /** What the server runs. It takes the time and random numbers only from the server. */
+  public interface Program {
+
+    /** Handles a request; false if the program has no socket on the request's port. */
+    boolean received(Step request, SteppedServer server);
+
+    /** When the program wants to be woken, since 1970; {@link #NEVER} for not at all. */
+    default long timerNs() {
+      return NEVER;
+    }
+
+    /** The clock has reached {@link #timerNs}. A timer that stays due waits for the next step. */
+    default void woken(SteppedServer server) {}
+  }
+
+  private final Program program;
+  private final List<Datagram> sent = new ArrayList<>();
+
+  /** Null until the start, like {@link #last}. */
+  private @Nullable StepRandom random;
+
+  private @Nullable StepReport last;
+  private long nowNs;
+  private int signs;
+
+  public SteppedServer(Program program) {
+    this.program = program;
+  }
+
+  /** Returns the reports for the datagram's sender; none if it is no step. */
+  public List<StepReport> receive(byte[] datagram) {
+    Step step = Step.decode(datagram);
+    return step == null ? List.of() : take(step);
+  }
+
+  /** True if {@link #take} would run this request or tick. */
+  public boolean isNext(Step step) {
+    return step.kind() != Step.Kind.START
+        && random != null
+        && last != null
+        && random.hasSeed(step.seed())
+        && step.number() == last.number() + 1;
+  }
+
+  /** Returns the reports for the step's sender, at least one. */
+  public List<StepReport> take(Step step) {
+    if (random == null || last == null) {
+      if (step.kind() != Step.Kind.START) {
+        return refusal(State.NOT_STARTED);
+      }
+      random = new StepRandom(step.seed());
+      nowNs = step.timeNs();
+    } else if (!isNext(step)) {
+      return random.hasSeed(step.seed()) ? List.of(last) : refusal(State.FOREIGN);
+    }
+    random.begin(step.number());
+    fireTimersUpTo(Math.max(nowNs, step.timeNs()));
+    if (step.kind() == Step.Kind.REQUEST && !program.received(step, this)) {
+      signs |= StepReport.NO_SOCKET;
+    }
+    return reports(step.number());
+  }
+
+  private static List<StepReport> refusal(State state) {
+    return List.of(new StepReport(state, 0, 0, 0, NEVER, null));
+  }
+
+  private void fireTimersUpTo(long timeNs) {
+    boolean isDue = program.timerNs() <= timeNs;
+    while (isDue) {
+      nowNs = Math.max(nowNs, program.timerNs());
+      program.woken(this);
+      isDue = program.timerNs() > nowNs && program.timerNs() <= timeNs;
+    }
+    nowNs = timeNs;
+  }
+
+  private List<StepReport> reports(long number) {
+    List<StepReport> reports = new ArrayList<>();
+    for (int index = 0; index < sent.size() - 1; index++) {
+      reports.add(new StepReport(State.RUNNING, index, 0, number, NEVER, sent.get(index)));
+    }
+    Datagram rest = sent.isEmpty() ? null : sent.getLast();
+    last = new StepReport(State.AT_REST, reports.size(), signs, number, program.timerNs(), rest);
+    reports.add(last);
+    sent.clear();
+    signs = 0;
+    return reports;
+  }
+
+  /** The log's time in nanoseconds since 1970, which never runs back. */
+  public long nowNs() {
+    return nowNs;
+  }
+
+  /** Gives the same numbers in the same step on every host. Only for use during a step. */
+  public RandomGenerator random() {
+    if (random == null) {
+      throw new IllegalStateException("the server has not been started");
+    }
+    return random;
+  }
+
+  /** Adds a datagram to the step's reports, or drops it and reports that, if it does not fit. */
+  public void send(Datagram datagram) {
+    if (datagram.payload().length > StepReport.PAYLOAD_BYTES_MAX
+        || sent.size() == Reply.DATAGRAMS_MAX) {
+      signs |= StepReport.DROPPED_DATAGRAM;
+    } else {
+      sent.add(datagram);
+    }
+  }
+}
