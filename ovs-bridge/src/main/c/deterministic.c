@@ -144,6 +144,7 @@ struct thread {
 
 struct process {
   pid_t pid, parent; /* the real ids; 0 if the place is free */
+  pid_t shown;       /* what getpid returns */
   uint64_t polled;   /* the count of changes at which none of its descriptors was ready */
   atomic_bool holds_lock;
 };
@@ -202,7 +203,7 @@ static struct server {
   })
 
 static uint16_t service_port, aside_port; /* big-endian */
-static pid_t own_pid = FIRST_PID;
+static struct process *own_process;
 static pthread_key_t farewell;
 
 LOCAL struct thread *me; /* null in a thread that the library has not started */
@@ -734,7 +735,7 @@ static void begin_alone(void) {
   server = mmap(NULL, sizeof *server, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   must(server == MAP_FAILED ? -1 : 0, "map memory");
   struct process *process = PLACE(processes, pid);
-  process->pid = REAL(getpid)();
+  *(own_process = process) = (struct process){.pid = REAL(getpid)(), .shown = FIRST_PID};
   server->turn = me = new_thread(process);
   me->id = pthread_self();
   struct sockaddr_in own = {.sin_family = AF_INET, .sin_addr = {htonl(INADDR_LOOPBACK)}};
@@ -922,13 +923,12 @@ OVERRIDE(pid_t, fork, void) {
   }
   if (!server->is_bound) return fork_before_bind();
   struct process *process = PLACE(processes, pid);
-  pid_t shown = FIRST_PID + ++server->forks;
   if (!process || !PLACE(threads, process)) return say("the server has too many processes"), fail(EAGAIN);
-  *process = (struct process){.pid = -1, .parent = me->process->pid};
+  *process = (struct process){.pid = -1, .parent = me->process->pid, .shown = FIRST_PID + ++server->forks};
   /* Handlers of pthread_atfork may let other threads run, so the child's joins them only after these. */
   pid_t child = REAL(fork)();
   if (child == 0) {
-    own_pid = shown;
+    own_process = process;
     must(lock(F_SETLK, process - server->processes) ? 0 : -1, "lock a file");
     struct thread *thread = new_thread(process);
     thread->id = pthread_self();
@@ -1615,7 +1615,9 @@ OVERRIDE(uint32_t, _ZNSt13random_device9_M_getvalEv, void) { return own_arc4rand
 /* The generators of GnuTLS and OpenSSL mix in the addresses of their objects, so they are replaced. */
 OVERRIDE(int, gnutls_rnd, __attribute__((unused)) int level, void *bytes, size_t count) { return draw(bytes, count), 0; }
 
-OVERRIDE(int, RAND_bytes, unsigned char *bytes, int count) { return count >= 0 && (draw(bytes, count), true); }
+static int draw_for_openssl(unsigned char *bytes, int count) { return count >= 0 && (draw(bytes, count), true); }
+
+OVERRIDE(int, RAND_bytes, unsigned char *bytes, int count) { return draw_for_openssl(bytes, count); }
 
 static int succeed(void) { return 1; }
 
@@ -1623,15 +1625,24 @@ __attribute__((weak)) int RAND_set_rand_method(const void *method);
 
 __attribute__((constructor)) static void begin(void) {
   /* OpenSSL's RAND_METHOD: seed, bytes, cleanup, add, pseudorand and status. It serves calls within OpenSSL too. */
-  static const void *const method[] = {succeed, own_RAND_bytes, NULL, succeed, own_RAND_bytes, succeed};
+  static const void *const method[] = {succeed, draw_for_openssl, NULL, succeed, draw_for_openssl, succeed};
   if (is_on() && RAND_set_rand_method) RAND_set_rand_method(method);
 }
 
-static pid_t real_pid(pid_t shown) { return is_on() && shown == own_pid ? REAL(getpid)() : shown; }
+static pid_t real_pid(pid_t shown) {
+  if (is_on()) EACH(each, processes) if (each->pid && each->shown == shown) return each->pid;
+  return shown;
+}
 
-OVERRIDE(pid_t, getpid, void) { return is_on() ? own_pid : REAL(getpid)(); }
+OVERRIDE(pid_t, getpid, void) { return is_on() ? own_process->shown : REAL(getpid)(); }
 
-OVERRIDE(int, kill, pid_t pid, int number) { return REAL(kill)(real_pid(pid), number); }
+OVERRIDE(int, kill, pid_t pid, int number) {
+  pid = real_pid(pid);
+  if (has_turn() && number > 0 && number < NSIG && number != SIGKILL && pid != own_process->pid) {
+    EACH(each, threads) if (each->process && each->process->pid == pid) return send_signal(each, number), 0;
+  }
+  return REAL(kill)(pid, number);
+}
 
 OVERRIDE(int, uname, struct utsname *names) {
   int result = REAL(uname)(names);
