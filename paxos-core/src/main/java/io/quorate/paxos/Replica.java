@@ -402,6 +402,11 @@ public final class Replica {
     return parts.appliedState.highestSequence();
   }
 
+  /** The sequence above which one session can go on, as of the slots delivered so far. */
+  public long highestSequence(long session) {
+    return parts.appliedState.highestSequence(session);
+  }
+
   /** For diagnosis: which client sessions this replica has evicted; empty if none. */
   public String describeEvictions() {
     return parts.appliedState.describeEvictions();

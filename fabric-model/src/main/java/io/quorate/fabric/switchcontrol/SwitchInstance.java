@@ -29,6 +29,7 @@ import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.wire.EtherType;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -373,6 +374,11 @@ public final class SwitchInstance {
   }
 
   // ---------------------------------------------------------------- service hosts
+
+  /** As {@link SwitchPrograms#useWallClock}, for a driver that records or replays the time. */
+  public void useWallClock(LongSupplier wallNs) {
+    programs.useWallClock(wallNs);
+  }
 
   /** Feeds the hosts and passes on replies. */
   public void pump() {

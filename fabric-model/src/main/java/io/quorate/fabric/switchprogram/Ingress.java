@@ -1,8 +1,11 @@
 package io.quorate.fabric.switchprogram;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.RequestPiece;
+import io.quorate.fabric.hosts.Stamps;
+import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.packet.Icmp;
@@ -19,6 +22,7 @@ import io.quorate.paxos.wire.EtherType;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Other packets get an ICMP error: "protocol unreachable" for TCP and other protocols, "port
  * unreachable" for other ports. Pings to the service address are answered. Fragments are put
  * together first, and a packet that is too long for a message is ordered in {@link RequestPiece}s.
+ *
+ * <p>For servers under the log's clock, each packet gets the time, and may go to any UDP port.
  */
 public final class Ingress {
 
@@ -51,6 +57,9 @@ public final class Ingress {
 
   private final int packetBytesMax;
 
+  /** Null unless the servers run under the log's clock. */
+  private @Nullable LongSupplier wallNs;
+
   private long unfinished;
   private long stamped;
 
@@ -71,6 +80,10 @@ public final class Ingress {
     this.host = host;
     this.counters = counters;
     this.valueBytesMax = setup.valueBytesMax();
+  }
+
+  void useWallClock(@Nullable LongSupplier clock) {
+    wallNs = clock;
   }
 
   /** Packets stamped and wrapped so far. */
@@ -126,11 +139,15 @@ public final class Ingress {
     if (udp < 0 || !Udp.isIntact(bytes, ip, udp)) {
       return drop(Reason.BAD_PACKET);
     }
-    if (Udp.destinationPort(bytes, udp) != directory.fabric().service().udpPort()) {
+    if (wallNs == null
+        && Udp.destinationPort(bytes, udp) != directory.fabric().service().udpPort()) {
       return refuse(bytes, ip, Icmp.CODE_PORT, Reason.NOT_UDP);
     }
     if (Ipv4.totalBytes(bytes, ip) > packetBytesMax) {
       return refuse(bytes, ip, Icmp.CODE_FRAGMENTATION_NEEDED, Reason.PACKET_TOO_LONG);
+    }
+    if (wallNs != null && Udp.length(bytes, udp) - Udp.BYTES > Step.PAYLOAD_BYTES_MAX) {
+      return drop(Reason.PACKET_TOO_LONG);
     }
     if (isCopy(bytes, ip, udp, client)) {
       return drop(Reason.DUPLICATE_PACKET);
@@ -141,6 +158,9 @@ public final class Ingress {
       // The identification has done its job; members tell a retry's age by this time.
       int seconds = (int) (host.nowNs() / SECOND_NS) & 0xffff;
       Ipv4.setIdentification(packet, 0, seconds, !Ipv4.allowsFragments(packet, 0));
+    }
+    if (wallNs != null) {
+      packet = Stamps.stamped(packet, wallNs.getAsLong());
     }
     stamped++;
     long sequence = stamp(session);
@@ -228,9 +248,13 @@ public final class Ingress {
   /** Returns the value's CLIENT frame. */
   private byte[] submit(Value value) {
     host.submitted(value);
-    int group = directory.fabric().group().id();
+    return toLeader(directory.fabric(), value);
+  }
+
+  static byte[] toLeader(Fabric fabric, Value value) {
+    int group = fabric.group().id();
     Envelope envelope = new Envelope(group, 0, 0, new Message.Client(value));
-    return PaxosFrame.of(Addressing.ofLeader(group), directory.fabric().service().mac(), envelope);
+    return PaxosFrame.of(Addressing.ofLeader(group), fabric.service().mac(), envelope);
   }
 
   private Verdict ping(byte[] bytes, int ip) {

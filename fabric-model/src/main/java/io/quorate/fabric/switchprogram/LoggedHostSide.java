@@ -19,6 +19,8 @@ import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs {@link ServiceHosts} in a switch: its notes are REPLY messages. */
 final class LoggedHostSide implements HostSide, HostOutput {
@@ -36,6 +38,14 @@ final class LoggedHostSide implements HostSide, HostOutput {
   /** Notes from this switch to itself, which need no frame. */
   private final ArrayDeque<Value> own = new ArrayDeque<>();
 
+  /** Gives null where a user's protocol runs. */
+  private final Supplier<@Nullable PaxosProcess> paxos;
+
+  private final long tickSession;
+
+  /** The highest that this member's ticks are known to have had. */
+  private long tickSequence;
+
   private ServiceHosts hosts;
   private boolean isServing = true;
 
@@ -44,7 +54,8 @@ final class LoggedHostSide implements HostSide, HostOutput {
       HostSetup hostSetup,
       ProgramHost host,
       ProgramCounters counters,
-      Registers registers) {
+      Registers registers,
+      Supplier<@Nullable PaxosProcess> paxos) {
     this.setup = setup;
     this.hostSetup = hostSetup;
     this.group = setup.directory().fabric().group();
@@ -52,6 +63,8 @@ final class LoggedHostSide implements HostSide, HostOutput {
     this.host = host;
     this.counters = counters;
     this.registers = registers;
+    this.paxos = paxos;
+    this.tickSession = SessionId.ofTicks(setup.directory().fabric(), node);
     this.hosts = open();
     if (registers.get(Registers.Places.GIVEN_UP) != 0) {
       hosts.distrust();
@@ -80,6 +93,9 @@ final class LoggedHostSide implements HostSide, HostOutput {
   public void delivered(Effect.Deliver delivery, boolean isNew) {
     boolean isExecuted = delivery.outcome() == Execution.Outcome.EXECUTED;
     byte[] value = isExecuted ? delivery.value().bytes() : NOTHING;
+    if (isExecuted && delivery.value().session() == tickSession) {
+      tickSequence = Math.max(tickSequence, delivery.value().sequence());
+    }
     hosts.delivered(delivery.slot(), delivery.index(), delivery.last(), value);
   }
 
@@ -193,6 +209,22 @@ final class LoggedHostSide implements HostSide, HostOutput {
   }
 
   @Override
+  public boolean propose(byte[] tick) {
+    PaxosProcess member = paxos.get();
+    if (member != null) {
+      if (member.replica().trusted() == 0) {
+        return false;
+      }
+      // The group may have forgotten the session, or know it from before a restart.
+      tickSequence = Math.max(tickSequence, member.replica().highestSequence(tickSession));
+    }
+    Value value = Value.of(tickSession, ++tickSequence, tick);
+    host.submitted(value);
+    host.relay(Ingress.toLeader(setup.directory().fabric(), value));
+    return true;
+  }
+
+  @Override
   public boolean toHost(Host to, byte[] frame) {
     return host.handOver(to, frame);
   }
@@ -222,6 +254,13 @@ final class LoggedHostSide implements HostSide, HostOutput {
           case OTHER_PORT -> Reason.OTHER_PORT;
           case UNCHECKED_REPLY -> Reason.UNCHECKED_REPLY;
           case DIGESTS_NOT_KEPT -> Reason.DIGESTS_NOT_KEPT;
+          case EARLY_REQUEST -> Reason.EARLY_REQUEST;
+          case OPTION_DIFFERS -> Reason.OPTION_DIFFERS;
+          case LOST_REPORT -> Reason.LOST_REPORT;
+          case NO_RECIPIENT -> Reason.NO_RECIPIENT;
+          case NO_SOCKET -> Reason.NO_SOCKET;
+          case DROPPED_DATAGRAM -> Reason.DROPPED_DATAGRAM;
+          case UNCOVERED_CALL -> Reason.UNCOVERED_CALL;
         });
   }
 

@@ -263,6 +263,11 @@ public final class PaxosProcess implements MemberProgram {
    * client, for its ingress program to handle.
    */
   private void answer(long session, Message message) {
+    if (delivery != null
+        && SessionId.ipv4(session) == delivery.directory().fabric().service().ipv4()) {
+      counters.count(Reason.REFUSED_TICK);
+      return;
+    }
     if (message instanceof Message.Refusal refusal) {
       counters.count(
           switch (refusal.reason()) {

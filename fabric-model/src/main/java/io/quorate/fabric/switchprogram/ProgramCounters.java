@@ -44,7 +44,15 @@ public final class ProgramCounters {
     PACKET_LOG_DAMAGED("times that the packet log was damaged and begun anew"),
     OTHER_PORT("datagrams of service hosts from another port than the service's"),
     UNCHECKED_REPLY("answers of hosts that were fed again which did not arrive to be checked"),
-    DIGESTS_NOT_KEPT("times that the digests of answers had no room");
+    DIGESTS_NOT_KEPT("times that the digests of answers had no room"),
+    EARLY_REQUEST("client packets that were ordered before the first tick"),
+    OPTION_DIFFERS("packets dropped because the switches differ in --deterministic"),
+    REFUSED_TICK("ticks that were refused, and are proposed again"),
+    LOST_REPORT("steps of service hosts of which reports were lost"),
+    NO_RECIPIENT("datagrams of servers' timers for an address that is no client's"),
+    NO_SOCKET("times that a host had no socket on a request's port"),
+    DROPPED_DATAGRAM("steps before or in which a host dropped a datagram of its server"),
+    UNCOVERED_CALL("steps in which a server made a call that Quorate does not cover");
 
     private final String meaning;
 
@@ -69,6 +77,8 @@ public final class ProgramCounters {
             WITHHELD_REPLY,
             DIFFERING_REPLIES,
             UNCHECKED_REPLY,
+            REFUSED_TICK,
+            UNCOVERED_CALL,
             RETRY_ANSWERED ->
             false;
         default -> true;

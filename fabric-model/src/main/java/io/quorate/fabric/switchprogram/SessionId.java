@@ -1,5 +1,6 @@
 package io.quorate.fabric.switchprogram;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.paxos.machine.Sessions;
 
 /**
@@ -19,6 +20,11 @@ public final class SessionId {
   /** Session of an ordinary UDP client. */
   public static long ofPacket(int ipv4, int udpPort) {
     return (ipv4 & 0xFFFFFFFFL) << LOW_BITS | udpPort;
+  }
+
+  /** Session of a member's ticks. It has the service's own address, which no client has. */
+  static long ofTicks(Fabric service, int node) {
+    return ofPacket(service.service().ipv4(), node);
   }
 
   /** Session {@code number}, 0 to 65535, of a native client. */

@@ -16,6 +16,7 @@ import io.quorate.paxos.wire.EtherType;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,7 @@ public final class SwitchPrograms {
   private final HostSide hosts;
   private final @Nullable MemberProgram member;
   private Ingress ingress;
+  private @Nullable LongSupplier wallNs;
   private long stampedBefore;
 
   /**
@@ -67,21 +69,32 @@ public final class SwitchPrograms {
     if (packets && former != null) {
       this.hosts = former.make(setup, host, counters, registers);
     } else if (packets && hostSetup != null) {
-      this.hosts = new LoggedHostSide(setup, hostSetup, host, counters, registers);
+      this.hosts = new LoggedHostSide(setup, hostSetup, host, counters, registers, this::paxos);
     } else {
       this.hosts = HostSide.idle(directory);
     }
     int packetBytesMax = hosts.packetBytesMax();
     this.ingresses = () -> new Ingress(setup, packetBytesMax, host, counters, registers);
     this.ingress = ingresses.get();
+    HostSetup.Deterministic sources = hostSetup == null ? null : hostSetup.deterministic();
+    if (sources != null) {
+      useWallClock(sources.wallNs());
+    }
     this.member =
         member == null ? null : member.make(host, counters, registers, packets ? hosts : null);
+  }
+
+  /** Gives clients' packets the time of this clock, in place of that of the {@link HostSetup}. */
+  public void useWallClock(LongSupplier clock) {
+    wallNs = clock;
+    ingress.useWallClock(clock);
   }
 
   /** Loses what a process loses when it ends: all but the registers, the files and the counters. */
   public void forget() {
     stampedBefore += ingress.stamped();
     ingress = ingresses.get();
+    ingress.useWallClock(wallNs);
     if (hosts instanceof LoggedHostSide logged) {
       logged.forget();
     }

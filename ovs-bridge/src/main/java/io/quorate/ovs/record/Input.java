@@ -45,6 +45,9 @@ public sealed interface Input {
    */
   record Stepped(long timeNs, Event event) implements Input {}
 
+  /** From now on, clients' packets get a time that is so far ahead of that of the inputs. */
+  record WallClock(long timeNs, long offsetNs) implements Input {}
+
   /** A sync of all records so far was started. */
   record SyncStarted(long timeNs) implements Input {}
 

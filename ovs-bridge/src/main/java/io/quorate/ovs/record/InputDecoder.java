@@ -48,7 +48,9 @@ final class InputDecoder {
               + " to "
               + InputEncoder.FORMAT);
     }
-    InputHeader header = new InputHeader(text(), text(), small(), small());
+    InputHeader header =
+        new InputHeader(
+            text(), text(), small(), small(), format > InputEncoder.FORMAT_WITHOUT_CLOCK);
     if (block.hasRemaining()) {
       throw new IllegalArgumentException("its header is too long");
     }
@@ -116,6 +118,7 @@ final class InputDecoder {
       case InputEncoder.ARRIVED ->
           new Input.Arrived(timeNs, small(), bytes(InputEncoder.FRAME_BYTES_MAX));
       case InputEncoder.RELAYED -> new Input.Relayed(timeNs, bytes(InputEncoder.FRAME_BYTES_MAX));
+      case InputEncoder.WALL_CLOCK -> new Input.WallClock(timeNs, block.getLong());
       case InputEncoder.SYNC_STARTED -> new Input.SyncStarted(timeNs);
       case InputEncoder.SYNCED -> new Input.Synced(timeNs);
       case InputEncoder.PUMPED -> new Input.Pumped(timeNs);

@@ -31,7 +31,10 @@ final class InputEncoder {
   static final byte[] MAGIC = {'Q', 'I', 'N', 'P'};
 
   /** Raise it with each new {@code ProgramRevision}, and add the last one to {@code Revisions}. */
-  static final int FORMAT = 6;
+  static final int FORMAT = 7;
+
+  /** The same without {@code WALL_CLOCK}, for recordings that need none. */
+  static final int FORMAT_WITHOUT_CLOCK = 6;
 
   /** Has no {@code SYNC_STARTED}: each step started the sync that it needed. */
   static final int OLDEST_FORMAT = 2;
@@ -68,6 +71,7 @@ final class InputEncoder {
   static final int DOUBTED = 19;
   static final int SYNC_STARTED = 20;
   static final int RELAYED = 21;
+  static final int WALL_CLOCK = 22;
 
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -89,7 +93,7 @@ final class InputEncoder {
 
   void header(InputHeader header) {
     raw(MAGIC, 0, MAGIC.length);
-    varint(FORMAT);
+    varint(header.hasWallClock() ? FORMAT : FORMAT_WITHOUT_CLOCK);
     text(header.fabric());
     text(header.switchName());
     varint(header.node());
@@ -128,6 +132,10 @@ final class InputEncoder {
       case Input.Relayed(long timeNs, byte[] frame) -> {
         begin(RELAYED, timeNs);
         bytes(frame);
+      }
+      case Input.WallClock(long timeNs, long offsetNs) -> {
+        begin(WALL_CLOCK, timeNs);
+        fixed(offsetNs);
       }
       case Input.Stepped(long timeNs, Event event) -> add(timeNs, event);
       case Input.SyncStarted(long timeNs) -> begin(SYNC_STARTED, timeNs);

@@ -13,8 +13,10 @@ import java.util.HexFormat;
  * @param switchName the instance's switch
  * @param node Paxos node id; 0 where there is no replica
  * @param serviceIndex from 0
+ * @param hasWallClock true if the recording may hold an {@link Input.WallClock}
  */
-public record InputHeader(String fabric, String switchName, int node, int serviceIndex) {
+public record InputHeader(
+    String fabric, String switchName, int node, int serviceIndex, boolean hasWallClock) {
 
   static final int TEXT_BYTES_MAX = 1024;
 
@@ -22,6 +24,11 @@ public record InputHeader(String fabric, String switchName, int node, int servic
     if (node < 0 || serviceIndex < 0) {
       throw new IllegalArgumentException("node " + node + ", service index " + serviceIndex);
     }
+  }
+
+  /** For a recording without a wall clock. */
+  public InputHeader(String fabric, String switchName, int node, int serviceIndex) {
+    this(fabric, switchName, node, serviceIndex, false);
   }
 
   public static String digestOf(String fabricText) {

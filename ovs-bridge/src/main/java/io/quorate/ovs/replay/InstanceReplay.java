@@ -133,6 +133,7 @@ final class InstanceReplay implements AutoCloseable {
       case Input.Refused refused -> throw new AssertionError("the reader keeps them: " + refused);
       case Input.Arrived arrived -> arrive(arrived);
       case Input.Relayed relayed -> trace.emitted(relayed.frame());
+      case Input.WallClock clock -> running().setWallClock(clock.offsetNs());
       case Input.Stepped stepped -> running().instance().step(stepped.event());
       case Input.SyncStarted _ -> running().startSync();
       case Input.Synced synced -> disk.synced();

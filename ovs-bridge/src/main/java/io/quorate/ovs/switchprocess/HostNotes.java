@@ -59,6 +59,10 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
             SILENT,
             MISSED,
             NEEDS_HELP,
+            OPTION_DIFFERS,
+            NO_SOCKET,
+            DROPPED_DATAGRAM,
+            UNCOVERED_CALL,
             SAVED,
             BACK ->
             false;

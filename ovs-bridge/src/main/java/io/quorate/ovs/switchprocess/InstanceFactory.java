@@ -5,12 +5,15 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.RequestId;
+import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.node.log.WriteAheadLog;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.PortSockets;
 import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -63,9 +66,17 @@ record InstanceFactory(
             requestId == null ? null : RequestId.parse(requestId),
             mayDiffer == null ? null : HostOptions.pattern(mayDiffer),
             disk,
-            keeper),
+            keeper,
+            wanted.isDeterministic() ? ofThisMachine() : null),
         keeper,
         new HostNotebook(files.hostNotes(serviceIndex), logger));
+  }
+
+  private static HostSetup.Deterministic ofThisMachine() {
+    SecureRandom random = new SecureRandom();
+    return new HostSetup.Deterministic(
+        () -> ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()),
+        () -> new Step.Seed(random.nextLong(), random.nextLong()));
   }
 
   private LiveInstance.Log log(InstanceMachine.Position position) {

@@ -185,6 +185,11 @@ public final class InstanceMachine implements SwitchInstance.Driver {
     nowNs = timeNs;
   }
 
+  /** Gives clients' packets the time of their input plus this offset. */
+  public void setWallClock(long offsetNs) {
+    instance.useWallClock(() -> nowNs + offsetNs);
+  }
+
   /** Repeats a recorded start of a sync. */
   public void startSync() {
     Journal journal = instance.journal();

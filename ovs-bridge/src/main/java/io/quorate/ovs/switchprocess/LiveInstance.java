@@ -67,6 +67,8 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
     }
   }
 
+  private static final long WALL_ERROR_NS = 1_000_000;
+
   private final Config config;
   private final InstanceMachine machine;
   private final @Nullable InputLogWriter recorder;
@@ -74,6 +76,7 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
   private String refusal = "";
 
   private boolean closed;
+  private long wallOffsetNs;
 
   /** The problem that was logged last, if any. */
   private @Nullable String trouble;
@@ -155,7 +158,8 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
         InputHeader.digestOf(of.fabricText()),
         position.switchName(),
         position.node(),
-        position.serviceIndex());
+        position.serviceIndex(),
+        of.hosts().setup().deterministic() != null);
   }
 
   private long digest() {
@@ -219,8 +223,22 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
   @Override
   public void arrived(int program, Frame frame) {
     long nowNs = now();
+    if (program == Programs.INGRESS) {
+      followWallClock(nowNs);
+    }
     if (program != Programs.ON_REPLY) {
       record(new Input.Arrived(nowNs, program, frame.bytes()));
+    }
+  }
+
+  /** The wall clock is an input only when it has moved against the monotonic one. */
+  private void followWallClock(long nowNs) {
+    HostSetup.Deterministic sources = config.hosts().setup().deterministic();
+    long offsetNs = sources == null ? 0 : sources.wallNs().getAsLong() - nowNs;
+    if (Math.abs(offsetNs - wallOffsetNs) > WALL_ERROR_NS) {
+      wallOffsetNs = offsetNs;
+      record(new Input.WallClock(nowNs, offsetNs));
+      machine.setWallClock(offsetNs);
     }
   }
 

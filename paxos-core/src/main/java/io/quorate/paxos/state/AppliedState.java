@@ -141,4 +141,8 @@ public final class AppliedState {
   public long highestSequence() {
     return execution.highestSequence();
   }
+
+  public long highestSequence(long session) {
+    return execution.highest(session);
+  }
 }

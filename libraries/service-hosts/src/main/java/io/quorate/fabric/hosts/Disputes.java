@@ -166,7 +166,7 @@ final class Disputes {
       if (wrong.isEmpty() || poll.wasAgreed(each.payload)) {
         continue;
       }
-      Difference difference = Difference.of(each.payload, right.payload);
+      Difference difference = site.difference(each.payload, right.payload);
       for (int host : wrong.stream().filter(among).toArray()) {
         boolean mayRestart = hasOriginal == electorate.isOriginal(host) ? isMajority : hasOriginal;
         if (site.fabric.service().agree() == 1) {
@@ -214,8 +214,11 @@ final class Disputes {
                 Math.min(passed.payload.length, site.noteBytesMax - Note.HEADER_BYTES));
         tell(
             new Note.Outvoted(
-                note.voter(), poll.request, false, false, Difference.of(note.bytes(), cut)));
+                note.voter(), poll.request, false, false, site.difference(note.bytes(), cut)));
         return;
+      }
+      if (site.isStepped) {
+        return; // The note has the first datagram of its step.
       }
     }
   }
@@ -227,6 +230,10 @@ final class Disputes {
     // The rounds of hosts that have lost different datagrams do not add up to any host's reply.
     BitSet witnesses = poll.sure(poll.rounds.getFirst().voted);
     boolean holds = !poll.differs && site.fabric.service().agree() == Service.MAJORITY;
+    Option last = poll.agreed == 0 ? null : poll.rounds.get(poll.agreed - 1).agreed;
+    if (holds && site.isStepped && (last == null || !Outgoing.ends(last.payload))) {
+      return; // The votes on the rest of the step were lost.
+    }
     for (int index = poll.agreed - 1; index >= 0; index--) {
       Option agreed = poll.rounds.get(index).agreed;
       witnesses.and(agreed == null ? new BitSet() : agreed.hosts);
@@ -256,11 +263,20 @@ final class Disputes {
     undecided |= Long.lowestOneBit(~undecided);
     boolean isVaried = sure.size() > 2;
     if ((isVaried ? ++variations : ++splits) <= REPORTS_MAX) {
-      int at = Arrays.mismatch(sure.getFirst().payload, sure.getLast().payload);
+      byte[] one = sure.getFirst().payload;
+      byte[] two = sure.getLast().payload;
+      int at = Arrays.mismatch(site.shown(one, two), site.shown(two, one));
       String replies =
           sure.stream()
               .limit(REPORTS_MAX)
-              .map(each -> names(each) + " " + Request.excerpt(each.payload, at))
+              .map(
+                  each ->
+                      names(each)
+                          + " "
+                          + Request.excerpt(
+                              site.shown(
+                                  each.payload, Arrays.equals(each.payload, one) ? two : one),
+                              at))
               .collect(Collectors.joining(", "));
       site.note(
           isVaried ? HostEvent.Kind.VARIED : HostEvent.Kind.SPLIT,
@@ -274,10 +290,10 @@ final class Disputes {
               HostEvent.Kind.UNCHECKED,
               "",
               "most replies have no majority, so nothing checks them: "
-                  + HostEvent.NOT_DETERMINISTIC
+                  + site.adviceOnDiffering()
                   + "; see "
                   + HostEvent.HELP,
-              Difference.of(sure.getFirst().payload, sure.getLast().payload)
+              site.difference(sure.getFirst().payload, sure.getLast().payload)
                   .dump(firstName(sure.getFirst()), firstName(sure.getLast()))));
     }
   }

@@ -14,8 +14,6 @@ public record HostEvent(Kind kind, String host, String text, List<String> dump) 
   /** The page that says what to do about a server that cannot be kept in step. */
   static final String HELP = "docs/run/services.md#when-a-host-is-kept-out";
 
-  static final String NOT_DETERMINISTIC = "the server is probably not deterministic";
-
   public HostEvent(Kind kind, String host, String text) {
     this(kind, host, text, List.of());
   }
@@ -47,6 +45,14 @@ public record HostEvent(Kind kind, String host, String text, List<String> dump) 
     MISSED,
     /** A host cannot be brought back without help, or a command for it failed. */
     NEEDS_HELP,
+    /** The switches, or a switch and its log, differ in {@code --deterministic}. Reported once. */
+    OPTION_DIFFERS,
+    /** The first {@link StepReport#NO_SOCKET}. */
+    NO_SOCKET,
+    /** The first {@link StepReport#DROPPED_DATAGRAM}. */
+    DROPPED_DATAGRAM,
+    /** The first {@link StepReport#UNCOVERED_CALL}. */
+    UNCOVERED_CALL,
     /** A host's state was saved. */
     SAVED,
     /** A host counts again. */

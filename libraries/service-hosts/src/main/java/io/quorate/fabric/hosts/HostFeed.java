@@ -12,7 +12,10 @@ import static io.quorate.fabric.hosts.HostRegisters.Field.UNANSWERED;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Udp;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,37 +31,26 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A host that is fed again, or has fallen behind, must also pass a {@link Proof}.
  */
-final class HostFeed {
-
-  /** What a look shows. */
-  enum Finding {
-    NOTHING,
-    /** The server has not read its socket for a long time. */
-    STALLED,
-    /** Requests have not reached it. They are sent again once they are known to be lost. */
-    UNREACHED,
-    /** It has read a request without one before it, or one twice. */
-    GAP
-  }
+final class HostFeed implements Feed {
 
   /** Unread requests: so few that the default socket buffer of a stalled server holds them. */
   static final int WINDOW = 64;
 
-  private static final int WINDOW_BYTES = 1 << 16;
-  private static final int BEHIND_MAX = 16 * WINDOW;
+  static final int WINDOW_BYTES = 1 << 16;
+  static final int BEHIND_MAX = 16 * WINDOW;
 
   /** A request without a reply calls for a look after this time, or sooner if it blocks others. */
   private static final long SUSPECT_NS = 10 * Site.MS;
 
   private static final long BLOCKED_NS = 2 * Site.MS;
-  private static final long PORT_RETRY_NS = Site.MS;
+  static final long PORT_RETRY_NS = Site.MS;
   private static final int COPY_PATIENCES = 10;
-  private static final int STEPS_MAX = 1 << 10;
+  static final int STEPS_MAX = 1 << 10;
   private static final int CAUTION_MIN = 1 << 8;
   private static final int CAUTION_MAX = 1 << 20;
 
-  final Proof proof;
-  final HeldReplies held;
+  private final Proof proof;
+  private final HeldReplies held;
   private final Site site;
   private final Host host;
   private final int index;
@@ -72,6 +64,7 @@ final class HostFeed {
   private final ArrayDeque<SentRequest> unread = new ArrayDeque<>();
 
   private int unreadBytes;
+  private byte[] lastFrame = {};
 
   /**
    * The datagrams that have come from the host, and how many more it had sent at the last start.
@@ -130,8 +123,8 @@ final class HostFeed {
     this.resentNs = sentNs;
   }
 
-  /** Goes on after a restart of the switch; false if the log lacks what was under way. */
-  boolean resume() {
+  @Override
+  public boolean resume() {
     LogEntry next = log.peek(sent());
     if (next != null
         && next.kind() == LogEntry.Kind.REQUEST
@@ -158,16 +151,13 @@ final class HostFeed {
   }
 
   /** The unread requests may have been lost in the switch, so the next must not overtake them. */
-  void doubt() {
+  @Override
+  public void doubt() {
     cautious = Math.max(cautious, unread.isEmpty() ? 0 : 1);
   }
 
-  /**
-   * Begins with a server that has this state.
-   *
-   * @return true if it is fed again: others have served requests that it is to get
-   */
-  boolean begin(SavedStates.State state, HostKeeper.Look look) {
+  @Override
+  public boolean begin(SavedStates.State state, HostKeeper.Look look) {
     boolean isFirst = voter().epoch() == 0 && log.requests() <= WINDOW;
     boolean mayHaveLeftReplies = look.sent() - datagrams != unseenAtBegin;
     goOnFrom(state.offset(), state.requests(), look, isFirst ? 0 : log.end());
@@ -180,8 +170,8 @@ final class HostFeed {
     return registers.get(COUNTS_FROM) > 0;
   }
 
-  /** Goes on with a server that was left alone, as if it had read all that it was sent. */
-  void readmit(HostKeeper.Look look) {
+  @Override
+  public void readmit(HostKeeper.Look look) {
     goOnFrom(sent(), registers.get(SENT_NUMBER), look, log.end());
   }
 
@@ -195,8 +185,18 @@ final class HostFeed {
     progressNs = site.nowNs();
   }
 
-  /** Drops all that came from a server whose state is wrong. */
-  void forget() {
+  @Override
+  public void serverEnded() {
+    held.confirm(Long.MAX_VALUE);
+  }
+
+  @Override
+  public void distrustReplies() {
+    matcher.expectUnknownReplies();
+  }
+
+  @Override
+  public void forget() {
     matcher.clear();
     proof.forget();
     held.clear();
@@ -218,49 +218,66 @@ final class HostFeed {
     registers.set(READ_NUMBER, number);
   }
 
-  Note.Voter voter() {
+  @Override
+  public Note.Voter voter() {
     return new Note.Voter(index, (int) registers.get(EPOCH));
   }
 
-  /** The offset of the next entry to send. */
-  long sent() {
+  @Override
+  public long sent() {
     return registers.get(SENT);
   }
 
-  /** The number of the last request that the server is known to have read, with all before it. */
-  long read() {
+  @Override
+  public long read() {
     return registers.get(READ_NUMBER);
   }
 
-  /** True if the server has read all that it was sent, and no reply is still to be checked. */
-  boolean isIdle() {
+  @Override
+  public boolean isIdle() {
     return unread.isEmpty() && unsent.isEmpty() && !proof.isOpenAt(Long.MAX_VALUE);
   }
 
-  /** The time after which nothing that was sent is still under way. */
-  long quietNs() {
+  @Override
+  public long quietNs() {
     return sentNs + site.patienceNs;
   }
 
-  boolean isPortFull() {
+  @Override
+  public boolean isPortFull() {
     return !unsent.isEmpty();
   }
 
-  /** True if the port has long refused a request. */
-  boolean isCutOff() {
+  @Override
+  public boolean isCutOff() {
     return isPortFull() && site.nowNs() - progressNs >= site.patienceNs;
   }
 
+  @Override
+  public long lookNs() {
+    return Math.min(doubtNs(), proof.doubtNs());
+  }
+
+  @Override
+  public void waiveProof(boolean on) {
+    proof.waive(on);
+  }
+
+  @Override
+  public void received(int node, Note.DigestsPart part) {
+    proof.received(node, part);
+  }
+
   /** The time from which a look must show what the server has read before more is sent. */
-  long doubtNs() {
+  private long doubtNs() {
     if (unread.isEmpty()) {
       return Long.MAX_VALUE;
     }
     return unread.element().sentNs + (held.isAnyAhead() ? 0 : isBlocked ? BLOCKED_NS : SUSPECT_NS);
   }
 
-  /** Sends what may be sent; returns when to call again, if no reply or look comes first. */
-  long send() {
+  @Override
+  public long send() {
     long nowNs = site.nowNs();
     if (unread.isEmpty() && unsent.isEmpty()) {
       progressNs = nowNs;
@@ -280,6 +297,7 @@ final class HostFeed {
           switch (entry.kind()) {
             case NOTHING, PIECE -> nowNs;
             case REQUEST -> send(offset, entry, nowNs);
+            case TICK -> throw new AssertionError("a log with ticks needs a StepFeed");
             case RETRY -> repeatReply(offset, entry, nowNs);
           };
       if (untilNs > nowNs) {
@@ -360,16 +378,31 @@ final class HostFeed {
     return nowNs;
   }
 
-  long datagrams() {
+  @Override
+  public long datagrams() {
     return datagrams;
   }
 
-  /** Call for each datagram of the host that arrives. */
-  void countDatagram() {
+  @Override
+  public void countDatagram() {
     datagrams++;
   }
 
-  void replied(long socket, int tos, byte[] payload) {
+  @Override
+  public void received(byte[] frame, int ip, int udp, boolean isFed) {
+    // A frame that the link has doubled keeps its identification; some hosts always write 0.
+    boolean isCopy = Ipv4.identification(frame, ip) != 0 && Arrays.equals(frame, lastFrame);
+    lastFrame = frame;
+    datagrams += isCopy ? 0 : 1;
+    if (isCopy || !isFed) {
+      site.output.count(Count.WITHHELD_REPLY);
+    } else {
+      long socket = Request.socket(Ipv4.destination(frame, ip), Udp.destinationPort(frame, udp));
+      replied(socket, Ipv4.tos(frame, ip), Udp.payload(frame, udp));
+    }
+  }
+
+  private void replied(long socket, int tos, byte[] payload) {
     SentRequest sent = matcher.match(socket, payload, log.requests());
     if (sent == null || sent.datagrams > Reply.DATAGRAMS_MAX) {
       site.output.count(Count.UNASKED_REPLY);
@@ -395,20 +428,21 @@ final class HostFeed {
     held.release(voter());
   }
 
-  /** True unless it is still being fed what others have served before it began. */
-  boolean hasCounted() {
+  @Override
+  public boolean hasCounted() {
     return registers.get(READ) >= registers.get(COUNTS_FROM)
         && !proof.isOpenAt(registers.get(COUNTS_FROM) - 1);
   }
 
-  /** True if its replies vote, and it is not far behind. */
-  boolean isInStep() {
+  @Override
+  public boolean isInStep() {
     return hasCounted() && log.requests() - read() <= BEHIND_MAX;
   }
 
-  /** Takes a look that has found nothing wrong with what the server has read. */
-  Proof.@Nullable Failure prove(HostKeeper.Look look, long askedNs, long datagramsWhenAsked) {
-    proof.lostAtMost(look.sent() - datagramsWhenAsked);
+  @Override
+  public Proof.@Nullable Failure prove(HostKeeper.Look look, Asked asked) {
+    long askedNs = asked.timeNs();
+    proof.lostAtMost(look.sent() - asked.datagrams());
     boolean isQuiet = unread.isEmpty() && askedNs >= quietNs();
     Proof.Failure failure =
         proof.looked(look.sent() - datagrams, askedNs, registers.get(READ), isQuiet);
@@ -419,15 +453,16 @@ final class HostFeed {
     return failure;
   }
 
-  /** Takes a look at the server's socket, with the time and {@link #read} when it was asked for. */
-  Finding looked(HostKeeper.Look look, long askedNs, long readWhenAsked) {
+  @Override
+  public @Nullable Finding looked(HostKeeper.Look look, Asked asked) {
+    long askedNs = asked.timeNs();
     isUnordered |= look.isConnected();
     long count = look.received() - registers.get(SURPLUS);
     long surplus = count - registers.get(SENT_NUMBER);
     // A count below the replies means that one of them was taken for that of a lost request.
-    boolean isMisled = count < readWhenAsked && !look.hasQueue();
+    boolean isMisled = count < asked.read() && !look.hasQueue();
     if (isMisled || (surplus > 0 && registers.get(FEARS_COPY) != 0)) {
-      return Finding.GAP;
+      return gap();
     }
     if (surplus >= 0 && !look.hasQueue()) {
       if (askedNs >= resentNs + COPY_PATIENCES * site.patienceNs) {
@@ -442,29 +477,30 @@ final class HostFeed {
       registers.set(UNANSWERED, matcher.isAnyReplyDue() ? 0 : Long.MAX_VALUE);
       lossCheck.reset();
       advance();
-      return Finding.NOTHING;
+      return null;
     }
     if (unread.isEmpty() || askedNs < Math.max(quietNs(), progressNs + site.patienceNs)) {
-      return Finding.NOTHING;
+      return null;
     }
     if (look.hasQueue()) {
       lossCheck.reset();
-      return Finding.STALLED;
+      return new Finding(
+          Finding.Kind.SILENT, "does not read its socket, where " + firstUnread() + " waits");
     }
     if (!lossCheck.isLost(look)) {
-      return Finding.UNREACHED;
+      return unreached();
     }
     cautious = caution;
     if (count != read() || held.isAnyAhead()) {
       caution = Math.min(CAUTION_MAX, 4 * caution);
-      return Finding.GAP;
+      return gap();
     }
     resend();
-    return Finding.UNREACHED;
+    return unreached();
   }
 
-  /** The server is idle, and whatever its host has read beside the requests does no harm. */
-  void ignoreTrafficSoFar(HostKeeper.Look look) {
+  @Override
+  public void ignoreTrafficSoFar(HostKeeper.Look look) {
     registers.set(SURPLUS, look.received() - registers.get(SENT_NUMBER));
   }
 
@@ -477,13 +513,17 @@ final class HostFeed {
     dropUnread();
   }
 
-  /** Call when the switch starts with a host that has had other servers before. */
-  void distrustReplies() {
-    matcher.expectUnknownReplies();
+  private Finding gap() {
+    return new Finding(
+        Finding.Kind.GAP, "has missed or repeated " + firstUnread() + " or a later one");
+  }
+
+  private Finding unreached() {
+    return new Finding(Finding.Kind.SILENT, "has not received request " + (read() + 1));
   }
 
   /** Names the first request that the server is not known to have read. */
-  String firstUnread() {
+  private String firstUnread() {
     return unread.isEmpty() ? "a request" : unread.element().request.describe();
   }
 }

@@ -22,7 +22,14 @@ public interface HostOutput {
     RETRY_UNANSWERED,
     OTHER_PORT,
     UNCHECKED_REPLY,
-    DIGESTS_NOT_KEPT
+    DIGESTS_NOT_KEPT,
+    EARLY_REQUEST,
+    OPTION_DIFFERS,
+    LOST_REPORT,
+    NO_RECIPIENT,
+    NO_SOCKET,
+    DROPPED_DATAGRAM,
+    UNCOVERED_CALL
   }
 
   /** A monotonic clock. */
@@ -35,6 +42,9 @@ public interface HostOutput {
   void toMember(int node, byte[] note);
 
   void toClient(byte[] frame);
+
+  /** Asks the leader to order a tick, which may be lost; false if no leader is known. */
+  boolean propose(byte[] tick);
 
   /** Sends a frame to a local service host; false if its port cannot take one now. */
   boolean toHost(Host host, byte[] frame);

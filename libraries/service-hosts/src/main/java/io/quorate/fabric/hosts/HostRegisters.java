@@ -35,6 +35,9 @@ final class HostRegisters {
     FEARS_COPY
   }
 
+  /** A {@link StepFeed} has no use for this one, and keeps its server's next timer there. */
+  static final Field TIMER = Field.UNANSWERED;
+
   static final int COUNT = Field.values().length;
 
   private final HostOutput output;

@@ -1,5 +1,7 @@
 package io.quorate.fabric.hosts;
 
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -10,16 +12,36 @@ import org.jspecify.annotations.Nullable;
  * @param requestId null if every datagram is a new request; the same at all switches
  * @param mayDiffer finds the requests whose replies may differ between hosts; null for none
  * @param files used only by members
+ * @param deterministic null unless the servers run under the log's clock; the same at all switches
  */
 public record HostSetup(
     long logBytes,
     @Nullable RequestId requestId,
     @Nullable Pattern mayDiffer,
     HostFiles files,
-    HostKeeper keeper) {
+    HostKeeper keeper,
+    @Nullable Deterministic deterministic) {
+
+  /**
+   * Where the log's time and randomness come from.
+   *
+   * @param wallNs the nanoseconds since 1970
+   * @param seeds gives secret seeds, of which the log keeps the first
+   */
+  public record Deterministic(LongSupplier wallNs, Supplier<Step.Seed> seeds) {}
 
   public static final long LOG_BYTES_DEFAULT = 1L << 28;
 
   /** The least that users may choose: a log must hold the pieces of several long requests. */
   public static final long LOG_BYTES_MIN = 1L << 20;
+
+  /** For servers that run as they are. */
+  public HostSetup(
+      long logBytes,
+      @Nullable RequestId requestId,
+      @Nullable Pattern mayDiffer,
+      HostFiles files,
+      HostKeeper keeper) {
+    this(logBytes, requestId, mayDiffer, files, keeper, null);
+  }
 }

@@ -2,11 +2,11 @@ package io.quorate.fabric.hosts;
 
 import static io.quorate.fabric.hosts.HostRegisters.Field.EPOCH;
 import static io.quorate.fabric.hosts.HostRegisters.Field.PHASE;
-import static io.quorate.fabric.hosts.HostRegisters.Field.SENT_NUMBER;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SOCKET;
 
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.Feed.Asked;
 import io.quorate.fabric.hosts.HostEvent.Kind;
 import io.quorate.fabric.hosts.HostKeeper.Look;
 import io.quorate.fabric.hosts.HostStatus.State;
@@ -37,9 +37,6 @@ final class HostSupervisor {
     KEPT
   }
 
-  /** When a look was asked for, and how far the feed was then. */
-  private record Asked(long timeNs, long read, long datagrams) {}
-
   /** A server that has ended gets this long to be restarted by its own service manager. */
   private static final long RESTART_NS = 1_000 * Site.MS;
 
@@ -50,7 +47,7 @@ final class HostSupervisor {
   private static final long LISTEN_NS = 30_000 * Site.MS;
 
   final Host host;
-  final HostFeed feed;
+  final Feed feed;
   private final Site site;
   private final HostKeeper keeper;
   private final HostRegisters registers;
@@ -96,7 +93,7 @@ final class HostSupervisor {
   HostSupervisor(
       Site site,
       Host host,
-      HostFeed feed,
+      Feed feed,
       HostRegisters registers,
       PacketLog log,
       SavedStates states,
@@ -130,6 +127,11 @@ final class HostSupervisor {
     return phase == Phase.FED;
   }
 
+  /** True if its replies vote. */
+  boolean isVoting() {
+    return isFed() && feed.isInStep();
+  }
+
   /** True while it reads or writes one of the saved states. */
   boolean usesStates() {
     return isSaving || isLoading;
@@ -148,7 +150,9 @@ final class HostSupervisor {
       isBusy = false;
       answer.run();
     }
-    long dueNs = phase == Phase.FED && looks.isFresh(site.nowNs()) ? feed(maySave) : Long.MAX_VALUE;
+    // A new server takes no step, so only requests must wait for a look.
+    boolean isSafe = site.isStepped || looks.isFresh(site.nowNs());
+    long dueNs = phase == Phase.FED && isSafe ? feed(maySave) : Long.MAX_VALUE;
     if (phase != Phase.FED && phase != Phase.KEPT && keeper.canSave() && states.origin() == null) {
       dueNs = states.search();
     }
@@ -161,11 +165,10 @@ final class HostSupervisor {
 
   private long lookNs() {
     if (phase != Phase.FED) {
-      return looks.nextNs(phaseNs, Long.MAX_VALUE);
+      return looks.nextNs(Math.max(phaseNs, feed.newsNs()), Long.MAX_VALUE);
     }
     boolean isIdle = feed.isIdle() && feed.sent() == log.end();
-    return looks.nextNs(
-        Math.min(feed.doubtNs(), feed.proof.doubtNs()), isIdle ? feed.quietNs() : Long.MAX_VALUE);
+    return looks.nextNs(feed.lookNs(), isIdle ? feed.quietNs() : Long.MAX_VALUE);
   }
 
   private <T> Consumer<T> answer(Consumer<T> handler) {
@@ -190,14 +193,14 @@ final class HostSupervisor {
     if (isSaving && feed.isIdle() && !isBusy) {
       save();
     }
-    long dueNs = isSaving && !feed.isPortFull() ? Long.MAX_VALUE : feed.send();
+    long dueNs = isSaving && !feed.mustGoOn() ? Long.MAX_VALUE : feed.send();
     if (feed.isCutOff()) {
       fallSilent("cannot be sent anything: its port is down or full, or has no flow");
     } else if (silentAt >= 0 && feed.read() > silentAt) {
       silentAt = -1;
     }
     if (!reason.isEmpty() && silentAt < 0 && feed.isInStep()) {
-      feed.proof.waive(false);
+      feed.waiveProof(false);
       disagreements.back();
       reason = "";
       lastFailure = "";
@@ -291,7 +294,9 @@ final class HostSupervisor {
     disagreements.add(verdict.request(), verdict.replies());
     String replies = verdict.replies().text(verdict.isMajority() ? "a majority" : "other hosts");
     spoilOrKeep(
-        Kind.CONTRADICTED, "answered " + request + " with " + replies, verdict.mayRestart());
+        Kind.CONTRADICTED,
+        "answered " + request + " with " + replies + site.signs.likelyCause(host),
+        verdict.mayRestart());
     if (phase == Phase.WRONG) {
       backoff.extend();
       states.discard();
@@ -302,7 +307,9 @@ final class HostSupervisor {
     Note.Voter voter = feed.voter();
     boolean hasCounted = feed.hasCounted();
     disagreements.add(voter, failure);
-    spoilOrKeep(Kind.UNPROVEN, failure.describe(), !voter.isOriginal());
+    String cause =
+        site.isStepped ? site.signs.likelyCause(host) : ", as if its server were not deterministic";
+    spoilOrKeep(Kind.UNPROVEN, failure.describe() + cause, !voter.isOriginal());
     if (phase == Phase.WRONG) {
       backoff.extend();
     }
@@ -322,7 +329,7 @@ final class HostSupervisor {
     long askedNs = asked.timeNs();
     boolean isSame = look.socket() == registers.get(SOCKET);
     if (phase == Phase.FED && look.socket() == 0) {
-      feed.held.confirm(Long.MAX_VALUE);
+      feed.serverEnded();
     }
     if (!isSame) {
       discard(
@@ -339,7 +346,7 @@ final class HostSupervisor {
         if (askedNs >= phaseNs && disagreements.confirm(isSame)) {
           keep(
               "it has disagreed several times, and is not restarted again: "
-                  + HostEvent.NOT_DETERMINISTIC);
+                  + site.adviceOnDiffering());
         } else {
           replace(look);
         }
@@ -366,19 +373,15 @@ final class HostSupervisor {
               keep("its server must keep its files in $SERVER_DIR, or delete them when it starts"));
       return;
     }
-    switch (feed.looked(look, asked.timeNs(), asked.read())) {
-      case NOTHING -> {}
-      case STALLED ->
-          fallSilent("does not read its socket, where " + feed.firstUnread() + " waits");
-      case UNREACHED -> fallSilent("has not received request " + (feed.read() + 1));
-      case GAP ->
-          spoilOrKeep(
-              Kind.MISSED,
-              "has missed or repeated " + feed.firstUnread() + " or a later one",
-              true);
+    Feed.Finding finding = feed.looked(look, asked);
+    if (finding != null) {
+      switch (finding.kind()) {
+        case SILENT -> fallSilent(finding.why());
+        case GAP -> spoilOrKeep(Kind.MISSED, finding.why(), true);
+        case RESTARTED -> spoil(Kind.RESTARTED, finding.why());
+      }
     }
-    Proof.Failure failure =
-        phase == Phase.FED ? feed.prove(look, asked.timeNs(), asked.datagrams()) : null;
+    Proof.Failure failure = phase == Phase.FED ? feed.prove(look, asked) : null;
     if (failure != null) {
       failed(failure);
     }
@@ -396,7 +399,7 @@ final class HostSupervisor {
         return;
       }
       // A socket may outlive its server, and the next one then reads what waits in it.
-      if (isUnread || (wasQuiet && !seen.hasQueue() && !look.hasQueue())) {
+      if (site.isStepped || isUnread || (wasQuiet && !seen.hasQueue() && !look.hasQueue())) {
         enter(Phase.EMPTY);
         return;
       }
@@ -422,7 +425,18 @@ final class HostSupervisor {
     if (look.socket() == 0 || origin == null) {
       return;
     }
+    if (look.socket() != registers.get(SOCKET) && site.isStepped) {
+      feed.forget(); // Another server may have answered the start.
+    }
     registers.set(SOCKET, look.socket());
+    switch (feed.prepare(origin, look)) {
+      case READY -> load(origin, look);
+      case STARTING -> {}
+      case NOT_EMPTY -> spoil(Kind.MISSED, "has a server that was started before");
+    }
+  }
+
+  private void load(SavedStates.State origin, Look look) {
     if (origin.offset() == 0) {
       begin(origin, look);
       return;
@@ -465,7 +479,7 @@ final class HostSupervisor {
   // ---------------------------------------------------------------- commands
 
   private void save() {
-    SavedStates.State state = new SavedStates.State(feed.sent(), registers.get(SENT_NUMBER));
+    SavedStates.State state = new SavedStates.State(feed.sent(), feed.read());
     site.setup.files().delete(SavedStates.draft(host));
     keeper.save(
         host,
@@ -516,7 +530,7 @@ final class HostSupervisor {
   void trust() {
     disagreements.forgive();
     backoff.end();
-    feed.proof.waive(!reason.isEmpty());
+    feed.waiveProof(!reason.isEmpty());
     watchesFilesNs = Long.MIN_VALUE;
     if (phase == Phase.KEPT) {
       if (feed.voter().isOriginal()) {
@@ -533,6 +547,7 @@ final class HostSupervisor {
     long read = phase == Phase.FED ? feed.read() : 0;
     long behind = Math.max(0, log.requests() - read);
     State state = isServed ? state(hasGap) : State.NOT_SERVED;
+    String awaited = phase == Phase.EMPTY ? feed.awaited() : "";
     String why =
         switch (state) {
           case IN_STEP -> "";
@@ -542,7 +557,8 @@ final class HostSupervisor {
               "the packet log no longer reaches back to its first request, and no state is saved";
           case OUT_OF_STEP -> reason + (keeper.canRestart() ? "" : "; restart its server, empty");
           case SILENT, KEPT_OUT -> reason;
-          case CATCHING_UP -> hasGap ? "its switch lacks packets" : reason;
+          case CATCHING_UP ->
+              hasGap ? "its switch lacks packets" : awaited.isEmpty() ? reason : awaited;
         };
     return new HostStatus(host.name(), state, read, behind, why);
   }

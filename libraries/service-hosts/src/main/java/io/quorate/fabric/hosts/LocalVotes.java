@@ -82,7 +82,7 @@ final class LocalVotes {
     }
   }
 
-  /** The host cannot repeat its first reply to this retry. */
+  /** The host's reply to this request or retry is not known. */
   void abstain(Voter voter, Request request) {
     send(new Reply(request, Vote.NO_REPLY, 0, new byte[0], false), List.of(voter));
   }
@@ -91,6 +91,7 @@ final class LocalVotes {
     for (Group each : votes.groups) {
       if (each.voters().size() < VOTERS_MAX
           && each.reply().mayDiffer() == reply.mayDiffer()
+          && each.reply().sockets().equals(reply.sockets())
           && Arrays.equals(each.reply().payload(), reply.payload())) {
         return each;
       }
@@ -133,9 +134,16 @@ final class LocalVotes {
     votes.groups.clear();
   }
 
-  private void send(Reply reply, List<Voter> voters) {
+  /** Sends a vote at once. */
+  void send(Reply reply, List<Voter> voters) {
+    for (long socket : reply.sockets()) {
+      send(reply, voters, socket);
+    }
+  }
+
+  private void send(Reply reply, List<Voter> voters, long socket) {
     Request request = reply.request();
-    Host client = site.client(Request.address(request.socket()));
+    Host client = site.client(Request.address(socket));
     if (client == null) {
       site.output.count(HostOutput.Count.BAD_REPLY);
       return;
@@ -150,12 +158,13 @@ final class LocalVotes {
               request.offset(),
               reply.datagram(),
               reply.mayDiffer(),
+              site.isStepped,
               reply.tos(),
               payload.length,
               from,
               voters,
               part);
-      site.output.toEdge(client, request.socket(), request.number(), vote.encode());
+      site.output.toEdge(client, socket, request.number(), vote.encode());
       from += step;
     } while (from < payload.length);
   }

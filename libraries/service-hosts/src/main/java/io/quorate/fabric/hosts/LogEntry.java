@@ -1,6 +1,7 @@
 package io.quorate.fabric.hosts;
 
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -10,16 +11,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param position where Paxos has ordered it
  * @param isLast true if its slot has no further value
- * @param number how many entries up to and including this one are of kind {@link Kind#REQUEST}
- * @param original for a {@link Kind#RETRY}, the offset of the request that it repeats
+ * @param number how many entries up to and including this one are requests or ticks
+ * @param original for a {@link Kind#RETRY}, the offset of the request that it repeats; for a step
+ *     with a clock, the time of the step before
  * @param packet a whole UDP packet from its IPv4 header on, a {@link RequestPiece}, or nothing
+ * @param clock null unless the log began with a tick
  */
 @SuppressWarnings({"ArrayRecordComponent", "EnumOrdinal"}) // Never compared; kinds are only added.
 record LogEntry(
-    Position position, boolean isLast, Kind kind, long number, long original, byte[] packet) {
+    Position position,
+    boolean isLast,
+    Kind kind,
+    long number,
+    long original,
+    byte[] packet,
+    @Nullable Clock clock) {
 
   static final int HEADER_BYTES = 36;
-  static final int BYTES_MAX = HEADER_BYTES + 0xffff;
+  private static final int CLOCK_BYTES = 3 * Long.BYTES;
+  static final int BYTES_MAX = HEADER_BYTES + 0xffff + CLOCK_BYTES;
+
+  /** Beside the kind, the flag for a clock behind the packet. */
+  private static final int HAS_CLOCK = 0x80;
+
   private static final int CHECKED_FROM = 2 * Integer.BYTES;
 
   enum Kind {
@@ -30,8 +44,13 @@ record LogEntry(
     /** What the hosts get. */
     REQUEST,
     /** A client's repetition of a request, which the hosts do not get. */
-    RETRY
+    RETRY,
+    /** Moves the clock of hosts that get {@link Step}s. */
+    TICK
   }
+
+  /** The log's time, which is the latest that any step so far has had, and its seed. */
+  record Clock(long timeNs, Step.Seed seed) {}
 
   /** A slot, and an index in that slot's batch. */
   record Position(long slot, int index) {
@@ -43,6 +62,41 @@ record LogEntry(
     }
   }
 
+  /** An entry without a clock. */
+  LogEntry(
+      Position position, boolean isLast, Kind kind, long number, long original, byte[] packet) {
+    this(position, isLast, kind, number, original, packet, null);
+  }
+
+  /** True if the hosts get it. */
+  boolean isStep() {
+    return kind == Kind.REQUEST || kind == Kind.TICK;
+  }
+
+  /** The clock as the entries before this one have left it. */
+  @Nullable Clock clockBefore() {
+    return clock != null && isStep() ? new Clock(original, clock.seed()) : clock;
+  }
+
+  /** What the host with this address gets for a step with a clock. */
+  Step step(int host) {
+    Clock now = Objects.requireNonNull(clock);
+    if (kind == Kind.TICK) {
+      return Step.without(Step.Kind.TICK, host, number, now.timeNs(), now.seed());
+    }
+    Request request = Request.of(0, this);
+    return new Step(
+        Step.Kind.REQUEST,
+        host,
+        number,
+        now.timeNs(),
+        now.seed(),
+        Request.address(request.socket()),
+        Request.port(request.socket()),
+        Request.destinationPort(packet),
+        request.payload());
+  }
+
   /** The position of the following entry. */
   Position next() {
     return isLast
@@ -51,14 +105,17 @@ record LogEntry(
   }
 
   int length() {
-    return HEADER_BYTES + packet.length;
+    return HEADER_BYTES + packet.length + (clock == null ? 0 : CLOCK_BYTES);
   }
 
   byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(length());
     out.putInt(length()).putInt(0).putLong(position.slot()).putShort((short) position.index());
-    out.put((byte) (isLast ? 1 : 0)).put((byte) kind.ordinal());
+    out.put((byte) (isLast ? 1 : 0)).put((byte) (kind.ordinal() | (clock == null ? 0 : HAS_CLOCK)));
     out.putLong(number).putLong(original).put(packet);
+    if (clock != null) {
+      out.putLong(clock.timeNs()).putLong(clock.seed().high()).putLong(clock.seed().low());
+    }
     return out.putInt(Integer.BYTES, checksum(out.array(), 0, length())).array();
   }
 
@@ -79,15 +136,22 @@ record LogEntry(
     }
     Position position = new Position(in.getLong(), Short.toUnsignedInt(in.getShort()));
     boolean isLast = in.get() != 0;
-    int kind = Byte.toUnsignedInt(in.get());
+    int flagged = Byte.toUnsignedInt(in.get());
+    int kind = flagged & ~HAS_CLOCK;
+    boolean hasClock = flagged >= HAS_CLOCK;
     long number = in.getLong();
     long original = in.getLong();
-    byte[] packet = new byte[in.remaining()];
+    if (hasClock ? in.remaining() < CLOCK_BYTES : kind == Kind.TICK.ordinal()) {
+      return null;
+    }
+    byte[] packet = new byte[in.remaining() - (hasClock ? CLOCK_BYTES : 0)];
     in.get(packet);
+    Clock clock =
+        hasClock ? new Clock(in.getLong(), new Step.Seed(in.getLong(), in.getLong())) : null;
     boolean isRequest = kind == Kind.REQUEST.ordinal() || kind == Kind.RETRY.ordinal();
     return kind >= Kind.values().length || (isRequest && !Request.isDatagram(packet))
         ? null
-        : new LogEntry(position, isLast, Kind.values()[kind], number, original, packet);
+        : new LogEntry(position, isLast, Kind.values()[kind], number, original, packet, clock);
   }
 
   private static int checksum(byte[] bytes, int at, int length) {

@@ -2,9 +2,7 @@ package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.hosts.HostOutput.Count;
 import io.quorate.fabric.packet.Ipv4;
-import io.quorate.fabric.packet.Udp;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -24,11 +22,12 @@ final class MemberHosts {
   /** By the index of a service host; null unless it is local. */
   private final @Nullable HostSupervisor[] byIndex;
 
-  /** By the same index, the host's last frame. */
-  private final byte[][] lastFrames;
+  /** Null unless the servers run under the log's clock. */
+  private final @Nullable Ticker ticker;
 
   private boolean isServing = true;
   private boolean hasNamedPort;
+  private boolean hasNamedOption;
   private boolean hasWarnedOfFullLog;
   private boolean hasWarnedOfOverflow;
 
@@ -40,7 +39,8 @@ final class MemberHosts {
     this.states = new SavedStates(site, packets.log);
     this.digests = new ReplyDigests(site, packets.log);
     this.byIndex = new HostSupervisor[site.hosts.size()];
-    this.lastFrames = new byte[site.hosts.size()][0];
+    HostSetup.Deterministic sources = site.setup.deterministic();
+    this.ticker = sources == null ? null : new Ticker(site, sources, packets);
     int[] indexes =
         IntStream.range(0, byIndex.length)
             .filter(index -> site.hosts.get(index).attachedTo().equals(site.switchName))
@@ -49,7 +49,10 @@ final class MemberHosts {
     for (int index : indexes) {
       HostRegisters registers =
           new HostRegisters(site.output, firstRegister + index * HostRegisters.COUNT);
-      HostFeed feed = new HostFeed(site, index, packets, registers, votes, digests);
+      Feed feed =
+          site.isStepped
+              ? new StepFeed(site, index, packets, registers, votes, digests)
+              : new HostFeed(site, index, packets, registers, votes, digests);
       byIndex[index] =
           new HostSupervisor(
               site, site.hosts.get(index), feed, registers, packets.log, states, wake);
@@ -59,7 +62,7 @@ final class MemberHosts {
 
   private boolean isVoting(int index) {
     HostSupervisor host = byIndex[index];
-    return host != null && host.isFed() && host.feed.isInStep();
+    return host != null && host.isVoting();
   }
 
   void serve(boolean on) {
@@ -69,8 +72,17 @@ final class MemberHosts {
   /** Returns when to call again. */
   long pump() {
     long dueNs = packets.merge() ? site.nowNs() : repair.pump();
-    for (int i = 0; isServing && i < local.size(); i++) {
-      dueNs = Math.min(dueNs, local.get(i).pump(!usesStates()));
+    if (isServing && conflict().isEmpty()) {
+      dueNs = Math.min(dueNs, feed());
+    }
+    if (!hasNamedOption && (packets.hasOtherOption() || !conflict().isEmpty())) {
+      hasNamedOption = true;
+      String lost = "requests are dropped because the switches differ in --deterministic";
+      String what = conflict().isEmpty() ? lost : site.switchName + " feeds no host: " + conflict();
+      site.note(
+          HostEvent.Kind.OPTION_DIFFERS,
+          "",
+          what + "; start all machines alike, and with new logs to change the option");
     }
     if (!usesStates()) {
       states.deleteOlder();
@@ -80,6 +92,28 @@ final class MemberHosts {
       warnOfFullLog();
     }
     return Math.min(dueNs, votes.pump());
+  }
+
+  private long feed() {
+    long dueNs = Long.MAX_VALUE;
+    long tickNs = Long.MAX_VALUE;
+    for (HostSupervisor each : local) {
+      dueNs = Math.min(dueNs, each.pump(!usesStates()));
+      if (each.feed instanceof StepFeed steps && each.isVoting()) {
+        tickNs = Math.min(tickNs, steps.tickNs());
+      }
+    }
+    return ticker == null ? dueNs : Math.min(dueNs, ticker.pump(tickNs));
+  }
+
+  /** Why the local servers cannot be fed this log; empty if they can. */
+  private String conflict() {
+    if (packets.log.requests() == 0 || site.isStepped == (packets.log.clock() != null)) {
+      return "";
+    }
+    return site.isStepped
+        ? "it has --deterministic, but the packet log was begun without"
+        : "it lacks --deterministic, with which the packet log was begun";
   }
 
   private void warnOfFullLog() {
@@ -114,16 +148,7 @@ final class MemberHosts {
       site.output.count(Count.BAD_REPLY);
       return;
     }
-    boolean isCopy = isCopy(from.feed.voter().host(), frame, ip);
-    if (!isCopy) {
-      from.feed.countDatagram();
-    }
-    if (isCopy || !from.isFed()) {
-      site.output.count(Count.WITHHELD_REPLY);
-    } else {
-      long socket = Request.socket(Ipv4.destination(frame, ip), Udp.destinationPort(frame, udp));
-      from.feed.replied(socket, Ipv4.tos(frame, ip), Udp.payload(frame, udp));
-    }
+    from.feed.received(frame, ip, udp, from.isFed());
   }
 
   private @Nullable HostSupervisor at(int ipv4) {
@@ -133,13 +158,6 @@ final class MemberHosts {
       }
     }
     return null;
-  }
-
-  /** A frame that the link has doubled keeps its identification; some hosts always write 0. */
-  private boolean isCopy(int index, byte[] frame, int ip) {
-    boolean isSame = Ipv4.identification(frame, ip) != 0 && Arrays.equals(frame, lastFrames[index]);
-    lastFrames[index] = frame;
-    return isSame;
   }
 
   /** Takes a datagram that no client will get. */
@@ -171,6 +189,7 @@ final class MemberHosts {
         host.outvoted(outvoted, describe(outvoted.request()));
       }
       case Note.Settled settled -> digests.add(settled.number(), settled.digest());
+      case Note.VotesWanted wanted -> voteAgain(wanted);
       case Note.RefeedFails _ -> site.refeedFailsUntilNs = site.nowNs() + site.lateNs;
       case Note.LogWanted wanted when isPeer -> repair.serve(node, wanted);
       case Note.LogPart part when isPeer -> repair.take(node, part);
@@ -179,7 +198,7 @@ final class MemberHosts {
       case Note.DigestsWanted wanted when isPeer -> digests.serve(node, wanted);
       case Note.DigestsPart part when isPeer -> {
         digests.add(part);
-        local.forEach(each -> each.feed.proof.received(node, part));
+        local.forEach(each -> each.feed.received(node, part));
       }
       default -> {
         return false;
@@ -188,11 +207,19 @@ final class MemberHosts {
     return true;
   }
 
+  private void voteAgain(Note.VotesWanted wanted) {
+    for (HostSupervisor each : local) {
+      if (each.feed instanceof StepFeed steps && each.isVoting()) {
+        steps.votes.again(steps.voter(), wanted.request(), wanted.socket());
+      }
+    }
+  }
+
   private String describe(long offset) {
     LogEntry entry = packets.log.peek(offset);
-    return entry == null || !Request.isDatagram(entry.packet())
+    return entry == null || !(entry.isStep() || entry.kind() == LogEntry.Kind.RETRY)
         ? "a request that has left the log"
-        : Request.of(offset, entry.number(), entry.packet()).describe();
+        : Request.of(offset, entry).describe();
   }
 
   void doubt() {
@@ -209,7 +236,16 @@ final class MemberHosts {
   }
 
   List<HostStatus> status() {
-    return local.stream().map(each -> each.status(isServing, packets.hasGap())).toList();
+    return local.stream().map(this::status).toList();
+  }
+
+  private HostStatus status(HostSupervisor of) {
+    if (conflict().isEmpty()) {
+      return of.status(isServing, packets.hasGap());
+    }
+    String why = "its switch cannot feed it: " + conflict();
+    return new HostStatus(
+        of.host.name(), HostStatus.State.KEPT_OUT, 0, packets.log.requests(), why);
   }
 
   boolean resync(String name) {

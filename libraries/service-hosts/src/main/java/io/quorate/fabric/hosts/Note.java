@@ -40,12 +40,14 @@ sealed interface Note {
    * @param request its offset in the log
    * @param datagram index within the reply, or {@link #NO_REPLY}
    * @param mayDiffer as in a {@link Reply}
+   * @param isOfStep true if the payload is an {@link Outgoing}
    * @param from where {@code bytes} belong in a payload of {@code length}
    */
   record Vote(
       long request,
       int datagram,
       boolean mayDiffer,
+      boolean isOfStep,
       int tos,
       int length,
       int from,
@@ -59,6 +61,9 @@ sealed interface Note {
     /** The flag for {@code mayDiffer}, beside the index. */
     private static final int MAY_DIFFER = 0x4000;
   }
+
+  /** To every member: send the edge of this client's socket the votes on a step, if any. */
+  record VotesWanted(long request, long socket) implements Note {}
 
   /** To every edge: the host's state is wrong, and so may its last votes be. */
   record Withdrawn(Voter voter) implements Note {}
@@ -126,6 +131,8 @@ sealed interface Note {
           case DigestsWanted(long from, long below) -> begin(12, 0).putLong(from).putLong(below);
           case DigestsPart(long from, byte[] bytes) ->
               begin(13, bytes.length).putLong(from).put(bytes);
+          case VotesWanted(long request, long socket) ->
+              begin(15, 0).putLong(request).putLong(socket);
           case LogWanted(long from) -> begin(4, 0).putLong(from);
           case LogPart(long from, boolean isOldest, boolean isLast, byte[] bytes) ->
               begin(5, bytes.length).putLong(from).put(flag(isOldest)).put(flag(isLast)).put(bytes);
@@ -144,7 +151,8 @@ sealed interface Note {
   }
 
   private static ByteBuffer encode(Vote vote) {
-    ByteBuffer out = begin(1, VOTER_BYTES * vote.voters().size() + vote.bytes().length);
+    ByteBuffer out =
+        begin(vote.isOfStep() ? 14 : 1, VOTER_BYTES * vote.voters().size() + vote.bytes().length);
     int datagram = vote.datagram() | (vote.mayDiffer() ? Vote.MAY_DIFFER : 0);
     out.putLong(vote.request()).putShort((short) datagram).put((byte) vote.tos());
     out.putShort((short) vote.length()).putShort((short) vote.from());
@@ -179,7 +187,7 @@ sealed interface Note {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     try {
       return switch (in.get()) {
-        case 1 -> vote(in, hosts);
+        case 1 -> vote(in, hosts, false);
         case 2 -> new Withdrawn(voter(in, hosts));
         case 4 -> new LogWanted(offset(in));
         case 5 -> new LogPart(offset(in), in.get() != 0, in.get() != 0, rest(in));
@@ -194,6 +202,8 @@ sealed interface Note {
         case 11 -> new Settled(offset(in), ReplyDigest.get(in));
         case 12 -> new DigestsWanted(offset(in), offset(in));
         case 13 -> new DigestsPart(offset(in), rest(in));
+        case 14 -> vote(in, hosts, true);
+        case 15 -> new VotesWanted(offset(in), offset(in));
         default -> null;
       };
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
@@ -201,7 +211,7 @@ sealed interface Note {
     }
   }
 
-  private static Vote vote(ByteBuffer in, int hosts) {
+  private static Vote vote(ByteBuffer in, int hosts, boolean isOfStep) {
     long request = offset(in);
     int field = Short.toUnsignedInt(in.getShort());
     boolean mayDiffer = field != Vote.NO_REPLY && (field & Vote.MAY_DIFFER) != 0;
@@ -216,7 +226,7 @@ sealed interface Note {
     require(!voters.isEmpty() && from + in.remaining() <= length);
     require(length <= Reply.PAYLOAD_BYTES_MAX);
     require(datagram < Reply.DATAGRAMS_MAX || datagram == Vote.NO_REPLY);
-    return new Vote(request, datagram, mayDiffer, tos, length, from, voters, rest(in));
+    return new Vote(request, datagram, mayDiffer, isOfStep, tos, length, from, voters, rest(in));
   }
 
   private static Difference difference(ByteBuffer in) {

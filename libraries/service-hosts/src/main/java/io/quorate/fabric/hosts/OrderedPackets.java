@@ -30,6 +30,7 @@ final class OrderedPackets {
   private final ArrayDeque<LogEntry> unwritten = new ArrayDeque<>();
 
   private int unwrittenBytes;
+  private boolean hasOtherOption;
 
   /** The offset of the first entry ahead that the log may lack. */
   private long merged;
@@ -89,11 +90,21 @@ final class OrderedPackets {
     if (!value.position().equals(log.next()) || !recent.canDecide()) {
       return false;
     }
-    LogEntry entry = recent.decide(value);
-    if (entry.kind() == Kind.NOTHING && value.packet().length > 0) {
-      output.count(Count.UNDELIVERABLE);
-    }
+    LogEntry entry = recent.decide(value, this::dropped);
     return !log.isDamaged() && add(entry);
+  }
+
+  private void dropped(Count why) {
+    boolean differs =
+        why == Count.OPTION_DIFFERS
+            || (why == Count.EARLY_REQUEST && setup.deterministic() == null);
+    hasOtherOption |= differs;
+    output.count(differs ? Count.OPTION_DIFFERS : why);
+  }
+
+  /** True once a value was dropped because its switch differs in {@code --deterministic}. */
+  boolean hasOtherOption() {
+    return hasOtherOption;
   }
 
   /** Appends an entry that this or another member has derived; false if the disk has no room. */

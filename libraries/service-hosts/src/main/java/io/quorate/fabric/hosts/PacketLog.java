@@ -105,7 +105,27 @@ final class PacketLog {
     return last == null ? Position.FIRST : last.next();
   }
 
-  /** The number of the last request. */
+  /** Null unless the log began with a tick. */
+  LogEntry.@Nullable Clock clock() {
+    return last == null ? null : last.clock();
+  }
+
+  /**
+   * The clock that the entries below this offset have left or, before the first tick, the one with
+   * which that begins. Null if the log cannot tell yet.
+   */
+  LogEntry.@Nullable Clock clockAt(long offset) {
+    long at = offset;
+    for (LogEntry entry = peek(at); clock() != null && entry != null; entry = peek(at)) {
+      if (entry.clock() != null) {
+        return entry.clockBefore();
+      }
+      at += entry.length();
+    }
+    return at == end ? clock() : null;
+  }
+
+  /** The number of the last request or tick. */
   long requests() {
     return last == null ? 0 : last.number();
   }

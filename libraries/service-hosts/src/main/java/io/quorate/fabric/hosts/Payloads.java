@@ -22,8 +22,11 @@ public final class Payloads {
       int at = Math.min(piece.bytes().length, Ipv4.headerBytes(piece.bytes(), 0) + Udp.BYTES);
       return Arrays.copyOfRange(piece.bytes(), at, piece.bytes().length);
     }
-    return Note.decode(value, Integer.MAX_VALUE) instanceof Note.Vote vote && vote.from() == 0
-        ? vote.bytes()
-        : new byte[0];
+    if (!(Note.decode(value, Integer.MAX_VALUE) instanceof Note.Vote vote) || vote.from() > 0) {
+      return new byte[0];
+    }
+    boolean hasTrailer = vote.isOfStep() && vote.bytes().length == vote.length();
+    Outgoing sent = hasTrailer ? Outgoing.decode(vote.bytes()) : null;
+    return sent == null ? vote.bytes() : sent.payload();
   }
 }

@@ -95,6 +95,9 @@ final class Poll {
   /** True once a round has had no majority, and cannot get one. */
   boolean differs;
 
+  /** When it was opened, or the members were last asked for their votes. */
+  long askedNs;
+
   /** When the latest vote came. */
   long votedNs;
 
@@ -109,6 +112,7 @@ final class Poll {
     this.number = number;
     this.socket = socket;
     this.openedNs = openedNs;
+    this.askedNs = openedNs;
   }
 
   /** The vote's whole payload; null while parts of it are missing. */

@@ -22,8 +22,7 @@ final class Proof {
   record Failure(Request request, byte @Nullable [] sent) {
     String describe() {
       return (sent == null ? "did not answer %s as before" : "answered %s otherwise than before")
-              .formatted(request.describe())
-          + ", as if its server were not deterministic";
+          .formatted(request.describe());
     }
   }
 

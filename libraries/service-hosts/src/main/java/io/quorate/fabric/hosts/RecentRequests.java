@@ -1,5 +1,7 @@
 package io.quorate.fabric.hosts;
 
+import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.hosts.LogEntry.Clock;
 import io.quorate.fabric.hosts.LogEntry.Kind;
 import io.quorate.fabric.packet.Ipv4;
 import java.nio.charset.StandardCharsets;
@@ -7,12 +9,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a delivered value is: a request, a retry of one, or a piece of one. The decision
- * depends only on the last {@link #reachBytes} of the log, so every member makes the same one, also
- * after a restart.
+ * Decides what a delivered value is: a request, a retry of one, a piece of one, or a tick. The
+ * decision depends only on the last {@link #reachBytes} of the log, so every member makes the same
+ * one, also after a restart.
  */
 final class RecentRequests {
 
@@ -59,25 +63,65 @@ final class RecentRequests {
     return log.start() == 0 || log.start() <= horizon();
   }
 
-  /** The log's next entry, given the value as a {@link Kind#PIECE} or {@link Kind#NOTHING}. */
-  LogEntry decide(LogEntry value) {
+  /**
+   * The log's next entry, given the value as a {@link Kind#PIECE} or {@link Kind#NOTHING}.
+   *
+   * @param dropped is told why a value that is not empty becomes nothing
+   */
+  LogEntry decide(LogEntry value, Consumer<Count> dropped) {
     RequestPiece piece = RequestPiece.read(value.packet());
     byte[] packet = piece == null ? value.packet() : completedBy(piece);
     if (packet == null) {
-      return entry(value, Kind.PIECE, 0, value.packet());
+      return entry(value, Kind.PIECE, 0, value.packet(), log.clock());
     }
-    if (packet.length > 0xffff || !Request.isDatagram(packet)) {
-      return entry(value, Kind.NOTHING, 0, NOTHING);
+    Count fault = fault(packet, piece == null && Stamps.isTick(packet));
+    if (fault != null) {
+      if (value.packet().length > 0) {
+        dropped.accept(fault);
+      }
+      return entry(value, Kind.NOTHING, 0, NOTHING, log.clock());
     }
-    long original = originalOf(packet);
-    return original < 0
-        ? entry(value, Kind.REQUEST, 0, packet)
-        : entry(value, Kind.RETRY, original, packet);
+    if (Stamps.isTick(packet)) {
+      return step(value, Kind.TICK, packet, NOTHING);
+    }
+    byte[] bare = log.clock() == null ? packet : Stamps.unstamped(packet);
+    long original = originalOf(bare);
+    if (original >= 0) {
+      return entry(value, Kind.RETRY, original, bare, log.clock());
+    }
+    return log.clock() == null
+        ? entry(value, Kind.REQUEST, 0, packet, null)
+        : step(value, Kind.REQUEST, packet, bare);
   }
 
-  private LogEntry entry(LogEntry value, Kind kind, long original, byte[] packet) {
-    long number = log.requests() + (kind == Kind.REQUEST ? 1 : 0);
-    return new LogEntry(value.position(), value.isLast(), kind, number, original, packet);
+  /** Why the log cannot have it; null if it can. Either all steps of a log have a time, or none. */
+  private @Nullable Count fault(byte[] packet, boolean isTick) {
+    if (!isTick && (packet.length > 0xffff || !Request.isDatagram(packet))) {
+      return Count.UNDELIVERABLE;
+    }
+    boolean hasTime = Stamps.timeNs(packet) != Stamps.NO_TIME;
+    if (hasTime == (log.clock() != null)) {
+      return null;
+    }
+    if (log.requests() > 0) {
+      return Count.OPTION_DIFFERS;
+    }
+    return Stamps.seed(packet) == null ? Count.EARLY_REQUEST : null;
+  }
+
+  private LogEntry step(LogEntry value, Kind kind, byte[] stamped, byte[] packet) {
+    long timeNs = Stamps.timeNs(stamped);
+    Clock before =
+        Objects.requireNonNullElseGet(
+            log.clock(), () -> new Clock(timeNs, Objects.requireNonNull(Stamps.seed(stamped))));
+    Clock after = new Clock(Math.max(before.timeNs(), timeNs), before.seed());
+    return entry(value, kind, before.timeNs(), packet, after);
+  }
+
+  private LogEntry entry(
+      LogEntry value, Kind kind, long original, byte[] packet, @Nullable Clock clock) {
+    long number = log.requests() + (kind == Kind.REQUEST || kind == Kind.TICK ? 1 : 0);
+    return new LogEntry(value.position(), value.isLast(), kind, number, original, packet, clock);
   }
 
   private byte @Nullable [] completedBy(RequestPiece piece) {
@@ -111,7 +155,9 @@ final class RecentRequests {
     }
     short seconds =
         (short) (Ipv4.identification(packet, 0) - Ipv4.identification(before.packet(), 0));
-    boolean isSame = Arrays.equals(request.payload(), Request.of(0, 0, before.packet()).payload());
+    boolean isSame =
+        Arrays.equals(request.payload(), Request.of(0, 0, before.packet()).payload())
+            && Request.destinationPort(packet) == Request.destinationPort(before.packet());
     return isSame && Math.abs(seconds) <= RETRY_SECONDS ? offset : -1;
   }
 

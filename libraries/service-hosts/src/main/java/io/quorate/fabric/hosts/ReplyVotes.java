@@ -13,7 +13,6 @@ import io.quorate.fabric.packet.Udp;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +34,7 @@ final class ReplyVotes {
 
   private static final int POLLS_MAX = 1 << 12;
   private static final long BYTES_MAX = 32 << 20;
+  private static final int ASKS_PER_PATIENCE = 4;
 
   private final Site site;
   private final Service service;
@@ -188,8 +188,25 @@ final class ReplyVotes {
         site.output.count(Count.UNDECIDED_REPLY);
       }
     }
-    long dueNs = disputes.pump();
+    long dueNs = Math.min(disputes.pump(), site.isStepped ? askForVotes() : Long.MAX_VALUE);
     return timed.isEmpty() ? dueNs : Math.min(dueNs, timed.getFirst().openedNs + site.patienceNs);
+  }
+
+  /**
+   * Hosts do not vote here on a step that has nothing for this edge, so the members are asked about
+   * the oldest open poll. Otherwise a lone host's datagram would make the others count as silent.
+   */
+  private long askForVotes() {
+    for (Poll poll : timed) {
+      if (poll.isOpen()) {
+        if (site.nowNs() - poll.askedNs >= site.patienceNs / ASKS_PER_PATIENCE) {
+          poll.askedNs = site.nowNs();
+          site.toAllMembers(new Note.VotesWanted(poll.request, poll.socket));
+        }
+        return poll.askedNs + site.patienceNs / ASKS_PER_PATIENCE;
+      }
+    }
+    return Long.MAX_VALUE;
   }
 
   // ---------------------------------------------------------------- one poll
@@ -314,7 +331,7 @@ final class ReplyVotes {
   }
 
   private void pass(Poll poll, Option option) {
-    boolean isRepeated = poll.repeats(option) || isCopy(poll, option);
+    boolean isRepeated = !site.isStepped && (poll.repeats(option) || isCopy(poll, option));
     poll.rounds.get(poll.passed++).passed = option;
     if (isRepeated) {
       site.output.count(Count.LATE_REPLY);
@@ -322,17 +339,27 @@ final class ReplyVotes {
     }
     long below = Math.max(poll.request + 1, site.output.register(answeredRegister));
     site.output.setRegister(answeredRegister, below);
-    Host client = Objects.requireNonNull(site.client(Request.address(poll.socket)));
+    Outgoing sent = site.isStepped ? Outgoing.decode(option.payload) : reply(poll, option);
+    Host client = sent == null ? null : site.client(sent.client());
+    if (sent == null || client == null || !client.attachedTo().equals(site.switchName)) {
+      return; // The step has no datagram, or this one is another edge's.
+    }
     byte[] frame =
         Udp.frame(
             client.mac(),
             service.mac(),
             service.ipv4(),
-            client.ipv4(),
-            service.udpPort(),
-            Request.port(poll.socket),
-            option.payload);
+            sent.address(),
+            sent.sourcePort(),
+            sent.port(),
+            sent.payload());
     Ipv4.setTos(frame, Ethernet.HEADER_BYTES, option.tos);
     site.fitted(frame, ++identification).forEach(site.output::toClient);
+  }
+
+  private Outgoing reply(Poll poll, Option option) {
+    int client = Request.address(poll.socket);
+    return new Outgoing(
+        option.payload, client, client, Request.port(poll.socket), service.udpPort(), 0, true);
   }
 }

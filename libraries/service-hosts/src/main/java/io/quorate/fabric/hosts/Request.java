@@ -27,6 +27,22 @@ record Request(long offset, long number, long socket, byte[] payload) {
     return new Request(offset, number, socket, Udp.payload(packet, udp));
   }
 
+  /** Of a step or a retry. A tick has the socket 0, which no client has. */
+  static Request of(long offset, LogEntry entry) {
+    return entry.kind() == LogEntry.Kind.TICK
+        ? new Request(offset, entry.number(), 0, entry.packet())
+        : of(offset, entry.number(), entry.packet());
+  }
+
+  boolean isTick() {
+    return socket == 0;
+  }
+
+  /** The server's port to which a packet goes. */
+  static int destinationPort(byte[] packet) {
+    return Udp.destinationPort(packet, Udp.at(packet, 0));
+  }
+
   static boolean isDatagram(byte[] packet) {
     int udp = Ipv4.isValid(packet, 0) ? Udp.at(packet, 0) : -1;
     return udp >= 0
@@ -58,7 +74,7 @@ record Request(long offset, long number, long socket, byte[] payload) {
   }
 
   String describe() {
-    return describe(number, socket) + " " + excerpt(payload, 0);
+    return isTick() ? "tick " + number : describe(number, socket) + " " + excerpt(payload, 0);
   }
 
   /** Some bytes around an offset, in quotes and fit for a terminal. */

@@ -169,6 +169,10 @@ public final class ServiceHosts {
     Note note = Note.decode(bytes, site.hosts.size());
     Host client = site.client(Request.address(socket));
     if (note instanceof Note.Vote vote) {
+      if (vote.isOfStep() != site.isStepped) {
+        site.output.count(Count.OPTION_DIFFERS);
+        return;
+      }
       // No checksum covers the Ethernet destination, so a damaged frame may be misrouted here.
       if (client != null && client.attachedTo().equals(site.switchName)) {
         votes.take(vote, socket, number);

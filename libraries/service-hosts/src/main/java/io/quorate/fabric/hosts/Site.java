@@ -33,6 +33,11 @@ final class Site {
   /** The service's hosts; notes name them by their index here. */
   final List<Host> hosts;
 
+  /** True if the servers run under the log's clock. */
+  final boolean isStepped;
+
+  final Signs signs;
+
   /** 0 if the switch is no member. */
   final int node;
 
@@ -57,6 +62,8 @@ final class Site {
     this.output = output;
     this.noteBytesMax = noteBytesMax;
     this.hosts = fabric.hosts().stream().filter(fabric::serves).toList();
+    this.isStepped = setup.deterministic() != null;
+    this.signs = new Signs(this);
     this.node = fabric.group().node(switchName);
     this.patienceNs = ServiceHosts.patienceNs(fabric.group());
     this.lateNs = LATE_PATIENCES * patienceNs;
@@ -95,7 +102,24 @@ final class Site {
     byte[] payload = request.payload();
     int length = Math.min(payload.length, PATTERN_BYTES_MAX);
     return pattern != null
+        && !request.isTick()
         && pattern.matcher(new String(payload, 0, length, StandardCharsets.ISO_8859_1)).find();
+  }
+
+  /** What people are shown of one vote beside another. */
+  byte[] shown(byte[] vote, byte[] other) {
+    return isStepped ? Outgoing.shown(vote, other) : vote;
+  }
+
+  Difference difference(byte[] own, byte[] other) {
+    return Difference.of(shown(own, other), shown(other, own));
+  }
+
+  /** What to think and do about servers that keep differing. */
+  String adviceOnDiffering() {
+    return isStepped
+        ? "something outside the log changes the server's replies; try `quorate qualify`"
+        : "the server is probably not deterministic; try --deterministic or `quorate qualify`";
   }
 
   void note(HostEvent.Kind kind, String host, String text) {

@@ -15,10 +15,37 @@ class HostileNotesProperties {
   private static final byte[] ENTRY =
       new LogEntry(LogEntry.Position.FIRST, true, LogEntry.Kind.PIECE, 0, 0, new byte[9]).encode();
 
+  private static final Step.Seed SEED = new Step.Seed(1, 2);
+  private static final byte[] TICK =
+      new LogEntry(
+              LogEntry.Position.FIRST,
+              true,
+              LogEntry.Kind.TICK,
+              1,
+              1,
+              new byte[0],
+              new LogEntry.Clock(1, SEED))
+          .encode();
+
   private static final List<byte[]> SAMPLES =
       List.of(
-          new Note.Vote(0, 0, false, 0, 3, 0, List.of(VOTER), new byte[3]).encode(),
-          new Note.Vote(0, 1, true, 0, 9, 3, List.of(VOTER), new byte[3]).encode(),
+          new Note.Vote(0, 0, false, false, 0, 3, 0, List.of(VOTER), new byte[3]).encode(),
+          new Note.Vote(0, 1, true, false, 0, 9, 3, List.of(VOTER), new byte[3]).encode(),
+          new Note.Vote(0, 0, false, true, 0, 17, 0, List.of(VOTER), new byte[17]).encode(),
+          new Note.VotesWanted(0, 1).encode(),
+          Stamps.tick(1, null),
+          Stamps.tick(1, SEED),
+          TICK,
+          new Note.LogPart(0, true, true, TICK).encode(),
+          new StepReport(StepReport.State.AT_REST, 0, 0, 5, 1, null).encode(),
+          new StepReport(
+                  StepReport.State.RUNNING,
+                  1,
+                  2,
+                  5,
+                  1,
+                  new StepReport.Datagram(1, 2, 3, 4, new byte[3]))
+              .encode(),
           new Note.Withdrawn(VOTER).encode(),
           new Note.Outvoted(VOTER, 0, true, true, Difference.of(new byte[3], new byte[4])).encode(),
           new Note.Unproven(VOTER, 0, new byte[3]).encode(),
@@ -43,9 +70,9 @@ class HostileNotesProperties {
   }
 
   @Property(tries = 100, seed = "1")
-  void noNoteOrValueMakesASwitchThrow(@ForAll long seed) {
+  void noNoteValueOrReportMakesASwitchThrow(@ForAll long seed, @ForAll boolean isStepped) {
     Random random = new Random(seed);
-    Rack rack = new Rack("majority", Programs::counter);
+    Rack rack = isStepped ? Rack.stepped() : new Rack("majority", Programs::counter);
     rack.canSave = true;
     rack.started().ask("add");
     long socket = Request.socket(rack.client.ipv4(), 4_000);
@@ -56,6 +83,8 @@ class HostileNotesProperties {
       Rack.Node node = rack.node(random.nextBoolean() ? "W" : "S2");
       node.act(hosts -> hosts.fromSwitch(random.nextInt(5), socket, 1, bytes));
       node.act(hosts -> hosts.delivered(at, 0, true, bytes));
+      rack.server("h2").send(7_000, 4_000, Rack.text(bytes));
+      rack.run(random.nextInt(2));
       assertThat(Payloads.of(bytes).length).isLessThanOrEqualTo(bytes.length);
     }
     rack.run(200);

@@ -1,10 +1,13 @@
 package io.quorate.fabric.hosts;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Reassembly;
 import io.quorate.fabric.packet.Udp;
 import java.lang.reflect.InvocationHandler;
@@ -23,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +41,6 @@ final class Rack {
   private static final int IP = Ethernet.HEADER_BYTES;
   private static final long HOP_NS = MS / 20;
 
-  /** Between the requests of a saved state. */
-  private static final String SEPARATOR = "<next>";
-
   private record Event(long atNs, long order, Runnable action) {}
 
   final Fabric fabric;
@@ -50,6 +51,22 @@ final class Rack {
   /** What the client has got, on any port. */
   final List<String> replies = new ArrayList<>();
 
+  /** For each of them: the edge, the client of its frame, the source port and the destination. */
+  final List<String> routes = new ArrayList<>();
+
+  /** True if the servers are {@link Clockwork}s. The rack then has a client c2 at S3. */
+  final boolean isStepped;
+
+  /** The wall clock at the start. */
+  long epochNs = 1_800_000_000_000L * MS;
+
+  Predicate<String> lacksOption = _ -> false;
+  Predicate<String> losesTicksOf = _ -> false;
+
+  /** How many were ordered, and sent. */
+  int ticks;
+
+  int notes;
   long logBytes = HostSetup.LOG_BYTES_DEFAULT;
   @Nullable RequestId requestId;
   @Nullable Pattern mayDiffer;
@@ -73,6 +90,16 @@ final class Rack {
 
   /** {@code programs} makes an empty server's program from its host's name. */
   Rack(String agree, Function<String, Function<String, List<String>>> programs) {
+    this(agree, programs, false);
+  }
+
+  static Rack stepped() {
+    return new Rack("majority", Programs::counter, true);
+  }
+
+  private Rack(
+      String agree, Function<String, Function<String, List<String>>> programs, boolean isStepped) {
+    this.isStepped = isStepped;
     this.fabric =
         TestFabrics.parse(
             "fabric: rack",
@@ -84,6 +111,7 @@ final class Rack {
             "  - {service-host: h1, on: S1}",
             "  - {service-host: h2, on: S2}",
             "  - {service-host: h3, on: S3}",
+            isStepped ? "  - {client: c2, on: S3}" : "",
             "links: [{between: [W, S1]}, {between: [S1, S2]}, {between: [S2, S3]}]");
     this.client = fabric.host("c1");
     for (String name : List.of("h1", "h2", "h3")) {
@@ -95,7 +123,7 @@ final class Rack {
   Rack started() {
     fabric.switches().forEach(each -> nodes.put(each.name(), new Node(each.name())));
     nodes.values().forEach(Node::start);
-    run(1);
+    run(isStepped ? 10 : 1);
     return this;
   }
 
@@ -117,6 +145,22 @@ final class Rack {
 
   int count(HostOutput.Count what) {
     return counts.getOrDefault(what, 0);
+  }
+
+  /** All hosts count and have the whole log, and their {@link Clockwork}s have the same state. */
+  void assertAllInStep() {
+    for (String host : servers.keySet()) {
+      assertThat(status(host)).matches(HostStatus::hasAll);
+      assertThat(server(host).clockwork.hash).isEqualTo(server("h1").clockwork.hash);
+    }
+  }
+
+  long wallNs() {
+    return epochNs + nowNs;
+  }
+
+  private boolean hasOption(String switchName) {
+    return isStepped && !lacksOption.test(switchName);
   }
 
   long nowNs() {
@@ -142,17 +186,26 @@ final class Rack {
   }
 
   void send(int port, String request) {
+    send(client, port, 7_000, request);
+  }
+
+  void send(Host from, int port, int toPort, String request) {
     byte[] frame =
-        Udp.frame(1, 2, client.ipv4(), fabric.service().ipv4(), port, 7_000, bytes(request));
+        Udp.frame(1, 2, from.ipv4(), fabric.service().ipv4(), port, toPort, bytes(request));
     Ipv4.setIdentification(frame, IP, (int) (nowNs / (1_000 * MS)), true);
-    byte[] packet = Arrays.copyOfRange(frame, IP, frame.length);
+    byte[] bare = Arrays.copyOfRange(frame, IP, frame.length);
+    byte[] packet = hasOption(from.attachedTo()) ? Stamps.stamped(bare, wallNs()) : bare;
     for (byte[] value :
         packet.length <= VALUE_BYTES_MAX
             ? List.of(packet)
             : RequestPiece.cut(packet, port, slot, VALUE_BYTES_MAX).reversed()) {
-      long at = slot++;
-      nodes.values().forEach(node -> node.act(hosts -> hosts.delivered(at, 0, true, value)));
+      order(value);
     }
+  }
+
+  private void order(byte[] value) {
+    long at = slot++;
+    nodes.values().forEach(node -> node.act(hosts -> hosts.delivered(at, 0, true, value)));
   }
 
   /** Sends a request, and returns all that the client gets within a third of a second. */
@@ -207,7 +260,12 @@ final class Rack {
                   : method.invoke(files, arguments);
       Class<?>[] type = {HostFiles.class};
       HostFiles disk = (HostFiles) Proxy.newProxyInstance(type[0].getClassLoader(), type, refusing);
-      HostSetup setup = new HostSetup(logBytes, requestId, mayDiffer, disk, this);
+      HostSetup.Deterministic sources =
+          new HostSetup.Deterministic(
+              Rack.this::wallNs, () -> new Step.Seed(name.hashCode(), nowNs));
+      HostSetup setup =
+          new HostSetup(
+              logBytes, requestId, mayDiffer, disk, this, hasOption(name) ? sources : null);
       return new ServiceHosts(fabric, name, setup, VALUE_BYTES_MAX, this);
     }
 
@@ -259,6 +317,7 @@ final class Rack {
       if (note.length > VALUE_BYTES_MAX) {
         throw new AssertionError("a note of " + note.length + " bytes fits no frame");
       }
+      notes++;
       int from = fabric.group().node(name);
       for (int left = noteCopies.getAsInt(); left > 0; left--) {
         after(
@@ -282,7 +341,32 @@ final class Rack {
       byte[] whole = whole(atClient, frame);
       if (whole != null) {
         replies.add(text(Udp.payload(whole, Udp.at(whole))));
+        routes.add(route(whole, Udp.at(whole)));
       }
+    }
+
+    private String route(byte[] frame, int udp) {
+      int address = Ipv4.destination(frame, IP);
+      return "%s %s %s>%s:%s"
+          .formatted(
+              name,
+              hostName(each -> each.mac() == Ethernet.destination(frame), "nobody"),
+              Udp.sourcePort(frame, udp),
+              hostName(each -> each.ipv4() == address, Ipv4Address.format(address)),
+              Udp.destinationPort(frame, udp));
+    }
+
+    private String hostName(Predicate<Host> which, String otherwise) {
+      return fabric.hosts().stream().filter(which).map(Host::name).findFirst().orElse(otherwise);
+    }
+
+    @Override
+    public boolean propose(byte[] tick) {
+      if (!losesTicksOf.test(name)) {
+        ticks++;
+        after(4 * HOP_NS, () -> order(tick));
+      }
+      return true;
     }
 
     @Override
@@ -346,14 +430,13 @@ final class Rack {
 
     @Override
     public void save(Host host, String file, Consumer<String> done) {
-      files.append(file, bytes(String.join(SEPARATOR, server(host.name()).handled)));
+      files.append(file, bytes(server(host.name()).save()));
       later(() -> done.accept(""));
     }
 
     @Override
     public void load(Host host, String file, Consumer<String> done) {
-      String saved = text(files.read(file, 0, Integer.MAX_VALUE));
-      Arrays.stream(saved.split(SEPARATOR, -1)).forEach(server(host.name())::handle);
+      server(host.name()).load(text(files.read(file, 0, Integer.MAX_VALUE)));
       later(() -> done.accept(""));
     }
   }

@@ -1,5 +1,7 @@
 package io.quorate.fabric.hosts;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.fabric.Host;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
@@ -7,7 +9,10 @@ import io.quorate.fabric.packet.Reassembly;
 import io.quorate.fabric.packet.Udp;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -16,6 +21,23 @@ import java.util.function.Supplier;
 final class Server {
 
   private static final int IP = Ethernet.HEADER_BYTES;
+
+  /** Between the requests of a saved state. */
+  private static final String SEPARATOR = "<next>";
+
+  /** The present server of a {@link Rack#stepped} rack. */
+  Clockwork clockwork = new Clockwork();
+
+  SteppedServer steps = new SteppedServer(clockwork);
+  Consumer<Clockwork> onStart = _ -> {};
+
+  /** Added to each report. */
+  int signs;
+
+  int loads;
+
+  /** Whether the link doubles a frame, in either direction. */
+  BooleanSupplier doubles = () -> false;
 
   /** The requests that the present server has handled. */
   final List<String> handled = new ArrayList<>();
@@ -85,6 +107,9 @@ final class Server {
     waitedMax = 0;
     isRemnant = false;
     program = programs.get();
+    clockwork = new Clockwork();
+    onStart.accept(clockwork);
+    steps = new SteppedServer(clockwork);
     serve();
   }
 
@@ -98,9 +123,45 @@ final class Server {
     return program.apply(request);
   }
 
+  String save() {
+    return rack.isStepped
+        ? steps.nowNs() + " " + clockwork.count + " " + clockwork.hash
+        : String.join(SEPARATOR, handled);
+  }
+
+  void load(String saved) {
+    loads++;
+    if (rack.isStepped) {
+      long[] numbers = Arrays.stream(saved.split(" ")).mapToLong(Long::parseLong).toArray();
+      assertThat(steps.nowNs()).as("the time of a load").isEqualTo(numbers[0]);
+      clockwork.count = numbers[1];
+      clockwork.hash = numbers[2];
+    } else {
+      Arrays.stream(saved.split(SEPARATOR, -1)).forEach(this::handle);
+    }
+  }
+
+  private List<String> reports(byte[] step) {
+    return steps.receive(step).stream()
+        .map(
+            each ->
+                new StepReport(
+                    each.state(),
+                    each.index(),
+                    each.signs() | signs,
+                    each.number(),
+                    each.timerNs(),
+                    each.datagram()))
+        .map(each -> Rack.text(each.encode()))
+        .toList();
+  }
+
   void receive(byte[] frame) {
     arrivalNs = Math.max(arrivalNs, rack.nowNs() + delayNs);
     rack.after(arrivalNs - rack.nowNs(), () -> take(frame));
+    if (doubles.getAsBoolean()) {
+      receive(frame);
+    }
   }
 
   private void take(byte[] frame) {
@@ -131,7 +192,8 @@ final class Server {
     received++;
     isBusy = true;
     long busyNs = 0;
-    for (String reply : handle(payload(request))) {
+    String text = payload(request);
+    for (String reply : rack.isStepped ? reports(Rack.bytes(text)) : handle(text)) {
       busyNs += stepNs;
       rack.after(busyNs, () -> send(7_000, Udp.sourcePort(request, Udp.at(request)), reply));
     }
@@ -152,7 +214,7 @@ final class Server {
       unsent.addAll(Ipv4.fragments(frame, IP, 1_500));
     }
     while (!holdsBack && !unsent.isEmpty()) {
-      rack.fromHost(host, unsent.remove());
+      rack.fromHost(host, doubles.getAsBoolean() ? unsent.element() : unsent.remove());
     }
   }
 }

@@ -1,0 +1,73 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.packet.Ipv4Address;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A datagram of a {@link Step} as hosts vote on it. Its addresses and its place in the step follow
+ * the payload, so hosts also differ if one sends it elsewhere, or sends more. A step without a
+ * datagram has the vote {@link #NOTHING}.
+ *
+ * @param client the address of the client whose port it leaves by; 0 if there is none
+ */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+record Outgoing(
+    byte[] payload, int client, int address, int port, int sourcePort, int index, boolean isLast) {
+
+  static final byte[] NOTHING = {};
+
+  private static final int TRAILER_BYTES = 14;
+  private static final int LAST = 0x8000;
+
+  byte[] encode() {
+    ByteBuffer out = ByteBuffer.allocate(payload.length + TRAILER_BYTES).put(payload);
+    out.putInt(client).putInt(address).putShort((short) port).putShort((short) sourcePort);
+    return out.putShort((short) (index | (isLast ? LAST : 0))).array();
+  }
+
+  /** Null for {@link #NOTHING}. */
+  static @Nullable Outgoing decode(byte[] vote) {
+    int length = vote.length - TRAILER_BYTES;
+    if (length < 0) {
+      return null;
+    }
+    ByteBuffer in = ByteBuffer.wrap(vote, length, TRAILER_BYTES);
+    int place = Short.toUnsignedInt(in.getShort(vote.length - Short.BYTES));
+    return new Outgoing(
+        Arrays.copyOf(vote, length),
+        in.getInt(),
+        in.getInt(),
+        Short.toUnsignedInt(in.getShort()),
+        Short.toUnsignedInt(in.getShort()),
+        place & ~LAST,
+        place >= LAST);
+  }
+
+  /** True if the vote is the last of its step. */
+  static boolean ends(byte[] vote) {
+    Outgoing sent = decode(vote);
+    return sent == null || sent.isLast;
+  }
+
+  /** What people are shown of a vote beside another: its payload or, if that is equal, the rest. */
+  static byte[] shown(byte[] vote, byte[] other) {
+    Outgoing own = decode(vote);
+    Outgoing others = decode(other);
+    if (own != null && (others == null || !Arrays.equals(own.payload, others.payload))) {
+      return own.payload;
+    }
+    String text =
+        own == null
+            ? "(no datagram)"
+            : "(%s from port %s to %s:%s)"
+                .formatted(
+                    own.isLast ? "last" : "more",
+                    own.sourcePort,
+                    Ipv4Address.format(own.address),
+                    own.port);
+    return text.getBytes(StandardCharsets.ISO_8859_1);
+  }
+}

@@ -1,0 +1,388 @@
+package io.quorate.fabric.hosts;
+
+import static io.quorate.fabric.hosts.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.HostRegisters.Field.EPOCH;
+import static io.quorate.fabric.hosts.HostRegisters.Field.READ;
+import static io.quorate.fabric.hosts.HostRegisters.Field.READ_NUMBER;
+import static io.quorate.fabric.hosts.HostRegisters.Field.SENT_NUMBER;
+import static io.quorate.fabric.hosts.HostRegisters.TIMER;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.packet.Udp;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the log as {@link Step}s to a server that runs under the log's clock.
+ *
+ * <p>Such a server takes only its next step, so sending one twice does no harm. A window of steps
+ * is under way. If no report comes and no queue stands, all of them are sent again. A report also
+ * shows that the steps before its own are done, even if their reports were lost.
+ */
+final class StepFeed implements Feed {
+
+  private static final long SUSPECT_NS = 10 * Site.MS;
+
+  /** A step may take so long before its host is called silent; the edges do not wait for that. */
+  private static final int SILENT_PATIENCES = 5;
+
+  /** A step that was sent, and the offset of its entry. */
+  private record Sent(long offset, LogEntry entry) {}
+
+  final StepVotes votes;
+  private final Site site;
+  private final Host host;
+  private final int index;
+  private final OrderedPackets packets;
+  private final PacketLog log;
+  private final HostRegisters registers;
+  private final StepPort port;
+  private final StepProof proof;
+  private final StepStart start;
+
+  /** The steps that are not known to be done, oldest first. */
+  private final ArrayDeque<Sent> open = new ArrayDeque<>();
+
+  private int openBytes;
+  private long next;
+
+  /** The latest step on which the server has reported. */
+  private long reported;
+
+  /** When the server last reported something new, or had nothing to do. */
+  private long progressNs;
+
+  /** When the open steps were last sent again. */
+  private long resentNs;
+
+  /** The log's time when the server last got a request or sent a datagram; 0 if unknown. */
+  private long activeNs;
+
+  /** What reports have shown. It stops the feed, and is told at the look that it calls for. */
+  private @Nullable Finding finding;
+
+  private Proof.@Nullable Failure failure;
+  private long foundNs = Long.MAX_VALUE;
+
+  StepFeed(
+      Site site,
+      int index,
+      OrderedPackets packets,
+      HostRegisters registers,
+      LocalVotes votes,
+      ReplyDigests digests) {
+    this.site = site;
+    this.host = site.hosts.get(index);
+    this.index = index;
+    this.packets = packets;
+    this.log = packets.log;
+    this.registers = registers;
+    this.port = new StepPort(site, host);
+    this.proof = new StepProof(site, digests, log);
+    this.start = new StepStart(site, host, log, port);
+    this.votes = new StepVotes(site, host, votes, digests, packets.retryReachBytes());
+    this.next = registers.get(READ);
+    this.progressNs = site.nowNs();
+    this.resentNs = progressNs;
+  }
+
+  @Override
+  public boolean resume() {
+    proof.fallBehind();
+    return next >= log.start() && next <= log.end();
+  }
+
+  @Override
+  public Readiness prepare(SavedStates.State state, HostKeeper.Look look) {
+    return start.prepare(state, look);
+  }
+
+  @Override
+  public long newsNs() {
+    return start.newsNs();
+  }
+
+  @Override
+  public String awaited() {
+    return start.awaited();
+  }
+
+  @Override
+  public boolean begin(SavedStates.State state, HostKeeper.Look look) {
+    // Other hosts' timers fill the log while a slow server starts.
+    boolean isFirst =
+        voter().epoch() == 0 && state.offset() == 0 && log.requests() <= HostFeed.BEHIND_MAX;
+    // A load may have set timers, which the next tick brings to light.
+    registers.set(TIMER, state.offset() == 0 ? start.timerNs() : 0);
+    registers.set(READ, state.offset());
+    registers.set(READ_NUMBER, state.requests());
+    registers.set(SENT_NUMBER, state.requests());
+    registers.set(COUNTS_FROM, isFirst ? 0 : log.end());
+    forget();
+    return registers.get(COUNTS_FROM) > 0;
+  }
+
+  @Override
+  public void readmit(HostKeeper.Look look) {
+    registers.set(COUNTS_FROM, log.end());
+    forget();
+  }
+
+  @Override
+  public void forget() {
+    goBack();
+    start.forget();
+    proof.forget();
+    votes.forget();
+    reported = 0;
+    finding = null;
+    failure = null;
+    foundNs = Long.MAX_VALUE;
+    progressNs = site.nowNs();
+  }
+
+  private void goBack() {
+    open.clear();
+    openBytes = 0;
+    port.clear();
+    next = registers.get(READ);
+    resentNs = site.nowNs();
+  }
+
+  @Override
+  public void waiveProof(boolean on) {
+    proof.waive(on);
+  }
+
+  // ---------------------------------------------------------------- steps
+
+  @Override
+  public long send() {
+    long nowNs = site.nowNs();
+    if (isIdle()) {
+      progressNs = nowNs;
+    }
+    for (int left = HostFeed.STEPS_MAX; left > 0; left--) {
+      if (!port.flush()) {
+        return nowNs + HostFeed.PORT_RETRY_NS;
+      }
+      LogEntry entry = foundNs == Long.MAX_VALUE ? log.entryAt(next) : null;
+      if (entry == null) {
+        proof.reachedEnd(!packets.hasGap());
+        return Long.MAX_VALUE;
+      }
+      long untilNs = offer(entry);
+      if (untilNs > nowNs) {
+        return untilNs;
+      }
+      next += entry.length();
+      advance();
+    }
+    return nowNs;
+  }
+
+  /** Returns the present time if the entry is dealt with, and otherwise when to try again. */
+  private long offer(LogEntry entry) {
+    if (entry.kind() == LogEntry.Kind.RETRY && counts(next)) {
+      // It waits for the steps before it, one of which may be its original.
+      if (!open.isEmpty()) {
+        return Long.MAX_VALUE;
+      }
+      votes.repeat(voter(), next, entry);
+    } else if (entry.isStep() && entry.number() > read()) {
+      boolean isFull =
+          open.size() >= HostFeed.WINDOW
+              || (!open.isEmpty() && openBytes + entry.length() > HostFeed.WINDOW_BYTES);
+      long untilNs = isFull ? Long.MAX_VALUE : proof.allowsNs(entry.number(), !counts(next));
+      if (untilNs > site.nowNs()) {
+        return untilNs;
+      }
+      registers.set(SENT_NUMBER, Math.max(registers.get(SENT_NUMBER), entry.number()));
+      open.add(new Sent(next, entry));
+      openBytes += entry.length();
+      port.add(entry.step(host.ipv4()));
+    }
+    return site.nowNs();
+  }
+
+  private boolean counts(long offset) {
+    return offset >= registers.get(COUNTS_FROM);
+  }
+
+  private void advance() {
+    registers.set(READ, open.isEmpty() ? next : open.element().offset());
+  }
+
+  /** Lost steps are found by their missing reports. */
+  @Override
+  public void doubt() {}
+
+  // ---------------------------------------------------------------- reports
+
+  @Override
+  public void received(byte[] frame, int ip, int udp, boolean isFed) {
+    StepReport report = StepReport.decode(Udp.payload(frame, udp));
+    if (report == null || report.index() >= Reply.DATAGRAMS_MAX) {
+      site.output.count(Count.BAD_REPLY);
+    } else if (!isFed || foundNs != Long.MAX_VALUE) {
+      start.take(report);
+    } else if (report.state() == StepReport.State.NOT_STARTED) {
+      found(Finding.Kind.RESTARTED, "has restarted its server");
+    } else if (report.state() == StepReport.State.FOREIGN) {
+      found(Finding.Kind.GAP, "has a server that another fabric has started");
+    } else if (report.number() > registers.get(SENT_NUMBER)) {
+      found(Finding.Kind.GAP, "has had steps that its switch has not sent");
+    } else if (report.number() > read()) {
+      take(report);
+    }
+  }
+
+  private void found(Finding.Kind kind, String why) {
+    finding = new Finding(kind, why);
+    foundNs = site.nowNs();
+  }
+
+  private void take(StepReport report) {
+    reported = Math.max(reported, report.number());
+    while (failure == null && !open.isEmpty() && open.element().entry().number() < reported) {
+      close();
+    }
+    if (failure != null || open.isEmpty() || open.element().entry().number() != report.number()) {
+      return; // The step will be sent again, and the report repeated.
+    }
+    if (votes.add(report)) {
+      progressNs = site.nowNs();
+    }
+    if (report.state() == StepReport.State.AT_REST) {
+      registers.set(TIMER, report.timerNs());
+      close();
+    }
+  }
+
+  /** The oldest open step is done, and no more of its reports will come. */
+  private void close() {
+    Sent step = open.remove();
+    LogEntry entry = step.entry();
+    openBytes -= entry.length();
+    progressNs = site.nowNs();
+    StepVotes.Outcome outcome = votes.close(step.offset(), entry);
+    if (entry.kind() == LogEntry.Kind.REQUEST || outcome.hasDatagram()) {
+      activeNs = Objects.requireNonNull(entry.clock()).timeNs();
+    }
+    registers.set(READ_NUMBER, entry.number());
+    failure = proof.check(outcome);
+    if (failure == null) {
+      advance();
+    } else {
+      foundNs = site.nowNs();
+    }
+    votes.cast(voter(), outcome, failure == null && counts(step.offset()));
+  }
+
+  @Override
+  public void received(int node, Note.DigestsPart part) {
+    proof.received(node, part);
+  }
+
+  // ---------------------------------------------------------------- looks
+
+  @Override
+  public long lookNs() {
+    if (foundNs != Long.MAX_VALUE || open.isEmpty()) {
+      return foundNs;
+    }
+    long waitNs = Math.clamp(resentNs - progressNs, SUSPECT_NS, site.patienceNs);
+    return Math.max(resentNs, progressNs) + waitNs;
+  }
+
+  @Override
+  public @Nullable Finding looked(HostKeeper.Look look, Asked asked) {
+    if (foundNs != Long.MAX_VALUE || asked.timeNs() < lookNs()) {
+      return finding;
+    }
+    Sent oldest = open.element();
+    if (!look.hasQueue() && !port.isFull()) {
+      goBack();
+    }
+    if (asked.timeNs() - progressNs < SILENT_PATIENCES * site.patienceNs) {
+      return null;
+    }
+    String step = Request.of(oldest.offset(), oldest.entry()).describe();
+    return new Finding(
+        Finding.Kind.SILENT,
+        look.hasQueue()
+            ? "does not come to rest, or was stopped, at " + step
+            : "does not come to rest, or cannot be reached, at " + step);
+  }
+
+  @Override
+  public Proof.@Nullable Failure prove(HostKeeper.Look look, Asked asked) {
+    return failure;
+  }
+
+  // ---------------------------------------------------------------- its state
+
+  /** As {@link Ticker#dueNs}; the longest unless the server has had the whole log. */
+  long tickNs() {
+    LogEntry.Clock clock = log.clock();
+    if (clock == null || !isIdle() || next != log.end()) {
+      return Long.MAX_VALUE;
+    }
+    activeNs = activeNs == 0 ? clock.timeNs() : activeNs;
+    return Ticker.dueNs(clock.timeNs(), registers.get(TIMER), activeNs);
+  }
+
+  @Override
+  public Note.Voter voter() {
+    return new Note.Voter(index, (int) registers.get(EPOCH));
+  }
+
+  @Override
+  public long sent() {
+    return next;
+  }
+
+  @Override
+  public long read() {
+    return registers.get(READ_NUMBER);
+  }
+
+  @Override
+  public boolean isIdle() {
+    return read() >= registers.get(SENT_NUMBER) && foundNs == Long.MAX_VALUE;
+  }
+
+  @Override
+  public boolean hasCounted() {
+    return counts(registers.get(READ));
+  }
+
+  @Override
+  public boolean isInStep() {
+    return hasCounted()
+        && foundNs == Long.MAX_VALUE
+        && log.requests() - read() <= HostFeed.BEHIND_MAX;
+  }
+
+  @Override
+  public boolean isPortFull() {
+    return port.isFull();
+  }
+
+  @Override
+  public boolean mustGoOn() {
+    return isPortFull() || (open.isEmpty() && !isIdle());
+  }
+
+  @Override
+  public boolean isCutOff() {
+    return isPortFull() && site.nowNs() - progressNs >= site.patienceNs;
+  }
+
+  @Override
+  public long quietNs() {
+    return port.sentNs() + site.patienceNs;
+  }
+}
