@@ -64,6 +64,7 @@ public final class Attachment implements AutoCloseable {
     Wait.until("no leader has been elected", this::isLed);
     transferLeadershipTo(attached.fabric().group().leader());
     Wait.until("no leader has been elected after the hand-over", this::isLed);
+    Servers.awaitStarted(attached, options, processes);
     options.write(attached.runDirectory());
   }
 

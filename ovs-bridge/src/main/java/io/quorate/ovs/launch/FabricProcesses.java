@@ -100,6 +100,7 @@ public final class FabricProcesses implements SwitchProcesses {
     startServers();
     startNewSwitches();
     awaitLeaders();
+    Servers.awaitStarted(live, options, this);
     options.write(live.runDirectory());
   }
 

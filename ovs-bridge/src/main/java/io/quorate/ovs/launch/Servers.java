@@ -1,5 +1,9 @@
 package io.quorate.ovs.launch;
 
+import static java.util.stream.Collectors.joining;
+
+import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.HostStatus.State;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -14,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Starts the process that looks after the service hosts' servers. */
 final class Servers {
@@ -23,6 +28,8 @@ final class Servers {
 
   /** The process itself gives up on a server sooner. */
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  private static final Duration REST_TIMEOUT = Duration.ofMinutes(1);
 
   private Servers() {}
 
@@ -51,6 +58,44 @@ final class Servers {
     if (!live.isShared()) {
       RunUser.of(directory).ownSockets(List.of(socket));
     }
+  }
+
+  /**
+   * Under the log's clock a server runs only once its switch has started it. Returns when all have
+   * come to rest, and throws if one has ended.
+   */
+  static void awaitStarted(Deployment live, LaunchOptions options, SwitchProcesses switches) {
+    if (!options.hosts().isDeterministic() || options.hosts().ownServers()) {
+      return;
+    }
+    BooleanSupplier haveStarted =
+        () -> {
+          List<HostStatus> waiting = starting(switches);
+          for (HostStatus each : waiting) {
+            String ending = new ServerRequest.Check(each.name()).send(live.runDirectory());
+            if (!ending.isEmpty()) {
+              throw new TopologyException(ending);
+            }
+          }
+          return waiting.isEmpty();
+        };
+    if (!Wait.atMost(REST_TIMEOUT, haveStarted)) {
+      throw new TopologyException(
+          ("the server on %s has not bound its port and come to rest within %d s: it may wait in a"
+                  + " call that --deterministic does not cover (docs/run/deterministic.md); see its"
+                  + " log in the run directory")
+              .formatted(
+                  starting(switches).stream().map(HostStatus::name).collect(joining(", ")),
+                  REST_TIMEOUT.toSeconds()));
+    }
+  }
+
+  private static List<HostStatus> starting(SwitchProcesses switches) {
+    return switches.answering().values().stream()
+        .flatMap(each -> each.instances().stream())
+        .flatMap(each -> each.hosts().stream())
+        .filter(each -> each.state() != State.IN_STEP && each.state() != State.NOT_SERVED)
+        .toList();
   }
 
   private static String lastWords(Path directory) {

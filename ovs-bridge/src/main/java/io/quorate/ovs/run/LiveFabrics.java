@@ -15,6 +15,7 @@ import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.launch.UserFlowCheck;
 import io.quorate.ovs.machine.JoinedFabric;
+import io.quorate.ovs.server.ClockLibrary;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -202,7 +203,10 @@ public final class LiveFabrics {
       throw BadFile.whole(
           fabric.name(),
           "has no service hosts",
-          "leave out --request-id, --host-log, --save and --load");
+          "leave out --request-id, --host-log, --save, --load, --may-differ and --deterministic");
+    }
+    if (launch.server() != null && launch.hosts().isDeterministic()) {
+      var _ = ClockLibrary.find();
     }
     UserFlowCheck.requireSayable(fabric);
   }

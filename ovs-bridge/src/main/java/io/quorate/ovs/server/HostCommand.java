@@ -7,11 +7,10 @@ import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -22,36 +21,56 @@ import java.util.stream.Stream;
  */
 final class HostCommand implements Server {
 
-  private static final int LAST_WORDS_BYTES = 300;
-
   /** The mode 1777. */
   private static final int LIKE_TMP = 0b1_111_111_111;
 
+  /** The least exit value of a process that a signal has ended. */
+  private static final int SIGNALLED = 128;
+
+  private static final String PRELOAD = "LD_PRELOAD";
+
   private final Deployment live;
   private final Path namespace;
-  private final Path output;
-  private final long outputBefore;
+  private final ServerOutput output;
+  private final boolean isPreloaded;
   private final Process process;
 
-  /** Starts it, and appends what it prints to the host's file in {@code logs/}. */
+  /**
+   * Starts it, and appends what it prints to the host's file in {@code logs/}.
+   *
+   * @param variables for the shell, but not for the programs that lead to it
+   */
   HostCommand(Deployment live, ServicePort on, String command, Map<String, String> variables) {
     this.live = live;
     this.namespace = live.hostNamespace(on.host().name());
-    this.output =
-        RunFile.LOGS.in(live.runDirectory()).resolve("server-" + on.host().name() + ".log");
-    this.outputBefore = output.toFile().length();
+    Path file = RunFile.LOGS.in(live.runDirectory()).resolve("server-" + on.host().name() + ".log");
+    this.output = ServerOutput.next(file);
+    this.isPreloaded = variables.containsKey(PRELOAD);
+    List<String> words =
+        new ArrayList<>(List.of("nsenter", "--net=" + namespace, "--", "setsid", "env"));
+    variables.forEach((name, value) -> words.add(name + "=" + value));
+    words.addAll(List.of("sh", "-c", command));
     ProcessBuilder builder =
-        new ProcessBuilder("nsenter", "--net=" + namespace, "--", "setsid", "sh", "-c", command)
+        new ProcessBuilder(words)
             .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(file.toFile()));
     builder.environment().putAll(on.environment());
     builder.environment().put("SERVER_DIR", folder(live, on).toString());
-    builder.environment().putAll(variables);
     try {
       this.process = builder.start();
     } catch (IOException e) {
       throw new TopologyException("cannot start sh: " + e.getMessage(), e);
     }
+  }
+
+  /** Starts the host's server, with an empty folder. */
+  static HostCommand server(Deployment live, ServicePort on, String command, HostOptions options) {
+    emptyFolder(live, on);
+    return new HostCommand(
+        live,
+        on,
+        command,
+        options.isDeterministic() ? Map.of(PRELOAD, ClockLibrary.find().toString()) : Map.of());
   }
 
   private static Path folder(Deployment live, ServicePort of) {
@@ -62,7 +81,7 @@ final class HostCommand implements Server {
   }
 
   /** Gives the host's next server an empty folder, in which it may write as any user. */
-  static void emptyFolder(Deployment live, ServicePort of) {
+  private static void emptyFolder(Deployment live, ServicePort of) {
     Path folder = folder(live, of);
     try {
       if (Files.exists(folder)) {
@@ -101,17 +120,13 @@ final class HostCommand implements Server {
 
   @Override
   public String lastWords() {
-    try (RandomAccessFile file = new RandomAccessFile(output.toFile(), "r")) {
-      byte[] end = new byte[Math.clamp(file.length() - outputBefore, 0, LAST_WORDS_BYTES)];
-      file.seek(file.length() - end.length);
-      file.readFully(end);
-      return new String(end, StandardCharsets.UTF_8)
-          .strip()
-          .lines()
-          .reduce("it printed nothing", (_, last) -> last.strip());
-    } catch (IOException unreadable) {
-      return output + " tells why";
-    }
+    return obstacle().isEmpty() ? output.lastWords() : obstacle();
+  }
+
+  @Override
+  public String obstacle() {
+    boolean hasGivenUp = !process.isAlive() && process.exitValue() < SIGNALLED;
+    return isPreloaded && hasGivenUp ? output.obstacle() : "";
   }
 
   @Override

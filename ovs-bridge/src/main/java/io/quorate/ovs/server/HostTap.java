@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
 
 /** Logs the datagrams for a user's server from a raw port on its host, on a thread of its own. */
 final class HostTap {
@@ -37,12 +38,14 @@ final class HostTap {
 
   private final ServicePort of;
   private final DatagramLog log;
+  private final @Nullable SteppedLog steps;
   private final RawPort frames;
   private final Reassembly fragments = new Reassembly();
   private final Queue<Runnable> whenDrained = new ConcurrentLinkedQueue<>();
   private long missed;
 
-  HostTap(Path namespace, ServicePort of, DatagramLog log) {
+  HostTap(Path namespace, ServicePort of, DatagramLog log, boolean getsSteps) {
+    this.steps = getsSteps ? new SteppedLog(log) : null;
     this.of = of;
     this.log = log;
     this.frames = NetworkNamespace.callIn(namespace, () -> open(of.host()));
@@ -78,6 +81,9 @@ final class HostTap {
     whenDrained.add(
         () -> {
           log.clear(loaded);
+          if (steps != null) {
+            steps.cleared(loaded);
+          }
           cleared.complete(null);
         });
     frames.wakeUp();
@@ -121,7 +127,12 @@ final class HostTap {
         && udp >= 0
         && Udp.destinationPort(frame, udp) == of.port()
         && Udp.isIntact(frame, ip, udp)) {
-      log.received(Ipv4.source(frame, ip), Udp.sourcePort(frame, udp), Udp.payload(frame, udp));
+      byte[] payload = Udp.payload(frame, udp);
+      if (steps == null) {
+        log.received(Ipv4.source(frame, ip), Udp.sourcePort(frame, udp), payload);
+      } else {
+        steps.received(payload);
+      }
     }
   }
 }

@@ -25,6 +25,9 @@ final class KeptServer {
   private boolean paused;
   private long sinceIpv6Ns;
 
+  /** Why a server has last ended by itself; empty if none has. */
+  private String ending = "";
+
   KeptServer(String host, PortSockets sockets, Supplier<Server> starter) {
     this.host = host;
     this.sockets = sockets;
@@ -40,8 +43,7 @@ final class KeptServer {
         "the server on " + host + " is not listening",
         () -> {
           if (!server.isAlive()) {
-            throw new TopologyException(
-                "the server on %s has ended: %s".formatted(host, server.lastWords()));
+            throw new TopologyException(ending());
           }
           if (sockets.isBound()) {
             return true;
@@ -59,16 +61,34 @@ final class KeptServer {
         });
   }
 
+  private String ending() {
+    return "the server on %s has ended: %s".formatted(host, server.lastWords());
+  }
+
+  /** Throws if this server or an earlier one has ended by itself. */
+  synchronized void requireSound() {
+    if (!server.isAlive() || !ending.isEmpty()) {
+      throw new TopologyException(ending.isEmpty() ? ending() : ending);
+    }
+  }
+
   synchronized void restart() {
     if (crashed) {
       throw new TopologyException(host + " has crashed");
     }
+    // Under the log's clock a server listens at once, so why it cannot run shows only afterwards.
+    boolean hasEnded = !server.isAlive();
+    String obstacle = hasEnded ? server.obstacle() : "";
+    ending = hasEnded ? ending() : ending;
     server.kill();
     Wait.until("another program holds the service port of " + host, () -> !sockets.isBound());
     server = starter.get();
     awaitListening();
     if (paused) {
       server.pause(true);
+    }
+    if (!obstacle.isEmpty()) {
+      throw new TopologyException(ending);
     }
   }
 

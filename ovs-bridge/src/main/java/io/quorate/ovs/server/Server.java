@@ -8,6 +8,11 @@ interface Server {
   /** Why it has ended, in one line. */
   String lastWords();
 
+  /** Why it cannot run under the log's clock; empty unless that is known. */
+  default String obstacle() {
+    return "";
+  }
+
   /** Stalls it, or lets it go on. */
   void pause(boolean paused);
 

@@ -24,6 +24,9 @@ public sealed interface ServerRequest {
   /** Brings the host's {@link DatagramLog} up to date on disk. */
   record Flush(String host) implements ServerRequest {}
 
+  /** Refused, with the cause, if a server of the host has ended by itself. */
+  record Check(String host) implements ServerRequest {}
+
   /** Injects a reboot. */
   record Reboot(String host) implements ServerRequest {}
 

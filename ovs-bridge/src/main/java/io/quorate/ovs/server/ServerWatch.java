@@ -35,6 +35,7 @@ final class ServerWatch {
   private final Path file;
   private final PortSockets sockets;
   private final KeptFiles keptFiles;
+  private final boolean countsHolders;
 
   /** The processes that hold a socket on the port, and since when. */
   private final Map<RunningProcess, Long> holders = new LinkedHashMap<>();
@@ -45,7 +46,9 @@ final class ServerWatch {
   private long searchedNs;
   private boolean hasFailed;
 
-  ServerWatch(Deployment live, ServicePort port) {
+  /** A server under the log's clock tells of its restarts itself, and its processes may end. */
+  ServerWatch(Deployment live, ServicePort port, boolean countsHolders) {
+    this.countsHolders = countsHolders;
     this.live = live;
     this.port = port;
     this.file = ServerFacts.file(live.runDirectory(), port);
@@ -84,6 +87,7 @@ final class ServerWatch {
     }
     List<RunningProcess> counted =
         holders.keySet().stream()
+            .filter(_ -> countsHolders)
             .filter(each -> holders.getOrDefault(each, nowNs) <= searchedNs - HOLDER_NS)
             .toList();
     publish(

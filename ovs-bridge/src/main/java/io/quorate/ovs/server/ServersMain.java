@@ -104,15 +104,14 @@ public final class ServersMain {
           };
       return new Served(port, keep(port, builtIn), log, () -> log.clear(true));
     }
-    HostTap tap = new HostTap(namespace, port, log);
-    ServerWatch watch = new ServerWatch(live, port);
+    HostTap tap = new HostTap(namespace, port, log, options.isDeterministic());
+    ServerWatch watch = new ServerWatch(live, port, !options.isDeterministic());
     watches.add(watch);
     Supplier<Server> external =
         () -> {
           tap.clear(false);
           watch.beforeStart();
-          HostCommand.emptyFolder(live, port);
-          return new HostCommand(live, port, String.valueOf(command), Map.of());
+          return HostCommand.server(live, port, String.valueOf(command), options);
         };
     return new Served(
         port, command == null ? null : keep(port, external), log, () -> tap.clear(true));
@@ -130,6 +129,7 @@ public final class ServersMain {
     switch (request) {
       case ServerRequest.Restart _ -> inTurn(request, () -> kept(host).restart());
       case ServerRequest.Flush _ -> host.log().flush();
+      case ServerRequest.Check _ -> kept(host).requireSound();
       case ServerRequest.Reboot _ -> kept(host).reboot();
       case ServerRequest.Faults(String _, boolean crashed, boolean paused) ->
           kept(host).setFaults(crashed, paused);

@@ -1,0 +1,67 @@
+package io.quorate.ovs.server;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** What one command has printed, which is a host's log from an offset on. */
+record ServerOutput(Path file, long from) {
+
+  private static final int READ_BYTES = 1 << 14;
+  private static final int LINE_CHARS_MAX = 300;
+
+  /** How the library for the log's clock begins a line about a static or a Go program. */
+  private static final String UNREACHED = "quorate: cannot reach ";
+
+  private static final String HELP = "docs/run/deterministic.md#what-it-does-not-cover";
+
+  /** Of a command that is about to start. */
+  static ServerOutput next(Path file) {
+    return new ServerOutput(file, file.toFile().length());
+  }
+
+  String lastWords() {
+    return lines().stream().reduce("it printed nothing", (_, last) -> last);
+  }
+
+  /**
+   * Why the library for the log's clock cannot run the server; empty if the output does not say.
+   */
+  String obstacle() {
+    List<String> lines = lines();
+    for (String line : lines.reversed()) {
+      if (line.startsWith(UNREACHED)) {
+        return "--deterministic %s; see %s".formatted(line.substring("quorate: ".length()), HELP);
+      }
+    }
+    // The library holds the service's port, so a bind that passes it by must fail.
+    return lines.stream()
+        .filter(each -> each.toLowerCase(Locale.ROOT).contains("already in use"))
+        .findFirst()
+        .map(
+            each ->
+                ("%s; --deterministic does not reach it, so it is static, makes its own system"
+                        + " calls or has lost LD_PRELOAD; see %s")
+                    .formatted(each, HELP))
+        .orElse("");
+  }
+
+  private List<String> lines() {
+    try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
+      byte[] end = new byte[Math.clamp(in.length() - from, 0, READ_BYTES)];
+      in.seek(in.length() - end.length);
+      in.readFully(end);
+      return new String(end, StandardCharsets.UTF_8)
+          .lines()
+          .map(String::strip)
+          .filter(each -> !each.isEmpty())
+          .map(each -> each.substring(Math.max(0, each.length() - LINE_CHARS_MAX)))
+          .toList();
+    } catch (IOException unreadable) {
+      return List.of(file + " tells why");
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.quorate.ovs.server;
+
+import io.quorate.fabric.hosts.Step;
+
+/**
+ * Logs the requests and ticks among the steps that reach a host, each once and in order, as its
+ * server takes them. Not thread-safe.
+ */
+final class SteppedLog {
+
+  private static final long NOT_STARTED = -1;
+
+  private final DatagramLog log;
+
+  /** The numbers of the latest start, and of the last step that was logged. */
+  private long started = NOT_STARTED;
+
+  private long last = NOT_STARTED;
+
+  SteppedLog(DatagramLog log) {
+    this.log = log;
+  }
+
+  void received(byte[] datagram) {
+    Step step = Step.decode(datagram);
+    if (step == null) {
+      return;
+    }
+    if (step.kind() == Step.Kind.START) {
+      started = step.number();
+      last = last == NOT_STARTED ? started : last;
+    } else if (last != NOT_STARTED && step.number() == last + 1) {
+      last++;
+      log.received(step.client(), step.clientPort(), step.payload());
+    }
+  }
+
+  /** The log has been emptied. A server is started before it is {@code loaded}. */
+  void cleared(boolean loaded) {
+    started = loaded ? started : NOT_STARTED;
+    last = started;
+  }
+}
