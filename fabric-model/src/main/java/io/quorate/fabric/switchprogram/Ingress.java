@@ -259,6 +259,9 @@ public final class Ingress {
 
   private Verdict ping(byte[] bytes, int ip) {
     int icmp = Icmp.at(bytes, ip);
+    if (wallNs != null && icmp >= 0 && Icmp.type(bytes, icmp) == Icmp.DESTINATION_UNREACHABLE) {
+      return drop(Reason.CLIENT_GONE); // Such a server may send to a socket long after its request.
+    }
     if (icmp < 0
         || !Icmp.checksumVerifies(bytes, ip, icmp)
         || Icmp.type(bytes, icmp) != Icmp.ECHO_REQUEST) {

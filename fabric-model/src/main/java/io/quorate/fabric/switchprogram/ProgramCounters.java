@@ -47,6 +47,7 @@ public final class ProgramCounters {
     DIGESTS_NOT_KEPT("times that the digests of answers had no room"),
     EARLY_REQUEST("client packets that were ordered before the first tick"),
     OPTION_DIFFERS("packets dropped because the switches differ in --deterministic"),
+    CLIENT_GONE("ICMP errors of clients, which no server gets"),
     REFUSED_TICK("ticks that were refused, and are proposed again"),
     LOST_REPORT("steps of service hosts of which reports were lost"),
     NO_RECIPIENT("datagrams of servers' timers for an address that is no client's"),
@@ -77,6 +78,7 @@ public final class ProgramCounters {
             WITHHELD_REPLY,
             DIFFERING_REPLIES,
             UNCHECKED_REPLY,
+            CLIENT_GONE,
             REFUSED_TICK,
             UNCOVERED_CALL,
             RETRY_ANSWERED ->

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.Payloads;
 import io.quorate.fabric.hosts.RequestPiece;
+import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.packet.BigEndian;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Icmp;
@@ -346,6 +347,46 @@ class IngressTest {
     assertThat(quote).isEqualTo(Arrays.copyOfRange(packet, IP, IP + 28));
   }
 
+  // ---------------------------------------------------------------- under the log's clock
+
+  @Test
+  void withAWallClockAPacketToAnyPortIsOrderedWithTheTimeBehindIt() {
+    wan.programs.useWallClock(() -> 0x0102030405060708L);
+    wan.programs.forget();
+    byte[] packet = wan.request("c1", 0, "x");
+    Udp.setDestinationPort(packet, Udp.at(packet), 53);
+
+    byte[] value = wrapped(ingress(Arrays.copyOf(packet, packet.length + 20))).bytes();
+
+    assertThat(value).hasSize(packet.length - IP + 8).endsWith(1, 2, 3, 4, 5, 6, 7, 8);
+    assertThat(Payloads.of(value)).containsExactly('x');
+  }
+
+  @Test
+  void withAWallClockARequestMustFitAStep() {
+    wan.programs.useWallClock(() -> 1);
+    String fits = "x".repeat(Step.PAYLOAD_BYTES_MAX);
+    assertDropped(wan.request("c1", 1, fits + "x"), Reason.PACKET_TOO_LONG);
+
+    ingress(wan.request("c1", 2, fits));
+
+    assertThat(orderedInPieces()).isEqualTo(fits);
+  }
+
+  @Test
+  void withAWallClockAClientsIcmpErrorIsNoDamagedPacket() {
+    wan.programs.useWallClock(() -> 1);
+
+    assertDropped(icmpError(), Reason.CLIENT_GONE);
+  }
+
+  private byte[] icmpError() {
+    byte[] error = Icmp.unreachable(wan.request("c1", 1, "x"), IP, Icmp.CODE_PORT, 0);
+    Ipv4.setSource(error, IP, wan.host("c1").ipv4());
+    Ipv4.setDestination(error, IP, wan.service().ipv4());
+    return error;
+  }
+
   // ---------------------------------------------------------------- ping
 
   private byte[] echoRequest() {
@@ -377,11 +418,7 @@ class IngressTest {
 
   @Test
   void anIcmpErrorIsNeverAnsweredWithAnother() {
-    byte[] error = Icmp.unreachable(wan.request("c1", 1, "x"), IP, Icmp.CODE_PORT, 0);
-    Ipv4.setSource(error, IP, wan.host("c1").ipv4());
-    Ipv4.setDestination(error, IP, wan.service().ipv4());
-
-    assertDropped(error, Reason.BAD_PACKET);
+    assertDropped(icmpError(), Reason.BAD_PACKET);
     assertThat(wan.emitted).isEmpty();
   }
 

@@ -162,7 +162,9 @@ final class KeptPart {
 
   private void start(LiveFabric live) throws IOException {
     FabricProcesses processes = startProcesses(live);
-    built = new Built(live, processes, new MachineSwitches(live, portsChanged));
+    MachineSwitches switches =
+        new MachineSwitches(live, options.launch(state.requestId()).hosts(), portsChanged);
+    built = new Built(live, processes, switches);
     logger.accept(
         "%s runs %s, with %s"
             .formatted(

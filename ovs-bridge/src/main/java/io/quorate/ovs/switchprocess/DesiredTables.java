@@ -17,6 +17,7 @@ import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.openflow.Scope;
 import io.quorate.ovs.openflow.SwitchFlow;
 import io.quorate.ovs.openflow.SwitchTables;
+import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.topology.AttachedFabric;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.paxos.wire.EtherType;
@@ -34,7 +35,7 @@ final class DesiredTables {
 
   private final Deployment live;
   private final Switch of;
-  private final boolean hasClients;
+  private final boolean makesRequests;
   private final FlowBook book;
   private final Detours detours;
   private final CurrentSamplers samplers;
@@ -42,13 +43,14 @@ final class DesiredTables {
   private @Nullable Computed last;
 
   /** Numbers all possible detours up front, so that tags agree across restarts and processes. */
-  DesiredTables(Deployment live, Switch of, FlowBook book, Detours detours) {
+  DesiredTables(Deployment live, HostOptions hosts, Switch of, FlowBook book, Detours detours) {
     this.live = live;
     this.of = of;
-    this.hasClients =
-        live.fabric().hosts().stream()
-            .anyMatch(
-                host -> host.role() == Host.Role.CLIENT && host.attachedTo().equals(of.name()));
+    this.makesRequests =
+        hosts.isDeterministic()
+            || live.fabric().hosts().stream()
+                .anyMatch(
+                    host -> host.role() == Host.Role.CLIENT && host.attachedTo().equals(of.name()));
     this.book = book;
     this.detours = detours;
     this.samplers = new CurrentSamplers(live, of, book);
@@ -153,12 +155,14 @@ final class DesiredTables {
             .toList());
   }
 
-  /** The packets of a leader's own clients come from its process, and must go there again. */
+  /**
+   * A leader's ticks and its own clients' packets come from its process, and must go there again.
+   */
   private Flow forOwnClients(Flow flow) {
     Match match = flow.match();
     boolean takesRequests =
         match.has(Field.ETH_TYPE) && match.value(Field.ETH_TYPE) == EtherType.CLIENT.code();
-    return guest == null && hasClients && takesRequests ? Detours.reentrant(flow) : flow;
+    return guest == null && makesRequests && takesRequests ? Detours.reentrant(flow) : flow;
   }
 
   /** Adds what only a real switch has: detours, samplers, and the marks of a shared switch. */

@@ -9,6 +9,7 @@ import io.quorate.ovs.openflow.Change;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.SwitchFlow;
+import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.topology.Deployment;
 import java.nio.file.Files;
 import java.util.List;
@@ -70,6 +71,7 @@ final class LiveFlows implements AutoCloseable {
   /** {@code linkChanged} receives a neighbour's name and the state of the link to it. */
   LiveFlows(
       Deployment live,
+      HostOptions hosts,
       Switch of,
       Detours detours,
       FlowCache cache,
@@ -88,13 +90,17 @@ final class LiveFlows implements AutoCloseable {
     this.thread =
         Executors.newSingleThreadScheduledExecutor(
             task -> Thread.ofPlatform().daemon().name("flows " + of.name()).unstarted(task));
-    this.own = new DesiredTables(live, of, book, detours);
+    this.own = new DesiredTables(live, hosts, of, book, detours);
     this.cache = cache;
     this.links =
         new LinkStates(live, of.name(), live::blockedLinks, this::switchReported, linkChanged);
     this.redirects =
         new Redirects(
-            live, book, links, (name, change) -> CacheLease.changeAsPeer(live, name, change));
+            live,
+            hosts,
+            book,
+            links,
+            (name, change) -> CacheLease.changeAsPeer(live, name, change));
     cache.follow(connection(), this::switchReported);
     var _ = thread.scheduleWithFixedDelay(this::poll, 0, PORTS_POLL_MS, TimeUnit.MILLISECONDS);
   }

@@ -1,6 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.plan.FlowBook;
+import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.topology.Deployment;
 import java.util.Set;
 
@@ -13,11 +14,12 @@ public final class MachineSwitches implements AutoCloseable {
   private final Redirects redirects;
 
   /** {@code changed} runs on a connection's thread when a port may have changed. */
-  public MachineSwitches(Deployment live, Runnable changed) {
+  public MachineSwitches(Deployment live, HostOptions hosts, Runnable changed) {
     this.links = new LinkStates(live, "", Set::of, changed, (_, _) -> {});
     this.redirects =
         new Redirects(
             live,
+            hosts,
             new FlowBook(live.fabric()).withoutOtherApps(),
             links,
             (name, change) -> CacheLease.change(live, name, change));

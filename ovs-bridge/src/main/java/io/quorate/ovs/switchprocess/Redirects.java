@@ -10,6 +10,7 @@ import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.Scope;
 import io.quorate.ovs.openflow.SwitchFlow;
 import io.quorate.ovs.openflow.SwitchTables;
+import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
@@ -34,6 +35,7 @@ final class Redirects {
   private static final Duration AGENT_TIMEOUT = Duration.ofMillis(500);
 
   private final Deployment live;
+  private final HostOptions hosts;
   private final FlowBook book;
   private final LinkStates links;
   private final BiConsumer<String, Runnable> withoutCache;
@@ -41,8 +43,13 @@ final class Redirects {
 
   /** {@code withoutCache} runs a change of the named switch, as {@link CacheLease} does. */
   Redirects(
-      Deployment live, FlowBook book, LinkStates links, BiConsumer<String, Runnable> withoutCache) {
+      Deployment live,
+      HostOptions hosts,
+      FlowBook book,
+      LinkStates links,
+      BiConsumer<String, Runnable> withoutCache) {
     this.live = live;
+    this.hosts = hosts;
     this.book = book;
     this.links = links;
     this.withoutCache = withoutCache;
@@ -70,7 +77,8 @@ final class Redirects {
 
   private DesiredTables tables(String switchName) {
     return tables.computeIfAbsent(
-        switchName, name -> new DesiredTables(live, live.switchNamed(name), book, new Detours()));
+        switchName,
+        name -> new DesiredTables(live, hosts, live.switchNamed(name), book, new Detours()));
   }
 
   /** No frame meets a claim, so the switch's cache stays open while only that is renewed. */

@@ -102,6 +102,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     this.flows =
         new LiveFlows(
             live,
+            options.hosts(),
             of,
             detours,
             cache,

@@ -70,7 +70,9 @@ final class StepProof {
   Proof.@Nullable Failure check(StepVotes.Outcome outcome) {
     Request step = outcome.request();
     ReplyDigest agreed = step.number() <= last ? digests.of(step.number()) : ReplyDigest.NONE;
-    if (!agreed.isBinding() || isWaived || site.mayDiffer(step)) {
+    // Hosts have sent different numbers of datagrams, and no edge has said which were right.
+    boolean isOpen = agreed.source() == ReplyDigest.Source.HOST && agreed.isLate();
+    if (!agreed.isBinding() || isOpen || isWaived || site.mayDiffer(step)) {
       return null;
     }
     if (!outcome.isWhole()) {
