@@ -169,12 +169,12 @@ local function ballot_text(tvb, at)
   return string.format("%d.%d", tvb(at, 4):uint(), tvb(at + 4, 2):uint())
 end
 
--- True where the value is a whole IPv4 packet, as an ordered client packet is.
+-- True where the value is a whole IPv4 packet, as an ordered client packet is. A time may follow it.
 local function is_ipv4(tvb, at, bytes)
   return bytes >= 20
     and bit.rshift(tvb(at, 1):uint(), 4) == 4
     and bit.band(tvb(at, 1):uint(), 15) >= 5
-    and tvb(at + 2, 2):uint() == bytes
+    and (tvb(at + 2, 2):uint() == bytes or tvb(at + 2, 2):uint() == bytes - 8)
 end
 
 -- Hands the packet to Wireshark's own IP dissector, and takes the columns back afterwards.
