@@ -7,7 +7,7 @@ import java.util.Arrays;
 final class HostRegisters {
 
   enum Field {
-    /** A {@code HostSupervisor.Phase}. */
+    /** A {@code Standing.Phase}. */
     PHASE,
     /** Counts the times that the host's state was found wrong. */
     EPOCH,

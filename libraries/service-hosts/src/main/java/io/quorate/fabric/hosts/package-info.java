@@ -8,6 +8,9 @@
  * against the {@code ReplyDigests}. The replies travel as votes to the client's edge switch, where
  * {@code ReplyVotes} passes on what a majority has sent.
  *
+ * <p>Servers under the log's clock have a {@code StepFeed} instead. It sends each entry as a {@code
+ * Step}, and {@code StepVotes} makes votes of their reports; the {@code Ticker} moves the clock.
+ *
  * <p>These classes do no I/O: a driver gives them the time, files and a look at the hosts.
  *
  * <p>Internal: may change in any version.

@@ -1,0 +1,75 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.HostKeeper.Look;
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
+
+/** One host's calls to the {@link HostKeeper}, one at a time, and the pause after a failed one. */
+final class KeeperCalls {
+
+  final Backoff backoff;
+  private final Site site;
+  private final Host host;
+  private final Runnable wake;
+
+  /** The keeper's answers, which wait for {@link #runAnswers}. */
+  private final ArrayDeque<Runnable> answers = new ArrayDeque<>();
+
+  private boolean isBusy;
+  private String lastFailure = "";
+
+  /** {@code wake} is called when the keeper has answered. */
+  KeeperCalls(Site site, Host host, Runnable wake) {
+    this.site = site;
+    this.host = host;
+    this.wake = wake;
+    this.backoff = new Backoff(site);
+  }
+
+  /** True from a call until its answer has been handled. */
+  boolean isBusy() {
+    return isBusy;
+  }
+
+  void runAnswers() {
+    for (Runnable answer = answers.poll(); answer != null; answer = answers.poll()) {
+      isBusy = false;
+      answer.run();
+    }
+  }
+
+  /** The callback for a call that is being made. */
+  <T> Consumer<T> answer(Consumer<T> handler) {
+    isBusy = true;
+    return result -> {
+      answers.add(() -> handler.accept(result));
+      wake.run();
+    };
+  }
+
+  void look(Consumer<Look> handler) {
+    site.setup.keeper().look(host, answer(handler));
+  }
+
+  /** Goes on if there was no failure. Otherwise says that the host cannot be {@code done}. */
+  void after(String done, String failure, Runnable next) {
+    if (failure.isEmpty()) {
+      next.run();
+      return;
+    }
+    backoff.extend();
+    if (!failure.equals(lastFailure)) {
+      lastFailure = failure;
+      site.note(
+          HostEvent.Kind.NEEDS_HELP,
+          host.name(),
+          host.name() + " cannot be " + done + ": " + failure);
+    }
+  }
+
+  /** The next failure is reported even if it is the same as the last. */
+  void forgetFailure() {
+    lastFailure = "";
+  }
+}

@@ -1,0 +1,172 @@
+package io.quorate.fabric.hosts;
+
+import static io.quorate.fabric.hosts.HostRegisters.Field.SOCKET;
+
+import io.quorate.base.text.Printable;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.HostEvent.Kind;
+import io.quorate.fabric.hosts.HostKeeper.Look;
+import io.quorate.fabric.hosts.Standing.Phase;
+
+/** Gets one host an empty server, and loads that, until it can be fed. */
+final class Replacement {
+
+  /** A server that has ended gets this long to be restarted by its own service manager. */
+  private static final long RESTART_NS = 1_000 * Site.MS;
+
+  /** A new server has read its files by then. */
+  private static final long WATCH_FILES_NS = 10_000 * Site.MS;
+
+  /** The longest that a server may take to listen. */
+  private static final long LISTEN_NS = 30_000 * Site.MS;
+
+  private final Site site;
+  private final Standing standing;
+  private final Host host;
+  private final Feed feed;
+  private final HostRegisters registers;
+  private final HostKeeper keeper;
+  private final KeeperCalls calls;
+  private final SavedStates states;
+  private boolean isLoading;
+  private long readyNs = Long.MIN_VALUE;
+
+  /** Until then a file that the new server has read keeps the host out. */
+  private long watchesFilesNs = Long.MIN_VALUE;
+
+  Replacement(Site site, Standing standing, KeeperCalls calls, SavedStates states) {
+    this.site = site;
+    this.standing = standing;
+    this.host = standing.host;
+    this.feed = standing.feed;
+    this.registers = standing.registers;
+    this.keeper = site.setup.keeper();
+    this.calls = calls;
+    this.states = states;
+  }
+
+  boolean isLoading() {
+    return isLoading;
+  }
+
+  /** A new server that is fed again gets nothing before this time. */
+  long readyNs() {
+    return readyNs;
+  }
+
+  /**
+   * Waits for a new server that has had no request, and starts one where that is possible.
+   *
+   * @param seen the look before this one, which was asked for at {@code seenNs}
+   */
+  void replace(Look look, Look seen, long seenNs) {
+    long nowNs = site.nowNs();
+    if (look.isRemnant()) {
+      registers.set(SOCKET, look.socket());
+    } else if (look.socket() != 0 && look.socket() != registers.get(SOCKET)) {
+      boolean isUnread = look.received() == seen.received() && !look.hasQueue();
+      boolean wasQuiet = seenNs >= feed.quietNs();
+      if (!wasQuiet && isUnread && nowNs < feed.quietNs()) {
+        return;
+      }
+      // A socket may outlive its server, and the next one then reads what waits in it.
+      // One that takes steps says itself whether it has had any.
+      if (site.isStepped || isUnread || (wasQuiet && !seen.hasQueue() && !look.hasQueue())) {
+        standing.enter(Phase.EMPTY);
+        return;
+      }
+      registers.set(SOCKET, look.socket());
+    }
+    if (look.socket() == 0 ? nowNs - standing.phaseNs() >= RESTART_NS : states.origin() != null) {
+      restart();
+    }
+  }
+
+  private void restart() {
+    if (keeper.canRestart() && calls.backoff.isOver() && site.nowNs() >= feed.quietNs()) {
+      keeper.restart(
+          host,
+          calls.answer(
+              failure -> calls.after("restarted", failure, () -> standing.enter(Phase.EMPTY))));
+    }
+  }
+
+  /** Takes a look at a host whose server, if it has one, is empty. */
+  void start(Look look) {
+    SavedStates.State origin = states.origin();
+    if (look.socket() == 0 && site.nowNs() - standing.phaseNs() >= LISTEN_NS) {
+      restart();
+    }
+    if (look.socket() == 0 || origin == null) {
+      return;
+    }
+    if (look.socket() != registers.get(SOCKET) && site.isStepped) {
+      feed.forget(); // Another server may have answered the start.
+    }
+    registers.set(SOCKET, look.socket());
+    switch (feed.prepare(origin, look)) {
+      case READY -> load(origin, look);
+      case STARTING -> {}
+      case NOT_EMPTY -> standing.spoil(Kind.MISSED, "has a server that was started before");
+    }
+  }
+
+  private void load(SavedStates.State origin, Look look) {
+    if (origin.offset() == 0) {
+      begin(origin, look);
+      return;
+    }
+    standing.enter(Phase.WRONG); // Until the load has succeeded.
+    isLoading = true;
+    keeper.load(host, origin.file(), calls.answer(failure -> loaded(origin, failure)));
+  }
+
+  private void loaded(SavedStates.State origin, String failure) {
+    // Until the next look the status must not ask the user for a restart, which that look might
+    // miss.
+    isLoading = failure.isEmpty();
+    calls.after("loaded", failure, () -> calls.look(look -> beginIfUnchanged(origin, look)));
+  }
+
+  /** A server that has restarted since the load began would be empty. */
+  private void beginIfUnchanged(SavedStates.State origin, Look look) {
+    isLoading = false;
+    if (look.socket() == registers.get(SOCKET)) {
+      begin(origin, look);
+    } else if (look.socket() != 0) {
+      registers.set(SOCKET, look.socket());
+      calls.after("loaded", "its server restarted meanwhile", () -> {});
+    }
+  }
+
+  private void begin(SavedStates.State origin, Look look) {
+    if (feed.begin(origin, look)) {
+      readyNs = site.nowNs() + standing.disagreements.startNs();
+      watchesFilesNs = readyNs + WATCH_FILES_NS;
+      if (feed.voter().isOriginal()) {
+        standing.nextEpoch();
+      }
+    }
+    standing.enter(Phase.FED);
+  }
+
+  /** Keeps the host out, and returns true, if its new server has read the files of the former. */
+  boolean findsKeptFile(Look look, long askedNs) {
+    if (look.keptFile().isEmpty() || askedNs >= watchesFilesNs) {
+      return false;
+    }
+    standing.disagreements.refeedFails();
+    standing.leave(
+        Kind.UNPROVEN,
+        "has not started empty: its server has read %s, which the one before it wrote"
+            .formatted(Printable.line(look.keptFile())),
+        () ->
+            standing.keep(
+                "its server must keep its files in $SERVER_DIR, or delete them when it starts"));
+    return true;
+  }
+
+  void allowKeptFiles() {
+    watchesFilesNs = Long.MIN_VALUE;
+  }
+}
