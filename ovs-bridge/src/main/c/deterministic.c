@@ -83,7 +83,7 @@ typedef int64_t ns;
 #define NEVER INT64_MAX
 
 enum { THREADS_MAX = 1024, PROCESSES_MAX = 256, TIMERS_MAX = 256, POLLED_MAX = 4096, FILES_MAX = 4096 };
-enum { DATAGRAM_MAX = 65507, REPORTS_MAX = 8192 };
+enum { DATAGRAM_MAX = 65507, REPORTS_MAX = 8192, SPINS_MAX = 64 };
 
 /* The library's descriptors, which the server cannot close. */
 enum { STEPS_FD = 1020, RAW_FD, LOCKS_FD, BELL_FD };
@@ -208,7 +208,7 @@ static pthread_key_t farewell;
 
 LOCAL struct thread *me; /* null in a thread that the library has not started */
 LOCAL bool is_waiting;   /* true also in a signal's handler that interrupts the wait */
-LOCAL unsigned idle_waits, clock_reads;
+LOCAL unsigned idle_waits, clock_reads, hasty_reads; /* in a row: signs that the thread spins */
 
 static void load(void);
 
@@ -304,10 +304,10 @@ static void quarter_round(uint32_t *x, int a, int b, int c, int d) {
   }
 }
 
-/* ChaCha20 with a key of 128 bits, which is the seed. */
+/* ChaCha20 (RFC 8439), whose key is the seed twice. */
 static void next_block(void) {
   uint32_t in[16], x[16];
-  memcpy(in, "expand 16-byte k", 16);
+  memcpy(in, "expand 32-byte k", 16);
   memcpy(in + 4, server->given.step.seed, 16);
   memcpy(in + 8, server->given.step.seed, 16);
   in[12] = server->blocks++;
@@ -340,7 +340,7 @@ static void draw(void *to, size_t count) {
   }
   while (count-- > 0) {
     if (!server->random_left) next_block();
-    *bytes++ = server->random[--server->random_left];
+    *bytes++ = server->random[sizeof server->random - server->random_left--];
   }
 }
 
@@ -666,8 +666,8 @@ static enum ending await(struct wait wait) {
   int error = errno;
   /* A thread that polls until the clock moves would keep the server from coming to rest. */
   idle_waits = wait.until <= server->given.now ? idle_waits + 1 : 0;
-  wait.until = idle_waits > 64 ? after(MS) : wait.until;
-  clock_reads = 0;
+  wait.until = idle_waits > SPINS_MAX ? after(MS) : wait.until;
+  clock_reads = hasty_reads = 0;
   is_waiting = true;
   me->wait = wait;
   me->can_run = false;
@@ -1315,7 +1315,15 @@ static bool restarts_after_signal(void) {
 
 /* Lets the others run for as long as a read would block; false if that read must fail. */
 static bool await_input(int fd, int flags) {
-  if (!has_turn() || flags & (MSG_DONTWAIT | MSG_ERRQUEUE) || fcntl(fd, F_GETFL) & O_NONBLOCK) return true;
+  if (!has_turn()) return true;
+  if (flags & (MSG_DONTWAIT | MSG_ERRQUEUE) || fcntl(fd, F_GETFL) & O_NONBLOCK) {
+    /* A thread that reads in a loop, and never waits, would keep the server from coming to rest. */
+    if (++hasty_reads > SPINS_MAX && !is_readable(fd, 0)) {
+      await_fds(&(struct pollfd){fd, POLLIN, 0}, 1, after(MS), NULL);
+      hasty_reads = SPINS_MAX;
+    }
+    return true;
+  }
   if (is_readable(fd, 0)) return true;
   struct timeval limit = {0};
   int error = errno;
@@ -1365,14 +1373,26 @@ OVERRIDE(ssize_t, recvfrom, int fd, void *bytes, size_t count, int flags, struct
 
 OVERRIDE(ssize_t, recv, int fd, void *bytes, size_t count, int flags) { return own_recvfrom(fd, bytes, count, flags, NULL, NULL); }
 
-/* Puts the log's time in the place of the kernel's time of arrival. */
+/* The server sees the service's address, from which steps come, in the place of its host's. */
+static void swap_address(void *place, bool shows_service) {
+  const uint32_t both[] = {server->given.step.host, server->given.sender.sin_addr.s_addr};
+  if (memcmp(place, &both[!shows_service], 4) == 0) memcpy(place, &both[shows_service], 4);
+}
+
+/* Gives a datagram the same time of arrival and the same destination on every host. */
 static void restamp(struct msghdr *message) {
   struct timespec fine = timespec_of(server->given.now);
   struct timeval coarse = timeval_of(server->given.now);
   for (struct cmsghdr *each = CMSG_FIRSTHDR(message); each; each = CMSG_NXTHDR(message, each)) {
-    if (each->cmsg_level != SOL_SOCKET || each->cmsg_len < CMSG_LEN(sizeof fine)) continue;
-    if (each->cmsg_type == SCM_TIMESTAMP) memcpy(CMSG_DATA(each), &coarse, sizeof coarse);
-    if (each->cmsg_type == SCM_TIMESTAMPNS) memcpy(CMSG_DATA(each), &fine, sizeof fine);
+#define IS(level, type, value) (each->cmsg_level == level && each->cmsg_type == type && each->cmsg_len == CMSG_LEN(sizeof(value)))
+    void *value = CMSG_DATA(each);
+    if (IS(SOL_SOCKET, SCM_TIMESTAMP, coarse)) memcpy(value, &coarse, sizeof coarse);
+    if (IS(SOL_SOCKET, SCM_TIMESTAMPNS, fine)) memcpy(value, &fine, sizeof fine);
+    if (IS(IPPROTO_IPV6, IPV6_PKTINFO, struct in6_pktinfo)) swap_address(&((struct in6_pktinfo *)value)->ipi6_addr.s6_addr32[3], true);
+    if (IS(IPPROTO_IP, IP_PKTINFO, struct in_pktinfo)) {
+      swap_address(&((struct in_pktinfo *)value)->ipi_addr, true);
+      swap_address(&((struct in_pktinfo *)value)->ipi_spec_dst, true);
+    }
   }
 }
 
@@ -1448,12 +1468,17 @@ static uint32_t ipv4_of(const union address *address) {
   return IN6_IS_ADDR_V4MAPPED(six) || IN6_IS_ADDR_UNSPECIFIED(six) ? six->s6_addr32[3] : htonl(INADDR_LOOPBACK);
 }
 
+static void *ipv4_place(union address *address) {
+  return address->any.sa_family == AF_INET ? (void *)&address->four.sin_addr : &address->six.sin6_addr.s6_addr32[3];
+}
+
 static bool is_loopback(uint32_t address) { return ntohl(address) >> 24 == IN_LOOPBACKNET; }
 
 OVERRIDE(int, bind, int fd, const struct sockaddr *wanted, socklen_t length) {
   union address address;
   if (wanted && length >= sizeof *wanted && wanted->sa_family == AF_PACKET) NOT_COVERED("a packet socket");
   if (!copy_address(&address, wanted, length) || !is_udp(fd)) return REAL(bind)(fd, wanted, length);
+  swap_address(ipv4_place(&address), false);
   uint16_t port = address.four.sin_port;
   int result, tries = port ? 1 : 100;
   do {
@@ -1470,8 +1495,10 @@ OVERRIDE(int, getsockname, int fd, struct sockaddr *own, socklen_t *length) {
   socklen_t room = *length;
   union address address;
   int result = REAL(getsockname)(fd, own, length);
-  if (result == 0 && copy_address(&address, own, MIN(room, *length)) && address.four.sin_port == aside_port && is_udp(fd)) {
-    ((struct sockaddr_in *)own)->sin_port = service_port;
+  if (result == 0 && *length <= room && copy_address(&address, own, *length) && is_udp(fd)) {
+    address.four.sin_port = address.four.sin_port == aside_port ? service_port : address.four.sin_port;
+    swap_address(ipv4_place(&address), true);
+    memcpy(own, &address, *length);
   }
   return result;
 }
