@@ -1,0 +1,161 @@
+package io.quorate.ovs.server;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fixture.Patience;
+import io.quorate.fixture.Programs;
+import io.quorate.ovs.port.NetworkNamespace;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+
+/** A command under the preloaded library, in a network of its own. The test plays its switch. */
+final class PreloadedServer implements AutoCloseable {
+
+  static final int PORT = 7000;
+  static final long START_NS = 2_000_000_000_000_000_000L;
+  private static final int HOST = 0x0a000002;
+  private static final int CLIENT = 0x0a000001;
+
+  final Process process;
+  private final DatagramSocket socket;
+  private final Step.Seed seed;
+  private long number;
+
+  PreloadedServer(String command, long seed, Path output) throws IOException {
+    this.seed = new Step.Seed(seed, 0);
+    String script =
+        "ip link set lo up; ip address add 10.0.0.2/8 dev lo; echo; exec >&2;"
+            + " LD_PRELOAD=$1 SERVICE_PORT=$2 exec sh -c \"$3\"";
+    String library = ClockLibrary.find().toString();
+    process =
+        Programs.builder(
+                List.of("unshare", "--net", "sh", "-c", script, "sh", library, "" + PORT, command))
+            .redirectError(ProcessBuilder.Redirect.appendTo(output.toFile()))
+            .start();
+    Path namespace = Path.of("/proc/" + process.pid() + "/ns/net");
+    var _ = process.getInputStream().read();
+    socket = NetworkNamespace.callIn(namespace, PreloadedServer::open);
+  }
+
+  private static DatagramSocket open() {
+    try {
+      DatagramSocket socket = new DatagramSocket();
+      socket.setSoTimeout(20);
+      return socket;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  PreloadedServer start() throws IOException {
+    var _ = take(Step.without(Step.Kind.START, HOST, 0, START_NS, seed));
+    return this;
+  }
+
+  List<StepReport> tick(long afterNs) throws IOException {
+    return take(Step.without(Step.Kind.TICK, HOST, ++number, START_NS + afterNs, seed));
+  }
+
+  List<StepReport> request(String text, int port) throws IOException {
+    return take(request(++number, seed, text, port));
+  }
+
+  static Step request(long number, Step.Seed seed, String text, int port) {
+    return new Step(
+        Step.Kind.REQUEST,
+        HOST,
+        number,
+        START_NS,
+        seed,
+        CLIENT,
+        4000,
+        port,
+        text.getBytes(US_ASCII));
+  }
+
+  /** The reply, for which the clock may move by up to a day. */
+  String ask(String verb) throws IOException {
+    List<StepReport> reports = new ArrayList<>(request(verb, PORT));
+    reports.addAll(tick(86_400_000_000_000L));
+    return text(reports);
+  }
+
+  static String text(List<StepReport> reports) {
+    return String.join(
+        "|",
+        reports.stream()
+            .map(StepReport::datagram)
+            .filter(Objects::nonNull)
+            .map(each -> new String(each.payload(), US_ASCII))
+            .toList());
+  }
+
+  private List<StepReport> take(Step step) throws IOException {
+    List<StepReport> reports = new ArrayList<>();
+    for (StepReport report = exchange(step); ; report = receive()) {
+      if (report != null && report.number() == step.number() && report.index() == reports.size()) {
+        reports.add(report);
+        if (report.state() == StepReport.State.AT_REST) {
+          return reports;
+        }
+      } else if (!process.isAlive()) {
+        throw new IOException("the server has ended");
+      }
+    }
+  }
+
+  /** Sends a step until some report comes. */
+  StepReport exchange(Step step) throws IOException {
+    byte[] bytes = step.encode();
+    while (receive(1) != null) {
+      // Repeated steps have had repeated reports.
+    }
+    long beganNs = System.nanoTime();
+    while (process.isAlive() && System.nanoTime() - beganNs < Patience.LIMIT.toNanos()) {
+      socket.send(new DatagramPacket(bytes, bytes.length, InetAddress.ofLiteral("10.0.0.2"), PORT));
+      StepReport report =
+          receive(step.kind() == Step.Kind.START || number == 0 ? 20 : Patience.LIMIT_MS);
+      if (report != null) {
+        return report;
+      }
+    }
+    throw new IOException("the server does not report");
+  }
+
+  private StepReport receive() throws IOException {
+    StepReport report = receive(Patience.LIMIT_MS);
+    if (report == null) {
+      throw new IOException("the server does not come to rest");
+    }
+    return report;
+  }
+
+  private StepReport receive(int ms) throws IOException {
+    DatagramPacket packet = new DatagramPacket(new byte[9_999], 9_999);
+    try {
+      socket.setSoTimeout(ms);
+      socket.receive(packet);
+      return StepReport.decode(Arrays.copyOf(packet.getData(), packet.getLength()));
+    } catch (SocketTimeoutException none) {
+      return null;
+    }
+  }
+
+  @Override
+  public void close() {
+    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    process.destroyForcibly().onExit().join();
+    socket.close();
+  }
+}
