@@ -4,8 +4,10 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.packet.Ethernet;
+import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.Addressing;
+import io.quorate.fabric.server.MemcachedFrame;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Value;
@@ -15,7 +17,9 @@ import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.EtherType;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** How a {@link LoadGenerator} puts requests into frames, and finds the answers in frames. */
@@ -140,6 +144,54 @@ interface ClientCodec {
       long session = Long.parseUnsignedLong(words[0], 16);
       return words[2].startsWith("ok")
           ? new Message.Reply(Value.of(session, Long.parseLong(words[1]), new byte[0]))
+          : null;
+    }
+  }
+
+  /** memcached's {@code set}, whose reply names its request only by 16 bits. Not thread-safe. */
+  final class Memcached implements ClientCodec {
+
+    private final Service service;
+
+    /** Each client's latest request, by its address and port. */
+    private final Map<Long, Value> latest = new HashMap<>();
+
+    Memcached(Service service) {
+      this.service = service;
+    }
+
+    private static long socket(int address, int port) {
+      return (long) address << Integer.SIZE | port;
+    }
+
+    @Override
+    public List<Integer> types() {
+      return List.of(Ethernet.TYPE_IPV4);
+    }
+
+    @Override
+    public byte[] request(Host from, Value command) {
+      int port = portOf(command.session());
+      latest.put(socket(from.ipv4(), port), command);
+      String[] put = new String(command.bytes(), StandardCharsets.ISO_8859_1).split(" ", 3);
+      String set = "set " + put[1] + " 0 3600 " + put[2].length() + "\r\n" + put[2] + "\r\n";
+      byte[] payload = new MemcachedFrame((char) command.sequence(), set).bytes();
+      return Udp.frame(
+          service.mac(), from.mac(), from.ipv4(), service.ipv4(), port, service.udpPort(), payload);
+    }
+
+    @Override
+    public @Nullable Message answer(byte[] frame) {
+      int at = Udp.at(frame);
+      MemcachedFrame reply = at < 0 ? null : MemcachedFrame.read(Udp.payload(frame, at));
+      if (reply == null || !reply.text().startsWith("STORED")) {
+        return null;
+      }
+      Value asked =
+          latest.get(
+              socket(Ipv4.destination(frame, Ipv4.at(frame)), Udp.destinationPort(frame, at)));
+      return asked != null && (char) asked.sequence() == reply.id()
+          ? new Message.Reply(asked)
           : null;
     }
   }

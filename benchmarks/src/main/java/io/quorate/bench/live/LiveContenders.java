@@ -2,6 +2,7 @@ package io.quorate.bench.live;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
+import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.topology.UpOptions;
 import io.quorate.ovs.topology.Wait;
@@ -103,7 +104,7 @@ final class LiveContenders implements AutoCloseable {
   private final Path folder;
   private final Map<Setup, Entrant> today = new EnumMap<>(Setup.class);
   private final Map<Setup, Entrant> withoutFastPath = new EnumMap<>(Setup.class);
-  private final Map<String, Entrant> released = new HashMap<>();
+  private final Map<String, Entrant> byTitle = new HashMap<>();
   private final Map<EndHosts, Entrant> onHosts = new EnumMap<>(EndHosts.class);
   private final List<Entrant> all = new ArrayList<>();
 
@@ -135,6 +136,21 @@ final class LiveContenders implements AutoCloseable {
         });
   }
 
+  /** Three hosts with memcached, which has one worker thread either way. */
+  Entrant memcached(boolean isDeterministic) {
+    return byTitle.computeIfAbsent(
+        "memcached on three hosts" + (isDeterministic ? ", --deterministic" : ""),
+        title -> {
+          Path file = write(text(Setup.THREE_HOSTS));
+          Testbed testbed = Testbed.make(file, disk, false, UpOptions.defaults());
+          testbed.startWith(
+              "exec memcached -u nobody -U $SERVICE_PORT -p 0 -t 1",
+              isDeterministic ? HostOptions.DEFAULT.underTheLogsClock() : HostOptions.DEFAULT);
+          ClientCodec codec = new ClientCodec.Memcached(testbed.live.fabric().service());
+          return enter(title, testbed, codec, warmUpMs(Setup.THREE_HOSTS));
+        });
+  }
+
   Entrant released(Setup setup, String commit) {
     return started(setup, commit, () -> new ReleasedCommand(checkout, commit));
   }
@@ -147,7 +163,7 @@ final class LiveContenders implements AutoCloseable {
   }
 
   private Entrant started(Setup setup, String name, Supplier<ReleasedCommand> command) {
-    return released.computeIfAbsent(
+    return byTitle.computeIfAbsent(
         setup.title + ", " + name,
         title -> {
           Testbed testbed = Testbed.of(command.get(), write(text(setup)), disk);

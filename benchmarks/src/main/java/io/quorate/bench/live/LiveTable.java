@@ -64,6 +64,7 @@ public final class LiveTable {
     rows.put("volatile", () -> latency(Setup.VOLATILE, RELEASE, "0.15"));
     rows.put("packets", this::packets);
     rows.put("proofs", this::proofs);
+    rows.put("memcached", this::memcached);
     rows.put("durable", this::durable);
     rows.put("rate", this::rate);
     rows.put("hosts", this::hosts);
@@ -166,6 +167,19 @@ public final class LiveTable {
         "%s, %d clients, commits/s ÷ %s (aim ≥ 0.9)"
             .formatted(Setup.THREE_HOSTS.title, CLIENTS, release),
         read(today, CLIENTS).perSecond() / read(before, CLIENTS).perSecond());
+  }
+
+  /** What the log's clock costs. */
+  private void memcached() {
+    Entrant with = contenders.memcached(true);
+    Entrant without = contenders.memcached(false);
+    ratios.add(
+        "memcached, one client, p50 with --deterministic ÷ without (aim ≤ 1.25)",
+        read(with, 1).p50Us() / read(without, 1).p50Us());
+    ratios.add(
+        "memcached, %d clients, commits/s with --deterministic ÷ without (aim ≥ 0.7)"
+            .formatted(CLIENTS),
+        read(with, CLIENTS).perSecond() / read(without, CLIENTS).perSecond());
   }
 
   private void rate() {

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Processor time of a fabric's processes, as the kernel counts it: in hundredths of a second. */
 final class ProcessCpuTime {
@@ -20,14 +21,19 @@ final class ProcessCpuTime {
   private ProcessCpuTime() {}
 
   /**
-   * Nanoseconds since each process began, all its threads together. A shared process counts once.
+   * Nanoseconds since each process began, with its threads and children. A shared process counts
+   * once.
    */
   static Map<String, Long> by(LiveFabric live) {
     Map<String, Long> cpuBefore = new LinkedHashMap<>();
     Set<Long> seen = new HashSet<>();
     for (RunningProcess each : live.processes()) {
       if (seen.add(each.pid())) {
-        cpuBefore.put(each.name(), ns(each.pid()));
+        Stream<Long> started =
+            ProcessHandle.of(each.pid()).stream()
+                .flatMap(ProcessHandle::descendants)
+                .map(ProcessHandle::pid);
+        cpuBefore.put(each.name(), ns(each.pid()) + started.mapToLong(ProcessCpuTime::ns).sum());
       }
     }
     return cpuBefore;

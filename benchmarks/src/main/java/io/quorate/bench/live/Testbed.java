@@ -6,6 +6,7 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -98,7 +99,15 @@ final class Testbed implements AutoCloseable {
 
   /** Starts the processes; those of an ordinary start have the fast path. */
   void startWithoutFastPath() {
-    LaunchOptions options = new LaunchOptions(PortKind.FFM, 1, false).withFastPath(false);
+    start(new LaunchOptions(PortKind.FFM, 1, false).withFastPath(false));
+  }
+
+  /** Starts the processes, with this command as each host's server. */
+  void startWith(String server, HostOptions hosts) {
+    start(new LaunchOptions(PortKind.FFM, 1, false).withServers(server, "").withHosts(hosts));
+  }
+
+  private void start(LaunchOptions options) {
     FabricProcesses.sharing(live, options, FaultSchedule.NONE).start();
   }
 

@@ -32,6 +32,10 @@ public record HostOptions(
     return Boolean.TRUE.equals(deterministic);
   }
 
+  public HostOptions underTheLogsClock() {
+    return new HostOptions(requestId, logBytes, save, load, ownServers, mayDiffer, true);
+  }
+
   /** Reads a pattern for requests, which are bytes and have no lines. */
   public static Pattern pattern(String mayDiffer) {
     return Pattern.compile(mayDiffer, Pattern.DOTALL);
