@@ -64,6 +64,12 @@ public final class TestFabric implements AutoCloseable {
     this(file, links, FaultSchedule.NONE, options, before, options.server());
   }
 
+  /** For a test that plays these faults itself. */
+  TestFabric(String file, LinkMode links, FaultSchedule faults, LaunchOptions options)
+      throws IOException {
+    this(file, links, faults, options, _ -> {}, options.server());
+  }
+
   /** Faults that strike the processes of these switches. */
   private static FaultSchedule killed(String... switches) {
     return new FaultSchedule(
