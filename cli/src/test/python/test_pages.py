@@ -35,7 +35,7 @@ class Pages(Case):
         del os.environ["QUORATE_RUN"]
         os.environ["PATH"] += f":{Path.cwd()}"
         Path("quorate").symlink_to(LAUNCHER)
-        for each in ("fabrics", "faults", "pipelines"):
+        for each in ("fabrics", "faults", "pipelines", "examples"):
             Path(each).symlink_to(ROOT / each)
 
     def type(self, *lines, code=0):
@@ -78,6 +78,12 @@ class Pages(Case):
         self.assertRegex(self.type(block(page, "hosts-fail")), r"history +linearizable")
         self.type(block(page, "--save"))
         await_that(lambda: self.type("quorate live status").count("3 of 3 hosts in step") == 3)
+
+    def test_recipes(self):
+        commands = block("run/recipes.md", "live up")
+        self.assertIn("10.1.0.1", self.type(commands))
+        self.assertIn(block("run/deterministic.md", "live up"), commands)
+        self.assertEqual(re.sub(" +#.*", "", block("../README.md", "--deterministic")), commands)
 
     def test_attach(self):
         page = "run/attach.md"

@@ -17,6 +17,7 @@ final class RootPagesIT extends BesideMininet {
         "keyed_frames",
         "a_lost_quorum",
         "memcached_without_mininet",
+        "recipes",
         "attach",
         "controller",
         "trunks"
