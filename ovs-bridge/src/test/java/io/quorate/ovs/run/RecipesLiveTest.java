@@ -161,7 +161,8 @@ final class RecipesLiveTest {
             FAULTS.toNanos());
 
     try (TestFabric fabric = start(recipe, LinkMode.EMULATED, schedule)) {
-      CompletableFuture<Long> faults = CompletableFuture.supplyAsync(() -> play(fabric, schedule));
+      CompletableFuture<Long> faults =
+          CompletableFuture.supplyAsync(() -> play(fabric, schedule), Thread.ofPlatform()::start);
       List<Integer> acknowledged = new ArrayList<>();
       int tried = 0;
       while (!faults.isDone() || (acknowledged.isEmpty() && tried < 10 * TRIES)) {
