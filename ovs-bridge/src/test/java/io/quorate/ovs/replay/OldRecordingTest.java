@@ -44,6 +44,20 @@ final class OldRecordingTest {
         .contains("\"slot\":4,\"text\":\"delivered: executed\"", "\"peer\":\"S1\",\"slot\":4,");
   }
 
+  /** An edge's recordings of three requests. With format 7 its digest depends on the wall clock. */
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(strings = {"/recording-format-6", "/recording-format-7"})
+  void anEdgeReplaysToItsRecordedDigest(String name) throws URISyntaxException {
+    Path folder = Path.of(Objects.requireNonNull(getClass().getResource(name)).toURI());
+
+    ReplayReport report =
+        ReplayedRun.of(folder.resolve("fabric.yaml"), folder).instances().getFirst();
+
+    assertThat(report.difference()).isNull();
+    assertThat(report.digests()).isPositive();
+  }
+
   /** The start of that recording of format 5, and then the leader's JOIN once more. */
   @Tag("slow")
   @Test

@@ -10,6 +10,8 @@ import io.quorate.fabric.hosts.HostOutput.Count;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How servers under the log's clock come through faults. */
 final class StepFaultsTest {
@@ -88,6 +90,42 @@ final class StepFaultsTest {
       assertThat(each.events).isEmpty();
       assertThat(each.replies).hasSize(9).doesNotHaveDuplicates();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  void noMixOfFaultsMakesAHostDifferOrAClientHearTwice(long seed) {
+    Random random = new Random(seed);
+    rack.logBytes = 1 << 16;
+    rack.canSave = true;
+    rack.noteCopies = () -> random.nextInt(20) == 0 ? random.nextInt(3) : 1;
+    rack.noteDelayNs = () -> random.nextLong(Rack.MS);
+    rack.started();
+
+    for (int round = 0; round < 40; round++) {
+      Server server = rack.server(HOSTS.get(random.nextInt(3)));
+      Rack.Node node = rack.node("S" + (1 + random.nextInt(3)));
+      switch (random.nextInt(5)) {
+        case 0 -> server.restart();
+        case 1 -> node.killedAtWrite = 1 + random.nextInt(20);
+        case 2 -> node.isOff = true;
+        case 3 -> server.stall(true);
+        default -> server.loses = _ -> random.nextInt(4) == 0;
+      }
+      add(random.nextInt(80));
+      rack.run(random.nextInt(700));
+      server.stall(false);
+      server.loses = _ -> false;
+      node.killedAtWrite = 0;
+      node.start();
+    }
+    rack.run(10_000);
+
+    rack.assertAllInStep();
+    assertThat(rack.events)
+        .map(HostEvent::kind)
+        .doesNotContain(Kind.CONTRADICTED, Kind.UNPROVEN, Kind.SPLIT, Kind.KEPT_OUT);
+    assertThat(rack.replies).map(each -> each.split(" ")[0]).doesNotHaveDuplicates().isNotEmpty();
   }
 
   @Test

@@ -10,17 +10,38 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The packet log that a live member of release 0.4 wrote for five requests of one client. */
+/** Packet logs that live members have written; that of format 1 is from release 0.4. */
 final class StoredPacketLogTest {
 
   private static final String FILE = "log1-0000000000000000";
 
-  @Test
-  void aLogOfFormat1OpensWithAllItsRequests() throws IOException {
+  private MemoryFiles filesWith(String resource) throws IOException {
     MemoryFiles files = new MemoryFiles();
-    try (InputStream in = getClass().getResourceAsStream(FILE)) {
+    try (InputStream in = getClass().getResourceAsStream(resource)) {
       assertThat(files.append(FILE, Objects.requireNonNull(in).readAllBytes())).isTrue();
     }
+    return files;
+  }
+
+  @Test
+  void aLogOfFormat2OpensWithItsTicksTimesAndSeed() throws IOException {
+    PacketLog log =
+        new PacketLog(filesWith("format-2"), PacketLog.MAIN, HostSetup.LOG_BYTES_DEFAULT);
+    List<Step> steps = new ArrayList<>();
+    log.scan(0, (_, entry) -> steps.add(entry.step(0)));
+
+    assertThat(steps)
+        .map(each -> each.number() + " " + each.kind() + " " + Rack.text(each.payload()))
+        .containsExactly(
+            "1 TICK ", "2 REQUEST watch", "3 REQUEST ring", "4 TICK ", "5 REQUEST add");
+    assertThat(steps).map(Step::seed).containsOnly(steps.getFirst().seed());
+    assertThat(steps.get(3).timeNs() - steps.get(2).timeNs())
+        .isBetween(500 * Rack.MS, 510 * Rack.MS);
+  }
+
+  @Test
+  void aLogOfFormat1OpensWithAllItsRequests() throws IOException {
+    MemoryFiles files = filesWith(FILE);
     long size = files.size(FILE);
 
     PacketLog log = new PacketLog(files, PacketLog.MAIN, HostSetup.LOG_BYTES_DEFAULT);
