@@ -28,7 +28,7 @@ final class Clockwork implements SteppedServer.Program {
 
   @Override
   public boolean received(Step request, SteppedServer server) {
-    String[] words = Rack.text(request.payload()).split(" ");
+    String[] words = Rack.text(request.payload()).split(" ", -1);
     if (request.port() != PORT && request.port() != DATA_PORT) {
       return false;
     }

@@ -132,7 +132,7 @@ final class Server {
   void load(String saved) {
     loads++;
     if (rack.isStepped) {
-      long[] numbers = Arrays.stream(saved.split(" ")).mapToLong(Long::parseLong).toArray();
+      long[] numbers = Arrays.stream(saved.split(" ", -1)).mapToLong(Long::parseLong).toArray();
       assertThat(steps.nowNs()).as("the time of a load").isEqualTo(numbers[0]);
       clockwork.count = numbers[1];
       clockwork.hash = numbers[2];

@@ -125,7 +125,10 @@ final class StepFaultsTest {
     assertThat(rack.events)
         .map(HostEvent::kind)
         .doesNotContain(Kind.CONTRADICTED, Kind.UNPROVEN, Kind.SPLIT, Kind.KEPT_OUT);
-    assertThat(rack.replies).map(each -> each.split(" ")[0]).doesNotHaveDuplicates().isNotEmpty();
+    assertThat(rack.replies)
+        .map(each -> each.split(" ", -1)[0])
+        .doesNotHaveDuplicates()
+        .isNotEmpty();
   }
 
   @Test
