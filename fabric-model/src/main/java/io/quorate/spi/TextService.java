@@ -5,7 +5,7 @@ import java.util.random.RandomGenerator;
 /**
  * A request-reply service written as if for one machine. All instances get the same requests in the
  * same order. A reply must depend only on the requests so far, not on a clock, random numbers or
- * hash iteration order.
+ * hash iteration order. A {@link TimedService} may have a clock and random numbers.
  */
 @FunctionalInterface
 public interface TextService {

@@ -2,8 +2,11 @@ package io.quorate.fabric.app;
 
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.model.Model;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.breach.ServiceFailure;
 import io.quorate.fabric.client.RequestSource;
+import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.server.LoneCopy;
@@ -13,7 +16,9 @@ import io.quorate.fabric.server.TextStateMachine;
 import io.quorate.paxos.machine.StateMachine;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ServiceModel;
+import io.quorate.spi.Step;
 import io.quorate.spi.TextService;
+import io.quorate.spi.TimedService;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -40,6 +45,37 @@ public record OwnService(
   /** The function name of every operation in the history. */
   public static final String REQUEST = "request";
 
+  /** Begins a datagram that a service sends beside its answers. */
+  public static final String UNASKED = "* ";
+
+  /** True if the application runs only under the log's clock. */
+  public static boolean isTimed(Application application) {
+    return application instanceof OwnService own && own.copies.get() instanceof TimedService;
+  }
+
+  /**
+   * @throws BadFile if this service is timed, and switches would have to run it themselves
+   */
+  public void requireClock(Fabric fabric) {
+    if (isTimed(this)
+        && fabric.services().stream()
+            .anyMatch(each -> each.service().delivery() != Service.Delivery.PACKETS)) {
+      throw BadFile.whole(
+          fabric.name(),
+          "runs a service in its switches, which have no clock for a TimedService",
+          "use a fabric with `delivery: packets`, such as wan-three");
+    }
+  }
+
+  /** Calls a method of an instance, so that an exception is reported as a bug of the service. */
+  public static void call(String method, Runnable call) {
+    try {
+      call.run();
+    } catch (Exception | AssertionError | LinkageError | StackOverflowError thrown) {
+      throw ServiceFailure.in(method, thrown);
+    }
+  }
+
   /** Wraps an instance so that an exception or a null reply is reported as a bug of the service. */
   public static UnaryOperator<String> answering(TextService copy) {
     return request -> {
@@ -58,7 +94,12 @@ public record OwnService(
 
   @Override
   public UdpService service() {
-    DuplicateRequestCache cache = DuplicateRequestCache.ofText(answering(copies.get()));
+    return overUdp(copies.get());
+  }
+
+  /** Puts an instance behind a {@link DuplicateRequestCache}. */
+  public static UdpService overUdp(TextService copy) {
+    DuplicateRequestCache cache = DuplicateRequestCache.ofText(answering(copy));
     return new UdpService() {
       @Override
       public byte @Nullable [] answer(byte[] request) {
@@ -105,13 +146,33 @@ public record OwnService(
 
   @Override
   public String request(byte[] datagram) {
-    return DuplicateRequestCache.request(datagram);
+    String request = DuplicateRequestCache.request(datagram);
+    return request.startsWith(UNASKED) ? "" : request;
   }
 
   @Override
   public Model<?> model() {
-    return specification == null
-        ? new RequestModel<>(new LoneCopy(copies))
-        : new RequestModel<>(specification);
+    if (specification != null) {
+      return new RequestModel<>(specification);
+    }
+    return isTimed(this)
+        ? new RequestModel<>(new AnyAnswer())
+        : new RequestModel<>(new LoneCopy(copies));
+  }
+
+  /**
+   * A history has neither the log's time nor its seed, so it cannot be checked against one copy of
+   * a timed service. A simulated run compares the replies with such a copy as they arrive.
+   */
+  private static final class AnyAnswer implements ServiceModel<String> {
+    @Override
+    public String initial() {
+      return "";
+    }
+
+    @Override
+    public Step<String> next(String state, String request) {
+      return new Step<>(state, null);
+    }
   }
 }

@@ -12,12 +12,24 @@ public final class ServiceFailure extends RuntimeException {
   private static final int FRAMES_MAX = 6;
   private static final int REQUEST_CHARS_MAX = 200;
 
+  private static final String OTHERS =
+      "(java|jdk)\\..*|io\\.quorate\\.(testkit\\.FirstException.*|fabric\\.server\\.TimedProgram)";
+
   private final String request;
 
   /** {@code thrown} is null if the service answered null. */
   public ServiceFailure(String request, @Nullable Throwable thrown) {
-    super(describe(request, thrown), thrown);
+    this(describe(request, thrown), request, thrown);
+  }
+
+  private ServiceFailure(String message, String request, @Nullable Throwable thrown) {
+    super(message, thrown);
     this.request = request;
+  }
+
+  /** The service has thrown in a method that has no request. */
+  public static ServiceFailure in(String method, Throwable thrown) {
+    return new ServiceFailure(threw(thrown, "in " + method), "", thrown);
   }
 
   private static String describe(String request, @Nullable Throwable thrown) {
@@ -28,17 +40,20 @@ public final class ServiceFailure extends RuntimeException {
     if (thrown == null) {
       return "your service answered null to the request " + quoted;
     }
-    String cause = thrown.getCause() == null ? "" : " (caused by " + thrown.getCause() + ")";
-    return "your service threw " + thrown + cause + " on the request " + quoted + frames(thrown);
+    return threw(thrown, "on the request " + quoted);
   }
 
-  /** The frames above the call of the service, without those of the JDK and the test kit. */
+  private static String threw(Throwable thrown, String where) {
+    String cause = thrown.getCause() == null ? "" : " (caused by " + thrown.getCause() + ")";
+    return "your service threw " + thrown + cause + " " + where + frames(thrown);
+  }
+
+  /** The frames above the call of the service, without those of the JDK and of Quorate. */
   private static String frames(Throwable thrown) {
     List<String> own =
         Stream.of(thrown.getStackTrace())
             .takeWhile(each -> !each.getClassName().equals("io.quorate.fabric.app.OwnService"))
-            .filter(
-                each -> !each.getClassName().matches("(java|jdk)\\..*|.*testkit\\.FirstException"))
+            .filter(each -> !each.getClassName().matches(OTHERS))
             .map(
                 each ->
                     "%s.%s(%s:%d)"

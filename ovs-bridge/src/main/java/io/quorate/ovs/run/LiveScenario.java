@@ -10,6 +10,7 @@ import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.scenario.LivenessBound;
+import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import org.jspecify.annotations.Nullable;
 
@@ -53,9 +54,10 @@ public record LiveScenario(
 
   /** The options that this scenario needs of a fabric's processes. */
   public LaunchOptions launch(LaunchOptions given) {
+    HostOptions hosts = given.hosts().orRequestId(RetryIds.of(application));
     return given
         .withServers(given.server(), ownService())
-        .withHosts(given.hosts().orRequestId(RetryIds.of(application)));
+        .withHosts(OwnService.isTimed(application) ? hosts.underTheLogsClock() : hosts);
   }
 
   /**

@@ -1,6 +1,9 @@
 package io.quorate.ovs.server;
 
 import io.quorate.fabric.app.UdpService;
+import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.SteppedServer;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.topology.TopologyException;
@@ -14,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /** An ordinary UDP server on a thread of its own, unaware of replication. */
@@ -28,9 +32,35 @@ final class KeyValueServer implements Server {
   private volatile boolean paused;
   private volatile String failure = "it was stopped";
 
+  /** Logs and handles a datagram, and returns those for its sender. */
+  interface Handler {
+    List<byte[]> received(int sender, int senderPort, byte[] datagram);
+  }
+
+  static Handler plain(UdpService service, DatagramLog log) {
+    return (sender, senderPort, request) -> {
+      log.received(sender, senderPort, request);
+      byte[] answer = service.answer(request);
+      return answer == null ? List.of() : List.of(answer);
+    };
+  }
+
+  /** Under the log's clock, {@code log} gets each request and tick that runs. */
+  static Handler stepped(SteppedServer server, DatagramLog log) {
+    return (_, _, datagram) -> {
+      Step step = Step.decode(datagram);
+      if (step == null) {
+        return List.of();
+      }
+      if (server.isNext(step)) {
+        log.received(step.client(), step.clientPort(), step.payload());
+      }
+      return server.take(step).stream().map(StepReport::encode).toList();
+    };
+  }
+
   /** Serves on all addresses of a network namespace; its thread first runs {@code begin}. */
-  KeyValueServer(
-      Path namespace, ServicePort of, DatagramLog log, UdpService service, Runnable begin) {
+  KeyValueServer(Path namespace, ServicePort of, Handler handler, Runnable begin) {
     this.socket = NetworkNamespace.callIn(namespace, () -> listen(of.port()));
     this.thread =
         Thread.ofPlatform()
@@ -39,7 +69,7 @@ final class KeyValueServer implements Server {
             .unstarted(
                 () -> {
                   begin.run();
-                  serve(log, service);
+                  serve(handler);
                 });
     thread.start();
   }
@@ -59,7 +89,7 @@ final class KeyValueServer implements Server {
     }
   }
 
-  private void serve(DatagramLog log, UdpService service) {
+  private void serve(Handler handler) {
     ByteBuffer buffer = ByteBuffer.allocateDirect(DATAGRAM_BYTES_MAX);
     try (socket) {
       while (socket.receive(buffer.clear()) instanceof InetSocketAddress from) {
@@ -69,12 +99,12 @@ final class KeyValueServer implements Server {
         byte[] request = new byte[buffer.position()];
         buffer.get(0, request);
         int sender = ByteBuffer.wrap(from.getAddress().getAddress()).getInt();
-        log.received(sender, from.getPort(), request);
-        byte[] answer = service.answer(request);
-        if (answer != null && answer.length > DATAGRAM_BYTES_MAX) {
-          dropped("no datagram holds " + answer.length + " bytes");
-        } else if (answer != null) {
-          answer(from, buffer.clear().put(answer).flip());
+        for (byte[] answer : handler.received(sender, from.getPort(), request)) {
+          if (answer.length > DATAGRAM_BYTES_MAX) {
+            dropped("no datagram holds " + answer.length + " bytes");
+          } else {
+            answer(from, buffer.clear().put(answer).flip());
+          }
         }
       }
     } catch (ClosedChannelException killed) {

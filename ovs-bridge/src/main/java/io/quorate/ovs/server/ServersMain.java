@@ -1,6 +1,8 @@
 package io.quorate.ovs.server;
 
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.server.AnsweringProgram;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.topology.Deployment;
@@ -95,8 +97,10 @@ public final class ServersMain {
             return new KeyValueServer(
                 namespace,
                 port,
-                log,
-                application.service(),
+                options.isDeterministic()
+                    ? KeyValueServer.stepped(
+                        new SteppedServer(AnsweringProgram.of(application, port.port())), log)
+                    : KeyValueServer.plain(application.service(), log),
                 () ->
                     Placement.SERVERS.join(
                         live.switches().size(),

@@ -1,0 +1,34 @@
+package io.quorate.fabric.server;
+
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.app.UdpService;
+import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.spi.TimedService;
+
+/** Runs a service that only answers, on one port, under the log's clock. */
+public record AnsweringProgram(UdpService service, int port) implements SteppedServer.Program {
+
+  /** An empty instance of the application's service, with its timer if it has one. */
+  public static SteppedServer.Program of(Application application, int port) {
+    return application instanceof OwnService own && own.copies().get() instanceof TimedService timed
+        ? new TimedProgram(timed, port)
+        : new AnsweringProgram(application.service(), port);
+  }
+
+  @Override
+  public boolean received(Step request, SteppedServer server) {
+    if (request.port() != port) {
+      return false;
+    }
+    byte[] answer = service.answer(request.payload());
+    if (answer != null) {
+      for (byte[] each : service.datagrams(answer)) {
+        server.send(new StepReport.Datagram(request.client(), request.clientPort(), port, 0, each));
+      }
+    }
+    return true;
+  }
+}
