@@ -63,7 +63,7 @@ final class RunVerb implements Callable<Integer> {
               + " --faults random.")
   private boolean knobs;
 
-  @Mixin private ScenarioOptions options = new ScenarioOptions();
+  @Mixin private ScenarioOptions options = new SimulatorOptions();
 
   @ArgGroup private Place where = new Place();
 

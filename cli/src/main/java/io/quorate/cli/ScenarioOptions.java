@@ -4,6 +4,7 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
@@ -20,6 +21,7 @@ import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.run.ProvidedController;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.server.ServiceSource;
+import io.quorate.fabric.swarm.DrawnServers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,10 +34,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that, with a fabric and a seed, decide a run. */
-final class ScenarioOptions {
+sealed class ScenarioOptions permits SimulatorOptions {
 
   static final String RANDOM = "random";
   static final String NONE = "none";
+  static final String DETERMINISTIC = "--deterministic";
 
   private static final String WORKLOAD = "kv";
   static final long DURATION_NS = 8_000_000_000L;
@@ -86,6 +89,10 @@ final class ScenarioOptions {
     return Objects.requireNonNullElse(givenDurationNs, DURATION_NS);
   }
 
+  boolean isDeterministic() {
+    return false;
+  }
+
   Budget budget() {
     return Budget.of(Duration.ofNanos(budgetNs));
   }
@@ -119,22 +126,43 @@ final class ScenarioOptions {
     if (fabric.hasNetwork()) {
       var _ = ReachProbe.all(fabric);
     }
+    if (isDeterministic()) {
+      requireHosts(fabric, fabricName);
+    }
     Application application = application(fabric, asked);
     boolean drawsKnobs = knobs && fabric.hasPaxos() && !isController && faultsName.equals(RANDOM);
     LongFunction<Scenario> bySeed;
-    if (faultsName.equals(RANDOM)) {
-      bySeed =
-          drawsKnobs
-              ? new FabricScenarios(fabric, asked, durationNs, application)
-              : seed -> Scenario.drawn(fabric, asked, seed, durationNs, application);
+    if (drawsKnobs) {
+      FabricScenarios campaign = new FabricScenarios(fabric, asked, durationNs, application);
+      bySeed = isDeterministic() ? campaign.deterministic() : campaign;
+    } else if (faultsName.equals(RANDOM)) {
+      bySeed = seed -> withClock(Scenario.drawn(fabric, asked, seed, durationNs, application));
     } else {
       FaultSchedule faults = faults(files, fabric, faultsName);
       warnOfLate(console, faults, faultsName, durationNs);
-      bySeed = seed -> new Scenario(fabric, asked, faults, seed, durationNs, application);
+      bySeed =
+          seed -> withClock(new Scenario(fabric, asked, faults, seed, durationNs, application));
     }
     String knobsOption = drawsKnobs ? " --knobs" : "";
     return new Scenarios(
         fabric, bySeed, fabricName, faultsName, knobsOption + settings(durationNs, defaultNs));
+  }
+
+  private Scenario withClock(Scenario scenario) {
+    return isDeterministic()
+        ? scenario.with(DrawnServers.deterministic(scenario.faults()))
+        : scenario;
+  }
+
+  private static void requireHosts(Fabric fabric, String fabricName) {
+    if (!fabric.hasPaxos()
+        || fabric.services().stream()
+            .noneMatch(each -> each.service().delivery() == Service.Delivery.PACKETS)) {
+      throw BadFile.whole(
+          DETERMINISTIC,
+          fabricName + " has no service hosts",
+          "use a fabric with `delivery: packets`, or leave it out");
+    }
   }
 
   static void requireLongEnough(long durationNs) {
@@ -174,7 +202,9 @@ final class ScenarioOptions {
           "with --service, clients use that service's protocol",
           "write kv, with settings such as clients and think");
     }
-    return new ServiceSource(service, model).load();
+    OwnService own = new ServiceSource(service, model).load();
+    own.requireClock(fabric);
+    return own;
   }
 
   /** Refuses a fabric that can never answer; its run would look like a protocol failure. */
@@ -244,6 +274,9 @@ final class ScenarioOptions {
     if (model != null) {
       words.add("--model=" + model);
     }
+    if (isDeterministic()) {
+      words.add(DETERMINISTIC);
+    }
     return words;
   }
 
@@ -265,6 +298,6 @@ final class ScenarioOptions {
     if (budgetNs != BUDGET_NS) {
       text.append(" --budget ").append(Units.time(budgetNs));
     }
-    return text.toString();
+    return text + (isDeterministic() ? " " + DETERMINISTIC : "");
   }
 }

@@ -102,7 +102,7 @@ final class SoakVerb implements Callable<Integer> {
               + " machine.")
   private @Nullable String master;
 
-  @Mixin private ScenarioOptions options = new ScenarioOptions();
+  @Mixin private ScenarioOptions options = new SimulatorOptions();
 
   @Option(names = "--json", description = "Print the report as JSON, without progress.")
   private boolean json;

@@ -43,7 +43,7 @@ public final class SoakWorker implements UnaryOperator<String> {
 
   private static SoakPart run(SoakTask task, SeedRange seeds, Path folder) throws IOException {
     ScenarioOptions options =
-        CommandLine.populateCommand(new ScenarioOptions(), task.options().toArray(String[]::new));
+        CommandLine.populateCommand(new SimulatorOptions(), task.options().toArray(String[]::new));
     String fabric = Files.writeString(folder.resolve("fabric.yaml"), task.fabric()).toString();
     String faults =
         task.faultFile() == null

@@ -145,12 +145,22 @@ public record Invariant(String name, String demand, List<Evidence> evidence) {
           "hosts follow the log",
           "a service host gets only packets that the log holds",
           Evidence.MEMORY);
+  public static final Invariant IDLE_LOG =
+      known(
+          "idle log",
+          "without requests and timers, the log's clock adds hardly any entries",
+          Evidence.FINAL_STATE);
   public static final Invariant LIVENESS =
       known("liveness", "after all faults are healed, every request is answered", Evidence.STALL);
   public static final Invariant LOSS_OF_MEMORY_IS_REPORTED =
       known(
           "loss of memory is reported",
           "a member that cannot recover its state says so",
+          Evidence.FINAL_STATE);
+  public static final Invariant NOTHING_LOST =
+      known(
+          "nothing lost without a fault",
+          "without faults, clients get every datagram that servers under the log's clock send",
           Evidence.FINAL_STATE);
   public static final Invariant NOTHING_THROWN =
       known(
@@ -246,6 +256,15 @@ public record Invariant(String name, String demand, List<Evidence> evidence) {
           "stored what was delivered",
           "a member's disk holds the value that was delivered in a slot",
           Evidence.LEARNING);
+  public static final Invariant TIME_RUNS_FORWARD =
+      known(
+          "time runs forward",
+          "the log's time never runs back, and is never ahead of all switches' clocks");
+  public static final Invariant TIMERS_FIRE =
+      known(
+          "timers fire",
+          "in a healthy fabric, a server whose timer is due gets a tick in time",
+          Evidence.FINAL_STATE);
   public static final Invariant VALIDITY =
       known("validity", "only values that a client submitted are delivered", Evidence.DAMAGE);
   public static final Invariant VOTE_FOR_A_PROPOSAL =

@@ -4,6 +4,7 @@ import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.hosts.Payloads;
 import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.hosts.RequestPiece;
+import io.quorate.fabric.hosts.Stamps;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Effect;
@@ -36,6 +37,11 @@ public final class HostAgreement implements Observer {
 
     /** The client has repeated the request with this index. */
     default void retry(long session, int index) {}
+
+    /** True if requests count only from the first tick on, which gives the log its seed. */
+    default boolean needsSeed() {
+      return false;
+    }
   }
 
   private final ViolationSink report;
@@ -52,6 +58,7 @@ public final class HostAgreement implements Observer {
 
   private final LogCursor cursor = new LogCursor();
   private long retries;
+  private boolean hasSeed;
 
   /** {@code requestId} is null if a retry is a request like any other. */
   public HostAgreement(@Nullable RequestId requestId, Listener listener, ViolationSink report) {
@@ -65,8 +72,12 @@ public final class HostAgreement implements Observer {
     if (!cursor.advance(delivery) || delivery.outcome() != Execution.Outcome.EXECUTED) {
       return;
     }
+    if (Stamps.isTick(delivery.value().bytes())) {
+      hasSeed = true;
+      return;
+    }
     byte[] packet = whole(delivery.value().bytes());
-    if (packet == null) {
+    if (packet == null || (listener.needsSeed() && !hasSeed)) {
       return;
     }
     long session = delivery.value().session();
@@ -171,7 +182,8 @@ public final class HostAgreement implements Observer {
     return received + known + "; the log has '" + text(right) + "'" + bytes;
   }
 
-  private static String text(byte[] payload) {
+  /** The beginning of a payload, for a message. */
+  public static String text(byte[] payload) {
     return new String(payload, 0, Math.min(payload.length, 200), StandardCharsets.ISO_8859_1);
   }
 

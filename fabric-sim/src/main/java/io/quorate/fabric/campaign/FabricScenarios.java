@@ -8,6 +8,7 @@ import io.quorate.fabric.nemesis.Coverage;
 import io.quorate.fabric.nemesis.Nemesis;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.swarm.DrawnServers;
 import io.quorate.fabric.swarm.HostFaults;
 import io.quorate.paxos.Durability;
 import java.util.LinkedHashMap;
@@ -46,6 +47,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   private final long durationNs;
   private final long aimedNs;
   private final Application application;
+  private final boolean isDeterministic;
 
   /** One of the first seeds of a block, and what it and those before it have covered. */
   private record Pilot(Scenario scenario, Coverage covered) {}
@@ -59,33 +61,49 @@ public final class FabricScenarios implements LongFunction<Scenario> {
    */
   public FabricScenarios(
       Fabric fabric, Workload workload, long durationNs, Application application) {
-    this(fabric, workload, durationNs, durationNs, application);
+    this(fabric, workload, durationNs, durationNs, application, false);
   }
 
   private FabricScenarios(
-      Fabric fabric, Workload workload, long durationNs, long aimedNs, Application application) {
+      Fabric fabric,
+      Workload workload,
+      long durationNs,
+      long aimedNs,
+      Application application,
+      boolean isDeterministic) {
     this.fabric = fabric;
     this.workload = workload;
     this.durationNs = durationNs;
     this.aimedNs = aimedNs;
     this.application = application;
+    this.isDeterministic = isDeterministic;
   }
 
   /** The same campaign, but aimed runs last longer if a user's protocol has long timeouts. */
   public FabricScenarios withTimeForElections() {
     long neededNs = TIMEOUTS_PER_RUN * Nemesis.startUpNs(calm(0, MEASURING_NS));
     return new FabricScenarios(
-        fabric, workload, durationNs, Math.max(durationNs, neededNs), application);
+        fabric, workload, durationNs, Math.max(durationNs, neededNs), application, isDeterministic);
+  }
+
+  /** The same campaign, but the servers of every run are under the log's clock. */
+  public FabricScenarios deterministic() {
+    return new FabricScenarios(fabric, workload, durationNs, aimedNs, application, true);
+  }
+
+  private Scenario withClock(Scenario drawn) {
+    return isDeterministic ? drawn.with(DrawnServers.deterministic(drawn.faults())) : drawn;
   }
 
   @Override
   public Scenario apply(long seed) {
     if (hasSickMinority(seed)) {
-      return Knobs.withServers(
-          SickMinority.of(Knobs.tight(fabric, workload, seed, durationNs, application)));
+      return withClock(
+          Knobs.withServers(
+              SickMinority.of(Knobs.tight(fabric, workload, seed, durationNs, application))));
     }
     if (!isAimed(seed)) {
-      return Knobs.drawn(fabric, workload, seed, durationNs, application);
+      return withClock(Knobs.drawn(fabric, workload, seed, durationNs, application));
     }
     long place = Math.floorMod(seed, BLOCK_SEEDS);
     return place < PILOT_SEEDS
@@ -139,10 +157,10 @@ public final class FabricScenarios implements LongFunction<Scenario> {
     if (application.protocol() == null) {
       Scenario calm =
           Knobs.tight(fabric, workload, seed, Math.ceilDiv(durationNs, PAXOS_SHARE), application);
-      return Nemesis.aim(calm, TACTICS_MOST, coverage);
+      return Nemesis.aim(withClock(calm), TACTICS_MOST, coverage);
     }
     int tactics = TACTICS_MOST >> new SeededRandom(seed).split("tactics").nextInt(2);
-    return Nemesis.aim(calm(seed, aimedNs), tactics, coverage);
+    return Nemesis.aim(withClock(calm(seed, aimedNs)), tactics, coverage);
   }
 
   private Scenario calm(long seed, long lengthNs) {

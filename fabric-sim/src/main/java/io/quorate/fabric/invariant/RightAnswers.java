@@ -1,7 +1,9 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.Service;
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.hosts.StepReport;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
@@ -17,60 +19,116 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * A client gets only datagrams that one server without faults would send it for the ordered
  * requests, and none more often. A retry may get its first reply again.
  */
-public final class RightAnswers implements Observer, HostAgreement.Listener {
+public final class RightAnswers implements Observer {
 
   /** A datagram that begins like this is random, and not checked. */
   public static final String NONCE = "* nonce";
 
-  private record Answer(long session, String bytes) {
+  /** One that begins like this was sent by a single host. */
+  public static final String STRAY = "* stray";
+
+  private record Answer(long session, int sourcePort, String bytes) {
     String text() {
       return bytes.substring(0, Math.min(200, bytes.length()));
     }
   }
 
-  private final UdpService reference;
-  private final int address;
+  private final Service service;
+  private final BooleanSupplier mayLackVotes;
   private final ViolationSink report;
   private final Reassembly fragments = new Reassembly();
 
-  /** By the index of its request, each reply's datagrams. */
-  private final List<List<byte[]>> replies = new ArrayList<>();
+  /** By the index of a request, the datagrams that it has caused. */
+  private final List<List<Answer>> replies = new ArrayList<>();
+
+  /** By the index of a request that no server has got yet, its retries. */
+  private final Map<Integer, Integer> earlyRetries = new TreeMap<>();
 
   /** How often each datagram may still be sent. */
   private final Map<Answer, Integer> due = new LinkedHashMap<>();
 
-  /** {@code reference} is an empty instance of the service, which has this IPv4 address. */
-  public RightAnswers(UdpService reference, int address, ViolationSink report) {
-    this.address = address;
-    this.reference = reference;
+  /** {@code mayLackVotes} tells whether faults may have left a stray host's vote alone. */
+  public RightAnswers(Service service, BooleanSupplier mayLackVotes, ViolationSink report) {
+    this.service = service;
+    this.mayLackVotes = mayLackVotes;
     this.report = report;
   }
 
-  @Override
-  public void request(long session, byte[] payload) {
-    byte[] answer = reference.answer(payload);
-    replies.add(answer == null ? List.of() : reference.datagrams(answer));
-    retry(session, replies.size() - 1);
+  /** Gives the ordered requests to an empty instance of the service, and expects its replies. */
+  public HostAgreement.Listener expecting(UdpService reference) {
+    return new HostAgreement.Listener() {
+      @Override
+      public void request(long session, byte[] payload) {
+        byte[] answer = reference.answer(payload);
+        List<byte[]> datagrams = answer == null ? List.of() : reference.datagrams(answer);
+        expect(datagrams.stream().map(e -> answer(session, service.udpPort(), e)).toList(), true);
+      }
+
+      @Override
+      public void retry(long session, int index) {
+        RightAnswers.this.retry(session, index);
+      }
+    };
   }
 
-  @Override
-  public void retry(long session, int index) {
-    replies.get(index).forEach(each -> due.merge(answer(session, each), 1, Integer::sum));
+  /** Expects what the single copy has sent in its next step. */
+  void sent(List<StepReport.Datagram> datagrams, boolean isRequest) {
+    expect(
+        datagrams.stream()
+            .map(
+                e -> answer(SessionId.ofPacket(e.address(), e.port()), e.sourcePort(), e.payload()))
+            .toList(),
+        isRequest);
   }
 
-  private static Answer answer(long session, byte[] payload) {
-    return new Answer(session, new String(payload, StandardCharsets.ISO_8859_1));
+  private void expect(List<Answer> answers, boolean isRequest) {
+    int times = 1 + (isRequest ? earlyRetries.getOrDefault(replies.size(), 0) : 0);
+    answers.forEach(each -> due.merge(each, times, Integer::sum));
+    if (isRequest) {
+      replies.add(answers);
+    }
+  }
+
+  void retry(long session, int index) {
+    if (index >= replies.size()) {
+      earlyRetries.merge(index, 1, Integer::sum);
+      return;
+    }
+    replies.get(index).stream()
+        .filter(each -> each.session() == session)
+        .forEach(each -> due.merge(each, 1, Integer::sum));
+  }
+
+  private static Answer answer(long session, int sourcePort, byte[] payload) {
+    return new Answer(session, sourcePort, new String(payload, StandardCharsets.ISO_8859_1));
+  }
+
+  /** Every datagram must have been sent by now. */
+  public void demandAll() {
+    if (!due.isEmpty()) {
+      report.violation(
+          Invariant.NOTHING_LOST.broken(
+              "clients never got %d of the servers' datagrams; the first is '%s'"
+                  .formatted(due.size(), due.keySet().iterator().next().text())));
+    }
+  }
+
+  private boolean isExcused(Answer answer) {
+    return answer.bytes().startsWith(NONCE)
+        || (answer.bytes().startsWith(STRAY) && mayLackVotes.getAsBoolean());
   }
 
   @Override
   public void answered(byte[] frame) {
     int ip = Ipv4.at(frame);
-    if (ip < 0 || Ipv4.source(frame, ip) != address) {
+    if (ip < 0 || Ipv4.source(frame, ip) != service.ipv4()) {
       return;
     }
     byte[] whole = Ipv4.isFragment(frame, ip) ? fragments.add(frame, ip, 0) : frame;
@@ -80,9 +138,11 @@ public final class RightAnswers implements Observer, HostAgreement.Listener {
     }
     int client = Ipv4.destination(whole, ip);
     int port = Udp.destinationPort(whole, udp);
-    Answer answer = answer(SessionId.ofPacket(client, port), Udp.payload(whole, udp));
+    Answer answer =
+        answer(
+            SessionId.ofPacket(client, port), Udp.sourcePort(whole, udp), Udp.payload(whole, udp));
     Integer left = due.remove(answer);
-    if (left == null && !answer.bytes().startsWith(NONCE)) {
+    if (left == null && !isExcused(answer)) {
       String right =
           due.keySet().stream()
               .filter(each -> each.session() == answer.session())

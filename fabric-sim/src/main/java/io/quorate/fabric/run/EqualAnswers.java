@@ -1,15 +1,22 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.app.UdpService;
+import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.breach.ServiceFailure;
+import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.SteppedServer;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.switchprogram.BrokenRule;
 import io.quorate.fabric.trace.TraceDigest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +89,51 @@ final class EqualAnswers {
               .at(first.host(), host)
               .aboutRequest(DuplicateRequestCache.request(request)));
     }
+  }
+
+  /** Compares what a host's copy has done in a step with what the single copy has. */
+  static void compare(
+      String host,
+      Step step,
+      List<StepReport> expected,
+      List<StepReport> reports,
+      ViolationSink report) {
+    String cause =
+        step.kind() == Step.Kind.REQUEST
+            ? "to '" + text(step.payload()) + "'"
+            : "in step " + step.number() + ", which has no request,";
+    Breach breach;
+    if (reports.getLast().has(StepReport.DROPPED_DATAGRAM)) {
+      breach =
+          Invariant.ANSWERS_FIT_A_PACKET.broken(
+              "%s %s sent too many datagrams, or one of more than %,d bytes"
+                  .formatted(cause, host, StepReport.PAYLOAD_BYTES_MAX));
+    } else if (!effects(expected).equals(effects(reports))) {
+      breach =
+          Invariant.COPIES_ANSWER_ALIKE.broken(
+              "%s %s sent %s, another copy %s"
+                  .formatted(cause, host, effects(reports), effects(expected)));
+    } else {
+      return;
+    }
+    report.violation(breach.at(host).aboutRequest(DuplicateRequestCache.request(step.payload())));
+  }
+
+  private static String effects(List<StepReport> reports) {
+    long timerNs = reports.getLast().timerNs();
+    return reports.stream()
+            .map(StepReport::datagram)
+            .filter(Objects::nonNull)
+            .map(
+                e ->
+                    "'"
+                        + text(e.payload())
+                        + "' to "
+                        + Ipv4Address.format(e.address())
+                        + ":"
+                        + e.port())
+            .toList()
+        + (timerNs == SteppedServer.NEVER ? "" : " with a timer at " + timerNs / 1_000_000 + " ms");
   }
 
   private static String text(byte[] datagram) {

@@ -19,7 +19,9 @@ import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.HostNode;
+import io.quorate.fabric.sim.PlainServer;
 import io.quorate.fabric.sim.ServedPort;
+import io.quorate.fabric.sim.SimulatedServer;
 import io.quorate.fabric.sim.SwitchNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The service hosts of one service in a run: their servers, their checks and their figures. */
 final class HostsRun {
@@ -47,6 +50,10 @@ final class HostsRun {
   private final Predicate<String> isLearner;
   private final EqualAnswers equalAnswers;
   private final HostAgreement agreement;
+
+  /** Null unless the servers run under the log's clock. */
+  final @Nullable ClockedHosts clocked;
+
   private final List<Observer> observers = new ArrayList<>();
   private final List<ServedPort> servers = new ArrayList<>();
   private final List<HostEvent> events = new ArrayList<>();
@@ -68,11 +75,17 @@ final class HostsRun {
     Service service = serviceFabric.service();
     boolean hasHosts = service.delivery() == Service.Delivery.PACKETS;
     HostAgreement.Listener listener = HostAgreement.Listener.NONE;
-    if (hasHosts && context.scenario.application() instanceof Protocol shipped) {
-      RightAnswers answers =
-          new RightAnswers(withHabits(shipped.service()), service.ipv4(), report);
+    this.clocked =
+        hasHosts && context.isDeterministic()
+            ? new ClockedHosts(context, serviceFabric, report)
+            : null;
+    if (clocked != null) {
+      observers.add(clocked.answers);
+      listener = clocked.steps;
+    } else if (hasHosts && context.scenario.application() instanceof Protocol shipped) {
+      RightAnswers answers = new RightAnswers(service, () -> false, report);
       observers.add(answers);
-      listener = answers;
+      listener = answers.expecting(withHabits(shipped.service()));
     }
     this.agreement =
         new HostAgreement(RetryIds.of(context.scenario.application()), listener, report);
@@ -90,12 +103,9 @@ final class HostsRun {
 
   /** Starts the service on one of its hosts. */
   void serve(HostNode host) {
-    ServedPort server =
-        host.serve(
-            serviceFabric.service().udpPort(),
-            () -> ofHosts.started(host.name(), withHabits(copy(host.name()))));
+    ServedPort server = host.serve(serviceFabric.service().udpPort(), () -> start(host.name()));
     server.behave(ofHosts.of(host.name()));
-    if (isSpared(host.name())) {
+    if (clocked == null && isSpared(host.name())) {
       server.watch(
           (port, _, _, payload) ->
               agreement.handed(host.name(), port.receivedCount() - 1, payload));
@@ -108,6 +118,15 @@ final class HostsRun {
       attend(server);
     }
     servers.add(server);
+  }
+
+  private SimulatedServer start(String host) {
+    return clocked == null
+        ? new PlainServer(ofHosts.started(host, withHabits(copy(host))))
+        : clocked.start(
+            host,
+            service -> ofHosts.started(host, service),
+            () -> served().allMatch(each -> status(each).state() == HostStatus.State.IN_STEP));
   }
 
   private UdpService withHabits(UdpService service) {
@@ -212,18 +231,30 @@ final class HostsRun {
 
   /** True if every awaited host has handled all requests, and counts. */
   boolean haveAll() {
-    return areLost() || awaited().allMatch(this::hasAll);
+    return areLost() || (awaited().allMatch(this::hasAll) && !hasTimer());
   }
 
   private boolean hasAll(ServedPort server) {
-    return status(server).hasAll() && server.receivedCount() == agreement.expected();
+    boolean hasAll =
+        clocked == null
+            ? server.receivedCount() == agreement.expected()
+            : server.receivedCount() == clocked.steps.count() && clocked.steps.hasAllRequests();
+    return hasAll && status(server).hasAll();
+  }
+
+  /** True if the servers wait for a tick. */
+  boolean hasTimer() {
+    return clocked != null && clocked.hasTimer();
   }
 
   /** Hosts that their switches take to be in step must have had the same packets. */
   void demandEqualHosts() {
+    if (clocked != null) {
+      return; // Each step was compared when a server got it.
+    }
     List<ServedPort> inStep = served().filter(this::hasAll).toList();
     for (ServedPort each : inStep) {
-      if (each.receivedDigest() != inStep.getFirst().receivedDigest()) {
+      if (plain(each).digest() != plain(inStep.getFirst()).digest()) {
         report.violation(
             Invariant.SAME_PACKETS_IN_THE_SAME_ORDER
                 .broken(
@@ -238,9 +269,13 @@ final class HostsRun {
     }
   }
 
+  private static PlainServer plain(ServedPort port) {
+    return (PlainServer) port.server();
+  }
+
   private String firstMisplaced(ServedPort one, ServedPort other) {
     return Stream.of(one, other)
-        .map(each -> agreement.firstMisplaced(each.host().name(), each.payloads()))
+        .map(each -> agreement.firstMisplaced(each.host().name(), plain(each).payloads()))
         .filter(text -> !text.isEmpty())
         .map(text -> ": " + text)
         .findFirst()

@@ -6,7 +6,9 @@ import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.sim.ProtocolReaders;
 import io.quorate.fabric.sim.Simulator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +62,7 @@ final class PaxosRun implements Simulation {
     loop.runUntil(Math.min(untilNs, loop.nowNs() + SLICE_NS));
     if (loop.goesOn()) {
       context.serviceRuns.forEach(each -> each.served.check());
+      clocked().forEach(each -> each.checkTimer(false));
     }
     NetworkChecks network = context.networkChecks;
     if (network != null && network.roundDueNs() <= context.simulator.nowNs()) {
@@ -88,7 +91,9 @@ final class PaxosRun implements Simulation {
     }
     drainedNs = context.simulator.nowNs();
     clients().forEach(ClientProcesses::hush); // Stops retries that cannot succeed.
+    awaitTimers(loop);
     awaitCalm(loop);
+    watchIdle(loop);
     context.serviceRuns.forEach(ServiceRun::demandReports);
     context.serviceRuns.forEach(ServiceRun::demandWholeSnapshots);
     if (loop.goesOn()) {
@@ -99,18 +104,41 @@ final class PaxosRun implements Simulation {
     }
   }
 
+  private List<ClockedHosts> clocked() {
+    return context.serviceRuns.stream().map(ServiceRun::clocked).filter(Objects::nonNull).toList();
+  }
+
+  private void awaitTimers(RunLoop loop) {
+    while (loop.goesOn() && clocked().stream().anyMatch(ClockedHosts::hasTimer)) {
+      clocked().forEach(each -> each.checkTimer(true));
+      loop.runUntil(loop.nowNs() + SLICE_NS);
+    }
+  }
+
+  private void watchIdle(RunLoop loop) {
+    for (ClockedHosts each : clocked()) {
+      long before = each.steps.idleTicks();
+      if (loop.goesOn()) {
+        loop.runUntil(loop.nowNs() + ClockedHosts.IDLE_NS);
+      }
+      if (loop.goesOn()) {
+        each.checkIdle(before);
+      }
+    }
+  }
+
   /**
    * Waits until all replicas have caught up and frames in flight have arrived. The loss of a whole
    * group's state may show only at the liveness bound.
    */
   private void awaitCalm(RunLoop loop) {
-    caughtUpNs = drainedNs;
+    long sinceNs = context.simulator.nowNs();
+    caughtUpNs = sinceNs;
     boolean calm = caughtUp();
     long before = slots();
     while (loop.goesOn() && !(calm && context.simulator.nowNs() - caughtUpNs >= CALM_NS)) {
       long graceNs = calm ? CALM_NS : 0;
-      if (context.simulator.nowNs() >= drainedNs + patienceNs + graceNs
-          || (!calm && isStorming())) {
+      if (context.simulator.nowNs() >= sinceNs + patienceNs + graceNs || (!calm && isStorming())) {
         context.violated(lagging());
         return;
       }

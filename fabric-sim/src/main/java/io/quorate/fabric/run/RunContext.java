@@ -5,6 +5,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Sampling;
+import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.client.ClientCounts;
@@ -12,6 +13,7 @@ import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.HostSetup;
@@ -35,6 +37,7 @@ import io.quorate.fabric.sim.SimulatedFabric;
 import io.quorate.fabric.sim.SimulatedKeeper;
 import io.quorate.fabric.sim.SimulatedSampling;
 import io.quorate.fabric.sim.Simulator;
+import io.quorate.fabric.sim.WallClocks;
 import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.TraceDigest;
@@ -65,6 +68,7 @@ final class RunContext {
 
   final Scenario scenario;
   final Simulator simulator = new Simulator();
+  final WallClocks clocks;
   final TraceDigest digest = new TraceDigest();
   final List<Violation> violations = new ArrayList<>();
   final Histogram latencies = new Histogram(LATENCY_MAX_NS, 3);
@@ -102,6 +106,10 @@ final class RunContext {
   RunContext(Scenario scenario, Outputs outputs) {
     this.scenario = scenario;
     this.outputs = outputs;
+    this.clocks =
+        scenario.faults().faults().isEmpty()
+            ? new WallClocks(simulator, 0)
+            : WallClocks.skewed(simulator, new SeededRandom(scenario.seed()).split("wall clocks"));
     Supplier<? extends OrderingProtocol> protocols = scenario.application().protocol();
     this.protocol = protocols == null ? null : new Labels(protocols.get());
     this.timeline = outputs.timeline();
@@ -169,7 +177,22 @@ final class RunContext {
     return new SimulatedKeeper.Settings(
         areShort ? LOG_BYTES_PER_SLOT * slots : HostSetup.LOG_BYTES_DEFAULT,
         RetryIds.of(scenario.application()),
-        habits);
+        habits,
+        isDeterministic() ? clocks : null);
+  }
+
+  /** True if the servers run under the log's clock. */
+  boolean isDeterministic() {
+    return ServerHabit.in(scenario.faults()).contains(ServerHabit.DETERMINISTIC)
+        || OwnService.isTimed(scenario.application());
+  }
+
+  /** True if no link is lossy, and no fault has begun but the servers' habits. */
+  boolean isUndisturbed() {
+    long habits =
+        scenario.faults().faults().stream().filter(e -> e.fault() instanceof Fault.Servers).count();
+    return faults.begunCount() <= habits
+        && scenario.fabric().links().stream().allMatch(link -> link.loss() == 0);
   }
 
   private Network network(

@@ -190,6 +190,11 @@ final class ServiceRun {
         && context.simulator.nowNs() >= context.drainingSinceNs() + context.scenario.patienceNs();
   }
 
+  /** Null unless the servers run under the log's clock, and the service has survived. */
+  @Nullable ClockedHosts clocked() {
+    return hosts.clocked == null || hasLostMemory() || hosts.areLost() ? null : hosts.clocked;
+  }
+
   /** Every member that has lost its state must have reported it. */
   void demandReports() {
     List<Integer> without = invariants.recovery().recovering();

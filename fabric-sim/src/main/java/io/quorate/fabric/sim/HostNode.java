@@ -170,12 +170,12 @@ public final class HostNode implements FabricNode, ClientHost {
 
   /** Runs a service on a UDP port; its answers go back to where the request came from. */
   public ServedPort serve(int port, UdpService service) {
-    return serve(port, () -> service);
+    return serve(port, () -> new PlainServer(service));
   }
 
-  /** As above, with a new service each time that its server starts. */
-  public ServedPort serve(int port, Supplier<? extends UdpService> services) {
-    ServedPort served = new ServedPort(this, port, services);
+  /** As above, with a new server at each start. */
+  public ServedPort serve(int port, Supplier<SimulatedServer> servers) {
+    ServedPort served = new ServedPort(this, port, servers);
     listen(port, served);
     server = served;
     return served;

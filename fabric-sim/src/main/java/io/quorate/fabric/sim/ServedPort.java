@@ -1,21 +1,14 @@
 package io.quorate.fabric.sim;
 
-import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.client.DatagramHandler;
 import io.quorate.fabric.hosts.HostKeeper;
-import io.quorate.fabric.trace.TraceDigest;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A server on a UDP port of a host, with its socket. Servers that received the same datagrams in
- * the same order have, at the same count, the same {@link #receivedDigest}.
- */
+/** A server on a UDP port of a host, with its socket. */
 public final class ServedPort implements DatagramHandler {
 
   /** About what Linux's default socket buffer holds of short datagrams. */
@@ -74,18 +67,14 @@ public final class ServedPort implements DatagramHandler {
   }
 
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  private record Datagram(int sourceIp, int sourcePort, byte[] payload) {}
+  record Datagram(int sourceIp, int sourcePort, byte[] payload) {}
 
   private final HostNode host;
   private final int port;
-  private final Supplier<? extends UdpService> services;
+  private final Supplier<SimulatedServer> servers;
   private final ArrayDeque<Datagram> queue = new ArrayDeque<>();
 
-  /** What the present server has handled. They are its state, so any service can be saved. */
-  private final List<Datagram> handled = new ArrayList<>();
-
-  private UdpService service;
-  private TraceDigest received = new TraceDigest();
+  private SimulatedServer server;
   private @Nullable Watcher watcher;
   private long socket = 1;
   private long read;
@@ -101,11 +90,11 @@ public final class ServedPort implements DatagramHandler {
 
   private Manner manner = new Manner() {};
 
-  ServedPort(HostNode host, int port, Supplier<? extends UdpService> services) {
+  ServedPort(HostNode host, int port, Supplier<SimulatedServer> servers) {
     this.host = host;
     this.port = port;
-    this.services = services;
-    this.service = services.get();
+    this.servers = servers;
+    this.server = servers.get();
   }
 
   @Override
@@ -114,7 +103,7 @@ public final class ServedPort implements DatagramHandler {
       host.count(isBound() ? HostCount.SOCKET_FULL : HostCount.PORT_UNREACHABLE, 1);
       return;
     }
-    manner.arrived(handled.size() + queue.size(), !unsent.isEmpty() || !queue.isEmpty());
+    manner.arrived(server.count() + queue.size(), !unsent.isEmpty() || !queue.isEmpty());
     queue.add(new Datagram(sourceIp, sourcePort, payload));
     serve();
   }
@@ -127,9 +116,9 @@ public final class ServedPort implements DatagramHandler {
     while (isRunning() && unsent.isEmpty() && !queue.isEmpty()) {
       Datagram next = manner.isConnected() ? queue.removeLast() : queue.remove();
       read++;
-      byte[] answer = handle(next);
-      if (answer != null) {
-        reply(next, service.datagrams(answer));
+      List<byte[]> answer = server.received(next.sourceIp(), next.sourcePort(), next.payload());
+      if (!answer.isEmpty()) {
+        reply(next, answer);
       }
       if (watcher != null) {
         watcher.received(this, next.sourceIp(), next.sourcePort(), next.payload());
@@ -175,7 +164,7 @@ public final class ServedPort implements DatagramHandler {
 
   private void send(Datagram next) {
     sent++;
-    manner.sent(handled.size() - 1L);
+    manner.sent(server.count() - 1);
     host.send(port, next.sourceIp(), next.sourcePort(), next.payload());
   }
 
@@ -186,12 +175,6 @@ public final class ServedPort implements DatagramHandler {
   /** From now on the server takes this long for each datagram of a reply. */
   public void slowDown(Simulator simulator, long datagramNs) {
     pace = action -> simulator.after(datagramNs, action);
-  }
-
-  private byte @Nullable [] handle(Datagram next) {
-    handled.add(next);
-    received.add(0, next.sourcePort(), Integer.toUnsignedLong(next.sourceIp()), 0, next.payload());
-    return service.answer(next.payload());
   }
 
   /** Ends the server or, when the last such fault ends, starts an empty one. */
@@ -216,9 +199,7 @@ public final class ServedPort implements DatagramHandler {
       queue.clear();
     }
     unsent.clear();
-    handled.clear();
-    received = new TraceDigest();
-    service = manner.keepsState() ? service : services.get();
+    server = manner.keepsState() ? server.successor() : servers.get();
     manner.restarted();
     serve();
     return crashes == 0;
@@ -247,25 +228,12 @@ public final class ServedPort implements DatagramHandler {
     return crashes == 0 && pauses == 0;
   }
 
-  byte[] save() {
-    int header = 3 * Integer.BYTES;
-    ByteBuffer out =
-        ByteBuffer.allocate(handled.stream().mapToInt(e -> header + e.payload().length).sum());
-    for (Datagram each : handled) {
-      out.putInt(each.sourceIp()).putInt(each.sourcePort()).putInt(each.payload().length);
-      out.put(each.payload());
-    }
-    return out.array();
-  }
-
-  void load(byte[] saved) {
+  /** False if the server cannot take a state now. */
+  boolean load(byte[] saved) {
     manner.loads(true);
-    for (ByteBuffer in = ByteBuffer.wrap(saved); in.hasRemaining(); ) {
-      Datagram next = new Datagram(in.getInt(), in.getInt(), new byte[in.getInt()]);
-      in.get(next.payload());
-      handle(next);
-    }
+    boolean isLoaded = server.load(saved);
     manner.loads(false);
+    return isLoaded;
   }
 
   /** Who is told of datagrams; null for nobody. */
@@ -277,23 +245,13 @@ public final class ServedPort implements DatagramHandler {
     return host;
   }
 
-  /** The present server's service. */
-  public UdpService service() {
-    return service;
+  /** The present server. */
+  public SimulatedServer server() {
+    return server;
   }
 
-  /** The datagrams that the present server has handled, or has in its loaded state. */
+  /** What the present server has handled, or has in its loaded state. */
   public long receivedCount() {
-    return received.recordCount();
-  }
-
-  /** Digest of those datagrams, in order: senders' addresses and ports, and contents. */
-  public long receivedDigest() {
-    return received.value();
-  }
-
-  /** The payloads that make up the server's state, in order. */
-  public List<byte[]> payloads() {
-    return handled.stream().map(Datagram::payload).toList();
+    return server.count();
   }
 }

@@ -7,12 +7,14 @@ import io.quorate.fabric.hosts.HostKeeper;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.MemoryFiles;
 import io.quorate.fabric.hosts.RequestId;
+import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +29,18 @@ public final class SimulatedKeeper implements HostKeeper {
 
   private static final String STOPPED = "its server does not run";
 
-  /** What a live fabric takes as options (see {@link HostSetup}), and how its servers are. */
-  public record Settings(long logBytes, @Nullable RequestId requestId, Set<ServerHabit> habits) {
+  /**
+   * What a live fabric takes as options (see {@link HostSetup}), and how its servers are.
+   *
+   * @param clocks null unless the servers run under the log's clock
+   */
+  public record Settings(
+      long logBytes,
+      @Nullable RequestId requestId,
+      Set<ServerHabit> habits,
+      @Nullable WallClocks clocks) {
     static final Settings DEFAULT =
-        new Settings(HostSetup.LOG_BYTES_DEFAULT, null, Collections.emptySet());
+        new Settings(HostSetup.LOG_BYTES_DEFAULT, null, Collections.emptySet(), null);
   }
 
   private final Simulator simulator;
@@ -64,7 +74,15 @@ public final class SimulatedKeeper implements HostKeeper {
       Runnable answered) {
     SimulatedKeeper keeper =
         new SimulatedKeeper(simulator, settings.habits(), random, servers, answered);
-    return new HostSetup(settings.logBytes(), settings.requestId(), null, keeper.files, keeper);
+    WallClocks clocks = settings.clocks();
+    SeededRandom own = random.split("clock");
+    HostSetup.Deterministic sources =
+        clocks == null
+            ? null
+            : new HostSetup.Deterministic(
+                clocks.draw(own), () -> new Step.Seed(own.nextLong(), own.nextLong()));
+    return new HostSetup(
+        settings.logBytes(), settings.requestId(), null, keeper.files, keeper, sources);
   }
 
   private <T> void answer(long delayNs, Consumer<T> callback, Supplier<T> result) {
@@ -119,7 +137,8 @@ public final class SimulatedKeeper implements HostKeeper {
         done,
         server -> {
           files.delete(file);
-          files.append(file, server.save());
+          files.append(file, server.server().save());
+          return true;
         });
   }
 
@@ -128,18 +147,12 @@ public final class SimulatedKeeper implements HostKeeper {
     command(host, done, server -> server.load(files.read(file, 0, Integer.MAX_VALUE)));
   }
 
-  private void command(Host host, Consumer<String> done, Consumer<ServedPort> action) {
+  private void command(Host host, Consumer<String> done, Predicate<ServedPort> action) {
     assert canSave() : "the switch saves or loads a server, and has no command for that";
     ServedPort server = servers.apply(host);
     answer(
         COMMAND_NS,
         done,
-        () -> {
-          if (server == null || !server.isRunning()) {
-            return STOPPED;
-          }
-          action.accept(server);
-          return "";
-        });
+        () -> server != null && server.isRunning() && action.test(server) ? "" : STOPPED);
   }
 }

@@ -18,7 +18,7 @@ import java.util.Set;
 /**
  * Gives the servers of half of the runs some {@link ServerHabit}s, and keeps the hosts' faults
  * within what a fabric promises for such servers. Each habit has random numbers of its own, so a
- * new one changes no run in which it is off.
+ * new one changes no run in which it is off. Servers of either half may run under the log's clock.
  */
 public final class DrawnServers {
 
@@ -44,33 +44,58 @@ public final class DrawnServers {
     boolean hasHosts =
         fabric.services().stream()
             .anyMatch(each -> each.service().delivery() == Service.Delivery.PACKETS);
-    if (!hasHosts || !(application instanceof Protocol protocol) || random.nextBoolean()) {
+    if (!hasHosts || !(application instanceof Protocol protocol)) {
       return faults;
     }
+    boolean isPlain = random.nextBoolean();
     Set<ServerHabit> habits = EnumSet.noneOf(ServerHabit.class);
     for (ServerHabit habit : ServerHabit.values()) {
-      if (random.split(habit.word()).nextInt(oneIn(habit)) == 0 && suits(habit, protocol, habits)) {
+      boolean isClock = habit == ServerHabit.DETERMINISTIC;
+      SeededRandom own =
+          isClock ? new SeededRandom(seed).split("ticks") : random.split(habit.word());
+      if ((isClock || !isPlain)
+          && own.nextInt(oneIn(habit)) == 0
+          && suits(habit, protocol, habits)) {
         habits.add(habit);
       }
     }
+    FaultSchedule drawn =
+        EnumSet.of(ServerHabit.DETERMINISTIC).containsAll(habits)
+            ? faults
+            : FaultSchedule.inOrder(bearable(faults.faults(), habits, endNs));
+    return with(habits, drawn);
+  }
+
+  /** Returns the faults with servers that run under the log's clock. */
+  public static FaultSchedule deterministic(FaultSchedule faults) {
+    return with(EnumSet.of(ServerHabit.DETERMINISTIC), faults);
+  }
+
+  private static FaultSchedule with(Set<ServerHabit> habits, FaultSchedule faults) {
     List<TimedFault> all = new ArrayList<>();
-    habits.forEach(habit -> all.add(new TimedFault(0, 0, new Fault.Servers(habit))));
-    all.addAll(habits.isEmpty() ? faults.faults() : bearable(faults.faults(), habits, endNs));
+    habits.stream()
+        .filter(habit -> !ServerHabit.in(faults).contains(habit))
+        .forEach(habit -> all.add(new TimedFault(0, 0, new Fault.Servers(habit))));
+    if (all.isEmpty()) {
+      return faults;
+    }
+    all.addAll(faults.faults());
     return FaultSchedule.inOrder(all);
   }
 
   private static int oneIn(ServerHabit habit) {
     return switch (habit) {
-      case OWN, UNSAVED, SHORT_LOG, LATE -> 2;
+      case OWN, UNSAVED, SHORT_LOG, LATE, STRAY -> 2;
       case SLOW_LOOKS, SLOW, QUIET, GREETING, TRAILER, KEPT_SOCKET, CONNECTED, BATCHES -> 4;
       case CLOCK, RANDOM, KEPT_FILES -> 6;
+      case DETERMINISTIC -> 8;
     };
   }
 
   /** True if the protocol's clients can cope with the habit, beside those drawn before it. */
   private static boolean suits(ServerHabit habit, Protocol protocol, Set<ServerHabit> others) {
     return switch (habit) {
-      case OWN, UNSAVED, SHORT_LOG, SLOW_LOOKS, SLOW, KEPT_SOCKET, BATCHES -> true;
+      case OWN, UNSAVED, SHORT_LOG, SLOW_LOOKS, SLOW, KEPT_SOCKET, BATCHES, DETERMINISTIC -> true;
       // Each request without a reply costs a look.
       case QUIET -> protocol == Protocol.KEY_VALUE && !others.contains(ServerHabit.SLOW_LOOKS);
       case CONNECTED -> !others.contains(ServerHabit.SLOW_LOOKS);
@@ -81,6 +106,10 @@ public final class DrawnServers {
           protocol == Protocol.KEY_VALUE
               && others.stream()
                   .noneMatch(each -> each.breaksConditions() || HIDING.contains(each));
+      case STRAY ->
+          protocol == Protocol.KEY_VALUE
+              && others.contains(ServerHabit.DETERMINISTIC)
+              && others.stream().noneMatch(ServerHabit::breaksConditions);
     };
   }
 

@@ -103,7 +103,17 @@ final class HostBugs {
               .in(
                   "fabric/hosts/LookTimes",
                   "2 * (LOOK_NS + Math.min(tookNs, lookTookNs))",
-                  "2 * LOOK_NS"));
+                  "2 * LOOK_NS"),
+          named(
+                  "log-time-runs-back",
+                  "A step has the time of its edge, even if that is behind the log's.")
+              .in("fabric/hosts/RecentRequests", "Math.max(before.timeNs(), timeNs)", "timeNs"),
+          named(
+                  "started-at-the-present-time",
+                  "A server that is fed again starts at the log's latest time.")
+              .in("fabric/hosts/StepStart", "log.clockAt(state.offset())", "log.clock()"),
+          named("timer-forgotten", "A switch keeps the timer that a server had at its start.")
+              .in("fabric/hosts/StepFeed", "registers.set(TIMER, report.timerNs());", ""));
 
   private HostBugs() {}
 }

@@ -99,6 +99,33 @@ final class ServerHabitsTest {
     assertThat(run.count(Figure.HOSTS_BACK)).isOne();
   }
 
+  @Test
+  void underTheLogsClockClientsGetWhatTimersAndOtherClientsCause() {
+    RunContext run = new RunContext(with("deterministic").scenario(), Outputs.NONE);
+    run.start();
+    run.simulator.runUntil(200_000_000);
+
+    assertThat(run.violations).isEmpty();
+    assertThat(run.counts().strangers()).isGreaterThan(run.counts().answered() / 8);
+  }
+
+  @Test
+  void underTheLogsClockAHostComesBackFromASavedState() {
+    RunResult run =
+        with("deterministic").at("0s", "servers: short-log").at("280ms", "reboot: h2").isFine();
+
+    assertThat(run.count(Figure.HOSTS_SAVED)).isPositive();
+    assertThat(run.count(Figure.HOSTS_BACK)).isOne();
+  }
+
+  @Test
+  void aStrayDatagramIsOutvoted() {
+    RunResult run = with("deterministic").at("0s", "servers: stray").isFine();
+
+    assertThat(run.count(Figure.HOSTS_OUTVOTED)).isOne();
+    assertThat(run.count(Figure.HOSTS_BACK)).isOne();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"greeting", "trailer"})
   void theClientGetsTheFurtherDatagramOfEachReply(String habit) {

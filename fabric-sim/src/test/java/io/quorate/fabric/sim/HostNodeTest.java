@@ -317,15 +317,15 @@ class HostNodeTest {
     first.received(1, 2, text("c 1 put k v"));
     first.received(1, 2, text("c 2 put k w"));
     second.received(1, 2, text("c 1 put k v"));
-    assertThat(first.receivedDigest()).isNotEqualTo(second.receivedDigest());
+    PlainServer one = (PlainServer) first.server();
+    PlainServer other = (PlainServer) second.server();
+    assertThat(one.digest()).isNotEqualTo(other.digest());
     second.received(1, 2, text("c 2 put k w"));
-    assertThat(second.receivedDigest()).isEqualTo(first.receivedDigest());
+    assertThat(other.digest()).isEqualTo(one.digest());
     assertThat(second.receivedCount()).isEqualTo(2);
-    assertThat(second.service().stateDigest()).isEqualTo(first.service().stateDigest());
+    assertThat(other.service().stateDigest()).isEqualTo(one.service().stateDigest());
     first.received(1, 3, text("c 3 get k"));
     second.received(1, 4, text("c 3 get k"));
-    assertThat(first.receivedDigest())
-        .as("who sent it counts")
-        .isNotEqualTo(second.receivedDigest());
+    assertThat(one.digest()).as("who sent it counts").isNotEqualTo(other.digest());
   }
 }

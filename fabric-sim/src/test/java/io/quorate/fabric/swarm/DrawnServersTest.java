@@ -9,6 +9,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ final class DrawnServersTest {
     List<FaultSchedule> drawn = drawn(WAN_THREE);
 
     assertThat(drawn).flatMap(ServerHabit::in).containsOnly(ServerHabit.values());
-    assertThat(drawn).filteredOn(FaultSchedule.NONE::equals).hasSizeBetween(80, 130);
+    assertThat(drawn).filteredOn(FaultSchedule.NONE::equals).hasSizeBetween(70, 120);
   }
 
   @Test
@@ -56,7 +57,7 @@ final class DrawnServersTest {
 
     for (FaultSchedule each : drawn(WAN_THREE, first, other)) {
       int reboots =
-          ServerHabit.in(each).isEmpty()
+          EnumSet.of(ServerHabit.DETERMINISTIC).containsAll(ServerHabit.in(each))
               ? 2
               : ServerHabit.in(each).contains(ServerHabit.RANDOM) ? 0 : 1;
       assertThat(ofHosts(each)).isEqualTo(List.of(first, other).subList(0, reboots));

@@ -59,11 +59,20 @@ public enum ServerHabit {
   RANDOM,
 
   /** A server that restarts has the state of the one before it. */
-  KEPT_FILES;
+  KEPT_FILES,
+
+  /**
+   * The servers run under the log's clock, as with {@code --deterministic}. They then take one step
+   * at a time, so they are not {@link #LATE} or {@link #CONNECTED}, and have no {@link #BATCHES}.
+   */
+  DETERMINISTIC,
+
+  /** Under the log's clock, one server once sends another datagram than the others. */
+  STRAY;
 
   /** True if a server with this habit may fail to repeat its replies, and is then kept out. */
   public boolean breaksConditions() {
-    return this == CLOCK || this == RANDOM || this == KEPT_FILES;
+    return this == CLOCK || this == RANDOM || this == KEPT_FILES || this == STRAY;
   }
 
   /** The habit's name in a fault file. */
@@ -78,6 +87,9 @@ public enum ServerHabit {
       if (timed.fault() instanceof Fault.Servers(ServerHabit habit)) {
         habits.add(habit);
       }
+    }
+    if (habits.contains(DETERMINISTIC)) {
+      habits.removeAll(EnumSet.of(LATE, CONNECTED, BATCHES));
     }
     return Collections.unmodifiableSet(habits);
   }

@@ -1,0 +1,180 @@
+package io.quorate.fabric.invariant;
+
+import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.observe.HostAgreement;
+import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.server.DuplicateRequestCache;
+import io.quorate.fabric.sim.WallClocks;
+import io.quorate.fabric.switchprogram.SessionId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * All servers under the log's clock get the same steps: the ordered requests, with ticks between
+ * them, at times that some clock has shown and that never run back. The first server to get a step
+ * defines it, and a single copy of the service then says what clients may get.
+ */
+public final class SameSteps implements HostAgreement.Listener {
+
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record Ordered(long session, byte[] payload) {}
+
+  private record First(String host, Step step, List<StepReport> reports) {}
+
+  private final SteppedServer reference;
+  private final RightAnswers answers;
+  private final WallClocks clocks;
+  private final ViolationSink report;
+
+  /** By their numbers; the first is the start. */
+  private final List<First> steps = new ArrayList<>();
+
+  /** The requests that no server has got yet. */
+  private final ArrayDeque<Ordered> waiting = new ArrayDeque<>();
+
+  private long idleTicks;
+
+  public SameSteps(
+      SteppedServer.Program reference,
+      RightAnswers answers,
+      WallClocks clocks,
+      ViolationSink report) {
+    this.reference = new SteppedServer(reference);
+    this.answers = answers;
+    this.clocks = clocks;
+    this.report = report;
+  }
+
+  @Override
+  public void request(long session, byte[] payload) {
+    waiting.add(new Ordered(session, payload));
+  }
+
+  @Override
+  public void retry(long session, int index) {
+    answers.retry(session, index);
+  }
+
+  @Override
+  public boolean needsSeed() {
+    return true;
+  }
+
+  /**
+   * A host's server is about to run a step. Returns the reports of the single copy; none if the
+   * step is wrong, or starts a server that is to be loaded.
+   *
+   * @param before the requests and ticks in the server's state
+   */
+  public List<StepReport> check(String host, Step step, long before) {
+    long number = step.number();
+    boolean isStart = step.kind() == Step.Kind.START;
+    if (number > steps.size() || (isStart ? number > count() : number != before + 1)) {
+      return wrong(host, step, "has had " + before + " steps, and gets step " + number);
+    }
+    if (number == steps.size()) {
+      return define(host, step);
+    }
+    First first = steps.get((int) number);
+    boolean isSame =
+        step.timeNs() == first.step().timeNs()
+            && step.seed().equals(first.step().seed())
+            && (isStart || isSameRequest(step, first.step()));
+    if (!isSame) {
+      return wrong(
+          host,
+          step,
+          "gets %s, but %s got %s".formatted(text(step), first.host(), text(first.step())));
+    }
+    return isStart && number > 0 ? List.of() : first.reports();
+  }
+
+  private static boolean isSameRequest(Step one, Step other) {
+    return one.kind() == other.kind()
+        && session(one) == session(other)
+        && one.port() == other.port()
+        && Arrays.equals(one.payload(), other.payload());
+  }
+
+  private List<StepReport> define(String host, Step step) {
+    long leastNs =
+        steps.isEmpty() ? WallClocks.START_NS - clocks.skewNs() : steps.getLast().step().timeNs();
+    if (step.timeNs() < leastNs || step.timeNs() > clocks.latestNs()) {
+      report.violation(
+          Invariant.TIME_RUNS_FORWARD
+              .broken(
+                  "%s gets %s, but the time is between %d and %d ns"
+                      .formatted(
+                          host, text(step), sinceStart(leastNs), sinceStart(clocks.latestNs())))
+              .at(host));
+    }
+    boolean isRequest = step.kind() == Step.Kind.REQUEST;
+    Ordered next = isRequest ? waiting.poll() : null;
+    if (isRequest
+        && (next == null
+            || next.session() != session(step)
+            || !Arrays.equals(next.payload(), step.payload()))) {
+      return wrong(host, step, "gets " + text(step) + ", which is not the log's next request");
+    }
+    idleTicks += step.kind() == Step.Kind.TICK && step.timeNs() < timerNs() ? 1 : 0;
+    List<StepReport> reports = reference.take(step);
+    steps.add(new First(host, step, reports));
+    answers.sent(
+        reports.stream().map(StepReport::datagram).filter(Objects::nonNull).toList(), isRequest);
+    return reports;
+  }
+
+  private List<StepReport> wrong(String host, Step step, String what) {
+    report.violation(
+        Invariant.SAME_PACKETS_IN_THE_SAME_ORDER
+            .broken(host + " " + what)
+            .at(host)
+            .aboutRequest(DuplicateRequestCache.request(step.payload())));
+    return List.of();
+  }
+
+  private static long session(Step step) {
+    return SessionId.ofPacket(step.client(), step.clientPort());
+  }
+
+  private static String text(Step step) {
+    String what =
+        switch (step.kind()) {
+          case START -> "a start";
+          case TICK -> "a tick";
+          case REQUEST -> "'" + HostAgreement.text(step.payload()) + "'";
+        };
+    return "as step %d %s at %d ns with the seed %x"
+        .formatted(step.number(), what, sinceStart(step.timeNs()), step.seed().low());
+  }
+
+  private static long sinceStart(long timeNs) {
+    return timeNs - WallClocks.START_NS;
+  }
+
+  /** The requests and ticks that some server has got. */
+  public long count() {
+    return Math.max(0, steps.size() - 1);
+  }
+
+  /** True if some server has got every request. */
+  public boolean hasAllRequests() {
+    return waiting.isEmpty();
+  }
+
+  /** The single copy's next timer. */
+  public long timerNs() {
+    return steps.isEmpty() ? SteppedServer.NEVER : steps.getLast().reports().getLast().timerNs();
+  }
+
+  /** The ticks that have fired no timer. */
+  public long idleTicks() {
+    return idleTicks;
+  }
+}

@@ -1,0 +1,165 @@
+package io.quorate.fabric.run;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.UdpService;
+import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.breach.ServiceFailure;
+import io.quorate.fabric.client.RetryIds;
+import io.quorate.fabric.fault.ServerHabit;
+import io.quorate.fabric.hosts.ServiceHosts;
+import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.invariant.RightAnswers;
+import io.quorate.fabric.invariant.SameSteps;
+import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.server.AnsweringProgram;
+import io.quorate.fabric.server.DuplicateRequestCache;
+import io.quorate.fabric.sim.ClockedServer;
+import io.quorate.fabric.sim.WallClocks;
+import io.quorate.fabric.switchprogram.BrokenRule;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** The servers of one service that run under the log's clock, and the checks of their timers. */
+final class ClockedHosts {
+
+  /** Timers get their ticks for so long after the healing. */
+  private static final long LAST_TIMER_NS = 1_000_000_000;
+
+  /** An idle fabric is watched for so long, and may add so many ticks. */
+  static final long IDLE_NS = 1_000_000_000;
+
+  private static final int IDLE_TICKS_MAX = 2;
+  private static final int STRAY_ONE_IN = 64;
+
+  final RightAnswers answers;
+  final SameSteps steps;
+  private final RunContext context;
+  private final Application application;
+  private final Fabric fabric;
+  private final Set<ServerHabit> habits;
+  private final ViolationSink report;
+  private final SeededRandom random;
+  private final long lastTimerNs;
+  private boolean mayStray;
+
+  /** When a server last got a new step. */
+  private long steppedNs;
+
+  ClockedHosts(RunContext context, Fabric fabric, ViolationSink report) {
+    this.context = context;
+    this.application = context.scenario.application();
+    this.fabric = fabric;
+    this.habits = ServerHabit.in(context.scenario.faults());
+    this.report = report;
+    this.random = new SeededRandom(context.scenario.seed()).split("stray");
+    this.lastTimerNs = WallClocks.START_NS + context.scenario.durationNs() + LAST_TIMER_NS;
+    this.answers = new RightAnswers(fabric.service(), () -> !context.isUndisturbed(), report);
+    this.steps =
+        new SameSteps(program(service -> service, () -> false), answers, context.clocks, report);
+    this.mayStray =
+        habits.contains(ServerHabit.STRAY)
+            && fabric.service().agree() != 1
+            && fabric.hosts().stream().filter(fabric::serves).count() > 2;
+  }
+
+  /**
+   * A new server of a host.
+   *
+   * @param ofHost adds the habits that depend on the host
+   * @param areInStep tells whether all hosts count, so that they must outvote a stray one
+   */
+  ClockedServer start(String host, UnaryOperator<UdpService> ofHost, BooleanSupplier areInStep) {
+    BooleanSupplier strays =
+        () -> {
+          boolean does = mayStray && random.nextInt(STRAY_ONE_IN) == 0 && areInStep.getAsBoolean();
+          mayStray &= !does;
+          return does;
+        };
+    return new ClockedServer(
+        program(ofHost, strays),
+        lastTimerNs,
+        (step, before, runner) -> run(host, step, before, runner));
+  }
+
+  /** The clients of the other built-in protocols would take further datagrams for answers. */
+  private SteppedServer.Program program(UnaryOperator<UdpService> ofHost, BooleanSupplier strays) {
+    int port = fabric.service().udpPort();
+    if (!(application instanceof Protocol)) {
+      return AnsweringProgram.of(application, port);
+    }
+    UdpService service = ofHost.apply(new ServiceWithHabits(application.service(), habits));
+    SteppedServer.Program answering = new AnsweringProgram(service, port);
+    return application == Protocol.KEY_VALUE ? new ProgramWithTimers(answering, strays) : answering;
+  }
+
+  private List<StepReport> run(
+      String host, Step step, long before, Supplier<List<StepReport>> runner) {
+    try {
+      long known = steps.count();
+      List<StepReport> expected = steps.check(host, step, before);
+      steppedNs = steps.count() > known ? context.simulator.nowNs() : steppedNs;
+      List<StepReport> reports = runner.get();
+      if (!(application instanceof Protocol) && !expected.isEmpty()) {
+        EqualAnswers.compare(host, step, expected, reports, report);
+      }
+      return reports;
+    } catch (ServiceFailure e) {
+      throw new BrokenRule(
+          e.breach().at(host).aboutRequest(DuplicateRequestCache.request(step.payload())));
+    }
+  }
+
+  /** True if the service has a timer for which it is to get a tick. */
+  boolean hasTimer() {
+    return steps.timerNs() <= lastTimerNs;
+  }
+
+  /**
+   * A timer that is due by all clocks must fire within a reply timeout until the first fault, and
+   * within the liveness bound after the healing.
+   */
+  void checkTimer(boolean isHealed) {
+    long nowNs = context.simulator.nowNs();
+    boolean isCalm = context.isUndisturbed() && !habits.contains(ServerHabit.SLOW_LOOKS);
+    if (!hasTimer() || !(isCalm || isHealed)) {
+      return;
+    }
+    long quietNs = nowNs - (isCalm ? steppedNs : Math.max(steppedNs, context.drainingSinceNs()));
+    long lateNs = Math.min(quietNs, context.clocks.earliestNs() - steps.timerNs());
+    long boundNs = isCalm ? ServiceHosts.patienceNs(fabric.group()) : context.scenario.patienceNs();
+    if (lateNs > boundNs) {
+      report.violation(
+          Invariant.TIMERS_FIRE.broken(
+              "the timer after step %d has been due for more than %d ms, and no server has a tick"
+                  .formatted(steps.count(), boundNs / 1_000_000)));
+    }
+  }
+
+  /**
+   * Call when clients have been silent for {@link #IDLE_NS}. A new leader may still have ordered
+   * old requests, so only the ticks that fired no timer count.
+   */
+  void checkIdle(long idleTicksBefore) {
+    long added = steps.idleTicks() - idleTicksBefore;
+    if (added > IDLE_TICKS_MAX) {
+      report.violation(
+          Invariant.IDLE_LOG.broken(
+              "the servers got %d ticks that fired no timer, in %d ms without clients"
+                  .formatted(added, IDLE_NS / 1_000_000)));
+    }
+    if (context.isUndisturbed()
+        && RetryIds.of(application) == null
+        && habits.stream()
+            .allMatch(each -> each == ServerHabit.STRAY || !each.breaksConditions())) {
+      answers.demandAll();
+    }
+  }
+}

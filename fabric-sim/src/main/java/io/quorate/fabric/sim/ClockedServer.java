@@ -1,0 +1,106 @@
+package io.quorate.fabric.sim;
+
+import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.SteppedServer;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/** A server under the log's clock. */
+public final class ClockedServer implements SimulatedServer {
+
+  /** Sees each step that the server runs, the start included. */
+  @FunctionalInterface
+  public interface Watcher {
+
+    /**
+     * Has the step run, and returns its reports.
+     *
+     * @param before the requests and ticks in the server's state
+     */
+    List<StepReport> run(Step step, long before, Supplier<List<StepReport>> runner);
+  }
+
+  private final SteppedServer.Program program;
+  private final SteppedServer server;
+  private final long lastTimerNs;
+  private final Watcher watcher;
+
+  /** The start of the log, and the steps after it. */
+  private final List<Step> state = new ArrayList<>();
+
+  /**
+   * @param lastTimerNs a later timer asks for no tick, so that a run with periodic ones can end
+   */
+  public ClockedServer(SteppedServer.Program program, long lastTimerNs, Watcher watcher) {
+    this.program = program;
+    this.server = new SteppedServer(program);
+    this.lastTimerNs = lastTimerNs;
+    this.watcher = watcher;
+  }
+
+  @Override
+  public List<byte[]> received(int sourceIp, int sourcePort, byte[] payload) {
+    Step step = Step.decode(payload);
+    if (step == null) {
+      return List.of();
+    }
+    if (!server.isNext(step) && !(step.kind() == Step.Kind.START && state.isEmpty())) {
+      return encoded(server.take(step));
+    }
+    List<StepReport> reports = watcher.run(step, count(), () -> server.take(step));
+    state.add(step);
+    return encoded(reports);
+  }
+
+  private List<byte[]> encoded(List<StepReport> reports) {
+    return reports.stream().map(this::withoutLateTimer).map(StepReport::encode).toList();
+  }
+
+  private StepReport withoutLateTimer(StepReport of) {
+    long timerNs = of.timerNs() > lastTimerNs ? SteppedServer.NEVER : of.timerNs();
+    return new StepReport(of.state(), of.index(), of.signs(), of.number(), timerNs, of.datagram());
+  }
+
+  @Override
+  public long count() {
+    return Math.max(0, state.size() - 1);
+  }
+
+  @Override
+  public byte[] save() {
+    List<byte[]> steps = state.stream().map(Step::encode).toList();
+    ByteBuffer out =
+        ByteBuffer.allocate(steps.stream().mapToInt(each -> Integer.BYTES + each.length).sum());
+    steps.forEach(each -> out.putInt(each.length).put(each));
+    return out.array();
+  }
+
+  /**
+   * As with a real server, only one that has been started can be loaded, and its last report then
+   * knows nothing of the loaded timers.
+   */
+  @Override
+  public boolean load(byte[] saved) {
+    if (state.isEmpty()) {
+      return false;
+    }
+    state.clear();
+    SteppedServer loader = new SteppedServer(program);
+    for (ByteBuffer in = ByteBuffer.wrap(saved); in.hasRemaining(); ) {
+      byte[] bytes = new byte[in.getInt()];
+      in.get(bytes);
+      state.add(Objects.requireNonNull(Step.decode(bytes)));
+      var _ = loader.take(state.getLast());
+    }
+    return true;
+  }
+
+  @Override
+  public SimulatedServer successor() {
+    return new ClockedServer(program, lastTimerNs, watcher);
+  }
+}
