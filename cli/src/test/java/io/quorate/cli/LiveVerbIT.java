@@ -104,6 +104,27 @@ final class LiveVerbIT {
   }
 
   @Test
+  @Tag("long")
+  void aTimedServiceGetsTheLogsClock() throws IOException, InterruptedException {
+    String classes = Invocation.ROOT.resolve("cli/target/test-classes").toString();
+    String service = classes + ":" + OwnServiceTest.class.getName() + "$Dice";
+
+    Invocation result =
+        live(
+            "run",
+            "fabrics/wan-three.yaml",
+            "--links",
+            "direct",
+            "--service",
+            service,
+            "--duration",
+            "1s");
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+    assertThat(result.field("hosts")).contains("all the same in the same order");
+  }
+
+  @Test
   void whoeverEndsARunFindsNothingLeftOfIt() throws IOException, InterruptedException {
     Process run =
         new ProcessBuilder(

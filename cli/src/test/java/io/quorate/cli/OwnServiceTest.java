@@ -2,11 +2,14 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.spi.ServiceContext;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.Step;
 import io.quorate.spi.TextService;
+import io.quorate.spi.TimedService;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +35,30 @@ final class OwnServiceTest {
     public String answer(String request) {
       last++;
       return Long.toString(last);
+    }
+  }
+
+  /** Also tells its latest client the time, 10 ms later. */
+  @SuppressWarnings("NullAway.Init") // Set by start and answer.
+  static final class Dice implements TimedService {
+    private ServiceContext context;
+    private InetSocketAddress latest;
+
+    @Override
+    public void start(ServiceContext given) {
+      context = given;
+    }
+
+    @Override
+    public String answer(String request) {
+      latest = context.client();
+      context.wakeAt(context.nowMs() + 10);
+      return context.random().nextInt(1, 7) + " at " + context.nowMs();
+    }
+
+    @Override
+    public void wake() {
+      context.send(latest, "it is " + context.nowMs());
     }
   }
 
@@ -121,6 +148,38 @@ final class OwnServiceTest {
     assertThat(right.exitCode()).as(right.err()).isZero();
     assertThat(wrong.exitCode()).as(wrong.err()).isEqualTo(ExitCode.VIOLATION);
     assertThat(wrong.out()).contains("the right answer is \"0\"");
+  }
+
+  @Tag("slow")
+  @Test
+  void aTimedServiceGetsTheLogsClockAlsoInItsReplay() throws URISyntaxException {
+    Path place = temp.resolve("run");
+    String service = classes() + ":" + NAME + "$Dice";
+    Invocation run =
+        Invocation.of(
+            "run", "wan-three", "--service", service, "--duration", "50ms", "--out", place);
+
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    assertThat(place.resolve("history.edn")).content().containsPattern("\"[1-6] at 18934560000");
+    assertThat(Invocation.of("replay", place).field("digest")).isEqualTo(run.field("digest"));
+    assertThat(Invocation.of("run", "wan-three-kv", "--service", service, "--no-out").err())
+        .contains("no clock for a TimedService");
+  }
+
+  @Tag("slow")
+  @Test
+  void theOptionForTheLogsClockIsKeptInTheRunAndInItsCommand() throws URISyntaxException {
+    Path place = temp.resolve("run");
+    Invocation run =
+        Invocation.of("run", "wan-three", "--deterministic", "--duration", "50ms", "--out", place);
+
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    assertThat(place.resolve("faults.yaml")).content().contains("servers: deterministic");
+    assertThat(Invocation.of("replay", place).field("digest")).isEqualTo(run.field("digest"));
+    assertThat(run(classes() + ":" + NAME + "$Tickets", "--deterministic").field("run it again"))
+        .endsWith(" --deterministic");
+    assertThat(Invocation.of("run", "wan-three-kv", "--deterministic", "--no-out").err())
+        .contains("has no service hosts");
   }
 
   @Test

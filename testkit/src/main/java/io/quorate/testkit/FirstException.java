@@ -8,7 +8,9 @@ import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
+import io.quorate.spi.ServiceContext;
 import io.quorate.spi.TextService;
+import io.quorate.spi.TimedService;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -43,12 +45,33 @@ final class FirstException {
   }
 
   private TextService watch(TextService copy) {
-    return request -> {
-      try {
-        return copy.answer(request);
-      } catch (RuntimeException | Error e) {
-        note(e);
-        throw e;
+    TextService watched =
+        request -> {
+          try {
+            return copy.answer(request);
+          } catch (RuntimeException | Error e) {
+            note(e);
+            throw e;
+          }
+        };
+    return copy instanceof TimedService timed ? watch(timed, watched) : watched;
+  }
+
+  private TimedService watch(TimedService copy, TextService answers) {
+    return new TimedService() {
+      @Override
+      public void start(ServiceContext context) {
+        run(() -> copy.start(context));
+      }
+
+      @Override
+      public String answer(String request) {
+        return answers.answer(request);
+      }
+
+      @Override
+      public void wake() {
+        run(copy::wake);
       }
     };
   }

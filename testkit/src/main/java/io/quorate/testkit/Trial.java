@@ -56,7 +56,8 @@ public final class Trial extends TrialSettings<Trial> {
    * Tests a service. The fabric orders client requests and delivers them to an instance on each
    * service host.
    *
-   * @param copies creates empty instances of the service
+   * @param copies creates empty instances of the service, which may be a {@link
+   *     io.quorate.spi.TimedService}
    */
   public static Trial service(Supplier<? extends TextService> copies) {
     Trial trial = new Trial();
@@ -141,6 +142,7 @@ public final class Trial extends TrialSettings<Trial> {
    */
   public TrialReport check() {
     OwnService application = application();
+    application.requireClock(fabric);
     SoakReport report = new TrialCheck(this, application, scenarios(application)).check();
     requireFeaturesUsed(application, report);
     return new TrialReport(

@@ -14,7 +14,16 @@ class TestkitPageTest {
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
 
   @ParameterizedTest
-  @ValueSource(strings = {"Tickets", "TicketsTest", "TicketsProperties", "Stock", "StockTest"})
+  @ValueSource(
+      strings = {
+        "Tickets",
+        "TicketsTest",
+        "TicketsProperties",
+        "ExpiringLock",
+        "ExpiringLockTest",
+        "Stock",
+        "StockTest"
+      })
   void thePageShowsThisCode(String type) throws IOException {
     String source =
         Files.readString(
