@@ -62,6 +62,17 @@ for count in itertools.count(1):
     server.sendto(str(count).ljust(int(request)).encode(), client)
 """
 
+# Answers with the number of requests so far, its time and a random number, after a moment.
+DRAWING_SERVER = """
+import itertools, secrets, socket, time
+server = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+server.bind(("", 7000))
+for count in itertools.count(1):
+    request, client = server.recvfrom(99)
+    time.sleep(0.01)
+    server.sendto(f"{count} {time.time()} {secrets.token_hex()}".encode(), client)
+"""
+
 # Prints the source and length of each datagram that comes to port 9000.
 LISTENING_CLIENT = """
 import socket
@@ -264,6 +275,26 @@ class InAScript(Case):
         self.assertEqual(run.verdict.outcome, "violation")
         self.assertRegex(" ".join(run.verdict.violations), "^hosts: .*h2")
         self.assertRegex(run.verdict.summary, r"hosts +2 received 6 packets, all the same")
+
+    def test_the_logs_clock(self):
+        words = [LAUNCHER, "preload", "--port", "7000", "--", sys.executable, "-c", DRAWING_SERVER]
+        first, _ = [self.start(words, self.net[host].popen) for host in ("h2", "h3")]
+        await_that(lambda: all(":7000" in self.net[host].cmd("ss -uln") for host in ("h2", "h3")))
+        with quorate.attach(self.net, own_servers=True, deterministic=True) as run:
+            await_that(lambda: command("live", "status").stdout.count("1 of 1 host in step") == 2)
+            replies = [run.ask("h1", "draw", timeout=60) for _ in range(3)]
+            first.kill()
+            first.wait()
+            self.start(words, self.net["h2"].popen)
+            await_that(lambda: "h2 is in step again" in command("live", "status").stdout)
+            replies += [run.ask("h1", "draw", timeout=60) for _ in range(3)]
+        self.assertEqual([each.split()[0] for each in replies], list("123456"))
+        self.assertAlmostEqual(float(replies[-1].split()[1]), time.time(), delta=3600)
+        [restart] = run.verdict.violations
+        self.assertRegex(restart, "^hosts: h2 has (lost|restarted) its server")
+        with quorate.attach(self.net, service="10.0.0.100:7001", deterministic=True, duration=2) as run:
+            pass
+        self.assertTrue(run.verdict.ok, run.verdict)
 
     def test_long_datagrams(self):
         for host in ("h2", "h3"):

@@ -35,6 +35,7 @@ final class AttachIT extends BesideMininet {
         "AsTheManualSays.test_memcached",
         "InAScript.test_one_wrong_server",
         "InAScript.test_restarted_server",
+        "InAScript.test_the_logs_clock",
         "InAScript.test_long_datagrams",
         "InAScript.test_faults_of_hosts",
         "InAScript.test_wrong_reply_to_a_write",

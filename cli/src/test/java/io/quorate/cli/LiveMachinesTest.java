@@ -49,6 +49,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shipped fabric on three machines, as docs/run/machines.md starts it. */
 @Live(
@@ -68,6 +70,7 @@ final class LiveMachinesTest {
   private final Path root = Files.createTempDirectory("qm");
 
   private final TestMachines machines = new TestMachines(root);
+  private boolean isDeterministic;
   private int counter;
   private int requests;
 
@@ -94,6 +97,9 @@ final class LiveMachinesTest {
   private void boot(String machine) throws IOException {
     List<String> words = new ArrayList<>(List.of(FILE, "--keys", "keys/" + machine));
     words.addAll(List.of("--links", "direct", "--request-id", "memcached", "--server", MEMCACHED));
+    if (isDeterministic) {
+      words.add("--deterministic");
+    }
     if (!machines.launchers.containsKey(machine)) {
       words.addAll(List.of("--metrics", "127.0.0.1:" + METRICS_PORT));
     }
@@ -110,9 +116,11 @@ final class LiveMachinesTest {
         .isTrue();
   }
 
-  @Test
-  void memcachedServesAnOutsideClientWhileAMachineRebootsAndWhileAnotherIsCutOff()
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void memcachedServesAnOutsideClientWhileAMachineRebootsAndWhileAnotherIsCutOff(boolean clock)
       throws Exception {
+    isDeterministic = clock;
     nothingIsBuiltOnAnUnderlayThatDropsLongPackets();
     JoinedFabric joined = new JoinedFabric(machines.runDirectory("m1", NAME));
     Patience.until("no leader", joined::isLed);

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unmodified memcacheds that fail, on one fabric. Each test leaves all hosts in step. */
 @Live(openVSwitch = true, programs = "memcached")
@@ -278,10 +281,12 @@ final class ServiceHostsLiveTest {
   }
 
   @Tag("long")
-  @Test
-  void aHistoryLongerThanTheLogComesFromASavedState(@TempDir Path folder) throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aHistoryLongerThanTheLogComesFromASavedState(boolean isDeterministic, @TempDir Path folder)
+      throws IOException {
     HostOptions hosts =
-        new HostOptions(null, HostSetup.LOG_BYTES_MIN, SAVE, LOAD, false, null, false);
+        new HostOptions(null, HostSetup.LOG_BYTES_MIN, SAVE, LOAD, false, null, isDeterministic);
     try (TestFabric racks = fabric(folder, FABRIC.formatted("", "h3"), hosts);
         MemcachedClient writer = client(racks)) {
       writer.ask(MemcachedClient.set("saved", "0"));
@@ -295,7 +300,13 @@ final class ServiceHostsLiveTest {
       awaitInStep(racks);
       assertThat(RunFile.HOSTS.in(racks.live.runDirectory()).resolve("h1" + DatagramLog.LOADED))
           .exists();
-      assertThat(askDirectly(racks, "h1", "get saved")).contains("\n300\r");
+      // Under the log's clock only steps reach the server's UDP port.
+      if (!isDeterministic) {
+        assertThat(askDirectly(racks, "h1", "get saved")).contains("\n300\r");
+      }
+      Stream.of("h2", "h3")
+          .forEach(each -> inject(racks, new ServerRequest.Faults(each, true, false)));
+      assertThat(writer.ask("get saved")).contains("\n300\r");
     }
   }
 }
