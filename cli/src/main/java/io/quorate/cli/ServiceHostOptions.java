@@ -81,7 +81,7 @@ final class ServiceHostOptions {
         deterministic);
   }
 
-  private static String pattern(String text) {
+  static String pattern(String text) {
     try {
       return HostOptions.pattern(text).pattern();
     } catch (PatternSyntaxException e) {

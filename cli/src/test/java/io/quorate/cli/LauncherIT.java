@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fixture.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +95,32 @@ final class LauncherIT {
       assertThat(check.exitCode()).as(spelling + check.err()).isEqualTo(ExitCode.VIOLATION);
       assertThat(Files.getLastModifiedTime(cache)).as("%s trains", spelling).isEqualTo(trained);
     }
+  }
+
+  @Test
+  void preloadBecomesTheCommand() throws IOException, InterruptedException {
+    assumeTrue(System.getProperty("os.name").equals("Linux"), "the library is for Linux");
+    Programs.assumeOnPath("cc", "unshare", "ip");
+    assumeTrue(
+        Invocation.of(temp, List.of("unshare", "-rn", "true")).exitCode() == 0,
+        "the library needs a network namespace");
+    String script =
+        """
+        ip link set lo up
+        "$0" preload --port 7000 -- sleep 600 &
+        until grep -q libquorate /proc/$!/maps; do sleep 0.1; kill -0 $! || exit 1; done
+        tr '\\0' '\\n' </proc/$!/environ | grep ^SERVICE_PORT=
+        cat /proc/$!/comm
+        kill -KILL $!
+        """;
+
+    Invocation server =
+        Invocation.of(temp, List.of("unshare", "-rn", "sh", "-c", script, LAUNCHER.toString()));
+    assertThat(server.out().lines()).as(server.err()).containsExactly("SERVICE_PORT=7000", "sleep");
+
+    Invocation wrong = launch("preload", "--port", "0", "--", "touch", "started");
+    assertThat(wrong.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(temp.resolve("started")).doesNotExist();
   }
 
   @Test

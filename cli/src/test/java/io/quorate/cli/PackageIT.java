@@ -121,6 +121,27 @@ final class PackageIT {
     worksFromAnEmptyFolder(place.resolve("bin/quorate"));
   }
 
+  @Tag("long")
+  @Test
+  void theClockLibraryIsPackedAndIsCompiledOnAnotherArchitecture()
+      throws IOException, InterruptedException {
+    assumeTrue(System.getProperty("os.name").equals("Linux"), "the library is for Linux");
+    Programs.assumeOnPath("cc");
+    preventCaches();
+    Path place = unpacked();
+    Path library = file(place.resolve("share/quorate/clock"), ".so");
+    String quorate = place + "/bin/quorate";
+    String variables = "LD_PRELOAD=" + library.toRealPath() + "\nSERVICE_PORT=7\n";
+
+    assertThat(call(temp, "CC=none", quorate, "preload", "--port=7").out()).isEqualTo(variables);
+
+    Files.delete(library);
+    Invocation without = call(temp, "CC=none", quorate, "preload", "--port=7");
+    assertThat(without.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(without.err()).hasLineCount(1).contains("install gcc");
+    assertThat(call(temp, quorate, "preload", "--port=7").out()).isEqualTo(variables);
+  }
+
   @Test
   void noLinkInTheArchiveIsDead() throws IOException, InterruptedException {
     Path place = unpacked();

@@ -15,13 +15,13 @@ import java.util.Locale;
  * @param ownLength the length of the whole first datagram
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
-record Difference(int from, int ownLength, int otherLength, byte[] own, byte[] other) {
+public record Difference(int from, int ownLength, int otherLength, byte[] own, byte[] other) {
 
   private static final int ROW_BYTES = 16;
   private static final int ROWS_MAX = 2;
   static final int BYTES_MAX = 3 * ROW_BYTES;
 
-  static Difference of(byte[] own, byte[] other) {
+  public static Difference of(byte[] own, byte[] other) {
     int from = Math.max(0, Arrays.mismatch(own, other) / ROW_BYTES - 1) * ROW_BYTES;
     return new Difference(from, own.length, other.length, part(own, from), part(other, from));
   }
@@ -43,7 +43,7 @@ record Difference(int from, int ownLength, int otherLength, byte[] own, byte[] o
   }
 
   /** A hex dump of the first rows that differ, with a mark under each differing byte. */
-  List<String> dump(String ownName, String otherName) {
+  public List<String> dump(String ownName, String otherName) {
     String row = "%4s  %-" + Math.max(ownName.length(), otherName.length()) + "s  %-47s  %s";
     List<String> lines = new ArrayList<>();
     for (int at = 0; at < BYTES_MAX && lines.size() < 3 * ROWS_MAX; at += ROW_BYTES) {

@@ -2,12 +2,24 @@ package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the client's or host's own bytes in a Paxos value, for observers and timelines. */
 public final class Payloads {
 
+  private static final int PATTERN_BYTES_MAX = 512;
+
   private Payloads() {}
+
+  /** True if the pattern of {@code --may-differ} names a request with this payload. */
+  public static boolean matches(@Nullable Pattern pattern, byte[] payload) {
+    int length = Math.min(payload.length, PATTERN_BYTES_MAX);
+    return pattern != null
+        && pattern.matcher(new String(payload, 0, length, StandardCharsets.ISO_8859_1)).find();
+  }
 
   /**
    * The UDP payload of a request or of a vote's reply. Of one that travels in parts, the first part

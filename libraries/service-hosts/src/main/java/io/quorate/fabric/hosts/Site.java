@@ -5,11 +5,9 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +20,8 @@ final class Site {
   private static final int LATE_PATIENCES = 30;
 
   /** The user's pattern sees so much of a request, which bounds its time and its stack. */
-  private static final int PATTERN_BYTES_MAX = 512;
-
   final Fabric fabric;
+
   final String switchName;
   final HostSetup setup;
   final HostOutput output;
@@ -98,12 +95,7 @@ final class Site {
 
   /** True if the user has named the request as one whose replies may differ. */
   boolean mayDiffer(Request request) {
-    Pattern pattern = setup.mayDiffer();
-    byte[] payload = request.payload();
-    int length = Math.min(payload.length, PATTERN_BYTES_MAX);
-    return pattern != null
-        && !request.isTick()
-        && pattern.matcher(new String(payload, 0, length, StandardCharsets.ISO_8859_1)).find();
+    return !request.isTick() && Payloads.matches(setup.mayDiffer(), request.payload());
   }
 
   /** What people are shown of one vote beside another. */

@@ -1,0 +1,190 @@
+package io.quorate.fabric.qualify;
+
+import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.qualify.Feeds.Pace;
+import io.quorate.fabric.qualify.Verdict.Cause;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds what a server's replies depend on. Each experiment repeats a run under the library with one
+ * thing changed.
+ */
+final class Experiments {
+
+  /** A server that picks one of two answers gives the same with every other seed. */
+  private static final int SEEDS = 6;
+
+  private final Conditions base;
+  private final Transcript first;
+  private final @Nullable Pattern mayDiffer;
+  private final Comparison comparison;
+  private final Feeds feeds;
+  private final Findings findings;
+
+  /** A difference after this request explains nothing about the one that was seen. */
+  private int limit = Integer.MAX_VALUE;
+
+  Experiments(Transcript first, Feeds feeds, @Nullable Pattern mayDiffer, Findings findings) {
+    this.base = first.conditions;
+    this.first = first;
+    this.mayDiffer = mayDiffer;
+    this.comparison = new Comparison(first, mayDiffer);
+    this.feeds = feeds;
+    this.findings = findings;
+  }
+
+  /** From now on, only differences up to this one count. */
+  void explain(Mismatch seen) {
+    limit = seen.at();
+  }
+
+  private boolean counts(@Nullable Mismatch mismatch) {
+    return mismatch != null && mismatch.at() <= limit;
+  }
+
+  /** Shows a difference unless one has been shown; returns true if it counts. */
+  private boolean shows(@Nullable Mismatch mismatch, String when) {
+    if (mismatch == null || !counts(mismatch)) {
+      return false;
+    }
+    if (!findings.hasFault()) {
+      findings.differs(mismatch, when);
+    }
+    explain(mismatch);
+    return true;
+  }
+
+  /** Returns true if another host differs although its time and seed are the same, and says why. */
+  boolean differsOn(int host) {
+    Transcript other = feeds.sameSteps(base.on(host));
+    first.showed(other.signs());
+    boolean differs =
+        shows(comparison.byStep(other), "on another host with the same time and seed");
+    if (findings.keptFile(other)) {
+      return true;
+    } else if (!differs) {
+      return false;
+    }
+    Transcript again = feeds.sameSteps(base);
+    if (counts(comparison.byStep(again))) {
+      findWhatIsLeft(again);
+    } else {
+      findPartOf(host);
+    }
+    return true;
+  }
+
+  private void findPartOf(int host) {
+    if (changes(base.on(1, host, 1))) {
+      findings.cause(Cause.HOST_ADDRESS, "another $HOST_ADDRESS alone changes that reply");
+    } else if (changes(base.on(host, 1, 1))) {
+      findings.cause(
+          Cause.HOST_NAME, "another $HOST_NAME and path of $SERVER_DIR alone change that reply");
+    } else if (changes(base.on(1, 1, host))) {
+      findings.cause(
+          Cause.HOST_COUNTERS,
+          "other packet counters, process ids and hardware addresses alone change that reply");
+    } else {
+      findBySigns();
+    }
+  }
+
+  private boolean changes(Conditions conditions) {
+    return counts(comparison.byStep(feeds.sameSteps(conditions)));
+  }
+
+  /** Copies differ even on the same host; {@code second} is one that did. */
+  private void findWhatIsLeft(Transcript second) {
+    boolean settles = agree(second, feeds.sameSteps(base));
+    if (!settles && agreeWithoutWrites()) {
+      findings.cause(Cause.FILES, "copies agree only if they cannot write outside $SERVER_DIR");
+    } else if (settles && !first.hasShown(StepReport.HOST_COUNTERS | StepReport.UNCOVERED_CALL)) {
+      findings.cause(Cause.FILES, Qualification.LATER_ONES_AGREE);
+    } else {
+      findBySigns();
+    }
+  }
+
+  private boolean agree(Transcript one, Transcript other) {
+    return !counts(new Comparison(one, mayDiffer).byStep(other));
+  }
+
+  private boolean agreeWithoutWrites() {
+    try {
+      Transcript one = feeds.sameSteps(base.withoutWrites());
+      return !one.outputs.isEmpty() && agree(one, feeds.sameSteps(base.withoutWrites()));
+    } catch (LabFailure failure) {
+      findings.say("note", "without writes outside $SERVER_DIR, " + failure.line());
+      return false;
+    }
+  }
+
+  private void findBySigns() {
+    if (first.hasShown(StepReport.HOST_COUNTERS)) {
+      findings.cause(Cause.HOST_COUNTERS, "the server reads them, and no two copies agree");
+    } else {
+      String doubt = doubt();
+      findings.cause(
+          Cause.UNCOVERED, doubt.isEmpty() ? "copies differ with all else the same" : doubt);
+    }
+  }
+
+  /** What the library has seen that may make copies differ; empty for nothing. */
+  String doubt() {
+    String said = first.warning().isEmpty() ? "" : " (" + first.warning() + ")";
+    if (first.hasShown(StepReport.UNCOVERED_CALL)) {
+      return "the server has made a call that the library does not cover" + said;
+    } else if (first.hasShown(StepReport.DROPPED_DATAGRAM)) {
+      return "the server has sent a datagram that belongs to no step, and is dropped" + said;
+    } else if (first.hasShown(StepReport.OUTSIDE_INPUT)) {
+      return "something other than a request or a timer has woken the server" + said;
+    }
+    return first.warning();
+  }
+
+  /** Varies what the library would fix: the seed, and the time in three ways. */
+  void varySeedAndTime() {
+    trySeed(base.seed() + 1);
+    if (shows(
+        comparison.bySocket(feeds.sameSteps(base.later(Feeds.DAY_NS))), "when fed a day later")) {
+      findings.cause(Cause.CLOCK, "a start one day later alone changes that reply");
+    }
+    // Other times mean other ticks, which may draw other random numbers.
+    if (findings.causes().isEmpty()
+        && shows(
+            comparison.bySocket(feeds.paced(base, Pace.BACK_TO_BACK)), "when fed back to back")) {
+      findings.cause(Cause.CLOCK, "less time between the requests alone changes that reply");
+    }
+    if (!findings.hasFault()) {
+      tryPauses();
+    }
+    for (int seed = 2;
+        seed <= SEEDS && findings.hasFault() && findings.causes().isEmpty();
+        seed++) {
+      trySeed(base.seed() + seed);
+    }
+  }
+
+  private void trySeed(int seed) {
+    if (shows(
+        comparison.bySocket(feeds.sameSteps(base.withSeed(seed))), "with other random numbers")) {
+      findings.cause(Cause.RANDOMNESS, "another seed alone changes that reply");
+    }
+  }
+
+  /** A key that expires in a minute shows only to a client that waits so long. */
+  private void tryPauses() {
+    Transcript paused = feeds.paced(base, Pace.PAUSED);
+    String all = Findings.span(paused.nowNs() - paused.startNs);
+    if (shows(comparison.bySocket(paused), "when the client pauses (" + all + " in all)")) {
+      findings.cause(
+          Cause.CLOCK,
+          "more time between the requests alone changes that reply, and a restarted host gets them"
+              + " without their pauses");
+    } else {
+      findings.say(
+          "equal", "with another seed, a day later, and with pauses of " + all + " in all");
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.quorate.fabric.qualify;
+
+import io.quorate.fabric.hosts.Difference;
+import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.qualify.Transcript.Request;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first datagram in which two copies differ; at least one of them has sent it.
+ *
+ * @param at the number of the request that it answers, or else follows
+ * @param request the one that it answers
+ */
+record Mismatch(
+    int at, @Nullable Request request, @Nullable Datagram first, @Nullable Datagram second) {
+
+  String subject() {
+    return request == null
+        ? "a datagram after request " + at
+        : "the reply to " + request.describe();
+  }
+
+  /** Both datagrams, around the first byte that differs. */
+  List<String> shown() {
+    if (first == null || second == null || Arrays.equals(first.payload(), second.payload())) {
+      return List.of("first   " + envelope(first), "second  " + envelope(second));
+    }
+    return Difference.of(first.payload(), second.payload()).dump("first", "second");
+  }
+
+  private static String envelope(@Nullable Datagram of) {
+    return of == null
+        ? "sent nothing"
+        : "sent "
+            + Findings.count(of.payload().length, "byte")
+            + (" from port " + of.sourcePort() + " to " + Transcript.socket(of));
+  }
+}

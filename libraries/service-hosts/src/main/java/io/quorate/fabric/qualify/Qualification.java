@@ -1,0 +1,315 @@
+package io.quorate.fabric.qualify;
+
+import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.qualify.Feeds.Pace;
+import io.quorate.fabric.qualify.Lab.ClientRun;
+import io.quorate.fabric.qualify.Verdict.Answer;
+import io.quorate.fabric.qualify.Verdict.Cause;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Says whether a server can be replicated, as far as one client's requests show it. */
+public final class Qualification {
+
+  static final String LATER_ONES_AGREE =
+      "all later copies agree, so the first has probably left something outside $SERVER_DIR";
+
+  /** Enough for a clock that counts seconds to show. */
+  private static final long LATER_NS = 2_000 * Feeds.MS;
+
+  private static final int RACES = 3;
+
+  private static final String FINE = ", as far as this client shows";
+
+  private record Recording(Transcript transcript, ClientRun client) {}
+
+  private final Lab lab;
+  private final int port;
+  private final @Nullable Pattern mayDiffer;
+  private final long patienceNs;
+
+  /**
+   * @param port the service's
+   * @param mayDiffer finds the requests whose replies are not compared; null for none
+   * @param patienceNs how much longer than the first copy another may take for a reply
+   */
+  public Qualification(Lab lab, int port, @Nullable Pattern mayDiffer, long patienceNs) {
+    this.lab = lab;
+    this.port = port;
+    this.mayDiffer = mayDiffer;
+    this.patienceNs = patienceNs;
+  }
+
+  /** For a fabric with {@code --deterministic}. */
+  public Verdict underLibrary() {
+    return concluded(findings -> underLibrary(findings, false));
+  }
+
+  /** For a fabric without it. The option is recommended only after it has been seen to help. */
+  public Verdict plain() {
+    return concluded(this::plain);
+  }
+
+  private static Verdict concluded(Function<Findings, Verdict> trials) {
+    Findings findings = new Findings();
+    try {
+      return trials.apply(findings);
+    } catch (LabFailure failure) {
+      findings.say("stopped", failure.line());
+      return findings.hasFault()
+          ? cannot(findings)
+          : findings.end(Answer.UNKNOWN, "unknown: the experiments could not be finished");
+    }
+  }
+
+  private static Verdict cannot(Findings findings) {
+    findings.advise();
+    return findings.end(Answer.CANNOT, "cannot be replicated as it is");
+  }
+
+  private Recording record(Conditions conditions) {
+    try (Copy copy = lab.start(conditions)) {
+      ClientRun client = lab.runClient(copy);
+      return new Recording(copy.transcript(), client);
+    }
+  }
+
+  /** The verdict if nothing can be learned from further copies. */
+  private @Nullable Verdict unusable(Recording recording, Findings findings) {
+    Transcript first = recording.transcript();
+    String failure = recording.client().failure();
+    int others = recording.client().otherPackets();
+    if (first.requests.isEmpty() && others == 0) {
+      return Findings.badInput(
+          "--client: sent no datagram to $SERVICE_ADDRESS"
+              + (failure == null
+                  ? "; let it send to that address and $SERVICE_PORT"
+                  : ", and " + failure));
+    }
+    findings.say(
+        "recorded",
+        "%s to a %s, and %s from it"
+            .formatted(
+                Findings.count(first.requests.size(), "request"),
+                first.conditions.underLibrary() ? "server under the library" : "plain server",
+                Findings.count(first.outputs.size(), "datagram")));
+    if (failure != null) {
+      findings.say("client", failure);
+    }
+    if (others > 0) {
+      findings.fault("refused", Findings.count(others, "packet") + " of TCP, as a fabric does");
+      findings.cause(Cause.NOT_UDP, "only UDP is replicated");
+      return cannot(findings);
+    } else if (first.outputs.isEmpty()) {
+      return findings.end(
+          Answer.UNKNOWN, "unknown: the server never answered, so nothing could be compared");
+    } else if (failure != null) {
+      return findings.end(
+          Answer.UNKNOWN, "unknown: the client must succeed against a single server");
+    } else if (new Comparison(first, mayDiffer).count() == 0) {
+      return findings.end(
+          Answer.UNKNOWN,
+          "unknown: --may-differ names every request, so nothing could be compared");
+    }
+    return null;
+  }
+
+  private Verdict underLibrary(Findings findings, boolean startsPlain) {
+    Recording recording;
+    try {
+      recording = record(Conditions.underLibrary(lab.nowNs()));
+    } catch (LabFailure failure) {
+      return unreached(failure, findings, startsPlain);
+    }
+    Transcript first = recording.transcript();
+    Verdict unusable = unusable(recording, findings);
+    if (unusable != null) {
+      return unusable;
+    }
+    lab.waitUntil(first.nowNs() + LATER_NS);
+    Experiments experiments = experiments(first, findings);
+    if (experiments.differsOn(2) || experiments.differsOn(3)) {
+      return cannot(findings);
+    }
+    findings.say("equal", compared(first) + " on two other hosts, seconds later");
+    noteSigns(first, findings);
+    if (!experiments.doubt().isEmpty()) {
+      findings.say("doubt", experiments.doubt());
+      return findings.end(
+          Answer.UNKNOWN, "unknown: the copies agreed, but other requests may show a difference");
+    }
+    return findings.end(Answer.FINE, "can be replicated with --deterministic" + FINE);
+  }
+
+  /** Only a plain start tells a server that the library cannot run from a wrong command. */
+  private Verdict unreached(LabFailure failure, Findings findings, boolean startsPlain) {
+    if (failure.kind() != LabFailure.Kind.NO_START) {
+      throw failure;
+    }
+    try {
+      if (!startsPlain) {
+        lab.start(Conditions.PLAIN).close();
+      }
+    } catch (LabFailure plain) {
+      return notStarted(plain);
+    }
+    findings.cause(Cause.UNREACHED, failure.line());
+    return cannot(findings);
+  }
+
+  private static Verdict notStarted(LabFailure failure) {
+    if (failure.kind() != LabFailure.Kind.NO_START) {
+      throw failure;
+    }
+    return Findings.badInput("--server: " + failure.line());
+  }
+
+  private Experiments experiments(Transcript first, Findings findings) {
+    return new Experiments(first, new Feeds(lab, first, patienceNs), mayDiffer, findings);
+  }
+
+  private String compared(Transcript first) {
+    int count = new Comparison(first, mayDiffer).count();
+    int spared = first.outputs.size() - count;
+    return Findings.count(count, "datagram")
+        + (spared == 0 ? "" : " (" + spared + " more may differ)");
+  }
+
+  private static void noteSigns(Transcript first, Findings findings) {
+    if (first.hasShown(StepReport.HOST_COUNTERS)) {
+      findings.say(
+          "note", "the server reads its host's own counters; no compared reply has shown them");
+    }
+    if (first.hasShown(StepReport.NO_SOCKET)) {
+      findings.say("note", "a request went to a port on which the server had no socket");
+    }
+  }
+
+  private Verdict plain(Findings findings) {
+    Recording recording;
+    try {
+      recording = record(Conditions.PLAIN);
+    } catch (LabFailure failure) {
+      return notStarted(failure);
+    }
+    Verdict unusable = unusable(recording, findings);
+    if (unusable != null) {
+      return unusable;
+    }
+    Transcript first = recording.transcript();
+    Addressing.check(first, port, findings);
+    String untested = findings.hasFault() ? "" : feedPlain(first, findings);
+    if (findings.hasFault()) {
+      return withRemedy(findings);
+    }
+    if (!untested.isEmpty()) {
+      return findings.end(Answer.UNKNOWN, "unknown: the copies agreed, but " + untested);
+    }
+    return findings.end(Answer.FINE, "can be replicated" + FINE);
+  }
+
+  /** Returns what could not be tested; empty for nothing. */
+  private String feedPlain(Transcript first, Findings findings) {
+    Feeds feeds = new Feeds(lab, first, patienceNs);
+    Comparison comparison = new Comparison(first, mayDiffer);
+    lab.waitUntil(first.nowNs() + LATER_NS);
+    Transcript second = feeds.paced(Conditions.PLAIN.on(2), Pace.BACK_TO_BACK);
+    Mismatch seen = comparison.bySocket(second);
+    if (seen == null) {
+      findings.say("equal", compared(first) + " on another host, seconds later and back to back");
+    } else {
+      findings.differs(seen, "on another host, seconds later and back to back");
+    }
+    if (findings.keptFile(second)) {
+      return "";
+    }
+    String untested = vary(first, feeds, seen, findings);
+    if (seen != null && findings.causes().isEmpty() && untested.isEmpty()) {
+      filesOrThreads(second, seen, feeds, findings);
+    } else if (!findings.hasFault()) {
+      race(first, feeds, findings);
+    }
+    return untested;
+  }
+
+  private void race(Transcript first, Feeds feeds, Findings findings) {
+    if (first.requests.size() == 1) {
+      findings.say("untested", "races between threads, which take several requests");
+      return;
+    }
+    for (int i = 0; i < RACES; i++) {
+      Mismatch raced =
+          new Comparison(first, mayDiffer).bySocket(feeds.paced(Conditions.PLAIN, Pace.TOGETHER));
+      if (raced != null) {
+        findings.differs(raced, "when requests come together, as from several clients");
+        findings.cause(Cause.THREADS, "the overlap of requests alone changes that reply");
+        return;
+      }
+    }
+    findings.say(
+        "equal", "in " + RACES + " tries with requests that overlap; a rare race can remain");
+  }
+
+  /** Feeds a plain server's requests under the library; returns what could not be tested. */
+  private String vary(Transcript first, Feeds feeds, @Nullable Mismatch seen, Findings findings) {
+    Transcript base;
+    try {
+      base = feeds.onTime(Conditions.underLibrary(first.startNs));
+    } catch (LabFailure failure) {
+      findings.say("untested", "the clock and randomness: under the library, " + failure.line());
+      return "only the library could show what a later restart does";
+    }
+    Experiments experiments = experiments(base, findings);
+    if (seen == null) {
+      Addressing.checkCauses(base, findings);
+    } else {
+      experiments.explain(seen);
+    }
+    if (findings.causes().isEmpty() && !experiments.differsOn(2)) {
+      experiments.varySeedAndTime();
+    }
+    if (new Comparison(base, mayDiffer).count() < new Comparison(first, mayDiffer).count()) {
+      return "under the library the server sent fewer datagrams, so not all were tested";
+    }
+    return seen == null ? experiments.doubt() : "";
+  }
+
+  /** Plain copies differ, and under the library neither host, time nor seed matters. */
+  private void filesOrThreads(Transcript second, Mismatch seen, Feeds feeds, Findings findings) {
+    Comparison comparison = new Comparison(second, mayDiffer);
+    for (int host = 3; host <= 5; host++) {
+      Mismatch again =
+          comparison.bySocket(feeds.paced(Conditions.PLAIN.on(host), Pace.BACK_TO_BACK));
+      if (again != null && again.at() <= seen.at()) {
+        findings.cause(
+            Cause.THREADS,
+            "plain copies keep differing, but not with any time or seed under the library, which"
+                + " fixes the order of threads and the process id");
+        return;
+      }
+    }
+    findings.cause(Cause.FILES, LATER_ONES_AGREE);
+  }
+
+  /** Files that are there by now would make the option seem to help. */
+  private Verdict withRemedy(Findings findings) {
+    if (findings.causes().contains(Cause.FILES)) {
+      return cannot(findings);
+    }
+    Verdict remedy = concluded(own -> underLibrary(own, true));
+    if (remedy.answer() == Answer.FINE) {
+      findings.say(
+          "helps", "--deterministic, with which the client succeeded and three copies agreed");
+      findings.advise();
+      return findings.end(Answer.NEEDS_LIBRARY, "cannot be replicated without --deterministic");
+    }
+    if (!remedy.causes().isEmpty() && remedy.causes().equals(findings.causes())) {
+      findings.say("tried", "--deterministic, with which copies differ for the same cause");
+    } else {
+      findings.say("tried", "--deterministic, which was not seen to help:");
+      findings.quote(remedy);
+    }
+    return cannot(findings);
+  }
+}

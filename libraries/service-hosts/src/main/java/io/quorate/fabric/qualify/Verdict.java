@@ -1,0 +1,53 @@
+package io.quorate.fabric.qualify;
+
+import java.util.List;
+
+/**
+ * What a qualification has found.
+ *
+ * @param causes of a server that cannot be replicated, without the option that was not given
+ * @param lines for a person; after bad input, exactly one
+ */
+public record Verdict(Answer answer, List<Cause> causes, List<String> lines) {
+
+  public enum Answer {
+    FINE,
+    /** It cannot be replicated as it was given, but it can with {@code --deterministic}. */
+    NEEDS_LIBRARY,
+    CANNOT,
+    BAD_INPUT,
+    UNKNOWN
+  }
+
+  public enum Cause {
+    CLOCK("the clock", ""),
+    RANDOMNESS("randomness", ""),
+    THREADS("threads", "give the server one thread"),
+    ADDRESSING("its addressing", ""),
+    FILES("files", "keep the server's files in $SERVER_DIR, or delete them in its command"),
+    HOST_COUNTERS("the host's own counters", Cause.MAY_DIFFER),
+    HOST_ADDRESS(
+        "the host's address", "configure the service's address instead, or " + Cause.MAY_DIFFER),
+    HOST_NAME("the host's name", "give all copies the same name, or " + Cause.MAY_DIFFER),
+    UNCOVERED(
+        "something that the library does not cover",
+        "turn the feature off, or " + Cause.MAY_DIFFER),
+    UNREACHED(
+        "the library cannot run this server",
+        "use a build that is linked dynamically and calls the C library"),
+    NOT_UDP("the client's protocol", "make the client use only UDP");
+
+    private static final String MAY_DIFFER =
+        "name such requests with --may-differ, if only their replies differ and no state";
+
+    final String words;
+
+    /** What may help beside {@code --deterministic}; empty for nothing. */
+    final String advice;
+
+    Cause(String words, String advice) {
+      this.words = words;
+      this.advice = advice;
+    }
+  }
+}
