@@ -39,6 +39,7 @@ nav:
       - test/simulator.md
   - Run:
       - run/services.md
+      - run/deterministic.md
       - run/qualify.md
       - run/attach.md
       - run/live.md
