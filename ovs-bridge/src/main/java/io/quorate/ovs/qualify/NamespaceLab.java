@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 public final class NamespaceLab implements Lab, AutoCloseable {
 
   static final int SERVICE = Ipv4Address.parse("10.0.0.100");
-  static final int SWITCH = Ipv4Address.parse("10.0.0.254");
   private static final int CLIENT = Ipv4Address.parse("10.0.0.1");
   private static final int HOSTS = Ipv4Address.parse("10.0.0.10");
   private static final int CLIENT_MACHINE = 0xc1;
@@ -135,7 +134,7 @@ public final class NamespaceLab implements Lab, AutoCloseable {
     try {
       // No two hosts have counted the same packets.
       for (int i = 0; i < conditions.machine(); i++) {
-        host.cable().send(SWITCH, DISCARD_PORT, address, DISCARD_PORT, new byte[0]);
+        host.cable().send(SERVICE, DISCARD_PORT, address, DISCARD_PORT, new byte[0]);
       }
       keptFiles.between();
       box.run();

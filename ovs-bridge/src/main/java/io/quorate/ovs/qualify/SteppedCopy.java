@@ -80,14 +80,14 @@ final class SteppedCopy implements Copy {
   }
 
   private void send(Step step) {
-    host.cable().send(NamespaceLab.SWITCH, SWITCH_PORT, host.address(), port, step.encode());
+    host.cable().send(NamespaceLab.SERVICE, SWITCH_PORT, host.address(), port, step.encode());
   }
 
   /** Waits a moment for reports; true if the step's last one has come. */
   private boolean comesToRest() {
     boolean rests = false;
     for (Cable.Sent each : host.cable().receive(LOOK_NS)) {
-      boolean isOurs = each.datagram().address() == NamespaceLab.SWITCH;
+      boolean isOurs = each.datagram().address() == NamespaceLab.SERVICE;
       StepReport report = isOurs ? StepReport.decode(each.datagram().payload()) : null;
       if (report == null) {
         transcript.showed(StepReport.DROPPED_DATAGRAM); // It has passed the library by.
