@@ -23,7 +23,9 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <linux/filter.h>
 #include <linux/futex.h>
+#include <net/if_arp.h>
 #include <netinet/ip.h>
 #include <netinet/udp.h>
 #include <poll.h>
@@ -83,7 +85,7 @@ typedef int64_t ns;
 #define NEVER INT64_MAX
 
 enum { THREADS_MAX = 1024, PROCESSES_MAX = 256, TIMERS_MAX = 256, POLLED_MAX = 4096, FILES_MAX = 4096 };
-enum { DATAGRAM_MAX = 65507, REPORTS_MAX = 8192, SPINS_MAX = 64 };
+enum { DATAGRAM_MAX = 65507, REPORTS_MAX = 8192, SPINS_MAX = 64, FIRINGS_MAX = 10000 };
 
 /* The library's descriptors, which the server cannot close. */
 enum { STEPS_FD = 1020, RAW_FD, LOCKS_FD, BELL_FD };
@@ -138,6 +140,8 @@ struct thread {
   uint64_t ticket; /* orders the threads that can run, and those that wait for the same key */
   enum ending ending;
   uint64_t signals;           /* to raise when it has the turn */
+  uint64_t process_signals;   /* those of them that any thread may take */
+  bool takes_children;        /* it has blocked SIGCHLD only while it waits */
   atomic_bool is_interrupted; /* by a signal from outside */
   atomic_int futex;
 };
@@ -147,6 +151,7 @@ struct process {
   pid_t shown;       /* what getpid returns */
   uint64_t polled;   /* the count of changes at which none of its descriptors was ready */
   atomic_bool holds_lock;
+  bool is_ending;
 };
 
 /* An alarm, or a timerfd, for which an eventfd stands in. */
@@ -161,7 +166,7 @@ struct timer {
 /* All that the server's processes share. */
 static struct server {
   struct given {
-    ns now;
+    ns now, started;
     struct step step;
     struct sockaddr_in sender;
     uint8_t ports[65536 / 8]; /* those that the server has bound */
@@ -171,9 +176,9 @@ static struct server {
   uint8_t random[64];
   unsigned random_left, forks;
 
-  bool is_bound, is_in_step, has_request;
+  bool is_bound, is_in_step, has_request, has_children;
   uint8_t signs;
-  unsigned reports;
+  unsigned reports, firings;
   size_t request_bytes, report_bytes;
   uint8_t request[DATAGRAM_MAX];
   struct report report; /* the latest; it is held back until it is known whether it is the last */
@@ -375,7 +380,7 @@ static void send_report(uint32_t state, ns timer) {
 static void begin_step(void) {
   server->is_in_step = true;
   server->report = (struct report){0};
-  server->reports = server->report_bytes = 0;
+  server->reports = server->firings = server->report_bytes = 0;
 }
 
 /* Reads a datagram into the step and the request; false if it is no step. */
@@ -445,7 +450,8 @@ static void end_wait(struct thread *thread, enum ending ending) {
   }
 }
 
-static void send_signal(struct thread *thread, int number) {
+static void send_signal(struct thread *thread, int number, bool is_for_process) {
+  thread->process_signals |= (uint64_t)is_for_process << (number - 1);
   thread->signals |= 1UL << (number - 1);
   end_wait(thread, INTERRUPTED);
 }
@@ -496,11 +502,24 @@ static void advance(ns time) {
     if (!each->process || each->due > now) continue;
     each->due = each->interval ? after(each->interval) : NEVER;
     if (each->fd < 0) {
-      send_signal(each->alarmed, SIGALRM);
+      send_signal(each->alarmed, SIGALRM, true);
     } else {
       each->expirations++;
     }
   }
+}
+
+static bool has_handler(int number, int without_flags) {
+  struct sigaction action;
+  return sigaction(number, NULL, &action) == 0 && action.sa_handler != SIG_DFL && action.sa_handler != SIG_IGN &&
+         !(action.sa_flags & without_flags);
+}
+
+/* Waiting threads block SIGCHLD, so that its handler runs in turn, at the same place on every host. */
+static void notice_children(void) {
+  sigset_t pending;
+  if (sigpending(&pending) < 0 || !sigismember(&pending, SIGCHLD) || !has_handler(SIGCHLD, 0)) return;
+  EACH(each, threads) if (each->process == me->process && each->takes_children) return end_wait(each, INTERRUPTED);
 }
 
 /*
@@ -554,7 +573,8 @@ static void rest(void) {
   ns timer = next_timer(), now = server->given.now;
   ns time = server->is_in_step ? MAX(now, (ns)be64toh(server->given.step.time)) : now;
   if (timer <= time) {
-    advance(timer);
+    /* After a long outage or a jump of the time, the timers that are left fire once, and late. */
+    advance(++server->firings > FIRINGS_MAX ? time : timer);
   } else if (!server->is_bound) {
     if (!poll_process(timer == NEVER ? NEVER : timer - now, false)) advance(timer);
   } else if (server->has_request) {
@@ -580,6 +600,7 @@ static bool lock(int command, long byte) {
 }
 
 static void add_program(pid_t pid) {
+  server->has_children = true;
   if (server->programs_used < PROCESSES_MAX) server->programs[server->programs_used++] = pid;
 }
 
@@ -591,6 +612,8 @@ static void await_programs(void) {
     while (ended.fd >= 0 && (ready = real_poll(&ended, 1, 2 * SECOND)) < 0 && errno == EINTR) end_wait(me, INTERRUPTED);
     if (!ready) NOT_COVERED("a program that runs for more than two seconds");
     REAL(close)(ended.fd);
+    /* The kernel sends SIGCHLD a moment later, under a lock that this call takes too. */
+    waitid(P_PID, *each, &(siginfo_t){0}, WEXITED | WNOHANG | WNOWAIT);
   }
   server->programs_used = 0;
   server->changes++;
@@ -598,6 +621,7 @@ static void await_programs(void) {
 
 static void forget(struct process *process) {
   add_program(process->pid);
+  if (process->is_ending) await_programs();
   EACH(each, threads) if (each->process == process) each->process = NULL;
   EACH(each, timers) if (each->process == process) each->process = NULL;
   EACH(each, threads) if (each->wait.key == server->processes) end_wait(each, WOKEN);
@@ -651,6 +675,7 @@ static void schedule(void) {
       await_programs();
     } else if (!first && me->process->polled != server->changes) {
       poll_process(0, false);
+      if (server->has_children) notice_children();
     } else if (first || (first = thread_elsewhere())) {
       bool leaves_process = first->process != me->process;
       give_turn(first);
@@ -659,6 +684,20 @@ static void schedule(void) {
       rest();
     }
   }
+}
+
+/* False if the thread has blocked them all. */
+static bool raise_signals(const sigset_t *blocked) {
+  bool is_taken = false;
+  while (me->signals) {
+    int number = __builtin_ctzl(me->signals) + 1, is_blocked = sigismember(blocked, number);
+    uint64_t bit = 1UL << (number - 1), is_for_process = me->process_signals & bit;
+    me->signals &= ~bit;
+    me->process_signals &= ~bit;
+    is_taken |= !is_blocked;
+    is_blocked && is_for_process ? REAL(kill)(me->process->pid, number) : raise(number);
+  }
+  return is_taken;
 }
 
 /* Lets the others run until the wait ends. One that is over already ends when all others wait too. */
@@ -673,14 +712,16 @@ static enum ending await(struct wait wait) {
   me->can_run = false;
   me->ticket = ++server->tickets;
   server->changes++;
+  sigset_t children, blocked;
+  sigemptyset(&children);
+  if (server->is_bound) sigaddset(&children, SIGCHLD);
+  pthread_sigmask(SIG_BLOCK, &children, &blocked);
+  me->takes_children = server->is_bound && !sigismember(&blocked, SIGCHLD);
   schedule();
   is_waiting = false;
   enum ending ending = me->ending;
-  while (me->signals) {
-    int bit = __builtin_ctzl(me->signals);
-    me->signals &= ~(1UL << bit);
-    raise(bit + 1);
-  }
+  if (me->takes_children) pthread_sigmask(SIG_UNBLOCK, &children, NULL);
+  if (me->signals && !raise_signals(&blocked) && ending == INTERRUPTED) ending = WOKEN;
   errno = error;
   return ending;
 }
@@ -746,12 +787,12 @@ static void begin_alone(void) {
   must(REAL(connect)(BELL_FD, (struct sockaddr *)&own, length), "use 127.0.0.1 (is the interface lo up?)");
 }
 
-/* False if the port is taken, as it is for a program that the server runs. */
+/* False if the port is taken or forbidden, as it is for a program that the server runs. */
 static bool take_port(void) {
   struct sockaddr_in any = {.sin_family = AF_INET, .sin_port = service_port};
   int steps = must(socket(AF_INET, SOCK_DGRAM, 0), "open a socket"), bytes = 4 << 20;
   if (REAL(bind)(steps, (struct sockaddr *)&any, sizeof any) < 0) {
-    must(errno == EADDRINUSE ? 0 : -1, "bind $SERVICE_PORT");
+    must(errno == EADDRINUSE || errno == EACCES ? 0 : -1, "bind $SERVICE_PORT");
     REAL(close)(steps);
     return false;
   }
@@ -769,7 +810,8 @@ static bool await_start(void) {
   struct given *given = &server->given;
   while (!lock(F_GETLK, 0)) {
     if (receive_step(&given->step, &given->sender, MSG_PEEK) && given->step.kind == htonl(START)) {
-      given->now = be64toh(given->step.time);
+      /* The start takes a second, in which a server that pauses after its bind gets ready to be loaded. */
+      given->now = given->started = be64toh(given->step.time) - SECOND;
       return true;
     }
     if (!is_readable(STEPS_FD, 0)) {
@@ -826,7 +868,7 @@ static void load(void) {
   const char *port = getenv("SERVICE_PORT");
   char *end = NULL;
   long number = port ? strtol(port, &end, 10) : 0;
-  must(number > 0 && number <= 65535 && !*end ? 0 : fail(EINVAL), "take a port from $SERVICE_PORT");
+  if (number <= 0 || number > 65535 || *end) return name_unreachable(program_invocation_name, "has no port in $SERVICE_PORT");
   service_port = htons(number);
   aside_port = htons(ASIDE_PORT + (number == ASIDE_PORT));
   if (fcntl(LOCKS_FD, F_GET_SEALS) < 0 && !take_port()) return;
@@ -900,7 +942,7 @@ OVERRIDE(int, pthread_join, pthread_t id, void **result) {
 
 OVERRIDE(int, pthread_kill, pthread_t id, int number) {
   struct thread *thread = number > 0 && number < NSIG ? other_thread(id) : NULL;
-  if (thread) send_signal(thread, number);
+  if (thread) send_signal(thread, number, false);
   return thread ? 0 : REAL(pthread_kill)(id, number);
 }
 
@@ -954,6 +996,15 @@ OVERRIDE(pid_t, vfork, void) { return own_fork(); }
 
 SPAWNING(posix_spawn)
 SPAWNING(posix_spawnp)
+
+__attribute__((destructor)) static void end_process(void) {
+  if (server && own_process->pid == REAL(getpid)()) own_process->is_ending = true;
+}
+
+OVERRIDE(void, _exit, int status) {
+  end_process();
+  REAL(_exit)(status);
+}
 
 static int children(pid_t wanted) {
   int count = 0;
@@ -1141,7 +1192,9 @@ OVERRIDE(int, clock_nanosleep, clockid_t id, int flags, const struct timespec *t
     until = server->given.now;
     idle_waits = 0;
   }
-  if (await_fds(NULL, 0, until, NULL) == 0) return 0;
+  int result;
+  while ((result = await_fds(NULL, 0, until, NULL)) > 0) continue;
+  if (result == 0) return 0;
   if (left && !(flags & TIMER_ABSTIME)) *left = timespec_of(MAX(0, until - server->given.now));
   return EINTR;
 }
@@ -1306,9 +1359,7 @@ OVERRIDE(int, sigwait, const sigset_t *signals, int *number) {
 /* Which signal has come is not known, so a call is repeated only if every handler asks for that. */
 static bool restarts_after_signal(void) {
   for (int number = 1; number < SIGRTMIN; number++) {
-    struct sigaction action;
-    bool is_handled = sigaction(number, NULL, &action) == 0 && action.sa_handler != SIG_DFL && action.sa_handler != SIG_IGN;
-    if (is_handled && !(action.sa_flags & SA_RESTART)) return false;
+    if (has_handler(number, SA_RESTART)) return false;
   }
   return true;
 }
@@ -1350,16 +1401,22 @@ OVERRIDE(ssize_t, read, int fd, void *bytes, size_t count) {
   return await_input(fd, 0) ? REAL(read)(fd, bytes, count) : -1;
 }
 
+OVERRIDE(ssize_t, pread, int fd, void *bytes, size_t count, off_t at) {
+  return is_random_device(fd) ? own_read(fd, bytes, count) : REAL(pread)(fd, bytes, count, at);
+}
+
+OVERRIDE(ssize_t, pread64, int fd, void *bytes, size_t count, off_t at) { return own_pread(fd, bytes, count, at); }
+
 OVERRIDE(ssize_t, readv, int fd, const struct iovec *parts, int count) {
+  if (is_random_device(fd)) {
+    size_t bytes = 0;
+    for (int i = 0; i < count; bytes += parts[i++].iov_len) draw(parts[i].iov_base, parts[i].iov_len);
+    return bytes;
+  }
   return await_input(fd, 0) ? REAL(readv)(fd, parts, count) : -1;
 }
 
 OVERRIDE(int, eventfd_read, int fd, eventfd_t *count) { return own_read(fd, count, sizeof *count) < 0 ? -1 : 0; }
-
-OVERRIDE(size_t, fread, void *items, size_t size, size_t count, FILE *file) {
-  if (is_random_device(file->_fileno)) return draw(items, size * count), count;
-  return REAL(fread)(items, size, count, file);
-}
 
 OVERRIDE(int, accept4, int fd, struct sockaddr *peer, socklen_t *length, int flags) {
   return await_input(fd, 0) ? REAL(accept4)(fd, peer, length, flags) : -1;
@@ -1414,10 +1471,6 @@ _Noreturn void __chk_fail(void);
 #define CHECKED(fits, call) ((fits) ? (call) : (__chk_fail(), 0))
 
 OVERRIDE(ssize_t, __read_chk, int fd, void *bytes, size_t count, size_t room) { return CHECKED(count <= room, own_read(fd, bytes, count)); }
-
-OVERRIDE(size_t, __fread_chk, void *items, size_t room, size_t size, size_t count, FILE *file) {
-  return CHECKED(!size || count <= room / size, own_fread(items, size, count, file));
-}
 
 OVERRIDE(ssize_t, __recv_chk, int fd, void *bytes, size_t count, size_t room, int flags) {
   return CHECKED(count <= room, own_recv(fd, bytes, count, flags));
@@ -1474,12 +1527,22 @@ static void *ipv4_place(union address *address) {
 
 static bool is_loopback(uint32_t address) { return ntohl(address) >> 24 == IN_LOOPBACKNET; }
 
+/* Steps come through the loopback. What other hosts send to the socket would pass the log by. */
+static void shut_out_others(int fd) {
+  struct sock_filter code[] = {BPF_STMT(BPF_LD | BPF_W | BPF_ABS, SKF_AD_OFF + SKF_AD_HATYPE),
+                               BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ARPHRD_LOOPBACK, 0, 1),
+                               BPF_STMT(BPF_RET | BPF_K, UINT_MAX), BPF_STMT(BPF_RET | BPF_K, 0)};
+  struct sock_fprog filter = {sizeof code / sizeof *code, code};
+  must(REAL(setsockopt)(fd, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter), "filter the server's socket");
+}
+
 OVERRIDE(int, bind, int fd, const struct sockaddr *wanted, socklen_t length) {
   union address address;
   if (wanted && length >= sizeof *wanted && wanted->sa_family == AF_PACKET) NOT_COVERED("a packet socket");
   if (!copy_address(&address, wanted, length) || !is_udp(fd)) return REAL(bind)(fd, wanted, length);
   swap_address(ipv4_place(&address), false);
   uint16_t port = address.four.sin_port;
+  if (port == service_port || server->is_bound) shut_out_others(fd);
   int result, tries = port ? 1 : 100;
   do {
     if (tries > 1) port = htons(CHOSEN_PORTS + draw_below(65536 - CHOSEN_PORTS));
@@ -1663,10 +1726,16 @@ static pid_t real_pid(pid_t shown) {
 
 OVERRIDE(pid_t, getpid, void) { return is_on() ? own_process->shown : REAL(getpid)(); }
 
+OVERRIDE(pid_t, getppid, void) {
+  pid_t parent = REAL(getppid)();
+  if (is_on()) EACH(each, processes) if (each->pid == parent) return each->shown;
+  return parent;
+}
+
 OVERRIDE(int, kill, pid_t pid, int number) {
   pid = real_pid(pid);
   if (has_turn() && number > 0 && number < NSIG && number != SIGKILL && pid != own_process->pid) {
-    EACH(each, threads) if (each->process && each->process->pid == pid) return send_signal(each, number), 0;
+    EACH(each, threads) if (each->process && each->process->pid == pid) return send_signal(each, number, true), 0;
   }
   return REAL(kill)(pid, number);
 }
@@ -1682,13 +1751,17 @@ OVERRIDE(int, gethostname, char *name, size_t room) {
   return room < sizeof HOST_NAME ? fail(ENAMETOOLONG) : (strcpy(name, HOST_NAME), 0);
 }
 
-/* Hides where a file lies and when it was read, which FreeRADIUS mixes into its random numbers. */
+/* Hides where a file lies, when it was read and when the server wrote it, which FreeRADIUS mixes into its random numbers. */
 static int disguised(int result, struct stat *file) {
   static struct { dev_t device; ino_t inode; } seen[FILES_MAX];
   static size_t count;
   if (result != 0 || !has_turn() || !S_ISREG(file->st_mode)) return result;
   size_t at = 0;
   while (at < count && (seen[at].inode != file->st_ino || seen[at].device != file->st_dev)) at++;
+  struct stat locks; /* Its time is that of the start, by the real clock. */
+  if (REAL(fstat)(LOCKS_FD, &locks) == 0 && ns_of(&file->st_mtim) >= ns_of(&locks.st_mtim)) {
+    file->st_mtim = timespec_of(server->given.started);
+  }
   file->st_atim = file->st_ctim = file->st_mtim;
   if (at == FILES_MAX) return 0;
   count = MAX(count, at + 1);
@@ -1719,7 +1792,21 @@ OVERRIDE(int, open, const char *path, int flags, mode_t mode) { return reads_cou
 
 OVERRIDE(int, open64, const char *path, int flags, mode_t mode) { return own_open(path, flags, mode); }
 
-OVERRIDE(FILE *, fopen, const char *path, const char *mode) { return reads_counters(path), REAL(fopen)(path, mode); }
+static ssize_t read_device(void *device, char *bytes, size_t count) { return own_read(fileno(device), bytes, count); }
+
+static int close_device(void *device) { return fclose(device); }
+
+/* A stream of libc reads past the library, so one for random bytes gets another in front of it. */
+OVERRIDE(FILE *, fopen, const char *path, const char *mode) {
+  reads_counters(path);
+  FILE *file = REAL(fopen)(path, mode);
+  if (!file || mode[0] != 'r' || !is_random_device(fileno(file))) return file;
+  FILE *front = fopencookie(file, "r", (cookie_io_functions_t){.read = read_device, .close = close_device});
+  if (!front) return fclose(file), NULL;
+  setbuf(front, NULL);
+  front->_fileno = fileno(file);
+  return front;
+}
 
 OVERRIDE(FILE *, fopen64, const char *path, const char *mode) { return own_fopen(path, mode); }
 

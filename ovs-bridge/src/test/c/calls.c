@@ -73,6 +73,11 @@ static void *set_flag_in_an_hour(void *interrupted) {
   return NULL;
 }
 
+static void *take_alarm(void *signals) {
+  int number;
+  return (void *)(long)!sigwait(signals, &number);
+}
+
 /* Each takes an hour. */
 static int waits(void) {
   struct timespec hour = {3600, 0}, real = in_an_hour(CLOCK_REALTIME), steady = in_an_hour(CLOCK_MONOTONIC);
@@ -93,6 +98,17 @@ static int waits(void) {
   if (is("semaphore")) return sem_init(&semaphore, 0, 0), sem_timedwait(&semaphore, &real) < 0;
   if (is("sigtimedwait")) return sigaddset(&signals, SIGUSR1), sigtimedwait(&signals, NULL, &hour) < 0;
   if (is("alarm")) return alarm(3600), pause(), flag == SIGALRM;
+  if (is("sigwait")) {
+    sigaddset(&signals, SIGALRM);
+    pthread_sigmask(SIG_BLOCK, &signals, NULL);
+    return pthread_create(&other, NULL, take_alarm, &signals), alarm(3600), !pthread_join(other, NULL);
+  }
+  if (is("sigchld")) {
+    sigaction(SIGCHLD, &(struct sigaction){.sa_handler = set_flag}, NULL);
+    pid_t parent = getpid();
+    if (fork() == 0) sleep(getppid() == parent ? 3600 : 1), _exit(0);
+    return poll(NULL, 0, -1) < 0 && flag == SIGCHLD && waitpid(-1, NULL, WNOHANG) > 0;
+  }
   if (is("join")) return pthread_create(&other, NULL, set_flag_in_an_hour, NULL), !pthread_join(other, NULL);
   if (is("pthread_kill")) return pthread_create(&other, NULL, set_flag_in_an_hour, &self), sleep(9999) > 0;
   if (is("child")) return fork() == 0 ? (sleep(3600), _exit(0), 0) : wait(NULL) > 0;
@@ -154,7 +170,7 @@ static void answer(void) {
     fstat(fileno(tmpfile()), &file);
     gethostname(order, sizeof order);
     getsockname(service, (struct sockaddr *)&own, &(socklen_t){sizeof own});
-    reply("%d %s %lu %d %d", getpid(), order, file.st_ino, ntohs(own.sin_port), kill(getpid(), 0));
+    reply("%d %s %lu %ld %d %d", getpid(), order, file.st_ino, file.st_mtime, ntohs(own.sin_port), kill(getpid(), 0));
   } else if (is("race")) {
     pthread_t threads[4];
     order[0] = 0;
@@ -172,6 +188,11 @@ static void answer(void) {
     raise(SIGKILL);
   } else if (is("program")) {
     reply("%s", fgets(order, sizeof order, popen("printf from-a-program", "r")));
+  } else if (is("unprivileged")) {
+    reply("%d", setuid(65534) || system("SERVICE_PORT=53 exec /bin/true"));
+  } else if (is("forever")) {
+    while (now_ms(CLOCK_REALTIME) < begun + 86400000L * 365) usleep(1000);
+    reply("a year");
   } else if (is("counters")) {
     fclose(fopen("/proc/net/snmp", "r"));
   } else if (is("uncovered")) {

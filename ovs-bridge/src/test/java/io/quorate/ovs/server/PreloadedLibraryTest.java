@@ -75,6 +75,8 @@ final class PreloadedLibraryTest {
         "semaphore",
         "sigtimedwait",
         "alarm",
+        "sigwait",
+        "sigchld",
         "join",
         "pthread_kill",
         "child",
@@ -132,8 +134,21 @@ final class PreloadedLibraryTest {
 
     assertThat(server.ask("time")).isEqualTo("2000000000 2000000000");
     assertThat(server.ask("time")).as("the clock never runs back").startsWith("2000086400");
-    assertThat(server.ask("names")).isEqualTo("4194305 localhost 1 7000 0");
+    assertThat(server.ask("names")).isEqualTo("4194305 localhost 1 1999999999 7000 0");
     assertThat(server.ask("program")).isEqualTo("from-a-program");
+  }
+
+  @Test
+  void aProgramRunsAlthoughItMayNotBindTheServicesPort() throws IOException {
+    assertThat(server(1).ask("unprivileged")).isEqualTo("0");
+  }
+
+  @Test
+  void aYearPassesWithoutEachOfItsTimers() throws IOException {
+    PreloadedServer server = server(1);
+    assertThat(server.ask("forever")).isEmpty();
+
+    assertThat(text(server.tick(400 * 24 * HOUR_NS))).isEqualTo("a year");
   }
 
   @Test
