@@ -194,19 +194,24 @@ final class ReplyVotes {
 
   /**
    * Hosts do not vote here on a step that has nothing for this edge, so the members are asked about
-   * the oldest open poll. Otherwise a lone host's datagram would make the others count as silent.
+   * the open polls. Otherwise a lone host's datagram would make the others count as silent.
    */
   private long askForVotes() {
+    long everyNs = site.patienceNs / ASKS_PER_PATIENCE;
+    long dueNs = Long.MAX_VALUE;
     for (Poll poll : timed) {
       if (poll.isOpen()) {
-        if (site.nowNs() - poll.askedNs >= site.patienceNs / ASKS_PER_PATIENCE) {
+        if (site.nowNs() - poll.askedNs >= everyNs) {
           poll.askedNs = site.nowNs();
           site.toAllMembers(new Note.VotesWanted(poll.request, poll.socket));
         }
-        return poll.askedNs + site.patienceNs / ASKS_PER_PATIENCE;
+        dueNs = Math.min(dueNs, poll.askedNs + everyNs);
+        if (site.nowNs() - poll.openedNs < everyNs) {
+          break; // The rest are younger still.
+        }
       }
     }
-    return Long.MAX_VALUE;
+    return dueNs;
   }
 
   // ---------------------------------------------------------------- one poll

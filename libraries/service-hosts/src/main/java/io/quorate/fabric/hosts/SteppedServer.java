@@ -16,6 +16,9 @@ public final class SteppedServer {
   /** The time of the next timer if there is none. */
   public static final long NEVER = Long.MAX_VALUE;
 
+  /** After so many in one step, as when the time has jumped, the timer fires once more, late. */
+  private static final int FIRINGS_MAX = 10_000;
+
   /** What the server runs. It takes the time and random numbers only from the server. */
   public interface Program {
 
@@ -85,8 +88,8 @@ public final class SteppedServer {
 
   private void fireTimersUpTo(long timeNs) {
     boolean isDue = program.timerNs() <= timeNs;
-    while (isDue) {
-      nowNs = Math.max(nowNs, program.timerNs());
+    for (int firings = 1; isDue; firings++) {
+      nowNs = firings > FIRINGS_MAX ? timeNs : Math.max(nowNs, program.timerNs());
       program.woken(this);
       isDue = program.timerNs() > nowNs && program.timerNs() <= timeNs;
     }

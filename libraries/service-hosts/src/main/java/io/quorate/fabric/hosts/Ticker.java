@@ -21,8 +21,11 @@ final class Ticker {
   private final OrderedPackets packets;
   private final long turnNs;
 
-  /** The log's last step, and when this member saw it. */
+  /** The log's last step. */
   private long number = -1;
+
+  /** The log's time, and when this member first saw it. Requests may leave it as it is. */
+  private long seenTimeNs;
 
   private long seenNs;
 
@@ -54,11 +57,14 @@ final class Ticker {
     long nowNs = site.nowNs();
     if (number != packets.log.requests()) {
       number = packets.log.requests();
-      seenNs = nowNs;
       againNs = nowNs;
       retryNs = turnNs;
     }
     LogEntry.Clock clock = packets.log.clock();
+    if (clock != null && clock.timeNs() != seenTimeNs) {
+      seenTimeNs = clock.timeNs();
+      seenNs = nowNs;
+    }
     if (packets.hasGap() || (clock != null && wantedNs == Long.MAX_VALUE)) {
       return Long.MAX_VALUE;
     }

@@ -42,6 +42,29 @@ final class StepsTest {
   }
 
   @Test
+  void timersFireBetweenRequestsWhileTheLogsTimeIsAhead() {
+    rack.started().epochNs -= 3_600_000 * Rack.MS;
+    rack.send("ring 200");
+
+    for (int i = 0; i < 30; i++) {
+      rack.send("nothing");
+      rack.run(10);
+    }
+
+    assertThat(rack.replies).containsExactly("ring");
+  }
+
+  @Test
+  void aJumpOfYearsFiresABoundedNumberOfTimers() {
+    rack.started().ask("every 1000");
+
+    rack.epochNs += 100_000_000_000L * Rack.MS;
+
+    assertThat(time()).isGreaterThan(rack.epochNs);
+    assertThat(rack.server("h1").clockwork.wakes).isBetween(10_000L, 20_000L);
+  }
+
+  @Test
   void aRequestBeforeTheFirstTickIsDroppedAndCounted() {
     rack.losesTicksOf = _ -> true;
     assertThat(rack.started().ask("add")).isEmpty();
@@ -181,6 +204,21 @@ final class StepsTest {
           .endsWith("with 'stray' where a majority answered '(no datagram)'");
       each.assertAllInStep();
     }
+  }
+
+  @Test
+  void norDoSeveralOfItsStepsThatFollowEachOther() {
+    rack.started().send(far, 5_000, Clockwork.PORT, "watch");
+    rack.send(far, 5_001, Clockwork.PORT, "watch");
+    rack.run(100);
+    rack.server("h2").clockwork.stray = "stray";
+
+    rack.send("nothing");
+    rack.send("nothing again");
+    rack.run(2_000);
+
+    assertThat(rack.replies).isEmpty();
+    assertThat(rack.events(Kind.CONTRADICTED)).singleElement().asString().startsWith("h2 ");
   }
 
   @Test
