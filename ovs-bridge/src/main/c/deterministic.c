@@ -640,8 +640,9 @@ static void give_turn(struct thread *to) {
 static void await_turn(bool watches) {
   ns pause = 100 * US;
   for (int seen = me->futex; server->turn != me; seen = me->futex) {
-    struct timespec limit = timespec_of(watches ? pause : 3600 * SECOND);
-    if (REAL(syscall)(SYS_futex, &me->futex, FUTEX_WAIT, seen, &limit) == 0) continue;
+    /* Without a limit the wait outlasts handlers with SA_RESTART, such as that by which setuid reaches all threads. */
+    struct timespec limit = timespec_of(pause);
+    if (REAL(syscall)(SYS_futex, &me->futex, FUTEX_WAIT, seen, watches ? &limit : NULL) == 0) continue;
     if (errno == EINTR) ring(&me->is_interrupted);
     struct thread *holder = server->turn;
     struct process *process = holder->process;

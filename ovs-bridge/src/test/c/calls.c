@@ -189,6 +189,8 @@ static void answer(void) {
   } else if (is("program")) {
     reply("%s", fgets(order, sizeof order, popen("printf from-a-program", "r")));
   } else if (is("unprivileged")) {
+    pthread_create(&(pthread_t){0}, NULL, set_flag_in_an_hour, NULL);
+    sched_yield();
     reply("%d", setuid(65534) || system("SERVICE_PORT=53 exec /bin/true"));
   } else if (is("forever")) {
     while (now_ms(CLOCK_REALTIME) < begun + 86400000L * 365) usleep(1000);

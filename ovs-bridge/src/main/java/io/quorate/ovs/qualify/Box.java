@@ -173,6 +173,10 @@ final class Box implements AutoCloseable {
         .orElse("it printed nothing");
   }
 
+  Path output() {
+    return output;
+  }
+
   /** One line of the command's output, fit for a terminal. */
   private Optional<String> printed(Function<Stream<String>, Optional<String>> choice) {
     try (BufferedReader text =

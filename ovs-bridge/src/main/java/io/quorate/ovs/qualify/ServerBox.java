@@ -47,7 +47,7 @@ record ServerBox(NamespaceLab lab, Box box, Cable cable, int address) implements
 
   /** Call when the server listens, and before its end. */
   void lookAtFiles(Transcript transcript) {
-    transcript.read(Printable.line(lab.keptFiles().look(box.processes())));
+    transcript.read(Printable.line(lab.keptFiles().look(box.processes(), box.output())));
   }
 
   @Override

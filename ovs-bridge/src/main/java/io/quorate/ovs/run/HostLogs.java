@@ -149,9 +149,14 @@ public record HostLogs(
       if (isCut) {
         unchecked.add("the packets of " + host + ": " + Files.readString(cut));
       }
+      List<ByteBuffer> packets = packets(ByteBuffer.wrap(Files.readAllBytes(file)));
+      // Ticks, which have no sender, go on while the logs and the claims are collected.
+      if (packets.removeIf(each -> each.getLong(0) == 0) && claim.packets() >= 0) {
+        claim = new Claim(packets.size(), claim.disturbed());
+      }
       return new Log(
           host,
-          packets(ByteBuffer.wrap(Files.readAllBytes(file))),
+          packets,
           // A raw port that has missed a frame may have logged later ones before it could know.
           isCut ? new Claim(-1, true) : claim,
           Files.exists(folder.resolve(host + DatagramLog.LOADED)));

@@ -43,7 +43,7 @@ final class HostCommand implements Server {
   HostCommand(Deployment live, ServicePort on, String command, Map<String, String> variables) {
     this.live = live;
     this.namespace = live.hostNamespace(on.host().name());
-    Path file = RunFile.LOGS.in(live.runDirectory()).resolve("server-" + on.host().name() + ".log");
+    Path file = output(live, on);
     this.output = ServerOutput.next(file);
     this.isPreloaded = variables.containsKey(PRELOAD);
     List<String> words =
@@ -71,6 +71,14 @@ final class HostCommand implements Server {
         on,
         command,
         options.isDeterministic() ? Map.of(PRELOAD, ClockLibrary.find().toString()) : Map.of());
+  }
+
+  /** The file to which the host's commands print. */
+  static Path output(Deployment live, ServicePort of) {
+    return RunFile.LOGS
+        .in(live.runDirectory())
+        .resolve("server-" + of.host().name() + ".log")
+        .toAbsolutePath();
   }
 
   private static Path folder(Deployment live, ServicePort of) {

@@ -1,5 +1,6 @@
 package io.quorate.ovs.server;
 
+import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
@@ -14,8 +15,8 @@ public final class KeptFileSearch {
    * Call when a server has begun to listen, and before it is ended. Returns a file that it has read
    * and the server before it has written, or an empty text.
    */
-  public String look(Stream<ProcessHandle> server) {
-    server.forEach(each -> files.watch(OpenFiles.of(each.pid())));
+  public String look(Stream<ProcessHandle> server, Path output) {
+    server.forEach(each -> files.watch(OpenFiles.of(each.pid()), output));
     var _ = files.found(true); // A file counts when two searches in a row have found it.
     return files.found(true);
   }

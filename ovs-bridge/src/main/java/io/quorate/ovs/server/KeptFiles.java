@@ -48,13 +48,18 @@ final class KeptFiles {
 
   private String found = "";
 
-  /** Takes a process of the present server. */
-  void watch(OpenFiles process) {
+  /**
+   * Takes a process of the present server. Quorate itself reads the file with its {@code output},
+   * which a shell keeps open beside a command whose own is redirected.
+   */
+  void watch(OpenFiles process, Path output) {
     Path directory = process.workingDirectory();
     if (directory != null && !sharedDirectories.contains(directory)) {
       places.add(directory);
     }
-    process.written().stream().filter(_ -> places.size() < FILES_MAX).forEach(places::add);
+    process.written().stream()
+        .filter(each -> !each.equals(output) && places.size() < FILES_MAX)
+        .forEach(places::add);
   }
 
   /** The present server has ended, and the next one may already run. */

@@ -108,7 +108,7 @@ final class ServerWatch {
       OpenFiles open = OpenFiles.of(each.pid());
       if (inodes.stream().anyMatch(open::hasSocket)) {
         holders.put(each, before.getOrDefault(each, nowNs));
-        keptFiles.watch(open);
+        keptFiles.watch(open, HostCommand.output(live, port));
       }
     }
     // A holder that has ended during the search must still be counted, by the next update.

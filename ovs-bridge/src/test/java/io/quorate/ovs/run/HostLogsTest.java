@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each letter of a log stands for one datagram. */
+/** Each letter of a log stands for one datagram, and each dot for a tick. */
 final class HostLogsTest {
 
   @TempDir Path folder;
@@ -26,8 +27,14 @@ final class HostLogsTest {
   private void log(String host, String letters, long claimed, boolean disturbed)
       throws IOException {
     ByteBuffer log = ByteBuffer.allocate(letters.length() * (DatagramLog.HEADER_BYTES + 1));
-    letters.chars().forEach(each -> log.putLong(1).put((byte) each));
-    Files.write(folder.resolve(host + DatagramLog.PACKETS), log.array());
+    letters
+        .chars()
+        .forEach(
+            each -> {
+              var _ = each == '.' ? log.putLong(0) : log.putLong(1).put((byte) each);
+            });
+    Files.write(
+        folder.resolve(host + DatagramLog.PACKETS), Arrays.copyOf(log.array(), log.position()));
     claims.put(host, new HostLogs.Claim(claimed, disturbed));
   }
 
@@ -51,6 +58,8 @@ final class HostLogsTest {
           cd     |  4 | true  | true  |
           bd     |  4 | true  | true  | in packet 1 after its loaded state
           ab     | -1 | false | false |
+          .ab.cd. |  9 | true  | false |
+          .ab.c.  |  6 | false | false | it has 3 packets
           ac     | -1 | false | false | in packet 2
           """)
   void aHostMayDifferOnlyAsItsHistoryExplains(

@@ -139,8 +139,11 @@ final class PreloadedLibraryTest {
   }
 
   @Test
-  void aProgramRunsAlthoughItMayNotBindTheServicesPort() throws IOException {
-    assertThat(server(1).ask("unprivileged")).isEqualTo("0");
+  void givingUpRootWakesNoThreadAndStopsNoProgram() throws IOException {
+    List<StepReport> reports = server(1).request("unprivileged", PORT);
+
+    assertThat(text(reports)).isEqualTo("0");
+    assertThat(reports.getLast().timerNs()).isEqualTo(PreloadedServer.START_NS + HOUR_NS);
   }
 
   @Test

@@ -138,7 +138,8 @@ final class Experiments {
     } else if (first.hasShown(StepReport.DROPPED_DATAGRAM)) {
       return "the server has sent a datagram that belongs to no step, and is dropped" + said;
     } else if (first.hasShown(StepReport.OUTSIDE_INPUT)) {
-      return "something other than a request or a timer has woken the server" + said;
+      return "a connection, a signal or a change of its host has woken the server between requests"
+          + said;
     }
     return first.warning();
   }

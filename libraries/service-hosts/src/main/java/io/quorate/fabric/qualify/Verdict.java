@@ -27,7 +27,8 @@ public record Verdict(Answer answer, List<Cause> causes, List<String> lines) {
     FILES("files", "keep the server's files in $SERVER_DIR, or delete them in its command"),
     HOST_COUNTERS("the host's own counters", Cause.MAY_DIFFER),
     HOST_ADDRESS(
-        "the host's address", "configure the service's address instead, or " + Cause.MAY_DIFFER),
+        "the host's address",
+        "let it advertise the service's address instead, or " + Cause.MAY_DIFFER),
     HOST_NAME("the host's name", "give all copies the same name, or " + Cause.MAY_DIFFER),
     UNCOVERED(
         "something that the library does not cover",
