@@ -18,6 +18,7 @@ import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.invariant.RecoverySilence;
+import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.network.Network;
 import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.observe.Observer;
@@ -187,12 +188,23 @@ final class RunContext {
         || OwnService.isTimed(scenario.application());
   }
 
-  /** True if no link is lossy, and no fault has begun but the servers' habits. */
+  /** True if no link is lossy or has overflowed, and no fault has begun but the servers' habits. */
   boolean isUndisturbed() {
     long habits =
         scenario.faults().faults().stream().filter(e -> e.fault() instanceof Fault.Servers).count();
     return faults.begunCount() <= habits
-        && scenario.fabric().links().stream().allMatch(link -> link.loss() == 0);
+        && scenario.fabric().links().stream().allMatch(link -> link.loss() == 0)
+        && overflows() == 0;
+  }
+
+  /** Frames that links have dropped because their queues were full. */
+  long overflows() {
+    return fabric.cables().stream()
+        .mapToLong(
+            each ->
+                each.forth().dropped(DropReason.QUEUE_FULL)
+                    + each.back().dropped(DropReason.QUEUE_FULL))
+        .sum();
   }
 
   private Network network(

@@ -7,7 +7,6 @@ import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.hosts.HostStatus;
-import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.scenario.HealthyQuorum;
@@ -72,7 +71,7 @@ final class ServedClients {
       return;
     }
     long nowNs = context.simulator.nowNs();
-    Seen now = new Seen(conditions(), hostsInStep(), context.faults.begunCount(), overflows());
+    Seen now = new Seen(conditions(), hostsInStep(), context.faults.begunCount(), context.overflows());
     boolean isOverloaded = isOverloaded();
     if (!now.equals(seen) || isOverloaded || context.fabric.isChanging(service.serviceIndex)) {
       seen = now;
@@ -159,16 +158,6 @@ final class ServedClients {
         .filter(each -> each.state() == HostStatus.State.IN_STEP)
         .map(each -> fabric.host(each.name()))
         .toList();
-  }
-
-  /** Frames that links have dropped because their queues were full. */
-  private long overflows() {
-    return context.fabric.cables().stream()
-        .mapToLong(
-            each ->
-                each.forth().dropped(DropReason.QUEUE_FULL)
-                    + each.back().dropped(DropReason.QUEUE_FULL))
-        .sum();
   }
 
   /**
