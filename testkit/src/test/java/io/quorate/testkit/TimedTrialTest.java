@@ -83,6 +83,7 @@ class TimedTrialTest {
   }
 
   @Test
+  @Tag("slow")
   void copiesThatSetDifferentTimersAreNamed() {
     AtomicInteger copies = new AtomicInteger();
     Trial trial =

@@ -35,8 +35,11 @@ public final class RightAnswers implements Observer {
   public static final String STRAY = "* stray";
 
   private record Answer(long session, int sourcePort, String bytes) {
-    String text() {
-      return bytes.substring(0, Math.min(200, bytes.length()));
+    String text(Service service) {
+      return "'%s'%s"
+          .formatted(
+              bytes.substring(0, Math.min(200, bytes.length())),
+              sourcePort == service.udpPort() ? "" : " from port " + sourcePort);
     }
   }
 
@@ -115,8 +118,8 @@ public final class RightAnswers implements Observer {
     if (!due.isEmpty()) {
       report.violation(
           Invariant.NOTHING_LOST.broken(
-              "clients never got %d of the servers' datagrams; the first is '%s'"
-                  .formatted(due.size(), due.keySet().iterator().next().text())));
+              "clients never got %d of the servers' datagrams; the first is %s"
+                  .formatted(due.size(), due.keySet().iterator().next().text(service))));
     }
   }
 
@@ -147,17 +150,17 @@ public final class RightAnswers implements Observer {
           due.keySet().stream()
               .filter(each -> each.session() == answer.session())
               .reduce((_, later) -> later)
-              .map(each -> "; the latest answer that is due to it is '" + each.text() + "'")
+              .map(each -> "; the latest answer that is due to it is " + each.text(service))
               .orElse("; no answer is due to it");
       report.violation(
           Invariant.RIGHT_ANSWERS
               .broken(
                   String.format(
                       Locale.ROOT,
-                      "%s:%d got '%s', which a single server would not have sent it, or not so often%s",
+                      "%s:%d got %s, which a single server would not have sent it, or not so often%s",
                       Ipv4Address.format(client),
                       port,
-                      answer.text(),
+                      answer.text(service),
                       right))
               .aboutRequest(DuplicateRequestCache.request(Udp.payload(whole, udp)))
               .withReply(whole));

@@ -71,7 +71,8 @@ final class ServedClients {
       return;
     }
     long nowNs = context.simulator.nowNs();
-    Seen now = new Seen(conditions(), hostsInStep(), context.faults.begunCount(), context.overflows());
+    Seen now =
+        new Seen(conditions(), hostsInStep(), context.faults.begunCount(), context.overflows());
     boolean isOverloaded = isOverloaded();
     if (!now.equals(seen) || isOverloaded || context.fabric.isChanging(service.serviceIndex)) {
       seen = now;

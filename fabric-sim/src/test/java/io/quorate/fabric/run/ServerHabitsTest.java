@@ -118,9 +118,16 @@ final class ServerHabitsTest {
     assertThat(run.count(Figure.HOSTS_BACK)).isOne();
   }
 
-  @Test
-  void aStrayDatagramIsOutvoted() {
-    RunResult run = with("deterministic").at("0s", "servers: stray").isFine();
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void aStrayDatagramIsOutvotedWithClientsAtTwoEdges(long seed) {
+    RunResult run =
+        scenario("three-machines")
+            .seed(seed)
+            .lasting("0.3s")
+            .at("0s", "servers: deterministic")
+            .at("0s", "servers: stray")
+            .isFine();
 
     assertThat(run.count(Figure.HOSTS_OUTVOTED)).isOne();
     assertThat(run.count(Figure.HOSTS_BACK)).isOne();
