@@ -39,7 +39,7 @@ final class HostBugs {
           named(
                   "saved-state-not-loaded",
                   "An empty server goes on where a state was saved, without that state.")
-              .in("fabric/hosts/HostSupervisor", "if (origin.offset() == 0) {", "if (true) {"),
+              .in("fabric/hosts/Replacement", "if (origin.offset() == 0) {", "if (true) {"),
           named(
                   "reply-matched-by-count",
                   "A reply is taken for that of the latest request, of whichever client.")
@@ -56,7 +56,7 @@ final class HostBugs {
                   "kept-socket-taken-for-empty",
                   "A new server counts as empty, whatever it has found in its socket.")
               .in(
-                  "fabric/hosts/HostSupervisor",
+                  "fabric/hosts/Replacement",
                   "boolean isUnread = look.received() == seen.received() && !look.hasQueue();",
                   "boolean isUnread = true;"),
           named(
