@@ -392,11 +392,12 @@ static bool receive_step(struct step *step, struct sockaddr_in *sender, int flag
   return bytes >= 0 && ntohl(step->kind) >= START && ntohl(step->kind) <= REQUEST;
 }
 
-static void take_step(void) {
+/* False if none has come. */
+static bool take_step(void) {
   struct given *given = &server->given;
   struct step step;
   struct sockaddr_in sender;
-  if (!receive_step(&step, &sender, 0)) return;
+  if (!receive_step(&step, &sender, 0)) return false;
   uint32_t difference = 0;
   for (int i = 0; i < 4; i++) difference |= step.seed[i] ^ given->step.seed[i];
   if (difference) {
@@ -410,6 +411,7 @@ static void take_step(void) {
     server->stream = server->blocks = server->random_left = 0;
     begin_step();
   }
+  return true;
 }
 
 /* Sends the request to the server's socket, from the client's address; false if it has none. */
@@ -585,7 +587,7 @@ static void rest(void) {
     server->given.now = time;
     server->is_in_step = false;
     send_report(AT_REST, timer);
-  } else {
+  } else if (!take_step()) {
     /* Only a process itself can see what its descriptors get from outside. */
     bool is_alone = server->processes_used == 1;
     if (poll_process(is_alone ? NEVER : 100 * MS, true)) server->signs |= OUTSIDE_INPUT;
@@ -1504,9 +1506,7 @@ static int option(int fd, int level, int name) {
   return value;
 }
 
-static bool is_udp(int fd) {
-  return has_turn() && option(fd, SOL_SOCKET, SO_PROTOCOL) == IPPROTO_UDP && option(fd, SOL_SOCKET, SO_TYPE) == SOCK_DGRAM;
-}
+static bool is_udp(int fd) { return has_turn() && option(fd, SOL_SOCKET, SO_PROTOCOL) == IPPROTO_UDP; }
 
 /* False unless it is an address of IPv4 or IPv6. */
 static bool copy_address(union address *to, const void *from, socklen_t length) {
