@@ -27,6 +27,10 @@ final class MemberHosts {
 
   private boolean isServing = true;
   private boolean hasNamedPort;
+
+  /** When the digests are next written, under the log's clock. Looks see to the last ones. */
+  private long keepNs = Long.MIN_VALUE;
+
   private boolean hasNamedOption;
   private boolean hasWarnedOfFullLog;
   private boolean hasWarnedOfOverflow;
@@ -87,7 +91,11 @@ final class MemberHosts {
     if (!usesStates()) {
       states.deleteOlder();
     }
-    digests.keep();
+    // Each step adds a digest, and a write for each would slow the switch down.
+    if (!site.isStepped || site.nowNs() >= keepNs) {
+      keepNs = site.nowNs() + LookTimes.LOOK_NS / 2;
+      digests.keep();
+    }
     if (!hasWarnedOfOverflow && !local.isEmpty() && !site.setup.keeper().canSave()) {
       warnOfFullLog();
     }
