@@ -102,6 +102,7 @@ enum { FIRST_PID = (1 << 22) + 1 };
 /* The formats of docs/internals/wire-format.md; numbers are big-endian. */
 enum { START = 0x51530100, TICK, REQUEST };
 enum { RUNNING = 0x51520100, AT_REST, NOT_STARTED, FOREIGN };
+enum { BUNDLE = 0x51420100, BUNDLE_MAX = 1400 };
 enum { HAS_DATAGRAM = 1, NO_SOCKET = 2, OUTSIDE_INPUT = 4, DROPPED = 8, COUNTERS = 16, UNCOVERED = 32 };
 
 struct step {
@@ -168,7 +169,7 @@ static struct server {
   struct given {
     ns now, started;
     struct step step;
-    struct sockaddr_in sender;
+    uint32_t service; /* its address, from which steps come */
     uint8_t ports[65536 / 8]; /* those that the server has bound */
   } given;
 
@@ -179,8 +180,12 @@ static struct server {
   bool is_bound, is_in_step, has_request, has_children;
   uint8_t signs;
   unsigned reports, firings;
-  size_t request_bytes, report_bytes;
-  uint8_t request[DATAGRAM_MAX];
+  size_t request_bytes, report_bytes, bundle_bytes;
+  uint8_t *request, *next_step, *steps_end; /* in the latest datagram of steps */
+  uint8_t steps[DATAGRAM_MAX];
+  bool is_bundled;
+  struct sockaddr_in sender;
+  uint8_t bundle[BUNDLE_MAX]; /* reports that wait for those of the bundle's other steps */
   struct report report; /* the latest; it is held back until it is known whether it is the last */
   uint8_t reported[DATAGRAM_MAX - sizeof(struct report)];
 
@@ -357,14 +362,30 @@ static uint32_t draw_below(uint32_t bound) {
 
 /* ----------------------------------------------------------------------------- steps and reports */
 
-static void tell(const struct sockaddr_in *to, const void *report, size_t bytes) {
+static void send_back(const void *datagram, size_t bytes) {
   /* The switch repeats a step whose report is lost. */
-  REAL(sendto)(STEPS_FD, report, bytes, 0, (const struct sockaddr *)to, sizeof *to);
+  REAL(sendto)(STEPS_FD, datagram, bytes, 0, (struct sockaddr *)&server->sender, sizeof server->sender);
 }
 
-static void refuse(const struct sockaddr_in *sender, uint32_t state) {
-  tell(sender, &(struct report){.state = htonl(state), .timer = htobe64(NEVER)}, sizeof(struct report));
+static void send_bundle(void) {
+  if (server->bundle_bytes) send_back(server->bundle, server->bundle_bytes);
+  server->bundle_bytes = 0;
 }
+
+static void add_to_bundle(const void *part, size_t bytes) {
+  memcpy(server->bundle + server->bundle_bytes, part, bytes);
+  server->bundle_bytes += bytes;
+}
+
+static void tell(const void *report, size_t bytes) {
+  if (server->bundle_bytes + 2 + bytes > BUNDLE_MAX) send_bundle();
+  if (!server->is_bundled || 4 + 2 + bytes > BUNDLE_MAX) return send_back(report, bytes);
+  if (!server->bundle_bytes) add_to_bundle(&(uint32_t){htonl(BUNDLE)}, 4);
+  add_to_bundle(&(uint16_t){htons(bytes)}, 2);
+  add_to_bundle(report, bytes);
+}
+
+static void refuse(uint32_t state) { tell(&(struct report){.state = htonl(state), .timer = htobe64(NEVER)}, sizeof(struct report)); }
 
 static void send_report(uint32_t state, ns timer) {
   struct report *report = &server->report;
@@ -374,7 +395,7 @@ static void send_report(uint32_t state, ns timer) {
   report->number = server->given.step.number;
   report->timer = htobe64(timer);
   server->signs = 0;
-  tell(&server->given.sender, report, sizeof *report + server->report_bytes);
+  tell(report, sizeof *report + server->report_bytes);
 }
 
 static void begin_step(void) {
@@ -383,30 +404,43 @@ static void begin_step(void) {
   server->reports = server->firings = server->report_bytes = 0;
 }
 
-/* Reads a datagram into the step and the request; false if it is no step. */
-static bool receive_step(struct step *step, struct sockaddr_in *sender, int flags) {
-  struct iovec parts[] = {{step, sizeof *step}, {server->request, sizeof server->request}};
-  struct msghdr message = {.msg_name = sender, .msg_namelen = sizeof *sender, .msg_iov = parts, .msg_iovlen = 2};
-  ssize_t bytes = REAL(recvmsg)(STEPS_FD, &message, flags | MSG_DONTWAIT) - (ssize_t)sizeof *step;
-  server->request_bytes = bytes;
-  return bytes >= 0 && ntohl(step->kind) >= START && ntohl(step->kind) <= REQUEST;
+/* Reads the bundle's next step, or else the socket's; false if there is none. */
+static bool receive_step(struct step *step, int flags) {
+  if (server->steps_end - server->next_step < 2) {
+    send_bundle();
+    socklen_t length = sizeof server->sender;
+    ssize_t got = REAL(recvfrom)(STEPS_FD, server->steps, DATAGRAM_MAX, flags | MSG_DONTWAIT, (struct sockaddr *)&server->sender, &length);
+    server->is_bundled = got >= 6 && memcmp(server->steps, &(uint32_t){htonl(BUNDLE)}, 4) == 0;
+    server->next_step = server->steps + 4 * server->is_bundled;
+    server->steps_end = server->steps + MAX(got, 0);
+  }
+  uint8_t *at = server->next_step + 2 * server->is_bundled;
+  size_t bytes = server->steps_end - at;
+  if (server->is_bundled) bytes = MIN(bytes, (size_t)(at[-2] << 8 | at[-1]));
+  server->next_step = flags & MSG_PEEK || bytes < sizeof *step ? server->steps_end : at + bytes;
+  if (bytes < sizeof *step) return send_bundle(), false;
+  memcpy(step, at, sizeof *step);
+  server->request = at + sizeof *step;
+  server->request_bytes = bytes - sizeof *step;
+  if (ntohl(step->kind) >= START && ntohl(step->kind) <= REQUEST) return true;
+  server->next_step = server->steps_end;
+  return send_bundle(), false;
 }
 
 /* False if none has come. */
 static bool take_step(void) {
   struct given *given = &server->given;
   struct step step;
-  struct sockaddr_in sender;
-  if (!receive_step(&step, &sender, 0)) return false;
+  if (!receive_step(&step, 0)) return false;
   uint32_t difference = 0;
   for (int i = 0; i < 4; i++) difference |= step.seed[i] ^ given->step.seed[i];
   if (difference) {
-    refuse(&sender, FOREIGN);
+    refuse(FOREIGN);
   } else if (step.kind == htonl(START) || be64toh(step.number) != be64toh(given->step.number) + 1) {
-    tell(&sender, &server->report, sizeof server->report + server->report_bytes);
+    tell(&server->report, sizeof server->report + server->report_bytes);
   } else {
     given->step = step;
-    given->sender = sender;
+    given->service = server->sender.sin_addr.s_addr;
     server->has_request = step.kind == htonl(REQUEST);
     server->stream = server->blocks = server->random_left = 0;
     begin_step();
@@ -812,15 +846,18 @@ static bool take_port(void) {
 static bool await_start(void) {
   struct given *given = &server->given;
   while (!lock(F_GETLK, 0)) {
-    if (receive_step(&given->step, &given->sender, MSG_PEEK) && given->step.kind == htonl(START)) {
+    if (receive_step(&given->step, MSG_PEEK) && given->step.kind == htonl(START)) {
+      given->service = server->sender.sin_addr.s_addr;
       /* The start takes a second, in which a server that pauses after its bind gets ready to be loaded. */
       given->now = given->started = be64toh(given->step.time) - SECOND;
       return true;
     }
     if (!is_readable(STEPS_FD, 0)) {
       is_readable(STEPS_FD, SECOND);
-    } else if (receive_step(&given->step, &given->sender, 0)) {
-      refuse(&given->sender, NOT_STARTED);
+    } else if (receive_step(&given->step, 0)) {
+      server->next_step = server->steps_end;
+      server->is_bundled = false;
+      refuse(NOT_STARTED);
     }
   }
   return false;
@@ -951,11 +988,13 @@ OVERRIDE(int, pthread_kill, pthread_t id, int number) {
 
 static pid_t fork_before_bind(void) {
   struct given given = server->given;
+  struct sockaddr_in sender = server->sender;
   pid_t child = REAL(fork)();
   if (child == 0) {
     munmap(server, sizeof *server);
     begin_alone();
     server->given = given;
+    server->sender = sender;
   }
   return child;
 }
@@ -1435,7 +1474,7 @@ OVERRIDE(ssize_t, recv, int fd, void *bytes, size_t count, int flags) { return o
 
 /* The server sees the service's address, from which steps come, in the place of its host's. */
 static void swap_address(void *place, bool shows_service) {
-  const uint32_t both[] = {server->given.step.host, server->given.sender.sin_addr.s_addr};
+  const uint32_t both[] = {server->given.step.host, server->given.service};
   if (memcmp(place, &both[!shows_service], 4) == 0) memcpy(place, &both[shows_service], 4);
 }
 

@@ -1,5 +1,6 @@
 package io.quorate.fabric.sim;
 
+import io.quorate.fabric.hosts.Bundle;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
 import io.quorate.fabric.hosts.SteppedServer;
@@ -44,20 +45,16 @@ public final class ClockedServer implements SimulatedServer {
 
   @Override
   public List<byte[]> received(int sourceIp, int sourcePort, byte[] payload) {
-    Step step = Step.decode(payload);
-    if (step == null) {
-      return List.of();
-    }
+    return Bundle.answer(payload, step -> take(step).stream().map(this::withoutLateTimer).toList());
+  }
+
+  private List<StepReport> take(Step step) {
     if (!server.isNext(step) && !(step.kind() == Step.Kind.START && state.isEmpty())) {
-      return encoded(server.take(step));
+      return server.take(step);
     }
     List<StepReport> reports = watcher.run(step, count(), () -> server.take(step));
     state.add(step);
-    return encoded(reports);
-  }
-
-  private List<byte[]> encoded(List<StepReport> reports) {
-    return reports.stream().map(this::withoutLateTimer).map(StepReport::encode).toList();
+    return reports;
   }
 
   private StepReport withoutLateTimer(StepReport of) {

@@ -1,8 +1,7 @@
 package io.quorate.ovs.server;
 
 import io.quorate.fabric.app.UdpService;
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.Bundle;
 import io.quorate.fabric.hosts.SteppedServer;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.process.LogLine;
@@ -47,16 +46,15 @@ final class KeyValueServer implements Server {
 
   /** Under the log's clock, {@code log} gets each request and tick that runs. */
   static Handler stepped(SteppedServer server, DatagramLog log) {
-    return (_, _, datagram) -> {
-      Step step = Step.decode(datagram);
-      if (step == null) {
-        return List.of();
-      }
-      if (server.isNext(step)) {
-        log.received(step.client(), step.clientPort(), step.payload());
-      }
-      return server.take(step).stream().map(StepReport::encode).toList();
-    };
+    return (_, _, datagram) ->
+        Bundle.answer(
+            datagram,
+            step -> {
+              if (server.isNext(step)) {
+                log.received(step.client(), step.clientPort(), step.payload());
+              }
+              return server.take(step);
+            });
   }
 
   /** Serves on all addresses of a network namespace; its thread first runs {@code begin}. */

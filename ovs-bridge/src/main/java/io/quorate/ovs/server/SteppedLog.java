@@ -1,6 +1,8 @@
 package io.quorate.ovs.server;
 
+import io.quorate.fabric.hosts.Bundle;
 import io.quorate.fabric.hosts.Step;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Logs the requests and ticks among the steps that reach a host, each once and in order, as its
@@ -22,7 +24,10 @@ final class SteppedLog {
   }
 
   void received(byte[] datagram) {
-    Step step = Step.decode(datagram);
+    Bundle.split(datagram).forEach(each -> received(Step.decode(each)));
+  }
+
+  private void received(@Nullable Step step) {
     if (step == null) {
       return;
     }

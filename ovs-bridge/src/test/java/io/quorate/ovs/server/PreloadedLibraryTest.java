@@ -5,6 +5,7 @@ import static io.quorate.ovs.server.PreloadedServer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.fabric.hosts.Bundle;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
 import io.quorate.fixture.Programs;
@@ -190,6 +191,18 @@ final class PreloadedLibraryTest {
   void aShellMayDoOtherThingsAroundTheServer(String command) throws IOException {
     assertThat(launch(command.formatted(calls()), 1).start().ask("draw"))
         .isEqualTo(server(1).ask("draw"));
+  }
+
+  @Test
+  void aBundleOfStepsGetsABundleOfReports() throws IOException {
+    PreloadedServer server = server(1);
+    var _ = server.tick(0);
+
+    List<byte[]> parts = Bundle.split(server.bundle("time", "nothing", "program"));
+
+    assertThat(
+            parts.stream().map(StepReport::decode).map(each -> each.number() + text(List.of(each))))
+        .containsExactly("22000000000 2000000000", "3", "4from-a-program");
   }
 
   @Test

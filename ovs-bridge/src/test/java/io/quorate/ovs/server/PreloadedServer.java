@@ -13,6 +13,7 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -99,6 +100,21 @@ final class PreloadedServer implements AutoCloseable {
             .filter(Objects::nonNull)
             .map(each -> new String(each.payload(), US_ASCII))
             .toList());
+  }
+
+  /** Sends the requests in one bundle, and returns the datagram that comes first. */
+  byte[] bundle(String... texts) throws IOException {
+    ByteBuffer out = ByteBuffer.allocate(9_999).putInt(0x5142_0100);
+    for (String each : texts) {
+      byte[] step = request(++number, seed, each, PORT).encode();
+      out.putShort((short) step.length).put(step);
+    }
+    socket.send(
+        new DatagramPacket(out.array(), out.position(), InetAddress.ofLiteral("10.0.0.2"), PORT));
+    DatagramPacket packet = new DatagramPacket(new byte[9_999], 9_999);
+    socket.setSoTimeout(Patience.LIMIT_MS);
+    socket.receive(packet);
+    return Arrays.copyOf(packet.getData(), packet.getLength());
   }
 
   private List<StepReport> take(Step step) throws IOException {

@@ -164,10 +164,12 @@ final class StepFeed implements Feed {
     if (isIdle()) {
       progressNs = nowNs;
     }
+    long dueNs = port.flush() ? offerEntries(nowNs) : Long.MAX_VALUE;
+    return !port.isFull() && port.flush() ? dueNs : nowNs + HostFeed.PORT_RETRY_NS;
+  }
+
+  private long offerEntries(long nowNs) {
     for (int left = HostFeed.STEPS_MAX; left > 0; left--) {
-      if (!port.flush()) {
-        return nowNs + HostFeed.PORT_RETRY_NS;
-      }
       LogEntry entry = foundNs == Long.MAX_VALUE ? log.entryAt(next) : null;
       if (entry == null) {
         proof.reachedEnd(!packets.hasGap());
@@ -223,7 +225,12 @@ final class StepFeed implements Feed {
 
   @Override
   public void received(byte[] frame, int ip, int udp, boolean isFed) {
-    StepReport report = StepReport.decode(Udp.payload(frame, udp));
+    for (byte[] part : Bundle.split(Udp.payload(frame, udp))) {
+      received(StepReport.decode(part), isFed);
+    }
+  }
+
+  private void received(@Nullable StepReport report, boolean isFed) {
     if (report == null || report.index() >= Reply.DATAGRAMS_MAX) {
       site.output.count(Count.BAD_REPLY);
     } else if (!isFed || foundNs != Long.MAX_VALUE) {

@@ -5,6 +5,7 @@ import io.quorate.fabric.hosts.StepReport.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +51,10 @@ public final class SteppedServer {
 
   /** Returns the reports for the datagram's sender; none if it is no step. */
   public List<StepReport> receive(byte[] datagram) {
-    Step step = Step.decode(datagram);
-    return step == null ? List.of() : take(step);
+    return Bundle.split(datagram).stream()
+        .map(Step::decode)
+        .flatMap(step -> step == null ? Stream.empty() : take(step).stream())
+        .toList();
   }
 
   /** True if {@link #take} would run this request or tick. */
