@@ -29,7 +29,8 @@ public final class Lint {
           "-Xplugin:ErrorProne -Xep:NullAway:ERROR -Xep:StringCaseLocaleUsage:ERROR"
               + " -Xep:DefaultCharset:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate"
               + " -XepOpt:NullAway:AssertsEnabled=true"
-              + " -XepOpt:NullAway:KnownInitializers=io.quorate.spi.OrderingProtocol.start");
+              + " -XepOpt:NullAway:KnownInitializers=io.quorate.spi.OrderingProtocol.start,"
+              + "io.quorate.spi.TimedService.start");
 
   public static void main(String[] modules) throws InterruptedException {
     Queue<String> left = new ConcurrentLinkedQueue<>(List.of(modules));

@@ -54,6 +54,8 @@ public record OwnService(
   }
 
   /**
+   * Checks that the fabric can give this service the time, if it needs that.
+   *
    * @throws BadFile if this service is timed, and switches would have to run it themselves
    */
   public void requireClock(Fabric fabric) {

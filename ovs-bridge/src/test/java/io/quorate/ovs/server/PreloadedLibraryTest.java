@@ -16,6 +16,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.ChaCha20ParameterSpec;
@@ -155,13 +156,17 @@ final class PreloadedLibraryTest {
     assertThat(text(server.tick(400 * 24 * HOUR_NS))).isEqualTo("a year");
   }
 
+  private static int portAside(PreloadedServer of) throws IOException {
+    return Objects.requireNonNull(of.request("aside", PORT).getLast().datagram()).sourcePort();
+  }
+
   @Test
   void aChildTalksFromAPortOfItsOwnAndMayDie() throws IOException {
     PreloadedServer server = server(1);
 
-    int port = server.request("aside", PORT).getLast().datagram().sourcePort();
+    int port = portAside(server);
 
-    assertThat(server(1).request("aside", PORT).getLast().datagram().sourcePort()).isEqualTo(port);
+    assertThat(portAside(server(1))).isEqualTo(port);
     assertThat(server.request("echo", port + 1).getLast().has(StepReport.NO_SOCKET)).isTrue();
     assertThat(text(server.request("echo", port))).isEqualTo("echo");
     assertThat(server.ask("time")).startsWith("2000000000");

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A command under the preloaded library, in a network of its own. The test plays its switch. */
 final class PreloadedServer implements AutoCloseable {
@@ -157,7 +158,7 @@ final class PreloadedServer implements AutoCloseable {
     return report;
   }
 
-  private StepReport receive(int ms) throws IOException {
+  private @Nullable StepReport receive(int ms) throws IOException {
     DatagramPacket packet = new DatagramPacket(new byte[9_999], 9_999);
     try {
       socket.setSoTimeout(ms);
