@@ -845,16 +845,15 @@ static bool take_port(void) {
 /* The start stays in the socket for the programs that follow. False if one of them is the server by now. */
 static bool await_start(void) {
   struct given *given = &server->given;
-  while (!lock(F_GETLK, 0)) {
+  for (bool has_datagram = false; !lock(F_GETLK, 0); has_datagram = is_readable(STEPS_FD, SECOND)) {
+    if (!has_datagram) continue;
     if (receive_step(&given->step, MSG_PEEK) && given->step.kind == htonl(START)) {
       given->service = server->sender.sin_addr.s_addr;
       /* The start takes a second, in which a server that pauses after its bind gets ready to be loaded. */
       given->now = given->started = be64toh(given->step.time) - SECOND;
       return true;
     }
-    if (!is_readable(STEPS_FD, 0)) {
-      is_readable(STEPS_FD, SECOND);
-    } else if (receive_step(&given->step, 0)) {
+    if (receive_step(&given->step, 0)) {
       server->next_step = server->steps_end;
       server->is_bundled = false;
       refuse(NOT_STARTED);
