@@ -301,6 +301,9 @@ final class ArchitectureTest {
                         named(
                             "java.nio.channels.FileChannel",
                             "java.nio.channels.FileChannel$MapMode",
+                            "java.net.InetSocketAddress",
+                            "java.net.InetAddress",
+                            "java.net.Inet4Address",
                             "java.net.URL",
                             "java.net.URI",
                             "java.net.URISyntaxException",
