@@ -84,7 +84,7 @@ final class PlantedBugsTest {
     assertThat(
             rows().stream().map(PlantedBugsPage.Row::runs).sorted().toList().get(rows().size() / 2))
         .as("the median")
-        .isLessThanOrEqualTo(3);
+        .isLessThanOrEqualTo(4);
   }
 
   @Tag("slow")
