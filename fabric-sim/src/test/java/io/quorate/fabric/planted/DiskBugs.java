@@ -44,7 +44,7 @@ final class DiskBugs {
               .in(
                   "fabric/hosts/OrderedPackets",
                   "if (!isKnown && !follow(entry)",
-                  "if (position.isBefore(log.next())) { add(recent.decide(entry)); } else if (!isKnown && !follow(entry)"));
+                  "if (position.isBefore(log.next())) { add(recent.decide(entry, output::count)); } else if (!isKnown && !follow(entry)"));
 
   private DiskBugs() {}
 }
