@@ -7,11 +7,13 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.nemesis.Coverage;
 import io.quorate.fabric.nemesis.Nemesis;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.run.Rehearsal;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.swarm.DrawnServers;
 import io.quorate.fabric.swarm.HostFaults;
 import io.quorate.paxos.Durability;
 import java.util.LinkedHashMap;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.function.LongFunction;
 
@@ -97,18 +99,22 @@ public final class FabricScenarios implements LongFunction<Scenario> {
 
   @Override
   public Scenario apply(long seed) {
+    return draw(seed).scenario();
+  }
+
+  SeedRun draw(long seed) {
     if (hasSickMinority(seed)) {
-      return withClock(
-          Knobs.withServers(
-              SickMinority.of(Knobs.tight(fabric, workload, seed, durationNs, application))));
+      Scenario calm = Knobs.tight(fabric, workload, seed, durationNs, application);
+      return new SeedRun(withClock(Knobs.withServers(SickMinority.of(calm))), null);
     }
     if (!isAimed(seed)) {
-      return withClock(Knobs.drawn(fabric, workload, seed, durationNs, application));
+      Scenario drawn = Knobs.drawn(fabric, workload, seed, durationNs, application);
+      return new SeedRun(withClock(drawn), null);
     }
     long place = Math.floorMod(seed, BLOCK_SEEDS);
     return place < PILOT_SEEDS
-        ? pilot(seed).scenario()
-        : aimed(seed, pilot(seed - place + PILOT_SEEDS - 1).covered().copy());
+        ? pilotRun(seed)
+        : aimed(seed, covered(seed - place + PILOT_SEEDS - 1));
   }
 
   private boolean hasSickMinority(long seed) {
@@ -135,32 +141,43 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   }
 
   /** Each pilot is steered by those before it in its block. */
-  private Pilot pilot(long seed) {
+  private SeedRun pilotRun(long seed) {
     synchronized (pilots) {
-      Pilot pilot = pilots.get(seed);
-      if (pilot == null) {
-        Coverage covered =
-            Math.floorMod(seed, BLOCK_SEEDS) == 0
-                ? new Coverage()
-                : pilot(seed - 1).covered().copy();
-        pilot = new Pilot(aimed(seed, covered), covered);
-        if (pilots.size() == BLOCKS_KEPT * PILOT_SEEDS) {
-          pilots.pollFirstEntry();
-        }
-        pilots.put(seed, pilot);
+      Pilot known = pilots.get(seed);
+      if (known != null) {
+        return new SeedRun(known.scenario(), null);
       }
-      return pilot;
+      Coverage covered = Math.floorMod(seed, BLOCK_SEEDS) == 0 ? new Coverage() : covered(seed - 1);
+      SeedRun run = aimed(seed, covered);
+      if (pilots.size() == BLOCKS_KEPT * PILOT_SEEDS) {
+        pilots.pollFirstEntry();
+      }
+      pilots.put(seed, new Pilot(run.scenario(), covered));
+      return run;
     }
   }
 
-  private Scenario aimed(long seed, Coverage coverage) {
+  /** A copy of what this pilot and those before it have covered. */
+  private Coverage covered(long pilotSeed) {
+    synchronized (pilots) {
+      var _ = pilotRun(pilotSeed);
+      return Objects.requireNonNull(pilots.get(pilotSeed)).covered().copy();
+    }
+  }
+
+  private SeedRun aimed(long seed, Coverage coverage) {
+    Rehearsal rehearsal = rehearse(seed, coverage);
+    return new SeedRun(rehearsal.result(), rehearsal);
+  }
+
+  private Rehearsal rehearse(long seed, Coverage coverage) {
     if (application.protocol() == null) {
       Scenario calm =
           Knobs.tight(fabric, workload, seed, Math.ceilDiv(durationNs, PAXOS_SHARE), application);
-      return Nemesis.aim(withClock(calm), TACTICS_MOST, coverage);
+      return Nemesis.rehearse(withClock(calm), TACTICS_MOST, coverage);
     }
     int tactics = TACTICS_MOST >> new SeededRandom(seed).split("tactics").nextInt(2);
-    return Nemesis.aim(withClock(calm(seed, aimedNs)), tactics, coverage);
+    return Nemesis.rehearse(withClock(calm(seed, aimedNs)), tactics, coverage);
   }
 
   private Scenario calm(long seed, long lengthNs) {

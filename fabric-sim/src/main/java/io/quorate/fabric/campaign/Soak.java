@@ -2,9 +2,6 @@ package io.quorate.fabric.campaign;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.run.Outputs;
-import io.quorate.fabric.run.Progress;
-import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import java.util.Objects;
@@ -157,11 +154,8 @@ public final class Soak {
 
   private SeedReport runOne(long seed) {
     long beganNs = System.nanoTime();
-    Scenario scenario = scenarios.apply(seed);
-    return SeedReport.of(
-        scenario,
-        Run.execute(scenario, Outputs.NONE, Progress.NONE, budget),
-        System.nanoTime() - beganNs);
+    SeedRun run = SeedRun.of(scenarios, seed);
+    return SeedReport.of(run.scenario(), run.execute(budget), System.nanoTime() - beganNs);
   }
 
   private void finish() throws InterruptedException {

@@ -6,6 +6,7 @@ import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.message.Message;
+import java.util.function.IntSupplier;
 
 /**
  * A leader hands over only after its successor has delivered everything that it proposed, so the
@@ -39,7 +40,7 @@ public final class HandOvers implements Observer {
   private final Term[] terms;
   private final long[] deliveredBelow;
   private final int preferred;
-  private final int heartbeatsLeast;
+  private final IntSupplier heartbeatsLeast;
   private final ViolationSink report;
 
   /**
@@ -47,7 +48,7 @@ public final class HandOvers implements Observer {
    * @param preferred node to which the lead is handed back; 0 if there is none
    * @param heartbeatsLeast that a leader has sent before it hands back, or {@link #ANY_TIME}
    */
-  public HandOvers(int members, int preferred, int heartbeatsLeast, ViolationSink report) {
+  public HandOvers(int members, int preferred, IntSupplier heartbeatsLeast, ViolationSink report) {
     this.terms = new Term[members + 1];
     for (int node = 0; node <= members; node++) {
       terms[node] = new Term(new Ballot(0, Math.max(1, node)));
@@ -108,12 +109,12 @@ public final class HandOvers implements Observer {
   }
 
   private void earned(int node, int heir, Term term) {
-    if (heir == preferred && term.heartbeats < heartbeatsLeast) {
+    if (heir == preferred && term.heartbeats < heartbeatsLeast.getAsInt()) {
       report.violation(
           Invariant.HANDED_BACK_WHEN_EARNED
               .broken(
                   "node %d hands back to the preferred leader, node %d, after %d of the %d heartbeats for which it must wait"
-                      .formatted(node, heir, term.heartbeats, heartbeatsLeast))
+                      .formatted(node, heir, term.heartbeats, heartbeatsLeast.getAsInt()))
               .by(node)
               .by(heir));
     }

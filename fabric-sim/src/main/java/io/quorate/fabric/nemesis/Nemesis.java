@@ -6,6 +6,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.run.Rehearsal;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.swarm.DrawnServers;
 import io.quorate.fabric.swarm.HostFaults;
@@ -45,6 +46,11 @@ public final class Nemesis {
    * @param coverage of earlier rehearsals; this one is added
    */
   public static Scenario aim(Scenario scenario, int tactics, Coverage coverage) {
+    return rehearse(scenario, tactics, coverage).result();
+  }
+
+  /** As {@link #aim}, but gives the rehearsal, which can go on as the run. */
+  public static Rehearsal rehearse(Scenario scenario, int tactics, Coverage coverage) {
     SeededRandom random = new SeededRandom(scenario.seed()).split("nemesis");
     StagedRun stage = new StagedRun(withHostFaults(scenario), random, coverage);
     Nemesis nemesis = new Nemesis(stage);
@@ -53,7 +59,7 @@ public final class Nemesis {
     } else {
       nemesis.playAgainstAProtocol(tactics);
     }
-    return stage.result();
+    return stage.rehearsal;
   }
 
   /** Hosts get their habits, and fail at random times while the tactics are played. */

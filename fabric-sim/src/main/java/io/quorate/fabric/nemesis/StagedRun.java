@@ -45,11 +45,11 @@ final class StagedRun {
   final Scenario scenario;
   final SeededRandom random;
   final RoleTracker roles;
+  final Rehearsal rehearsal;
 
   /** The first voters, with the changes that were asked of a user's protocol. */
   final List<Integer> voters;
 
-  private final Rehearsal rehearsal;
   private final Coverage coverage;
   private final PaxosGroup group;
   private final long durationNs;
@@ -93,10 +93,6 @@ final class StagedRun {
 
   boolean isOver() {
     return rehearsal.isOver();
-  }
-
-  Scenario result() {
-    return rehearsal.result();
   }
 
   // ---------------------------------------------------------------- members

@@ -47,8 +47,10 @@ final class ClockedHosts {
   private final Set<ServerHabit> habits;
   private final ViolationSink report;
   private final SeededRandom random;
-  private final long lastTimerNs;
   private boolean mayStray;
+
+  /** The latest timer that was to get a tick. */
+  private long latestTimerNs;
 
   /** When a server last got a new step. */
   private long steppedNs;
@@ -60,7 +62,6 @@ final class ClockedHosts {
     this.habits = ServerHabit.in(context.scenario.faults());
     this.report = report;
     this.random = new SeededRandom(context.scenario.seed()).split("stray");
-    this.lastTimerNs = WallClocks.START_NS + context.scenario.durationNs() + LAST_TIMER_NS;
     this.answers = new RightAnswers(fabric.service(), () -> !context.isUndisturbed(), report);
     this.steps =
         new SameSteps(program(service -> service, () -> false), answers, context.clocks, report);
@@ -85,7 +86,7 @@ final class ClockedHosts {
         };
     return new ClockedServer(
         program(ofHost, strays),
-        lastTimerNs,
+        this::getsTick,
         (step, before, runner) -> run(host, step, before, runner));
   }
 
@@ -119,7 +120,22 @@ final class ClockedHosts {
 
   /** True if the service has a timer for which it is to get a tick. */
   boolean hasTimer() {
-    return steps.timerNs() <= lastTimerNs;
+    return getsTick(steps.timerNs());
+  }
+
+  private boolean getsTick(long timerNs) {
+    boolean gets = timerNs <= lastTimerNs(context.scenario.durationNs());
+    latestTimerNs = Math.max(latestTimerNs, gets ? timerNs : 0);
+    return gets;
+  }
+
+  /** True if the timers so far would have got their ticks in a run of this shorter duration too. */
+  boolean fitsInto(long durationNs) {
+    return latestTimerNs <= lastTimerNs(durationNs);
+  }
+
+  private static long lastTimerNs(long durationNs) {
+    return WallClocks.START_NS + durationNs + LAST_TIMER_NS;
   }
 
   /**

@@ -105,10 +105,8 @@ final class HostsRun {
   void serve(HostNode host) {
     ServedPort server = host.serve(serviceFabric.service().udpPort(), () -> start(host.name()));
     server.behave(ofHosts.of(host.name()));
-    if (clocked == null && isSpared(host.name())) {
-      server.watch(
-          (port, _, _, payload) ->
-              agreement.handed(host.name(), port.receivedCount() - 1, payload));
+    if (clocked == null) {
+      watchWhileSpared(host.name(), server);
     }
     if (habits.contains(ServerHabit.SLOW) || habits.contains(ServerHabit.BATCHES)) {
       SeededRandom random = new SeededRandom(context.scenario.seed()).split(host.name() + "/pace");
@@ -153,28 +151,35 @@ final class HostsRun {
         : equalAnswers.compared(host, application.service());
   }
 
-  /**
-   * True if nothing in the run can make the host's server miss a packet. A link that doubles or
-   * reorders packets is no excuse: switches cannot see that, so the run reports it.
-   */
-  private boolean isSpared(String host) {
+  /** Checks each packet that the server gets, until something may have made it miss one. */
+  private void watchWhileSpared(String host, ServedPort server) {
     List<Link> links =
         serviceFabric.links().stream()
             .filter(e -> e.a().equals(host) || e.b().equals(host))
             .toList();
-    return links.stream().allMatch(link -> link.loss() == 0)
-        && context.scenario.faults().faults().stream()
-            .noneMatch(
-                timed ->
-                    switch (timed.fault()) {
-                      case Fault.OfHost of -> of.host().equals(host);
-                      case Fault.Duplication _, Fault.Reordering _ -> false;
-                      case Fault.OfLink on ->
-                          links.stream().anyMatch(e -> e.name().equals(on.link()));
-                      case Fault.Partition cut ->
-                          cut.from().contains(host) || cut.to().contains(host);
-                      default -> false;
-                    });
+    if (links.stream().allMatch(link -> link.loss() == 0)) {
+      Excuse harmed = new Excuse(context, fault -> harms(fault, host, links));
+      server.watch(
+          (port, _, _, payload) -> {
+            if (!harmed.holds()) {
+              agreement.handed(host, port.receivedCount() - 1, payload);
+            }
+          });
+    }
+  }
+
+  /**
+   * A link that doubles or reorders packets is no excuse: switches cannot see that, so the run
+   * reports it.
+   */
+  private static boolean harms(Fault fault, String host, List<Link> links) {
+    return switch (fault) {
+      case Fault.OfHost of -> of.host().equals(host);
+      case Fault.Duplication _, Fault.Reordering _ -> false;
+      case Fault.OfLink on -> links.stream().anyMatch(e -> e.name().equals(on.link()));
+      case Fault.Partition cut -> cut.from().contains(host) || cut.to().contains(host);
+      default -> false;
+    };
   }
 
   void noted(HostEvent event) {

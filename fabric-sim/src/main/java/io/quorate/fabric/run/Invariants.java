@@ -36,6 +36,7 @@ import io.quorate.paxos.machine.Sessions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The invariants that every run is held to. */
 final class Invariants {
@@ -51,7 +52,7 @@ final class Invariants {
    * @param naming tells requests apart by their datagrams and those of their answers
    * @param chosen is told when a value is chosen
    * @param logOrder sees what they see
-   * @param faults those of the run
+   * @param excuses gives the excuse that certain faults of the run are
    * @param isPaxos false if the members run another protocol, of which nothing is known but what it
    *     decides
    */
@@ -63,7 +64,7 @@ final class Invariants {
       Function<byte[], String> naming,
       ChosenValues.Listener chosen,
       LogOrder logOrder,
-      List<Fault> faults,
+      Function<Predicate<Fault>, Excuse> excuses,
       boolean isPaxos) {
     answeredOnce = new AnsweredOnce(report, naming);
     ConfigurationLog changes = new ConfigurationLog(group.initial(), group.windowSlots(), report);
@@ -78,7 +79,7 @@ final class Invariants {
                 logOrder));
     each.addAll(ofHosts);
     if (isPaxos) {
-      each.addAll(ofPaxos(group, hasMachine, chosen, faults, changes, report));
+      each.addAll(ofPaxos(group, hasMachine, chosen, excuses, changes, report));
     } else {
       each.add(new CurrentReads(report));
     }
@@ -89,7 +90,7 @@ final class Invariants {
       PaxosGroup group,
       boolean hasMachine,
       ChosenValues.Listener chosen,
-      List<Fault> faults,
+      Function<Predicate<Fault>, Excuse> excuses,
       ConfigurationLog changes,
       ViolationSink report) {
     List<Observer> each =
@@ -102,7 +103,7 @@ final class Invariants {
                 new Activation(changes, report),
                 new BoundedMemory(group.windowSlots(), changes, report),
                 new SessionsKept(group.limits().sessionsMax(), Sessions.LEAP_MAX, report),
-                handOvers(group, faults, report)));
+                handOvers(group, excuses.apply(Invariants::allowsHandOvers), report)));
     if (group.durability() == Durability.DURABLE) {
       Ballot initial = new Ballot(0, group.members().indexOf(group.leader()) + 1);
       each.add(new EqualCheckpoints(report));
@@ -116,12 +117,16 @@ final class Invariants {
     }
     if (group.reads().path() != Reads.Path.LOG) {
       each.add(new FreshReads(report));
-    }
-    if (group.reads().path() != Reads.Path.LOG
-        && keepsClocksInBounds(faults, group.reads().lease())) {
+      Excuse badClock = excuses.apply(fault -> isBeyondBounds(fault, group.reads().lease()));
+      ViolationSink withGoodClocks =
+          breach -> {
+            if (!badClock.holds()) {
+              report.violation(breach);
+            }
+          };
       each.add(
           new ConfirmedReads(
-              group.members().size(), group.reads().lease().ticks(), changes, report));
+              group.members().size(), group.reads().lease().ticks(), changes, withGoodClocks));
     }
     if (group.reads().lease().isOn()) {
       each.add(new LeaseRules(group.members().size(), group.reads().lease().ticks(), report));
@@ -130,29 +135,26 @@ final class Invariants {
   }
 
   /** Beyond the bound of a lease, only a read that is stale counts as a violation. */
-  private static boolean keepsClocksInBounds(List<Fault> faults, Lease lease) {
+  private static boolean isBeyondBounds(Fault fault, Lease lease) {
     double drift = (lease.driftPpm() + 1) / 1e6;
-    return !lease.isOn()
-        || faults.stream()
-            .noneMatch(
-                each ->
-                    each instanceof Fault.ClockJump
-                        || (each instanceof Fault.ClockRate(_, double rate)
-                            && Math.abs(rate - 1) > drift));
+    return lease.isOn()
+        && (fault instanceof Fault.ClockJump
+            || (fault instanceof Fault.ClockRate(_, double rate) && Math.abs(rate - 1) > drift));
   }
 
   /** A leader may hand over at any time if that is requested, or if a change may remove it. */
-  private static HandOvers handOvers(PaxosGroup group, List<Fault> faults, ViolationSink report) {
-    boolean handOversRequested =
-        faults.stream()
-            .anyMatch(each -> each instanceof Fault.HandOver || each instanceof Fault.Reconfigure);
+  private static boolean allowsHandOvers(Fault fault) {
+    return fault instanceof Fault.HandOver || fault instanceof Fault.Reconfigure;
+  }
+
+  private static HandOvers handOvers(PaxosGroup group, Excuse requested, ViolationSink report) {
     int preferred = group.members().indexOf(group.leader()) + 1;
     // The first heartbeat is sent at once, so one more is due; it may be about to be sent.
     int heartbeats = group.handBackTicks() / group.heartbeatTicks();
     return new HandOvers(
         group.members().size(),
         group.handBackTicks() == 0 ? 0 : preferred,
-        handOversRequested ? HandOvers.ANY_TIME : heartbeats,
+        () -> requested.holds() ? HandOvers.ANY_TIME : heartbeats,
         report);
   }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class PaxosRun implements Simulation {
 
-  private static final long SLICE_NS = 20_000_000;
+  static final long SLICE_NS = 20_000_000;
 
   /** The quiet period that ends a run. */
   private static final long CALM_NS = 200_000_000;
@@ -33,15 +33,13 @@ final class PaxosRun implements Simulation {
   private static final long RECOVERY_FRAMES_MAX = 50_000;
 
   private final RunContext context;
-  private final long patienceNs;
   private long drainedNs;
   private long caughtUpNs;
   private long repeatedNs;
   private long framesMax = Long.MAX_VALUE;
 
-  PaxosRun(Scenario scenario, Outputs outputs) {
-    this.context = new RunContext(scenario, outputs);
-    this.patienceNs = scenario.patienceNs();
+  PaxosRun(RunContext context) {
+    this.context = context;
   }
 
   @Override
@@ -61,8 +59,7 @@ final class PaxosRun implements Simulation {
     }
     loop.runUntil(Math.min(untilNs, loop.nowNs() + SLICE_NS));
     if (loop.goesOn()) {
-      context.serviceRuns.forEach(each -> each.served.check());
-      clocked().forEach(each -> each.checkTimer(false));
+      checkService();
     }
     NetworkChecks network = context.networkChecks;
     if (network != null && network.roundDueNs() <= context.simulator.nowNs()) {
@@ -71,8 +68,23 @@ final class PaxosRun implements Simulation {
     return true;
   }
 
+  /** Under load, this is due after each slice and before the healing. */
+  void checkService() {
+    context.serviceRuns.forEach(each -> each.served.check());
+    clocked().forEach(each -> each.checkTimer(false));
+  }
+
+  /** True if the run so far is also the beginning of one with this shorter duration. */
+  boolean fitsInto(long durationNs) {
+    return !clients().allMatch(ClientProcesses::isDone)
+        && context.serviceRuns.stream()
+            .map(each -> each.hosts.clocked)
+            .allMatch(each -> each == null || each.fitsInto(durationNs));
+  }
+
   @Override
   public void recover(RunLoop loop) {
+    long patienceNs = context.scenario.patienceNs();
     context.faults.healAll();
     limitFrames();
     clients().forEach(ClientProcesses::drain);
@@ -92,7 +104,7 @@ final class PaxosRun implements Simulation {
     drainedNs = context.simulator.nowNs();
     clients().forEach(ClientProcesses::hush); // Stops retries that cannot succeed.
     awaitTimers(loop);
-    awaitCalm(loop);
+    awaitCalm(loop, patienceNs);
     watchIdle(loop);
     context.serviceRuns.forEach(ServiceRun::demandReports);
     context.serviceRuns.forEach(ServiceRun::demandWholeSnapshots);
@@ -131,7 +143,7 @@ final class PaxosRun implements Simulation {
    * Waits until all replicas have caught up and frames in flight have arrived. The loss of a whole
    * group's state may show only at the liveness bound.
    */
-  private void awaitCalm(RunLoop loop) {
+  private void awaitCalm(RunLoop loop, long patienceNs) {
     long sinceNs = context.simulator.nowNs();
     caughtUpNs = sinceNs;
     boolean calm = caughtUp();

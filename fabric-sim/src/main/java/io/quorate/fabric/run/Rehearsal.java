@@ -1,5 +1,7 @@
 package io.quorate.fabric.run;
 
+import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
@@ -8,27 +10,35 @@ import io.quorate.paxos.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a scenario step by step, so that its caller can add faults in answer to what the members of
  * the first group do. The result is an ordinary scenario with those faults at fixed times, whose
- * run takes the same course.
+ * run takes the same course. So the rehearsal has that run's checks, and can go on as that run.
  */
 public final class Rehearsal {
   private final Scenario scenario;
   private final RunContext context;
+  private final PaxosRun run;
   private final StepRecorder steps;
   private final List<TimedFault> added = new ArrayList<>();
 
   /** When an added fault last began or ended. No two share a time, which fixes their order. */
   private long changedNs;
 
+  private long checkNs = PaxosRun.SLICE_NS;
+
+  /** True if an added fault shares its time with an event, which it would precede in the run. */
+  private boolean isOutOfOrder;
+
   /** Starts the fabric, the clients and the scenario's own faults. */
   public Rehearsal(Scenario scenario) {
     this.scenario = scenario;
-    this.context = new RunContext(expectingHandOvers(scenario), Outputs.NONE);
+    this.context = new RunContext(expectingFaults(scenario), Outputs.NONE);
+    this.run = new PaxosRun(context);
     this.steps =
         new StepRecorder(
             scenario.fabric().group().members().size(), scenario.application().protocol() != null);
@@ -36,8 +46,8 @@ public final class Rehearsal {
     RunLoop.reportingExceptions(context::start, context::violated);
   }
 
-  /** Observers learn from the schedule whether hand-overs are allowed; this one never comes. */
-  private static Scenario expectingHandOvers(Scenario scenario) {
+  /** A run without faults has plain switches and true clocks. This fault never comes. */
+  private static Scenario expectingFaults(Scenario scenario) {
     List<TimedFault> faults = new ArrayList<>(scenario.faults().faults());
     Fault handOver = new Fault.HandOver(scenario.fabric().group().leader());
     faults.add(new TimedFault(scenario.durationNs() + 1, 0, handOver));
@@ -74,14 +84,22 @@ public final class Rehearsal {
   /** Runs until a member has taken a step; null if that time comes first, or the run is over. */
   public @Nullable MemberStep next(long untilNs) {
     if (!isOver()) {
-      RunLoop.reportingExceptions(
-          () ->
-              context.simulator.runUntil(
-                  () -> steps.hasFinished() || !context.violations.isEmpty(),
-                  Math.min(untilNs, scenario.durationNs())),
-          context::violated);
+      runUntil(steps::hasFinished, Math.min(untilNs, scenario.durationNs()));
     }
     return isOver() ? null : steps.take();
+  }
+
+  private void runUntil(BooleanSupplier condition, long untilNs) {
+    BooleanSupplier stops = () -> condition.getAsBoolean() || run.isViolated();
+    RunLoop.reportingExceptions(
+        () -> {
+          while (!context.simulator.runUntil(stops, Math.min(untilNs, checkNs))
+              && checkNs < untilNs) {
+            run.checkService();
+            checkNs += PaxosRun.SLICE_NS;
+          }
+        },
+        context::violated);
   }
 
   /** Begins a fault just after the present event. It lasts until {@link #end}, or healing. */
@@ -96,6 +114,7 @@ public final class Rehearsal {
   public void add(TimedFault timed) {
     if (!isOver()) {
       added.add(timed);
+      claim(timed.atNs());
       context.faults.schedule(new FaultSchedule(List.of(timed)));
     }
   }
@@ -106,8 +125,13 @@ public final class Rehearsal {
     if (index >= 0 && !isOver()) {
       long endNs = nextChangeNs();
       added.set(index, timed.lasting(endNs - timed.atNs()));
+      claim(endNs);
       context.faults.endAt(timed, endNs);
     }
+  }
+
+  private void claim(long timeNs) {
+    isOutOfOrder |= timeNs == nowNs() || !context.faults.isFree(timeNs);
   }
 
   private long nextChangeNs() {
@@ -118,7 +142,8 @@ public final class Rehearsal {
   /** The scenario with the added faults, which heals at the next millisecond. */
   public Scenario result() {
     long ms = 1_000_000;
-    long endNs = Math.min(scenario.durationNs(), (nextChangeNs() / ms + 1) * ms);
+    long nextNs = Math.max(changedNs, nowNs()) + 1;
+    long endNs = Math.min(scenario.durationNs(), (nextNs / ms + 1) * ms);
     List<TimedFault> faults =
         Stream.concat(scenario.faults().faults().stream(), added.stream())
             .filter(each -> each.atNs() < endNs)
@@ -130,5 +155,49 @@ public final class Rehearsal {
         scenario.seed(),
         endNs,
         scenario.application());
+  }
+
+  /**
+   * Ends the rehearsal, and gives what {@link Run#execute} gives for {@link #result}. Mostly only
+   * the rest of that run has to be simulated. A failure is always run again from its scenario.
+   *
+   * @param budget for the check of the history
+   */
+  public RunResult finish(Budget budget) {
+    Scenario whole = result();
+    RunResult first = canGoOn() ? goOn(budget) : null;
+    if (first != null && first.outcome() != RunResult.Outcome.VIOLATION) {
+      return first;
+    }
+    RunResult again = Run.execute(whole, Outputs.NONE, Progress.NONE, budget);
+    // A user's service that is not deterministic may fail only once.
+    return first == null || again.outcome() == RunResult.Outcome.VIOLATION ? again : first;
+  }
+
+  /** True if all that has happened would happen in the run of {@link #result}, in this order. */
+  boolean canGoOn() {
+    Scenario whole = result();
+    return !isOutOfOrder
+        && !run.isViolated()
+        && !(scenario.application() instanceof OwnMachine)
+        && !scenario.fabric().hasNetwork()
+        && !whole.faults().faults().isEmpty()
+        && whole.faults().faults().stream().allMatch(TimedFault::isTimed)
+        && run.fitsInto(whole.durationNs());
+  }
+
+  RunResult goOn(Budget budget) {
+    Scenario whole = result();
+    context.scenario = whole;
+    context.faults.closeAt(whole.durationNs());
+    context.serviceRuns.getFirst().watch.steps = null;
+    runUntil(() -> false, whole.durationNs());
+    RunLoop.reportingExceptions(
+        () -> {
+          run.checkService();
+          run.recover(new RunLoop(run, Progress.NONE, Long.MAX_VALUE));
+        },
+        context::violated);
+    return run.result(budget);
   }
 }

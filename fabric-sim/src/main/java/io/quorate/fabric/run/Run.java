@@ -51,6 +51,6 @@ public final class Run {
     }
     return scenario.application() instanceof OwnMachine machine
         ? new NodeRun(scenario, machine, null, outputs)
-        : new PaxosRun(scenario, outputs);
+        : new PaxosRun(new RunContext(scenario, outputs));
   }
 }

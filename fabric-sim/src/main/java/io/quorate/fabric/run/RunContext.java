@@ -67,7 +67,9 @@ final class RunContext {
   private static final int SHORT_LOG_SLOTS = 4;
   private static final long LATENCY_MAX_NS = 3_600_000_000_000L;
 
-  final Scenario scenario;
+  /** A rehearsal that goes on as the run replaces its faults and its duration. */
+  Scenario scenario;
+
   final Simulator simulator = new Simulator();
   final WallClocks clocks;
   final TraceDigest digest = new TraceDigest();

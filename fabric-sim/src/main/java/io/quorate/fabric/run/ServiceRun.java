@@ -9,7 +9,6 @@ import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.client.SessionPlace;
 import io.quorate.fabric.fault.Moment;
-import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.invariant.LogOrder;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.HostNode;
@@ -64,7 +63,7 @@ final class ServiceRun {
             context.scenario.application()::request,
             this::chosen,
             logOrder,
-            context.scenario.faults().faults().stream().map(TimedFault::fault).toList(),
+            faults -> new Excuse(context, faults),
             context.scenario.application().protocol() == null);
     ChangeWatch changes =
         new ChangeWatch(

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /** A server under the log's clock. */
@@ -27,19 +28,19 @@ public final class ClockedServer implements SimulatedServer {
 
   private final SteppedServer.Program program;
   private final SteppedServer server;
-  private final long lastTimerNs;
+  private final LongPredicate getsTick;
   private final Watcher watcher;
 
   /** The start of the log, and the steps after it. */
   private final List<Step> state = new ArrayList<>();
 
   /**
-   * @param lastTimerNs a later timer asks for no tick, so that a run with periodic ones can end
+   * @param getsTick false for the time of a late timer, so that a run with periodic ones can end
    */
-  public ClockedServer(SteppedServer.Program program, long lastTimerNs, Watcher watcher) {
+  public ClockedServer(SteppedServer.Program program, LongPredicate getsTick, Watcher watcher) {
     this.program = program;
     this.server = new SteppedServer(program);
-    this.lastTimerNs = lastTimerNs;
+    this.getsTick = getsTick;
     this.watcher = watcher;
   }
 
@@ -58,7 +59,7 @@ public final class ClockedServer implements SimulatedServer {
   }
 
   private StepReport withoutLateTimer(StepReport of) {
-    long timerNs = of.timerNs() > lastTimerNs ? SteppedServer.NEVER : of.timerNs();
+    long timerNs = getsTick.test(of.timerNs()) ? of.timerNs() : SteppedServer.NEVER;
     return new StepReport(of.state(), of.index(), of.signs(), of.number(), timerNs, of.datagram());
   }
 
@@ -98,6 +99,6 @@ public final class ClockedServer implements SimulatedServer {
 
   @Override
   public SimulatedServer successor() {
-    return new ClockedServer(program, lastTimerNs, watcher);
+    return new ClockedServer(program, getsTick, watcher);
   }
 }

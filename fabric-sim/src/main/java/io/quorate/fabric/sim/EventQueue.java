@@ -99,6 +99,15 @@ final class EventQueue {
     return true;
   }
 
+  /** The number of events at a time that is later than that of the last one taken. */
+  int countAt(long timeNs) {
+    int count = 0;
+    for (Event event : pool) {
+      count += event.timeNs == timeNs ? 1 : 0;
+    }
+    return count;
+  }
+
   private boolean precedesHeap(Event event) {
     return event.timeNs < heap.firstNs()
         || (event.timeNs == heap.firstNs() && event.order < heap.firstOrder());

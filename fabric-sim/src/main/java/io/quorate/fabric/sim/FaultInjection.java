@@ -10,6 +10,7 @@ import io.quorate.fabric.fault.TimedMoment;
 import io.quorate.fabric.link.Impairment;
 import io.quorate.fabric.time.EventTarget;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,8 @@ public final class FaultInjection implements EventTarget {
   private enum Stage {
     AWAITED,
     ACTIVE,
-    OVER
+    OVER,
+    WITHDRAWN
   }
 
   /** One fault of the schedule and how far it is. */
@@ -52,7 +54,7 @@ public final class FaultInjection implements EventTarget {
   private final Map<String, SwitchCondition> switches = new LinkedHashMap<>();
   private final List<Entry> entries = new ArrayList<>();
   private final Moments moments;
-  private long begunCount;
+  private final List<Fault> begun = new ArrayList<>();
   private Consumer<Fabric> reloader =
       changed -> {
         throw new IllegalArgumentException(changed.name() + " cannot be reloaded in this run");
@@ -169,6 +171,25 @@ public final class FaultInjection implements EventTarget {
         .forEach(entry -> simulator.at(endNs, this, END, entry));
   }
 
+  /**
+   * True if nothing but the beginnings of faults is due at this later time. A fault that is made to
+   * begin or end then acts in the same order as if it had been scheduled from the start.
+   */
+  public boolean isFree(long timeNs) {
+    int others = simulator.pendingAt(timeNs);
+    for (Entry entry : entries) {
+      others -= entry.timed.isTimed() && entry.timed.atNs() == timeNs ? 1 : 0;
+    }
+    return others == 0;
+  }
+
+  /** Makes one schedule of all that were given, without the faults from this later time on. */
+  public void closeAt(long endNs) {
+    entries.stream().filter(e -> e.timed.atNs() >= endNs).forEach(e -> e.stage = Stage.WITHDRAWN);
+    entries.removeIf(entry -> entry.stage == Stage.WITHDRAWN);
+    entries.sort(Comparator.comparingLong(entry -> entry.timed.atNs()));
+  }
+
   /** Starts and ends the faults that this moment triggers. */
   private void reached(Moment moment) {
     for (Entry entry : entries) {
@@ -228,7 +249,12 @@ public final class FaultInjection implements EventTarget {
   }
 
   public long begunCount() {
-    return begunCount;
+    return begun.size();
+  }
+
+  /** One of the faults that have begun, in their order. A fault counts before it takes effect. */
+  public Fault begun(int index) {
+    return begun.get(index);
   }
 
   /** A fault begins or ends; for the simulator. */
@@ -241,6 +267,8 @@ public final class FaultInjection implements EventTarget {
       begin(entry);
     } else if (code == END && entry.stage == Stage.ACTIVE) {
       end(entry);
+    } else if (entry.stage == Stage.WITHDRAWN) {
+      simulator.discount();
     }
   }
 
@@ -251,7 +279,7 @@ public final class FaultInjection implements EventTarget {
       entry.stage = Stage.OVER;
       return;
     }
-    begunCount++;
+    begun.add(timed.fault());
     boolean isInstant = timed.fault().isInstant();
     entry.stage = isInstant ? Stage.OVER : Stage.ACTIVE;
     apply(timed.fault(), true);

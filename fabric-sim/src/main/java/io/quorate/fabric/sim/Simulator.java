@@ -33,6 +33,16 @@ public final class Simulator implements Agenda {
     return queue.size();
   }
 
+  /** Events that are to act at this time, which is later than {@link #nowNs()}. */
+  int pendingAt(long timeNs) {
+    return queue.countAt(timeNs);
+  }
+
+  /** Leaves the event that is acting now out of {@link #eventCount()}. */
+  void discount() {
+    eventCount--;
+  }
+
   /**
    * Schedules an event.
    *

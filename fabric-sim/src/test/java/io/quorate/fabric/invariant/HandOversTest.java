@@ -13,7 +13,7 @@ final class HandOversTest {
   private static final Ballot BALLOT = new Ballot(1, 2);
 
   private final Reports reports = new Reports();
-  private final HandOvers handOvers = new HandOvers(3, 1, 3, reports::report);
+  private final HandOvers handOvers = new HandOvers(3, 1, () -> 3, reports::report);
 
   private void heartbeats(int many) {
     for (int i = 0; i < many; i++) {

@@ -7,9 +7,7 @@ import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.FabricScenarios;
-import io.quorate.fabric.run.Outputs;
-import io.quorate.fabric.run.Progress;
-import io.quorate.fabric.run.Run;
+import io.quorate.fabric.campaign.SeedRun;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import java.time.Duration;
@@ -41,8 +39,8 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
 
   @Override
   public List<String> apply(String name, Long seed) {
-    Scenario scenario = campaigns.computeIfAbsent(name, Trial::campaign).apply(seed);
-    RunResult result = Run.execute(scenario, Outputs.NONE, Progress.NONE, BUDGET);
+    LongFunction<Scenario> campaign = campaigns.computeIfAbsent(name, Trial::campaign);
+    RunResult result = SeedRun.of(campaign, seed).execute(BUDGET);
     Stream<String> broken =
         result.violations().stream().map(each -> each.invariant() + ": " + each.what());
     Stream<String> judged =
