@@ -98,15 +98,22 @@ public final class FlowBook {
     }
   }
 
+  private static final int TEXTS_MAX = 1 << 16;
+  private static final int PARTS_MAX = 1 << 10;
+
   private final Fabric fabric;
   private final List<FlowPlan> plans = new ArrayList<>();
   private final UserEntries userEntries;
   private final AppPipeline pipeline;
 
   // Generated entries use no names, so each text is parsed once for all switches and all repairs.
-  private final Map<String, Flow> parsedFlows = Collections.synchronizedMap(new LinkedHashMap<>());
-  private final Map<String, Group> parsedGroups =
-      Collections.synchronizedMap(new LinkedHashMap<>());
+  private final Memo<String, Flow> parsedFlows = new Memo<>(TEXTS_MAX);
+  private final Memo<String, Group> parsedGroups = new Memo<>(TEXTS_MAX);
+
+  // The same few leaders and paths come again and again. A key lists what a part is made from.
+  private final Memo<List<?>, List<Flow>> fixed = new Memo<>(PARTS_MAX);
+  private final Memo<List<?>, List<Flow>> towardsLeader = new Memo<>(PARTS_MAX);
+  private final Memo<List<?>, Entries> forwarding = new Memo<>(PARTS_MAX);
 
   /** For each switch, the initial tables of the apps other than the three of Paxos. */
   private final Map<String, List<ParsedTable>> otherTables = new LinkedHashMap<>();
@@ -280,7 +287,9 @@ public final class FlowBook {
 
   /** The entries with {@link FlowPlan#COOKIE_ADMISSION} and {@link FlowPlan#COOKIE_PAXOS}. */
   public List<Flow> fixed(Switch of, List<Participants> now) {
-    return parse(together(plan -> plan.fixed(of, now.get(plans.indexOf(plan)))));
+    return fixed.get(
+        List.of(of.name(), List.copyOf(now)),
+        () -> parse(together(plan -> plan.fixed(of, now.get(plans.indexOf(plan))))));
   }
 
   /**
@@ -290,7 +299,9 @@ public final class FlowBook {
    * @param now the participants of it
    */
   public List<Flow> towardsLeader(Switch of, int serviceIndex, int leader, Participants now) {
-    return parse(plans.get(serviceIndex).towardsLeader(of, leader, now));
+    return towardsLeader.get(
+        List.of(of.name(), serviceIndex, leader, now),
+        () -> parse(plans.get(serviceIndex).towardsLeader(of, leader, now)));
   }
 
   /** The entries with {@link FlowPlan#COOKIE_FORWARDING}, and their groups. */
@@ -304,6 +315,11 @@ public final class FlowBook {
    * @param now the participants of each group, in the order of the fabric's services
    */
   public Entries forwarding(Switch of, Routes routes, List<Participants> now) {
+    return forwarding.get(
+        List.of(of.name(), routes.hops(), List.copyOf(now)), () -> newForwarding(of, routes, now));
+  }
+
+  private Entries newForwarding(Switch of, Routes routes, List<Participants> now) {
     List<SwitchPlan> each = new ArrayList<>();
     for (FlowPlan plan : plans) {
       each.add(plan.forwarding(of, routes, now.get(plans.indexOf(plan))));
@@ -312,8 +328,7 @@ public final class FlowBook {
         each.stream()
             .flatMap(plan -> plan.groups().stream())
             .distinct()
-            .map(
-                text -> parsedGroups.computeIfAbsent(text, _ -> FlowSyntax.group(text, Names.NONE)))
+            .map(text -> parsedGroups.get(text, () -> FlowSyntax.group(text, Names.NONE)))
             .toList();
     List<String> texts = each.stream().flatMap(plan -> plan.flows().stream()).distinct().toList();
     return new Entries(groups, parse(texts));
@@ -328,7 +343,7 @@ public final class FlowBook {
 
   private List<Flow> parse(List<String> texts) {
     return texts.stream()
-        .map(text -> parsedFlows.computeIfAbsent(text, _ -> FlowSyntax.flow(text, Names.NONE)))
+        .map(text -> parsedFlows.get(text, () -> FlowSyntax.flow(text, Names.NONE)))
         .toList();
   }
 }

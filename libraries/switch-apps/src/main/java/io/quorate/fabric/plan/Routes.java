@@ -123,6 +123,11 @@ public final class Routes {
     return candidates.stream().map(Hop::port).toList();
   }
 
+  /** Equal for routes of one fabric over the same links. */
+  List<?> hops() {
+    return hops;
+  }
+
   private int index(String name) {
     Integer index = indexes.get(name);
     if (index == null) {
