@@ -44,7 +44,8 @@ public final class MemcachedService implements UdpService {
       return null;
     }
     boolean returned = end > 0 && frame.text().charAt(end - 1) == '\r';
-    String[] words = frame.text().substring(0, returned ? end - 1 : end).split(" +", -1);
+    String line = frame.text().substring(0, returned ? end - 1 : end);
+    String[] words = line.split(line.contains("  ") ? " +" : " ", -1); // One blank needs no regex.
     return new MemcachedFrame(frame.id(), answer(words, frame.text().substring(end + 1))).bytes();
   }
 
@@ -74,8 +75,8 @@ public final class MemcachedService implements UdpService {
       return "END\r\n";
     }
     String version = command.equals("gets") ? " " + item.version() : "";
-    return "VALUE %s %s %d%s\r\n%s\r\nEND\r\n"
-        .formatted(key, item.flags(), item.data().length(), version, item.data());
+    String header = "VALUE " + key + " " + item.flags() + " " + item.data().length() + version;
+    return header + "\r\n" + item.data() + "\r\nEND\r\n";
   }
 
   private String delete(String key) {
@@ -87,7 +88,7 @@ public final class MemcachedService implements UdpService {
     long expiry = number(words[3], Integer.MAX_VALUE);
     long length = number(words[4], VALUE_BYTES_MAX);
     boolean versioned = words[0].equals("cas");
-    boolean version = !versioned || words[5].matches("\\d{1,20}");
+    boolean version = !versioned || isDigits(words[5], 20);
     if (flags < 0 || expiry < 0 || length < 0 || !version) {
       return BAD_FORMAT;
     }
@@ -138,7 +139,7 @@ public final class MemcachedService implements UdpService {
 
   /** Parses a number; returns -1 if it is invalid or above {@code max}. */
   private static long number(String digits, long max) {
-    if (!digits.matches("\\d{1,10}")) {
+    if (!isDigits(digits, 10)) {
       return -1;
     }
     long number = Long.parseLong(digits);
@@ -146,6 +147,15 @@ public final class MemcachedService implements UdpService {
   }
 
   /** Covers all items and the version counter; takes linear time. */
+  private static boolean isDigits(String word, int most) {
+    for (int i = 0; i < word.length(); i++) {
+      if (word.charAt(i) < '0' || word.charAt(i) > '9') {
+        return false;
+      }
+    }
+    return !word.isEmpty() && word.length() <= most;
+  }
+
   @Override
   public long stateDigest() {
     long digest = SeededRandom.mix(stored);

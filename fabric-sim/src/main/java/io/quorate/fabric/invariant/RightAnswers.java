@@ -71,7 +71,11 @@ public final class RightAnswers implements Observer {
       public void request(long session, byte[] payload) {
         byte[] answer = reference.answer(payload);
         List<byte[]> datagrams = answer == null ? List.of() : reference.datagrams(answer);
-        expect(datagrams.stream().map(e -> answer(session, service.udpPort(), e)).toList(), true);
+        List<Answer> answers = new ArrayList<>(datagrams.size());
+        for (byte[] each : datagrams) {
+          answers.add(answer(session, service.udpPort(), each));
+        }
+        expect(answers, true);
       }
 
       @Override
@@ -82,18 +86,23 @@ public final class RightAnswers implements Observer {
   }
 
   /** Expects what the single copy has sent in its next step. */
-  void sent(List<StepReport.Datagram> datagrams, boolean isRequest) {
-    expect(
-        datagrams.stream()
-            .map(
-                e -> answer(SessionId.ofPacket(e.address(), e.port()), e.sourcePort(), e.payload()))
-            .toList(),
-        isRequest);
+  void sent(List<StepReport> reports, boolean isRequest) {
+    List<Answer> answers = new ArrayList<>(reports.size());
+    for (StepReport each : reports) {
+      StepReport.Datagram sent = each.datagram();
+      if (sent != null) {
+        long session = SessionId.ofPacket(sent.address(), sent.port());
+        answers.add(answer(session, sent.sourcePort(), sent.payload()));
+      }
+    }
+    expect(answers, isRequest);
   }
 
   private void expect(List<Answer> answers, boolean isRequest) {
     int times = 1 + (isRequest ? earlyRetries.getOrDefault(replies.size(), 0) : 0);
-    answers.forEach(each -> due.merge(each, times, Integer::sum));
+    for (Answer each : answers) {
+      due.merge(each, times, Integer::sum);
+    }
     if (isRequest) {
       replies.add(answers);
     }

@@ -13,7 +13,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * All servers under the log's clock get the same steps: the ordered requests, with ticks between
@@ -125,8 +124,7 @@ public final class SameSteps implements HostAgreement.Listener {
     idleTicks += step.kind() == Step.Kind.TICK && step.timeNs() < timerNs() ? 1 : 0;
     List<StepReport> reports = reference.take(step);
     steps.add(new First(host, step, reports));
-    answers.sent(
-        reports.stream().map(StepReport::datagram).filter(Objects::nonNull).toList(), isRequest);
+    answers.sent(reports, isRequest);
     return reports;
   }
 

@@ -137,9 +137,11 @@ final class ServedClients {
 
   private HealthyQuorum.Conditions conditions() {
     Set<String> sick = new LinkedHashSet<>();
-    service.members().stream()
-        .filter(each -> !each.isWell())
-        .forEach(each -> sick.add(each.name()));
+    for (SimulatedInstance member : service.members()) {
+      if (!member.isWell()) {
+        sick.add(member.name());
+      }
+    }
     List<Fault> faults = new ArrayList<>();
     context.faults.active().forEach(each -> faults.add(each.fault()));
     faults.addAll(aftereffects.among(context.fabric.cables(), context.simulator.nowNs()));
@@ -154,11 +156,15 @@ final class ServedClients {
   }
 
   private List<Host> hostsInStep() {
-    return service.members().stream()
-        .flatMap(each -> each.hosts().stream())
-        .filter(each -> each.state() == HostStatus.State.IN_STEP)
-        .map(each -> fabric.host(each.name()))
-        .toList();
+    List<Host> inStep = new ArrayList<>();
+    for (SimulatedInstance member : service.members()) {
+      for (HostStatus each : member.hosts()) {
+        if (each.state() == HostStatus.State.IN_STEP) {
+          inStep.add(fabric.host(each.name()));
+        }
+      }
+    }
+    return inStep;
   }
 
   /**
@@ -169,11 +175,11 @@ final class ServedClients {
     long refusalsBefore = refusals;
     long answersBefore = answers;
     answers = service.counts().answered();
-    refusals =
-        service.members().stream()
-            .map(each -> each.counters())
-            .mapToLong(each -> each.get(Reason.REFUSED_BUSY) + each.get(Reason.REFUSED_EXPIRED))
-            .sum();
+    refusals = 0;
+    for (SimulatedInstance member : service.members()) {
+      refusals += member.counters().get(Reason.REFUSED_BUSY);
+      refusals += member.counters().get(Reason.REFUSED_EXPIRED);
+    }
     return refusals != refusalsBefore && answers != answersBefore;
   }
 }

@@ -42,6 +42,9 @@ final class ServiceRun {
   private final String suffix;
   private int processes;
 
+  /** Empty until they are first asked for, since the fabric is built after its observers. */
+  private List<SimulatedInstance> members = List.of();
+
   /**
    * @param serviceFabric the fabric, as the service has it
    * @param serviceIndex of the service among the fabric's services
@@ -248,7 +251,10 @@ final class ServiceRun {
   private record Trouble(String member, @Nullable String what) {}
 
   List<SimulatedInstance> members() {
-    return context.fabric.members(serviceIndex);
+    if (members.isEmpty()) {
+      members = context.fabric.members(serviceIndex);
+    }
+    return members;
   }
 
   /** True if every replica and every host has all that was ordered. */

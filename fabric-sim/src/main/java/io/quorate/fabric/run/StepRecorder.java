@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,9 @@ final class StepRecorder {
 
   /** True if there is a step to take. Call between the simulator's events. */
   boolean hasFinished() {
-    begin(0, OTHER);
+    if (member != 0) {
+      begin(0, OTHER);
+    }
     return !finished.isEmpty();
   }
 
@@ -130,6 +133,15 @@ final class StepRecorder {
     }
   }
 
+  private List<Integer> receiverList() {
+    Integer[] nodes = new Integer[receivers.cardinality()];
+    for (int i = 0, node = 0; i < nodes.length; i++) {
+      node = receivers.nextSetBit(node + 1);
+      nodes[i] = node;
+    }
+    return List.of(nodes);
+  }
+
   /** Finishes the step under way, and keeps it if it has done anything. */
   private void begin(int node, Origin next) {
     if (saves
@@ -145,7 +157,7 @@ final class StepRecorder {
               origin.message(),
               wasSynced,
               saves,
-              receivers.stream().boxed().toList(),
+              receiverList(),
               decides,
               follows,
               marks.isEmpty() ? Collections.emptySet() : EnumSet.copyOf(marks)));

@@ -189,7 +189,12 @@ final class ArpTable implements EventTarget {
 
   /** True while packets wait for an address. */
   boolean isWaiting() {
-    return entries.values().stream().anyMatch(entry -> !entry.waiting.isEmpty());
+    for (Entry entry : entries.values()) {
+      if (!entry.waiting.isEmpty()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Forgets what was learned; packets that wait are asked for again by their timers. */

@@ -46,7 +46,7 @@ public final class ClockedServer implements SimulatedServer {
 
   @Override
   public List<byte[]> received(int sourceIp, int sourcePort, byte[] payload) {
-    return Bundle.answer(payload, step -> take(step).stream().map(this::withoutLateTimer).toList());
+    return Bundle.answer(payload, step -> withoutLateTimers(take(step)));
   }
 
   private List<StepReport> take(Step step) {
@@ -56,6 +56,12 @@ public final class ClockedServer implements SimulatedServer {
     List<StepReport> reports = watcher.run(step, count(), () -> server.take(step));
     state.add(step);
     return reports;
+  }
+
+  private List<StepReport> withoutLateTimers(List<StepReport> reports) {
+    List<StepReport> kept = new ArrayList<>(reports);
+    kept.replaceAll(this::withoutLateTimer);
+    return kept;
   }
 
   private StepReport withoutLateTimer(StepReport of) {

@@ -237,7 +237,13 @@ public final class FaultInjection implements EventTarget {
 
   /** Faults that act now, in the order of the schedule. */
   public List<TimedFault> active() {
-    return entries.stream().filter(e -> e.stage == Stage.ACTIVE).map(e -> e.timed).toList();
+    List<TimedFault> active = new ArrayList<>();
+    for (Entry entry : entries) {
+      if (entry.stage == Stage.ACTIVE) {
+        active.add(entry.timed);
+      }
+    }
+    return active;
   }
 
   /** True if a fault has yet to begin whose time is known by now. */

@@ -3,6 +3,7 @@ package io.quorate.fabric.sim;
 import io.quorate.fabric.client.DatagramHandler;
 import io.quorate.fabric.hosts.HostKeeper;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -127,10 +128,10 @@ public final class ServedPort implements DatagramHandler {
   }
 
   private void reply(Datagram request, List<byte[]> payloads) {
-    List<Datagram> reply =
-        payloads.stream()
-            .map(each -> new Datagram(request.sourceIp(), request.sourcePort(), each))
-            .toList();
+    List<Datagram> reply = new ArrayList<>(payloads.size());
+    for (byte[] each : payloads) {
+      reply.add(new Datagram(request.sourceIp(), request.sourcePort(), each));
+    }
     long sender = socket;
     Runnable later =
         () -> {

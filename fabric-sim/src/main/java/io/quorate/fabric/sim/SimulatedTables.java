@@ -76,10 +76,13 @@ final class SimulatedTables {
   }
 
   private List<Ballot> claims(int serviceIndex) {
-    return claims.stream()
-        .filter(each -> each.serviceIndex() == serviceIndex && each.endNs() > simulator.nowNs())
-        .map(Claim::ballot)
-        .toList();
+    List<Ballot> ballots = new ArrayList<>();
+    for (Claim each : claims) {
+      if (each.serviceIndex() == serviceIndex && each.endNs() > simulator.nowNs()) {
+        ballots.add(each.ballot());
+      }
+    }
+    return ballots;
   }
 
   void check(FlowUpdate.Check check) {

@@ -236,11 +236,12 @@ public record Fabric(
    * @throws IllegalArgumentException if there is no such host
    */
   public Host host(String hostName) {
-    return hosts.stream()
-        .filter(each -> each.name().equals(hostName))
-        .findFirst()
-        .orElseThrow(
-            () -> new IllegalArgumentException(name + " has no host " + Entry.quoted(hostName)));
+    for (Host each : hosts) {
+      if (each.name().equals(hostName)) {
+        return each;
+      }
+    }
+    throw new IllegalArgumentException(name + " has no host " + Entry.quoted(hostName));
   }
 
   /** The links that do not lead to a host, in file order. */

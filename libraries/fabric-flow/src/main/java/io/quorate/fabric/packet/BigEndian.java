@@ -9,10 +9,7 @@ import java.nio.ByteOrder;
  * JVM: callers look at the length first.
  */
 public final class BigEndian {
-  private static final VarHandle SHORT =
-      MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.BIG_ENDIAN);
-  private static final VarHandle INT =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+  // Narrower words are put together from bytes: a handle is slow until it has been optimized.
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
@@ -25,17 +22,20 @@ public final class BigEndian {
 
   /** Two bytes, 0..65535. */
   public static int u16(byte[] bytes, int at) {
-    return (short) SHORT.get(bytes, at) & 0xffff;
+    return (bytes[at] & 0xff) << 8 | (bytes[at + 1] & 0xff);
   }
 
   /** Four bytes, as the bits of an int. */
   public static int i32(byte[] bytes, int at) {
-    return (int) INT.get(bytes, at);
+    return bytes[at] << 24
+        | (bytes[at + 1] & 0xff) << 16
+        | (bytes[at + 2] & 0xff) << 8
+        | (bytes[at + 3] & 0xff);
   }
 
   /** Four bytes, 0..2^32-1. */
   public static long u32(byte[] bytes, int at) {
-    return (int) INT.get(bytes, at) & 0xffff_ffffL;
+    return i32(bytes, at) & 0xffff_ffffL;
   }
 
   /** Six bytes (a MAC address), in the low 48 bits. */
@@ -55,18 +55,22 @@ public final class BigEndian {
 
   /** Stores the low 16 bits. */
   public static void put16(byte[] bytes, int at, int value) {
-    SHORT.set(bytes, at, (short) value);
+    bytes[at] = (byte) (value >>> 8);
+    bytes[at + 1] = (byte) value;
   }
 
   /** Stores 32 bits. */
   public static void put32(byte[] bytes, int at, int value) {
-    INT.set(bytes, at, value);
+    bytes[at] = (byte) (value >>> 24);
+    bytes[at + 1] = (byte) (value >>> 16);
+    bytes[at + 2] = (byte) (value >>> 8);
+    bytes[at + 3] = (byte) value;
   }
 
   /** Stores the low 48 bits. */
   public static void put48(byte[] bytes, int at, long value) {
-    SHORT.set(bytes, at, (short) (value >>> 32));
-    INT.set(bytes, at + 2, (int) value);
+    put16(bytes, at, (int) (value >>> 32));
+    put32(bytes, at + 2, (int) value);
   }
 
   /** Stores 64 bits. */
