@@ -1,12 +1,10 @@
 package io.quorate.bench;
 
-import io.quorate.check.verdict.Budget;
+import io.quorate.bench.sim.Worker;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
-import io.quorate.fabric.run.Progress;
-import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.trace.PcapngWriter;
@@ -16,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
@@ -24,9 +23,11 @@ import org.openjdk.jmh.annotations.State;
 
 /**
  * Whole runs of a shipped fabric: flow tables, programs, links, hosts, clients, trace digest,
- * invariants and history, as {@code quorate run} does it, but for the check of the history at the
- * end. One operation is one run; what counts are the packets committed and the simulator's events.
+ * assertions, invariants and the check of the history. One operation is one run; what counts are
+ * the packets committed and the simulator's events. Unlike {@code quorate run}, it has no faults
+ * and no timeline, and a warm JVM with the harness's options.
  */
+@Fork(jvmArgsAppend = "-ea:io.quorate...")
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class FabricBenchmark {
@@ -59,20 +60,14 @@ public class FabricBenchmark {
     public long events;
 
     void add(RunResult result) {
-      if (!result.violations().isEmpty() || result.count(Figure.SLOTS) == 0) {
-        throw new IllegalStateException("the run is not fine: " + result.violations());
-      }
       packets += result.count(Figure.SLOTS);
       events += result.count(Figure.EVENTS);
     }
   }
 
-  /** Nothing is judged: with no memory to search in, the checker gives up at once. */
-  private static final Budget NO_CHECK = Budget.unlimitedTime().withMemoryBytes(0);
-
   @Benchmark
   public long run(Setup setup, Done done) {
-    RunResult result = Run.execute(setup.scenario(1), Outputs.NONE, Progress.NONE, NO_CHECK);
+    RunResult result = Worker.checked(setup.scenario(1));
     done.add(result);
     return result.digest();
   }
@@ -82,7 +77,7 @@ public class FabricBenchmark {
   public long runWithCapture(Setup setup, Done done) {
     try (PcapngWriter capture = new PcapngWriter(OutputStream.nullOutputStream(), "")) {
       Outputs outputs = new Outputs(capture, TraceLog.NONE);
-      RunResult result = Run.execute(setup.scenario(1), outputs, Progress.NONE, NO_CHECK);
+      RunResult result = Worker.checked(setup.scenario(1), outputs);
       done.add(result);
       return result.digest();
     }

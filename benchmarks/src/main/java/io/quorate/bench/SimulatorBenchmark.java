@@ -13,7 +13,10 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
-/** The event queue alone: each event that acts schedules the next one, at random. */
+/**
+ * The event queue alone, without assertions: each event that acts schedules the next one, at
+ * random. This is no figure for the simulator, whose events spend most of their time elsewhere.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

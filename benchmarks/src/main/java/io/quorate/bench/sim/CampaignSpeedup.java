@@ -5,37 +5,42 @@ import java.util.List;
 
 /**
  * A campaign with two jobs on two cores, beside the same seeds with one job on one core, by the
- * clock. It needs {@code taskset} and an idle machine.
+ * clock. The scenarios and checks are those of {@code quorate soak wan-three}, and each campaign
+ * has new seeds. Unlike the command's, the JVM is warm. It needs {@code taskset} and an idle
+ * machine.
  *
  * <p>Argument: the rounds. {@code -Dbench.seeds} sets the size of a campaign, and {@code
  * -Dbench.warmup} counts the campaigns before the first round.
  */
 public final class CampaignSpeedup {
 
-  private static final int SEEDS = Integer.getInteger("bench.seeds", 200);
-  private static final int WARM_UP_CAMPAIGNS = Integer.getInteger("bench.warmup", 4);
+  private static final int SEEDS = Integer.getInteger("bench.seeds", 128);
+  private static final int WARM_UP_CAMPAIGNS = Integer.getInteger("bench.warmup", 2);
 
-  /**
-   * Assertions and collector as in {@code quorate soak}; a fixed heap, so that rounds are alike.
-   */
-  private static final List<String> OPTIONS =
-      List.of("-ea:io.quorate...", "-XX:+UseParallelGC", "-Xms2g", "-Xmx2g");
+  /** Those of the next campaign begin here. */
+  private int firstSeed;
 
   private CampaignSpeedup() {}
 
   public static void main(String[] args) {
+    new CampaignSpeedup().measure(args[0]);
+  }
+
+  private void measure(String rounds) {
     Samples samples = new Samples();
     try (WorkerProcess one = onCores("0");
         WorkerProcess two = onCores("0,1")) {
       for (int i = 0; i < WARM_UP_CAMPAIGNS; i++) {
         campaign(one, 1);
         campaign(two, 2);
+        firstSeed += SEEDS;
       }
       Samples.repeat(
-          args[0],
+          rounds,
           () -> {
             samples.add("one", campaign(one, 1));
             samples.add("two", campaign(two, 2));
+            firstSeed += SEEDS;
           });
     }
     samples.print(
@@ -51,11 +56,13 @@ public final class CampaignSpeedup {
   }
 
   private static WorkerProcess onCores(String cores) {
-    return new WorkerProcess(WorkerProcess.THIS_CHECKOUT, List.of("taskset", "-c", cores), OPTIONS);
+    return new WorkerProcess(WorkerProcess.THIS_CHECKOUT, List.of("taskset", "-c", cores));
   }
 
-  private static double[] campaign(WorkerProcess worker, int jobs) {
-    long[] ms = worker.measure("campaign wan-three " + SEEDS + " " + jobs);
+  private double[] campaign(WorkerProcess worker, int jobs) {
+    long[] ms =
+        worker.measure(
+            "campaign wan-three " + firstSeed + " " + (firstSeed + SEEDS - 1) + " " + jobs);
     double elapsedMs = (double) ms[0];
     return new double[] {
       1e3 * SEEDS / elapsedMs,

@@ -1,6 +1,7 @@
 package io.quorate.bench.sim;
 
 import io.quorate.bench.Samples;
+import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Workload;
@@ -10,12 +11,13 @@ import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
-import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.stream.LongStream;
 
 /**
  * The cost of an event in fabrics of 5, 50 and 500 switches. Each is a tree: three members,
@@ -23,6 +25,9 @@ import java.util.StringJoiner;
  * client processes and the same path lengths, so only the size differs, and every switch carries
  * traffic. A last row has 500 switches and all clients at one of them, which tells the cost of
  * large tables from that of touching many switches' memory.
+ *
+ * <p>The runs have assertions and all checks, but no faults and no files. The JVM is warm, and only
+ * the simulating thread's processor time counts.
  *
  * <p>Argument: the rounds. {@code -Dbench.warmup} counts the rounds that are discarded.
  */
@@ -36,16 +41,19 @@ public final class EventCost {
   private EventCost() {}
 
   public static void main(String[] args) {
-    Map<String, Scenario> trees = new LinkedHashMap<>();
-    trees.put("5", tree(1, 1, 1));
-    trees.put("50", tree(7, 40, 40));
-    trees.put("500", tree(17, 480, 480));
-    trees.put("500, traffic at one edge", tree(17, 480, 1));
-    for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-      trees.values().forEach(EventCost::measure);
-    }
+    Map<String, String> trees = new LinkedHashMap<>();
+    trees.put("5", "1 1 1");
+    trees.put("50", "7 40 40");
+    trees.put("500", "17 480 480");
+    trees.put("500, traffic at one edge", "17 480 1");
     Samples samples = new Samples();
-    Samples.repeat(args[0], () -> trees.forEach((row, tree) -> samples.add(row, measure(tree))));
+    try (WorkerProcess worker = new WorkerProcess(WorkerProcess.THIS_CHECKOUT, List.of())) {
+      for (int i = 0; i < WARM_UP_ROUNDS; i++) {
+        trees.values().forEach(tree -> figures(worker, tree));
+      }
+      Samples.repeat(
+          args[0], () -> trees.forEach((row, tree) -> samples.add(row, figures(worker, tree))));
+    }
     samples.print(0, "switches", "ns an event", "set-up, ms", "thousand events");
     for (String row : trees.keySet().stream().skip(1).toList()) {
       System.out.println(
@@ -53,22 +61,31 @@ public final class EventCost {
     }
   }
 
-  /** A run that stops at time 0 gives the cost of the set-up, which is subtracted. */
-  private static double[] measure(Scenario scenario) {
+  private static double[] figures(WorkerProcess worker, String tree) {
+    long[] measured = worker.measure("events " + tree);
+    return new double[] {(double) measured[0] / measured[2], measured[1] / 1e6, measured[2] / 1e3};
+  }
+
+  /**
+   * Returns the nanoseconds of the events and of the set-up, and the events. A run that stops at
+   * time 0 gives the cost of the set-up. It has another name, or it would leave its flow entries to
+   * the next.
+   */
+  static LongStream measure(int aggregations, int edges, int busyEdges) {
+    Scenario twin = tree("twin", aggregations, edges, busyEdges);
+    Scenario scenario = tree("tree", aggregations, edges, busyEdges);
     long startNs = cpuNs();
-    Run.execute(scenario, Outputs.NONE, Progress.NONE, Worker.NO_CHECK, 0);
+    Run.execute(twin, Outputs.NONE, Progress.NONE, Budget.unlimitedTime(), 0);
     long setUpNs = cpuNs() - startNs;
-    RunResult result = Run.execute(scenario, Outputs.NONE, Progress.NONE, Worker.NO_CHECK);
-    long eventsNs = cpuNs() - startNs - 2 * setUpNs;
-    long events = Worker.requireFine(result).count(Figure.EVENTS);
-    return new double[] {(double) eventsNs / events, setUpNs / 1e6, events / 1e3};
+    long events = Worker.checked(scenario).count(Figure.EVENTS);
+    return LongStream.of(cpuNs() - startNs - 2 * setUpNs, setUpNs, events);
   }
 
   private static long cpuNs() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 
-  private static Scenario tree(int aggregations, int edges, int busyEdges) {
+  private static Scenario tree(String name, int aggregations, int edges, int busyEdges) {
     StringJoiner switches = new StringJoiner(", ");
     StringJoiner links = new StringJoiner(", ");
     StringJoiner hosts = new StringJoiner(", ");
@@ -87,14 +104,14 @@ public final class EventCost {
     }
     String text =
         """
-        fabric: tree
+        fabric: %s
         service: {ip: 10.9.0.1, port: 7000, delivery: state machine}
         paxos: {members: [M0, M1, M2], leader: M0, durability: durable}
         switches: [%s]
         hosts: [%s]
         links: [%s]
         """
-            .formatted(switches, hosts, links);
+            .formatted(name, switches, hosts, links);
     Fabric fabric = FabricFile.parse(new TextFile("tree.yaml", text));
     Workload load =
         Workload.parse(

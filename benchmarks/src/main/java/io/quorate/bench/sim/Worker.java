@@ -4,8 +4,9 @@ import com.sun.management.ThreadMXBean;
 import io.quorate.bench.Shipped;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.campaign.Knobs;
+import io.quorate.fabric.campaign.FabricScenarios;
 import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.campaign.Soak;
 import io.quorate.fabric.campaign.SoakReport;
@@ -21,15 +22,14 @@ import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
- * The measured JVM. For each line {@code TASK FABRIC [NUMBER…]} on its input it prints one line of
- * numbers. It uses only the stable API, so it also runs on the classes of an older checkout.
+ * The measured JVM. For each line {@code TASK ARGUMENT…} on its input it prints one line of
+ * numbers. The task {@code run} uses only the stable API, so it also works on the classes of an
+ * older checkout.
  */
 public final class Worker {
-
-  /** With no memory to search in, the checker gives up at once. */
-  static final Budget NO_CHECK = Budget.unlimitedTime().withMemoryBytes(0);
 
   private static final long RUN_NS = 200_000_000;
 
@@ -41,47 +41,59 @@ public final class Worker {
   public static void main(String[] args) {
     for (String line = IO.readln(); line != null; line = IO.readln()) {
       String[] words = line.split(" ", -1);
-      Fabric fabric = Shipped.fabric(words[1]);
+      int[] numbers = Stream.of(words).skip(2).mapToInt(Integer::parseInt).toArray();
       LongStream figures =
           switch (words[0]) {
-            case "run" -> run(fabric);
+            case "run" -> run(Shipped.fabric(words[1]));
             case "campaign" ->
-                campaign(fabric, Integer.parseInt(words[2]), Integer.parseInt(words[3]));
+                campaign(
+                    Shipped.fabric(words[1]), new SeedRange(numbers[0], numbers[1]), numbers[2]);
+            case "events" -> EventCost.measure(Integer.parseInt(words[1]), numbers[0], numbers[1]);
             default -> throw new IllegalArgumentException("no task " + words[0]);
           };
       System.out.println(figures.mapToObj(Long::toString).collect(Collectors.joining(" ")));
     }
   }
 
-  /** Returns the digest, the requests, the thread's processor time and its allocated bytes. */
+  /** Returns the requests, the events, the thread's processor time and its allocated bytes. */
   private static LongStream run(Fabric fabric) {
     Workload load = Workload.parse("kv:clients=64,keys=1000,think=0");
     Scenario scenario = new Scenario(fabric, load, FaultSchedule.NONE, 1, RUN_NS);
     ThreadMXBean thread = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
     long startBytes = thread.getCurrentThreadAllocatedBytes();
     long startNs = thread.getCurrentThreadCpuTime();
-    RunResult result = requireFine(Run.execute(scenario, Outputs.NONE, Progress.NONE, NO_CHECK));
+    RunResult result = checked(scenario);
     return LongStream.of(
-        result.digest(),
         result.count(Figure.ANSWERED),
+        result.count(Figure.EVENTS),
         thread.getCurrentThreadCpuTime() - startNs,
         thread.getCurrentThreadAllocatedBytes() - startBytes);
   }
 
-  static RunResult requireFine(RunResult result) {
-    if (!result.violations().isEmpty() || result.count(Figure.ANSWERED) == 0) {
+  /** Runs a scenario with all checks, that of its history too, and without files. */
+  public static RunResult checked(Scenario scenario) {
+    return checked(scenario, Outputs.NONE);
+  }
+
+  public static RunResult checked(Scenario scenario, Outputs outputs) {
+    RunResult result = Run.execute(scenario, outputs, Progress.NONE, Budget.unlimitedTime());
+    if (result.outcome() != RunResult.Outcome.FINE || result.count(Figure.ANSWERED) == 0) {
       throw new IllegalStateException("the run is not fine: " + result.violations());
     }
     return result;
   }
 
   /** Returns milliseconds: elapsed, of the process's processor time, in collections, compiling. */
-  private static LongStream campaign(Fabric fabric, int seeds, int jobs) {
+  private static LongStream campaign(Fabric fabric, SeedRange seeds, int jobs) {
     long[] before = clocksMs();
     SoakReport report =
         Soak.run(
-            seed -> Knobs.drawn(fabric, Workload.DEFAULT, seed, SOAK_NS),
-            new SeedRange(1, seeds),
+            new FabricScenarios(
+                fabric,
+                Workload.DEFAULT,
+                SOAK_NS,
+                ProvidedStore.orProtocol(fabric, Workload.DEFAULT)),
+            seeds,
             jobs,
             Budget.unlimitedTime(),
             Soak.UNLIMITED,

@@ -9,10 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A {@link Worker} in a JVM of its own. It stays warm between tasks. */
+/**
+ * A {@link Worker} in a JVM of its own, with the assertions and options that the checkout's {@code
+ * quorate soak} has. It stays warm between tasks.
+ */
 final class WorkerProcess implements AutoCloseable {
 
   static final Path THIS_CHECKOUT = Path.of(System.getProperty("quorate.root", ""));
@@ -22,13 +26,32 @@ final class WorkerProcess implements AutoCloseable {
   /**
    * @param checkout a built checkout, whose simulator is measured
    * @param launcher the command that starts the JVM, such as {@code taskset}; may be empty
-   * @param options of the JVM
    */
-  WorkerProcess(Path checkout, List<String> launcher, List<String> options) {
-    List<String> all = new ArrayList<>(options);
-    all.add("-Dquorate.root=" + THIS_CHECKOUT);
-    List<String> java = Command.java(Worker.class, all, classPath(checkout));
+  WorkerProcess(Path checkout, List<String> launcher) {
+    String classPath = classPath(checkout);
+    List<String> options = new ArrayList<>(soakOptions(checkout));
+    options.addAll(List.of("-ea:io.quorate...", "-Dquorate.root=" + THIS_CHECKOUT));
+    List<String> java = Command.java(Worker.class, options, classPath);
     process = Command.start(Redirect.INHERIT, launcher, java, List.of());
+  }
+
+  /** Has Java print them. The startup cache is left out, since it fits only the command's jar. */
+  private static List<String> soakOptions(Path checkout) {
+    List<String> printing = List.of("env", "QUORATE_JAVA_OPTIONS=-XX:+PrintVMOptions");
+    List<String> command = List.of(checkout.toAbsolutePath().resolve("quorate").toString());
+    Process soak = Command.start(Redirect.INHERIT, printing, command, List.of("soak", "--help"));
+    List<String> options =
+        Pattern.compile("VM option '(.*)'")
+            .matcher(Command.output(soak))
+            .results()
+            .map(each -> "-XX:" + each.group(1))
+            .toList();
+    if (options.isEmpty()) {
+      throw new IllegalStateException("quorate soak does not start in " + checkout);
+    }
+    return options.stream()
+        .filter(each -> !each.contains("AOTCache") && !each.contains("PrintVMOptions"))
+        .toList();
   }
 
   /** Versions differ in their modules, so this takes all that the checkout has built. */
