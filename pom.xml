@@ -127,8 +127,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jmh.version>1.37</jmh.version>
-    <microraft.version>0.7</microraft.version>
-    <microraft.example.version>0.9</microraft.example.version>
+    <microraft.version>0.9</microraft.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <aeron.version>1.51.0</aeron.version>
     <ratis.version>3.3.0</ratis.version>

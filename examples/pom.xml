@@ -45,7 +45,6 @@
     <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
-      <version>${microraft.example.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -6,8 +6,8 @@
  *   rawport ping INTERFACE HOW WARM_UP_ROUNDS ROUNDS           HOW: messages, frame_ring
  *   rawport echo INTERFACE HOW
  *
- * Prints one line: frames, seconds, nanoseconds of processor time, kernel drops; or, for ping, p50 p90
- * p99 in nanoseconds. A receiver counts from its first frame on, after the warm-up; echo ends after two
+ * Prints one line: frames, seconds, nanoseconds of processor time, kernel drops; or, for ping, p50, mean
+ * and p99 in nanoseconds. A receiver counts from its first frame on, after the warm-up; echo ends after two
  * seconds without a frame.
  */
 #define _GNU_SOURCE
@@ -223,7 +223,9 @@ static void ping(struct port *p, int warm, int rounds) {
     if (i >= 0) times[i] = now(CLOCK_MONOTONIC) - start;
   }
   qsort(times, (size_t)rounds, sizeof *times, ascending);
-  printf("%lu %lu %lu\n", times[rounds / 2], times[rounds * 9 / 10], times[rounds * 99 / 100]);
+  uint64_t sum = 0;
+  for (int i = 0; i < rounds; i++) sum += times[i];
+  printf("%lu %lu %lu\n", times[rounds / 2], sum / (uint64_t)rounds, times[rounds * 99 / 100]);
 }
 
 static void echo(struct port *p) {

@@ -19,6 +19,7 @@ import io.quorate.ovs.sampling.CollectorSocket;
 import io.quorate.ovs.sampling.ExportSocket;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,11 +28,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * Samples a second of processor time, for our collector and for sfcapd. Each is a process that
- * receives the same datagrams over loopback.
+ * Samples a second of processor time, for {@code quorate collect} and for the {@code sfcapd} on the
+ * search path. Both receive the same datagrams over loopback, but their work differs: ours sums the
+ * samples of each flow in memory, and sfcapd writes each sample to a file.
  */
 public final class CollectorRate {
   private static final int BURSTS = 40;
@@ -44,7 +47,6 @@ public final class CollectorRate {
   private static final int SEQUENCE_AT = 16;
 
   private final List<byte[]> capture = new ArrayList<>();
-  private final Map<Integer, Integer> sequences = new HashMap<>();
   private final long samplesPerRound;
 
   private CollectorRate() {
@@ -63,9 +65,10 @@ public final class CollectorRate {
         Outputs.NONE.exportingTo((_, _, each) -> capture.add(each)),
         Progress.NONE,
         Budget.unlimitedTime());
+    Map<Integer, Integer> sequences = new HashMap<>();
     Collector counter = new Collector(Collector.Grouping.FLOW);
     for (int i = 0; i < BURSTS * BURST_DATAGRAMS; i++) {
-      counter.accept(0, CollectorChannel.IPFIX_EXPORTER, datagram(i));
+      counter.accept(0, CollectorChannel.IPFIX_EXPORTER, datagram(i, sequences));
     }
     samplesPerRound = counter.decoder().statistics().get(Statistic.FLOW_SAMPLES);
     System.err.println(
@@ -73,38 +76,26 @@ public final class CollectorRate {
   }
 
   /** The run's datagrams again and again, numbered anew so that none is a duplicate. */
-  private byte[] datagram(int index) {
+  private byte[] datagram(int index, Map<Integer, Integer> sequences) {
     ByteBuffer datagram = ByteBuffer.wrap(capture.get(index % capture.size()));
     int sequence = sequences.merge(datagram.getInt(AGENT_AT), 1, Integer::sum);
     return datagram.putInt(SEQUENCE_AT, sequence).array();
   }
 
-  /** The receiving loop of {@code quorate collect}. */
-  public static final class Ours {
-    private Ours() {}
-
-    public static void main(String[] args) {
-      Collector collector = new Collector(Collector.Grouping.FLOW);
-      try (CollectorSocket socket =
-          CollectorSocket.bind(new Endpoint("127.0.0.1", Integer.parseInt(args[0])))) {
-        while (collector.decoder().statistics().get(Statistic.MALFORMED) == 0) {
-          socket.poll(collector.decoder(), 100);
-        }
-      }
-    }
-  }
-
   /** A collector process. The batch policy keeps it from waking for each datagram of a burst. */
-  private record Daemon(Process process, Endpoint at) implements AutoCloseable {
-    static Daemon start(String... beforePort) throws IOException {
+  private record Daemon(Process process, Endpoint at, Map<Integer, Integer> sequences)
+      implements AutoCloseable {
+    static Daemon start(IntFunction<List<String>> onPort) throws IOException {
       Endpoint at;
       try (CollectorSocket free = CollectorSocket.bind(new Endpoint("127.0.0.1", 0))) {
         at = free.local();
       }
       List<String> command = new ArrayList<>(List.of("chrt", "--batch", "0"));
-      command.addAll(List.of(beforePort));
-      command.add(Integer.toString(at.port()));
-      return new Daemon(new ProcessBuilder(command).inheritIO().start(), at);
+      command.addAll(onPort.apply(at.port()));
+      return new Daemon(
+          new ProcessBuilder(command).inheritIO().redirectOutput(Redirect.DISCARD).start(),
+          at,
+          new HashMap<>());
     }
 
     /** Waits until its socket's queue is empty and has never overflowed. */
@@ -127,13 +118,25 @@ public final class CollectorRate {
   public static void main(String[] args) throws IOException {
     CollectorRate benchmark = new CollectorRate();
     Path folder = Files.createTempDirectory("quorate-sfcapd");
-    List<String> java = Command.java(Ours.class, List.of("-XX:+UseSerialGC", "-Xmn8m"));
+    String quorate = System.getProperty("quorate.root") + "/quorate";
     Samples rates = new Samples();
-    try (Daemon ours = Daemon.start(java.toArray(String[]::new));
+    try (Daemon ours =
+            Daemon.start(port -> List.of(quorate, "collect", "--listen", "127.0.0.1:" + port));
         Daemon peer =
             Daemon.start(
-                "sfcapd", "-B", "4194304", "-b", "127.0.0.1", "-w", folder.toString(), "-p")) {
-      Stream.of(ours, ours, ours, ours, ours, ours, peer).forEach(benchmark::round); // Warm-up.
+                port ->
+                    List.of(
+                        "sfcapd",
+                        "-B",
+                        "4194304",
+                        "-b",
+                        "127.0.0.1",
+                        "-w",
+                        folder.toString(),
+                        "-p",
+                        Integer.toString(port)))) {
+      rates.add("collect, cold", benchmark.round(ours));
+      Stream.of(ours, ours, ours, ours, ours, peer).forEach(benchmark::round); // Warm-up.
       Samples.repeat(
           args[0],
           () -> {
@@ -145,7 +148,8 @@ public final class CollectorRate {
     }
     rates.print(0, "collector", "samples a second of processor time");
     System.out.println(
-        "collect / sfcapd: " + rates.series("collect", 0).over(rates.series("sfcapd", 0)).text(2));
+        "collect / sfcapd: " + rates.series("collect", 0).ratioTo(rates.series("sfcapd", 0)));
+    System.out.println(Command.run("sfcapd -V"));
   }
 
   private double round(Daemon daemon) {
@@ -158,7 +162,7 @@ public final class CollectorRate {
               throw new IllegalStateException(error);
             })) {
       for (int i = 0; i < BURSTS * BURST_DATAGRAMS; i++) {
-        socket.accept(0, daemon.at, datagram(i));
+        socket.accept(0, daemon.at, datagram(i, daemon.sequences));
         if ((i + 1) % BURST_DATAGRAMS == 0) {
           Wait.sleep(10);
           daemon.awaitIdle();

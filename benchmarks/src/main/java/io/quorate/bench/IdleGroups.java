@@ -23,7 +23,9 @@ import java.util.SplittableRandom;
 /**
  * Measures the memory and processor time of many idle durable groups. All three members of each run
  * here, so the totals are divided by three: a process usually holds one member of a group. Like a
- * real host, it sleeps through a group's quiet ticks and delivers them together.
+ * real host, it sleeps through a group's quiet ticks and delivers them together. There are no
+ * sockets, timers or disk, so this is the protocol's part alone; {@code NodeCosts} has a whole
+ * node's.
  */
 public final class IdleGroups {
 

@@ -23,8 +23,9 @@ import org.openjdk.jmh.annotations.TearDown;
  *
  * <p>Both have no store, a state machine that only counts, and clients that call the leader. For
  * batches both get 256 requests at once; the core takes them from 256 sessions, and puts up to 64
- * into a slot. The core's host asks for no {@code Deliver} effects, its votes are lean, and its
- * machine changes no command, so it gets no copy; nor does MicroRaft's.
+ * into a slot, with lean votes. Its other rows have the default configuration, as MicroRaft always
+ * has. The core's host asks for no {@code Deliver} effects, and its machine changes no command, so
+ * it gets no copy; nor does MicroRaft's.
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

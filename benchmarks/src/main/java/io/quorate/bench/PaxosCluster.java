@@ -15,7 +15,8 @@ import java.util.SplittableRandom;
 
 /**
  * Three replicas on one thread, each with an inbox; nothing is lost. A value is proposed at the
- * leader, voted for (two ACCEPTs and two LEARNs a slot), executed on all three, and answered.
+ * leader, voted for, executed on all three, and answered. A group with batches also has lean votes:
+ * two ACCEPTs and two LEARNs a slot.
  *
  * @param <P> what a message is on its way
  */
@@ -99,7 +100,8 @@ final class PaxosCluster<P> {
 
     Node(int id, Limits limits) {
       this.id = id;
-      ReplicaConfig config = ReplicaConfig.of(id, MEMBERS).withLimits(limits).withLeanVotes(true);
+      ReplicaConfig config =
+          ReplicaConfig.of(id, MEMBERS).withLimits(limits).withLeanVotes(limits.batchValues() > 1);
       replica = new Replica(config, machine, new SplittableRandom(id));
     }
 

@@ -34,6 +34,20 @@ public final class Samples {
               .toList());
     }
 
+    public double mean() {
+      return values.stream().mapToDouble(Double::doubleValue).average().orElse(Double.NaN);
+    }
+
+    /** Formats the ratio to another series, round by round. A range that contains 1 is a tie. */
+    public String ratioTo(Series other) {
+      Series ratios = over(other);
+      boolean isTie =
+          ratios.values.size() > 1
+              && Collections.min(ratios.values) <= 1
+              && Collections.max(ratios.values) >= 1;
+      return ratios.text(2) + (isTie && Double.isFinite(ratios.mean()) ? ", a tie" : "");
+    }
+
     /** Formats as "median (min – max)", or says that nothing was measured. */
     public String text(int decimals) {
       if (values.isEmpty() || !values.stream().allMatch(Double::isFinite)) {

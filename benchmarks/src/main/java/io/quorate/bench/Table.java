@@ -58,7 +58,7 @@ public final class Table {
               "CoreBenchmark.encodedBatchesAndClients",
               "MicroRaftBenchmark.oneThreadBatches"),
           new Comparison(
-              "core, direct / MicroRaft, one thread",
+              "defaults, handed over / MicroRaft",
               "CoreBenchmark.direct",
               "MicroRaftBenchmark.oneThread"),
           new Comparison(
@@ -160,8 +160,8 @@ public final class Table {
     }
     for (Comparison each : COMPARISONS) {
       if (rates.rows().containsAll(List.of(each.row(), each.other()))) {
-        Samples.Series ratio = rates.series(each.row(), 0).over(rates.series(each.other(), 0));
-        System.out.println(each.meaning() + ": " + ratio.text(2));
+        String ratio = rates.series(each.row(), 0).ratioTo(rates.series(each.other(), 0));
+        System.out.println(each.meaning() + ": " + ratio);
       }
     }
   }

@@ -20,4 +20,14 @@ class SamplesTest {
         .extracting(each -> each.text(2))
         .containsOnly("no data");
   }
+
+  @Test
+  void aRatioWhoseRangeContainsOneIsATie() {
+    Samples.Series ours = new Samples.Series(List.of(4.0, 6.0, 9.0));
+
+    assertThat(ours.ratioTo(new Samples.Series(List.of(2.0, 4.0, 10.0))))
+        .isEqualTo("1.50 (0.90 – 2.00), a tie");
+    assertThat(ours.ratioTo(new Samples.Series(List.of(2.0, 4.0, 8.0))))
+        .isEqualTo("1.50 (1.13 – 2.00)");
+  }
 }

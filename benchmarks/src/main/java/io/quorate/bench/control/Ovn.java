@@ -2,6 +2,7 @@ package io.quorate.bench.control;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.bench.Command;
 import io.quorate.bench.control.Cloud.Vm;
 import io.quorate.ovs.lab.LabSwitch;
 import io.quorate.ovs.lab.SwitchLab;
@@ -16,7 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Debian's OVN with its defaults. Ports have port security, and there are no ACLs. */
+/**
+ * The OVN on the search path, with its defaults. Ports have port security, and there are no ACLs.
+ */
 final class Ovn implements NetworkController {
 
   private static final String DAEMON = "--detach --no-chdir -vconsole:off -vsyslog:off";
@@ -27,6 +30,10 @@ final class Ovn implements NetworkController {
   Ovn(SwitchLab lab) {
     this.lab = lab;
     this.central = lab.switches().getFirst().runDirectory();
+  }
+
+  static String version() {
+    return Command.run("ovn-northd --version").split("\\s", -1)[1];
   }
 
   private static void run(LabSwitch machine, String script) {
@@ -56,7 +63,10 @@ final class Ovn implements NetworkController {
               .formatted(each.name(), central, each.tunnelIp()));
     }
     runCentral(
-        "for db in nb sb; do ovsdb-tool create $db.db /usr/share/ovn/ovn-$db.ovsschema; done");
+        """
+        schemas=$(dirname "$(realpath "$(command -v ovn-northd)")")/../share/ovn
+        for db in nb sb; do ovsdb-tool create $db.db "$schemas/ovn-$db.ovsschema"; done
+        """);
     startDatabase("nb");
     runCentral("ovn-nbctl init");
     for (int router = 0; router < cloud.routers(); router++) {

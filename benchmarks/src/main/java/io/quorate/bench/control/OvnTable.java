@@ -1,5 +1,6 @@
 package io.quorate.bench.control;
 
+import io.quorate.bench.Rows;
 import io.quorate.bench.Samples;
 import io.quorate.bench.control.Cloud.Vm;
 import io.quorate.ovs.lab.LabHost;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 
 /**
@@ -22,8 +22,8 @@ import java.util.function.Function;
  * daemon, and switches that it has never seen. A change creates a port whose interface is waiting,
  * by one request without starting a process; its host pings one on the other switch every 5 ms. The
  * request waits until the switches are idle, because a new interface keeps one that has thousands
- * busy for a second or two. Each round takes the median of seven changes. With ten times the
- * networks, two ports of each are plugged in.
+ * busy for a second or two. Each round has seven changes. With ten times the networks, two ports of
+ * each are plugged in.
  */
 public final class OvnTable {
 
@@ -37,8 +37,9 @@ public final class OvnTable {
   private static final int CHANGES = 7;
   private static final List<String> FIGURES =
       List.of(
-          "a new port until its first ping (ms)",
-          "processor time for one change (ms)",
+          "a new port until its first ping, p50 (ms)",
+          "the same, mean (ms)",
+          "processor time for one change, mean (ms)",
           "cold start until all ports are up (s)",
           "flows on a switch",
           "resident memory (MB)");
@@ -53,11 +54,7 @@ public final class OvnTable {
 
   /** The arguments are the number of rounds, and {@code all} or some of {@link #ROWS}. */
   public static void main(String[] arguments) {
-    List<String> rows = arguments[1].equals("all") ? ROWS : List.of(arguments[1].split(",", -1));
-    if (!ROWS.containsAll(rows)) {
-      System.err.println("benchmarks/run: --rows takes some of " + String.join(",", ROWS));
-      System.exit(2);
-    }
+    List<String> rows = Rows.chosen(arguments[1], ROWS);
     Samples samples = new Samples();
     Samples.repeat(
         arguments[0],
@@ -70,21 +67,21 @@ public final class OvnTable {
                     row.equals("tenfold") ? TENFOLD : USUAL));
           }
         });
-    System.out.println("| | Quorate | OVN | of OVN's | ten times the networks | of the usual |");
+    System.out.printf(
+        "| | Quorate | OVN %s | ratio | ten times the networks | of the usual |%n", Ovn.version());
     System.out.println("| --- |" + " ---: |".repeat(5));
     for (int i = 0; i < FIGURES.size(); i++) {
       Samples.Series ours = samples.series("quorate", i);
       Samples.Series theirs = samples.series("ovn", i);
       Samples.Series tenfold = samples.series("tenfold", i);
       System.out.printf(
-          Locale.ROOT,
-          "| %s | %s | %s | %.3f | %s | %.2f |%n",
+          "| %s | %s | %s | %s | %s | %s |%n",
           FIGURES.get(i),
           ours.text(1),
           theirs.text(1),
-          ours.median() / theirs.median(),
+          ours.ratioTo(theirs),
           tenfold.text(1),
-          tenfold.median() / ours.median());
+          tenfold.ratioTo(ours));
     }
   }
 
@@ -127,9 +124,11 @@ public final class OvnTable {
     }
     String flows = lab.switches().getFirst().run("ovs-ofctl -O OpenFlow13 dump-aggregate br-int");
     // The first change also resolves the tunnel's next hop.
+    Samples.Series pings = new Samples.Series(pingMs.subList(1, pingMs.size()));
     return new double[] {
-      new Samples.Series(pingMs.subList(1, pingMs.size())).median(),
-      new Samples.Series(processorMs.subList(1, processorMs.size())).median(),
+      pings.median(),
+      pings.mean(),
+      new Samples.Series(processorMs.subList(1, processorMs.size())).mean(),
       coldSeconds,
       Double.parseDouble(flows.replaceAll("(?s).*flow_count=(\\d+).*", "$1")),
       usage.residentMegabytes()

@@ -1,5 +1,6 @@
 package io.quorate.bench.control;
 
+import io.quorate.bench.Rows;
 import io.quorate.bench.Samples;
 import io.quorate.ovs.join.JoinOptions;
 import io.quorate.ovs.lab.LabSwitch;
@@ -20,14 +21,15 @@ import java.util.stream.Stream;
  *
  * <p>Each switch has its own daemons and ten ports, dials the controller with TLS, and watches its
  * tunnels by BFD. There is a network for each switch, and a router with a gateway for every ten
- * networks. The controller has a higher priority, since the switches alone can fill two cores. A
- * restart is over when all switches have confirmed their tables to the new process. It includes
- * Open vSwitch's pauses between attempts to connect. A flow counts as written again if it is
- * younger than the new process.
+ * networks. Only with 100 switches, which alone can fill two cores, the controller has a higher
+ * priority. A restart is over when all switches have confirmed their tables to the new process. It
+ * includes Open vSwitch's pauses between attempts to connect. A flow counts as written again if it
+ * is younger than the new process.
  */
 public final class RestartTable {
 
-  private static final List<Integer> SWITCHES = List.of(10, 100);
+  private static final List<String> SWITCHES = List.of("10", "100");
+  private static final int CROWD = 100;
 
   /** Open vSwitch also shortens its pauses again only after a connection has lasted. */
   private static final Duration CALM = Duration.ofSeconds(10);
@@ -58,19 +60,21 @@ public final class RestartTable {
     this.lab = lab;
     this.folder = RunFile.CONTROLLER.in(lab.group().directory());
     this.cloud = new Cloud(lab.switches().size(), Cloud.PORTS_PER_NETWORK);
-    this.control = new ControlProcess(folder, ProcessPriority.PREFIX);
+    this.control =
+        new ControlProcess(
+            folder, lab.switches().size() < CROWD ? List.of() : ProcessPriority.PREFIX);
   }
 
-  /** The argument is the number of restarts. */
+  /** The arguments are the number of restarts, and {@code all} or some of {@link #SWITCHES}. */
   public static void main(String[] arguments) {
     int rounds = Integer.parseInt(arguments[0]);
     Path directory = Path.of("/var/tmp", "quorate-restart-" + ProcessHandle.current().pid());
     Samples samples = new Samples();
-    for (int count : SWITCHES) {
-      try (SwitchLab lab = SwitchLab.up(directory, count, true)) {
+    for (String count : Rows.chosen(arguments[1], SWITCHES)) {
+      try (SwitchLab lab = SwitchLab.up(directory, Integer.parseInt(count), true)) {
         NetworkNamespace.callIn(
                 NetworkNamespace.named(lab.hub()), () -> new RestartTable(lab).measure(rounds))
-            .forEach(figures -> samples.add(Integer.toString(count), figures));
+            .forEach(figures -> samples.add(count, figures));
       }
     }
     samples.print(

@@ -26,24 +26,30 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /**
  * Three members of the store beside three of etcd. Each is stopped while the other is measured.
  *
  * <p>System properties: {@code bench.warmup} and {@code bench.seconds} in seconds, {@code
- * bench.keys}, {@code bench.systems} and {@code bench.parts} as regular expressions, and {@code
- * bench.folder}.
+ * bench.keys}, {@code bench.systems} as a regular expression, and {@code bench.folder}. The peer is
+ * the {@code etcd} on the search path.
  *
  * <p>A client has one call open at a time, and about ten share a connection; the connections are
  * spread over the members, and a single client calls the leader. Puts and reads go to 100,000 keys
  * of 16 bytes with values of 256, for 2 s a row. For the watch row, 100 connections have 100
  * watches of one prefix each, and one client puts 100 keys; the time ends when all events have
- * arrived. Then new members get 1,000,000 keys in no order. All three are killed at once, and a
- * restart ends when each has answered a linearizable count. Memory is that of the largest member.
+ * arrived. The store warms up for 40 s, and etcd, which has no compiler, for one pass.
+ *
+ * <p>In further rounds all three members are killed at once. A restart ends when each has answered
+ * a linearizable count, and the load that follows at once meets cold JVMs. Memory is that of the
+ * largest member.
  */
 public final class EtcdTable {
 
-  private static final int KEYS_IN_USE = 100_000;
+  private static final int KEYS = Integer.getInteger("bench.keys", 100_000);
+  private static final Duration ROW_TIME =
+      Duration.ofSeconds(Integer.getInteger("bench.seconds", 2));
   private static final int WATCH_STREAMS = 100;
   private static final int WATCHES_PER_STREAM = 100;
   private static final int WATCHED_PUTS = 100;
@@ -68,25 +74,14 @@ public final class EtcdTable {
   /** The argument is the number of rounds. */
   public static void main(String[] args) throws IOException, InterruptedException {
     EtcdTable table = new EtcdTable();
-    int rounds = Integer.parseInt(args[0]);
-    List<Kind> kinds =
-        List.of(Kind.values()).stream().filter(kind -> isChosen("systems", kind.name())).toList();
-    if (isChosen("parts", "load")) {
-      table.underLoad(kinds, rounds);
-    }
-    if (isChosen("parts", "size")) {
-      for (Kind kind : kinds) {
-        table.withManyKeys(kind, rounds);
-      }
-    }
+    String systems = "(?i)" + System.getProperty("bench.systems", ".*");
+    table.run(
+        Stream.of(Kind.values()).filter(kind -> kind.name().matches(systems)).toList(),
+        Integer.parseInt(args[0]));
     table.print();
   }
 
-  private static boolean isChosen(String property, String name) {
-    return name.matches("(?i)" + System.getProperty("bench." + property, ".*"));
-  }
-
-  private void underLoad(List<Kind> kinds, int rounds) throws IOException, InterruptedException {
+  private void run(List<Kind> kinds, int rounds) throws IOException, InterruptedException {
     List<Members> all = new ArrayList<>();
     try {
       for (Kind kind : kinds) {
@@ -97,7 +92,13 @@ public final class EtcdTable {
         for (Members members : all) {
           members.setPaused(false);
           settle(members);
-          measure(members, Duration.ofSeconds(Integer.getInteger("bench.seconds", 2)), true);
+          measure(members, ROW_TIME, true);
+          members.setPaused(true);
+        }
+      }
+      for (int round = 0; round < rounds; round++) {
+        for (Members members : all) {
+          restart(members);
           members.setPaused(true);
         }
       }
@@ -113,8 +114,8 @@ public final class EtcdTable {
     members.start();
     awaitKeys(members);
     noteVersion(members);
-    fill(members, KEYS_IN_USE);
-    int seconds = members.kind() == Kind.QUORATE ? Integer.getInteger("bench.warmup", 60) : 1;
+    fill(members);
+    int seconds = members.kind() == Kind.QUORATE ? Integer.getInteger("bench.warmup", 40) : 1;
     long endNs = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
     while (System.nanoTime() - endNs < 0) {
       settle(members);
@@ -148,15 +149,14 @@ public final class EtcdTable {
   private void measure(Members members, Duration time, boolean counts) throws IOException {
     Recorder recorder = (figure, value) -> record(counts, members.kind(), figure, value);
     try (Clients one = new Clients(List.of(members.leader()), 1)) {
-      Clients.Load load = one.run(1, "KV/Put", i -> put(key(i * 7_919 % KEYS_IN_USE)), time);
+      Clients.Load load = one.run(1, "KV/Put", i -> put(scattered(i)), time);
       recorder.add("put with 1 client, p50, µs", load.latency().getValueAtPercentile(50) / 1e3);
+      recorder.add("put with 1 client, mean, µs", load.latency().getMean() / 1e3);
     }
     for (int count : List.of(64, 1_000)) {
-      try (Clients many =
-          new Clients(
-              members.addresses(), Math.ceilDiv(count, 10 * Members.COUNT) * Members.COUNT)) {
+      try (Clients many = connect(members, count)) {
         long processorNs = members.processorNs();
-        Clients.Load puts = many.run(count, "KV/Put", i -> put(key(i * 7_919 % KEYS_IN_USE)), time);
+        Clients.Load puts = many.run(count, "KV/Put", i -> put(scattered(i)), time);
         processorNs = members.processorNs() - processorNs;
         recorder.add("puts a second, " + count + " clients", puts.perSecond());
         recorder.add(
@@ -165,12 +165,17 @@ public final class EtcdTable {
         recorder.add(
             "processor time a put, " + count + " clients, µs",
             processorNs / 1e3 / puts.latency().getTotalCount());
-        Clients.Load reads =
-            many.run(count, "KV/Range", i -> get(key(i * 7_919 % KEYS_IN_USE)), time);
+        Clients.Load reads = many.run(count, "KV/Range", i -> get(scattered(i)), time);
         recorder.add("linearizable reads a second, " + count + " clients", reads.perSecond());
       }
     }
     recorder.add("events a second to 10,000 watchers", eventsPerSecond(members));
+    recorder.add("resident memory under load, MiB", members.residentMiB());
+  }
+
+  private static Clients connect(Members members, int clients) throws IOException {
+    return new Clients(
+        members.addresses(), Math.ceilDiv(clients, 10 * Members.COUNT) * Members.COUNT);
   }
 
   private interface Recorder {
@@ -224,41 +229,32 @@ public final class EtcdTable {
     }
   }
 
-  /** All members are killed at once; a restart ends when each has counted all keys. */
-  private void withManyKeys(Kind kind, int rounds) throws IOException, InterruptedException {
-    int keys = Integer.getInteger("bench.keys", 1_000_000);
-    try (Members members = new Members(kind)) {
-      members.start();
-      awaitKeys(members);
-      noteVersion(members);
-      fill(members, keys);
-      Thread.sleep(5_000);
-      record(true, kind, "resident after the keys are put, MiB", members.residentMiB());
-      for (int round = 0; round < rounds; round++) {
-        members.kill();
-        long startNs = System.nanoTime();
-        members.start();
-        if (awaitKeys(members).getCount() != keys) {
-          throw new IllegalStateException(kind.title + " has lost keys");
-        }
-        record(true, kind, "restart, ms", (System.nanoTime() - startNs) / 1e6);
-        record(true, kind, "resident after a restart, MiB", members.residentMiB());
-      }
+  private void restart(Members members) throws IOException, InterruptedException {
+    Recorder recorder = (figure, value) -> record(true, members.kind(), figure, value);
+    members.kill();
+    long startNs = System.nanoTime();
+    members.start();
+    if (awaitKeys(members).getCount() != KEYS) {
+      throw new IllegalStateException(members.kind().title + " has lost keys");
+    }
+    recorder.add("restart of all members, ms", (System.nanoTime() - startNs) / 1e6);
+    recorder.add("resident memory after a restart, MiB", members.residentMiB());
+    try (Clients many = connect(members, 64)) {
+      Clients.Load puts = many.run(64, "KV/Put", i -> put(scattered(i)), ROW_TIME);
+      recorder.add("puts a second, 64 clients, just after a restart", puts.perSecond());
     }
   }
 
-  private static void fill(Members members, int keys) throws IOException {
+  private static void fill(Members members) throws IOException {
     try (Clients clients = new Clients(members.addresses(), Members.COUNT)) {
-      clients.run(
-          4 * Members.COUNT, "KV/Txn", i -> putMany(i * PUTS_PER_TXN, keys), keys / PUTS_PER_TXN);
+      clients.run(4 * Members.COUNT, "KV/Txn", i -> putMany(i * PUTS_PER_TXN), KEYS / PUTS_PER_TXN);
     }
   }
 
-  /** The keys come in no order, as real ones do. */
-  private static TxnRequest putMany(long first, int keys) {
+  private static TxnRequest putMany(long first) {
     TxnRequest.Builder txn = TxnRequest.newBuilder();
     for (long i = first; i < first + PUTS_PER_TXN; i++) {
-      txn.addSuccess(RequestOp.newBuilder().setRequestPut(put(key(i * 7_919 % keys))));
+      txn.addSuccess(RequestOp.newBuilder().setRequestPut(put(scattered(i))));
     }
     return txn.build();
   }
@@ -291,15 +287,16 @@ public final class EtcdTable {
     return ByteString.copyFromUtf8(text);
   }
 
-  static ByteString key(long number) {
-    return text("/k/" + (1_000_000_000_000L + number));
+  /** The keys come in no order, as real ones do. */
+  private static ByteString scattered(long number) {
+    return text("/k/" + (1_000_000_000_000L + number * 7_919 % KEYS));
   }
 
   private static PutRequest put(ByteString key) {
     return PutRequest.newBuilder().setKey(key).setValue(VALUE).build();
   }
 
-  static RangeRequest get(ByteString key) {
+  private static RangeRequest get(ByteString key) {
     return RangeRequest.newBuilder().setKey(key).build();
   }
 
@@ -310,8 +307,7 @@ public final class EtcdTable {
       Samples.Series ours = samples.series(Kind.QUORATE.title + ": " + figure, 0);
       Samples.Series theirs = samples.series(Kind.ETCD.title + ": " + figure, 0);
       System.out.printf(
-          "| %s | %s | %s | %.2f |%n",
-          figure, ours.text(0), theirs.text(0), ours.median() / theirs.median());
+          "| %s | %s | %s | %s |%n", figure, ours.text(0), theirs.text(0), ours.ratioTo(theirs));
     }
   }
 }

@@ -48,6 +48,9 @@ final class AeronMember implements Member {
   AeronMember(Setup setup, Supplier<IdleStrategy> idle) {
     this.idle = idle;
     outlastPauses();
+    // The others' TCP has segments of 64 KiB on loopback; Aeron's default suits Ethernet.
+    System.setProperty("aeron.mtu.length", "8k");
+    System.setProperty("agrona.disable.bounds.checks", "true");
     System.setProperty("aeron.dir", setup.sharedMemory().resolve("aeron" + setup.id()).toString());
     System.setProperty("aeron.cluster.dir", setup.folder().resolve("cluster").toString());
     System.setProperty("aeron.archive.control.channel", IPC);

@@ -28,6 +28,8 @@ final class JRaftMember implements Member {
 
   JRaftMember(Setup setup, boolean tuned) {
     System.setProperty("logging.path", setup.folder().toString());
+    // Our protobuf is newer than its generated code, and would format a warning for each message.
+    System.setProperty("com.google.protobuf.use_unsafe_pre22_gencode", "true");
     peers =
         IntStream.rangeClosed(1, 3).mapToObj(id -> PeerId.parsePeer(setup.address(id))).toList();
     NodeOptions options = new NodeOptions();

@@ -14,7 +14,8 @@ import org.HdrHistogram.AtomicHistogram;
 import org.HdrHistogram.Histogram;
 
 /** What callers saw. Each is a virtual thread that submits 64 bytes and waits for the result. */
-record Measurement(long commands, long failures, long elapsedNs, long p50Ns, long p99Ns) {
+record Measurement(
+    long commands, long failures, long elapsedNs, long meanNs, long p50Ns, long p99Ns) {
 
   private static final int COMMAND_BYTES = 64;
   private static final long PAUSE_AFTER_FAILURE_NS = 50_000_000;
@@ -34,6 +35,7 @@ record Measurement(long commands, long failures, long elapsedNs, long p50Ns, lon
         latencyNs.getTotalCount(),
         failures.get(),
         System.nanoTime() - startNs,
+        Math.round(latencyNs.getMean()),
         latencyNs.getValueAtPercentile(50),
         latencyNs.getValueAtPercentile(99));
   }
@@ -64,11 +66,11 @@ record Measurement(long commands, long failures, long elapsedNs, long p50Ns, lon
   }
 
   String toLine() {
-    return commands + " " + failures + " " + elapsedNs + " " + p50Ns + " " + p99Ns;
+    return commands + " " + failures + " " + elapsedNs + " " + meanNs + " " + p50Ns + " " + p99Ns;
   }
 
   static Measurement parse(String line) {
     long[] fields = Stream.of(line.split(" ", -1)).mapToLong(Long::parseLong).toArray();
-    return new Measurement(fields[0], fields[1], fields[2], fields[3], fields[4]);
+    return new Measurement(fields[0], fields[1], fields[2], fields[3], fields[4], fields[5]);
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.bench.node;
 
 import static io.quorate.bench.node.NodeTable.seconds;
 
+import io.quorate.bench.Rows;
 import io.quorate.bench.Samples;
 import java.io.IOException;
 import java.time.Duration;
@@ -10,6 +11,9 @@ import java.util.stream.IntStream;
 
 /**
  * What a stopped follower, a large snapshot and idle groups cost three nodes.
+ *
+ * <p>Where the three share a few cores, a stopped follower leaves its part to the others, so that
+ * row shows only that nothing stalls.
  *
  * <p>System properties: {@code bench.warmup}, {@code bench.seconds} and {@code bench.stopped} in
  * seconds, {@code bench.state} in MiB, and {@code bench.folder}.
@@ -26,30 +30,38 @@ public final class NodeCosts {
 
   private NodeCosts() {}
 
-  /** The argument is the number of rounds; the follower is stopped only once. */
+  /**
+   * The arguments are the number of rounds, and {@code all}, {@code busy} or {@code idle}. The
+   * follower is stopped only once.
+   */
   public static void main(String[] args) throws IOException, InterruptedException {
     int rounds = Integer.parseInt(args[0]);
+    List<String> rows = Rows.chosen(args[1], List.of("busy", "idle"));
     NodeCosts costs = new NodeCosts();
-    try (Cluster cluster = new Cluster(Contender.QUORATE, STATE_MIB + 1024)) {
-      cluster.settle(CALLERS);
-      cluster.load(CALLERS, seconds("warmup", 30));
-      NodeTable.awaitCompilers(cluster);
-      costs.stopFollower(cluster);
-      costs.snapshot(cluster, rounds);
+    if (rows.contains("busy")) {
+      try (Cluster cluster = new Cluster(Contender.QUORATE, STATE_MIB + 1024)) {
+        cluster.settle(CALLERS);
+        cluster.load(CALLERS, seconds("warmup", 30));
+        NodeTable.awaitCompilers(cluster);
+        costs.stopFollower(cluster);
+        costs.snapshot(cluster, rounds);
+      }
+      costs.latency.print(
+          2,
+          "64 callers",
+          "p99 without, ms",
+          "p99 with, ms",
+          "ratio of p99",
+          "ratio of rates",
+          "failed");
+      System.out.println();
     }
-    try (Cluster cluster = new Cluster(Contender.QUORATE, 1024)) {
-      costs.idleGroups(cluster, rounds);
+    if (rows.contains("idle")) {
+      try (Cluster cluster = new Cluster(Contender.QUORATE, 1024)) {
+        costs.idleGroups(cluster, rounds);
+      }
+      costs.idle.print(1, "1,000 idle groups", "% of a core", "KB a group");
     }
-    costs.latency.print(
-        2,
-        "64 callers",
-        "p99 without, ms",
-        "p99 with, ms",
-        "ratio of p99",
-        "ratio of rates",
-        "failed");
-    System.out.println();
-    costs.idle.print(1, "1,000 idle groups", "% of a core", "KB a group");
   }
 
   private void stopFollower(Cluster cluster) throws IOException, InterruptedException {

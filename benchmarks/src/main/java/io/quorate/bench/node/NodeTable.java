@@ -14,29 +14,35 @@ import java.util.function.BinaryOperator;
  * Three durable nodes beside Aeron Cluster, Apache Ratis and SOFAJRaft. All JVMs stay warm for the
  * whole run, and are stopped while another system is measured.
  *
- * <p>System properties: {@code bench.warmup}, {@code bench.compile} and {@code bench.seconds} in
- * seconds, {@code bench.systems} as a regular expression, and {@code bench.folder}.
- *
- * <p>Each system warms up for 30 s, and then until its compilers are quiet, for at most 600 s. Each
- * round then measures every system for 2 s a row, while the others' processes are stopped. A
+ * <p>Each system is measured once as soon as it has a leader. It then warms up for 12 s, and until
+ * its compilers are quiet, for at most 120 s. Each round measures every system for 2 s a row. A
  * preloaded library counts {@code fsync} and {@code fdatasync}; syncs and processor time are sums
  * over the three members. {@code -Dbench.warmup}, {@code -Dbench.compile}, {@code -Dbench.seconds}
- * and {@code -Dbench.folder} in {@code BENCH_JAVA_OPTIONS} change the times and the disk.
+ * and {@code -Dbench.folder} in {@code BENCH_JAVA_OPTIONS} change the times and the disk. {@code
+ * -Dbench.systems} is a regular expression for the names of {@link Contender}; {@code .*} adds
+ * Ratis, and SOFAJRaft with its defaults.
  *
  * <p>Quorate has its defaults, and takes snapshots; the peers take none. Ratis and SOFAJRaft run
  * with their defaults, and with larger batches and less bookkeeping ({@code tune} in {@code
  * RatisMember} and {@code JRaftMember}). Ratis always has an election timeout of 1 s, like
  * SOFAJRaft and Quorate. Aeron has an appointed leader, and the shared threads that its
  * documentation advises for few cores; its idle threads back off or yield, since sleeping is
- * slower. A ratio is to a peer's best setting, round by round.
+ * slower. It has datagrams of 8 KiB and no bounds checks. Its commands pass a client and shared
+ * memory, whereas the others are called directly. A ratio is to a peer's best setting, round by
+ * round.
  */
 public final class NodeTable {
 
   private static final List<Integer> CALLERS = List.of(1, 64, 1024);
   private static final int COMPILE_PERCENT_MAX = 10;
   private static final int HEAP_MIB = 1024;
+  private static final String SYSTEMS =
+      System.getProperty("bench.systems", "quorate|aeron.*|jraft_tuned");
+  private static final int COLD_CALLERS = 64;
   private static final int RATE = 0;
-  private static final int P99 = 2;
+  private static final int P50 = 2;
+  private static final int P99 = 3;
+  private static final int COMPILING = 6;
 
   private final List<Cluster> clusters = new ArrayList<>();
   private final Samples samples = new Samples();
@@ -48,7 +54,7 @@ public final class NodeTable {
     NodeTable table = new NodeTable();
     try {
       for (Contender contender : Contender.values()) {
-        if (contender.name().matches("(?i)" + System.getProperty("bench.systems", ".*"))) {
+        if (contender.name().matches("(?i)" + SYSTEMS)) {
           table.warmUp(contender);
         }
       }
@@ -71,10 +77,11 @@ public final class NodeTable {
     System.err.println("warming up " + contender.title());
     Cluster cluster = new Cluster(contender, HEAP_MIB);
     clusters.add(cluster);
+    add(row(contender, COLD_CALLERS) + ", cold", cluster, COLD_CALLERS);
     // One caller comes last: that leaves the compiler a processor to finish its work.
     for (int callers : CALLERS.reversed()) {
       cluster.settle(callers);
-      cluster.load(callers, seconds("warmup", 30).dividedBy(CALLERS.size()));
+      cluster.load(callers, seconds("warmup", 12).dividedBy(CALLERS.size()));
     }
     awaitCompilers(cluster);
     cluster.pause(1, 2, 3);
@@ -82,7 +89,7 @@ public final class NodeTable {
 
   /** Goes on until the compilers are quiet: on few cores, three JVMs take minutes for that. */
   static void awaitCompilers(Cluster cluster) throws IOException, InterruptedException {
-    long deadlineNs = System.nanoTime() + seconds("compile", 600).toNanos();
+    long deadlineNs = System.nanoTime() + seconds("compile", 120).toNanos();
     boolean busy = true;
     while (busy && System.nanoTime() - deadlineNs < 0) {
       busy = false;
@@ -99,18 +106,24 @@ public final class NodeTable {
   private void measure(Cluster cluster) throws IOException, InterruptedException {
     cluster.resume(1, 2, 3);
     for (int callers : CALLERS) {
-      Cluster.Run run = cluster.measure(callers, seconds("seconds", 2));
-      Measurement load = run.load();
-      samples.add(
-          row(cluster.contender(), callers),
-          load.perSecond(),
-          load.p50Ns() / 1e3,
-          load.p99Ns() / 1e3,
-          run.syncs() * 1e3 / load.commands(),
-          run.cpuTime().toNanos() / (double) load.commands(),
-          run.compilePercent());
+      add(row(cluster.contender(), callers), cluster, callers);
     }
     cluster.pause(1, 2, 3);
+  }
+
+  private void add(String row, Cluster cluster, int callers)
+      throws IOException, InterruptedException {
+    Cluster.Run run = cluster.measure(callers, seconds("seconds", 2));
+    Measurement load = run.load();
+    samples.add(
+        row,
+        load.perSecond(),
+        load.meanNs() / 1e3,
+        load.p50Ns() / 1e3,
+        load.p99Ns() / 1e3,
+        run.syncs() * 1e3 / load.commands(),
+        run.cpuTime().toNanos() / (double) load.commands(),
+        run.compilePercent());
   }
 
   private static String row(Contender contender, int callers) {
@@ -122,6 +135,7 @@ public final class NodeTable {
         0,
         "system: callers",
         "commands a second",
+        "mean, µs",
         "p50, µs",
         "p99, µs",
         "syncs per 1,000 commands",
@@ -142,14 +156,21 @@ public final class NodeTable {
       best.merge(each.contender().system(), each.contender(), BinaryOperator.maxBy(byRate));
     }
     for (Contender peer : best.values()) {
+      boolean isCompiling =
+          samples.series(row(peer, callers), COMPILING).median() > COMPILE_PERCENT_MAX;
       System.out.printf(
-          "%d callers, beside %s: %s times the rate, %s times the p99%n",
-          callers, peer.title(), ratio(peer, callers, RATE), ratio(peer, callers, P99));
+          "%d callers, beside %s: rate %s; p50 %s; p99 %s%s%n",
+          callers,
+          peer.title(),
+          ratio(peer, callers, RATE),
+          ratio(peer, callers, P50),
+          ratio(peer, callers, P99),
+          isCompiling ? "; the peer was still compiling, which flatters Quorate" : "");
     }
   }
 
   private String ratio(Contender peer, int callers, int column) {
     Samples.Series ours = samples.series(row(Contender.QUORATE, callers), column);
-    return ours.over(samples.series(row(peer, callers), column)).text(2);
+    return ours.ratioTo(samples.series(row(peer, callers), column));
   }
 }

@@ -17,7 +17,6 @@ import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.FlowBook.Entries;
 import io.quorate.fabric.switchapp.Mac;
 import java.lang.management.ManagementFactory;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
@@ -25,8 +24,9 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /**
- * The processor time that one change costs the controller, from the event to the bundles that it
- * may send, in a network and in one ten times the size. The store is in memory.
+ * The mean processor time that one change costs the controller, from the event to the bundles that
+ * it may send, in a network and in one ten times the size. The store is in memory, and the JVM is
+ * warm.
  */
 final class ChangeCost {
   private static final int CHANGES = 40;
@@ -71,7 +71,7 @@ final class ChangeCost {
   private static double lease(int switches, int hosts) {
     ChangeCost network = new ChangeCost(campus(switches, hosts), Store.inMemory());
     IntStream.range(0, hosts - CHANGES).forEach(network::lease);
-    return medianMs(i -> network.lease(hosts - CHANGES + i));
+    return meanMs(i -> network.lease(hosts - CHANGES + i));
   }
 
   private void lease(int number) {
@@ -96,7 +96,7 @@ final class ChangeCost {
 
   private static double down(int switches, int hosts) {
     ChangeCost network = new ChangeCost(campus(switches, hosts), Store.inMemory());
-    return medianMs(
+    return meanMs(
         i -> {
           Host host = network.fabric.hosts().get(i);
           network.send(
@@ -122,7 +122,7 @@ final class ChangeCost {
         """
             .formatted(pieces ? "yes" : "no");
     ChangeCost network = new ChangeCost(yaml, store);
-    return medianMs(
+    return meanMs(
         i -> {
           byte[] frame = new byte[Ethernet.HEADER_BYTES];
           Ethernet.setSource(frame, FIRST_MAC + ports + i);
@@ -138,15 +138,12 @@ final class ChangeCost {
     steps.stream().filter(UpdateOrder.Step::awaited).forEach(order::confirmed);
   }
 
-  private static double medianMs(IntConsumer change) {
-    double[] times = new double[CHANGES];
-    for (int i = 0; i < CHANGES; i++) {
-      long startNs = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-      change.accept(i);
-      times[i] = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - startNs) / 1e6;
-    }
-    Arrays.sort(times);
-    return times[CHANGES / 2];
+  private static double meanMs(IntConsumer change) {
+    long startNs = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    IntStream.range(0, CHANGES).forEach(change);
+    return (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - startNs)
+        / 1e6
+        / CHANGES;
   }
 
   /** A ring of switches with the shipped apps. The hosts use DHCP, and are spread over the ring. */

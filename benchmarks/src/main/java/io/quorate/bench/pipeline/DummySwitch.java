@@ -1,31 +1,21 @@
 package io.quorate.bench.pipeline;
 
-import io.quorate.base.json.JsonText;
 import io.quorate.bench.Command;
 import io.quorate.fabric.Switch;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.OpenFlowVersion;
 import io.quorate.ovs.topology.SystemPrograms;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** A private Open vSwitch with the dummy datapath, which needs neither root nor interfaces. */
 final class DummySwitch implements AutoCloseable {
-  private static final Pattern SENT = Pattern.compile("tx pkts=(\\d+)");
   final Path folder = Files.createTempDirectory("quorate-dummy");
-  private final SocketChannel socket;
   private final Thread hook = Thread.ofPlatform().unstarted(this::stop);
 
   DummySwitch() throws IOException {
@@ -34,11 +24,7 @@ final class DummySwitch implements AutoCloseable {
     run("ovsdb-tool create");
     run("ovsdb-server --remote=punix:db.sock" + daemon);
     run("ovs-vsctl --no-wait init");
-    run(
-        "ovs-vswitchd --enable-dummy=override --disable-system --disable-system-route"
-            + " --unixctl=switch.ctl"
-            + daemon);
-    socket = SocketChannel.open(UnixDomainSocketAddress.of(folder.resolve("switch.ctl")));
+    run("ovs-vswitchd --enable-dummy=override --disable-system --disable-system-route" + daemon);
   }
 
   String run(String words) {
@@ -67,34 +53,8 @@ final class DummySwitch implements AutoCloseable {
         Duration.ofMinutes(1));
   }
 
-  /** The unixctl request that makes frames arrive on a port. */
-  static byte[] arrival(String bridge, int port, List<byte[]> frames) {
-    List<String> words = new ArrayList<>(List.of(bridge + "-" + port));
-    frames.forEach(each -> words.add(HexFormat.of().formatHex(each)));
-    return JsonText.write(Map.of("id", 1, "method", "netdev-dummy/receive", "params", words))
-        .getBytes(StandardCharsets.UTF_8);
-  }
-
-  void call(byte[] request) {
-    try {
-      socket.write(ByteBuffer.wrap(request));
-      socket.read(ByteBuffer.allocate(1024));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Frames that have left all ports of a bridge. */
-  long sent(String bridge) {
-    return SENT.matcher(run("ovs-ofctl dump-ports " + bridge))
-        .results()
-        .mapToLong(each -> Long.parseLong(each.group(1)))
-        .sum();
-  }
-
   @Override
-  public void close() throws IOException {
-    socket.close();
+  public void close() {
     Runtime.getRuntime().removeShutdownHook(hook);
     stop();
   }

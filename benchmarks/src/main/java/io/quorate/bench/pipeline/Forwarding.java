@@ -20,24 +20,16 @@ import io.quorate.fabric.packet.Tcp;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.switchapp.SwitchView;
-import io.quorate.ovs.openflow.OpenFlowSwitch;
-import io.quorate.ovs.openflow.Scope;
-import io.quorate.ovs.openflow.SwitchTables;
-import io.quorate.ovs.topology.Wait;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.IntFunction;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/**
- * The same frames through the tables of the campus switch "east", simulated and in Open vSwitch.
- */
+/** Frames a second through the simulated tables of the campus switch "east". */
 final class Forwarding implements Datapath {
   private static final String EAST = "east";
 
-  /** Frames of a batch, each of its own connection: what the dummy datapath reads in one go. */
+  /** Frames of a batch, each of its own connection. */
   private static final int CONNECTIONS = 32;
 
   private static final long MEASURE_NS = 500_000_000;
@@ -48,28 +40,21 @@ final class Forwarding implements Datapath {
   private final Switch east =
       campus.switches().stream().filter(each -> each.name().equals(EAST)).findFirst().orElseThrow();
   private final Pipeline simulated = new Pipeline(this);
-  private final DummySwitch ovs;
   private final Samples rates = new Samples();
   private long sent;
 
-  Forwarding(DummySwitch ovs) {
-    this.ovs = ovs;
+  private Forwarding() {
     Controller apps = new Controller(campus, Store.inMemory(), 0);
     apps.sync(EAST, FlowBook.Entries.NONE).applyTo(simulated, 0);
-    ovs.addBridge(east);
-    try (OpenFlowSwitch real = ovs.connect(EAST)) {
-      real.synchroniseOnce(SwitchTables.of(apps.desired(EAST)), Scope.everything());
-    }
     String bypass =
         "priority=65535,dl_dst=%s,actions=output:%d"
             .formatted(MacAddress.format(BYPASS_MAC), port("h2"));
     simulated.add(FlowSyntax.flow(bypass, Names.NONE), 0);
-    ovs.run("ovs-ofctl add-flow " + EAST + " " + bypass);
     teach("h2", 0, "h2");
     teach("web", 20, "core");
   }
 
-  /** Lets both switches learn where a host is, so that frames for it are not flooded. */
+  /** Lets the switch learn where a host is, so that frames for it are not flooded. */
   private void teach(String host, int vlan, String peer) {
     ByteBuffer frame =
         ByteBuffer.allocate(64)
@@ -78,8 +63,7 @@ final class Forwarding implements Datapath {
       frame.putShort((short) 0x8100).putShort((short) vlan);
     }
     frame.putShort((short) 0x88b5); // An EtherType for experiments.
-    simulated.process(frame.array().clone(), port(peer), 0);
-    ovs.call(DummySwitch.arrival(EAST, port(peer), List.of(frame.array())));
+    simulated.process(frame.array(), port(peer), 0);
   }
 
   void run(String rounds) {
@@ -87,7 +71,7 @@ final class Forwarding implements Datapath {
       round(new Samples());
     }
     Samples.repeat(rounds, () -> round(rates));
-    rates.print(0, "frames", "simulator, 1/s", "Open vSwitch, 1/s");
+    rates.print(0, "frames", "simulator, 1/s");
   }
 
   private void round(Samples into) {
@@ -111,28 +95,21 @@ final class Forwarding implements Datapath {
         mac, sender.mac(), sender.ipv4(), Ipv4Address.parse(to), port, 9, new byte[PAYLOAD_BYTES]);
   }
 
-  private double[] measure(IntFunction<byte[]> fromPort) {
+  private double measure(IntFunction<byte[]> fromPort) {
     List<byte[]> frames =
         IntStream.range(0, CONNECTIONS).mapToObj(i -> fromPort.apply(20_000 + i)).toList();
     int in = port(sender.name());
-    byte[] request = DummySwitch.arrival(EAST, in, frames);
-    return new double[] {
-      rate(() -> frames.forEach(each -> simulated.process(each.clone(), in, 0)), () -> sent),
-      rate(() -> ovs.call(request), () -> ovs.sent(EAST))
-    };
-  }
-
-  /** Frames that leave a second. An untimed batch first shows that each leaves by one port. */
-  private static double rate(Runnable batch, LongSupplier counter) {
-    long before = counter.getAsLong() + CONNECTIONS;
-    batch.run();
-    Wait.until("frames are lost or flooded", () -> counter.getAsLong() == before);
+    long before = sent;
+    long batches = 0;
     long startNs = System.nanoTime();
-    while (System.nanoTime() - startNs < MEASURE_NS) {
-      batch.run();
+    for (; System.nanoTime() - startNs < MEASURE_NS; batches++) {
+      frames.forEach(each -> simulated.process(each.clone(), in, 0));
     }
     long ns = System.nanoTime() - startNs;
-    return (counter.getAsLong() - before) * 1e9 / ns;
+    if (sent - before != batches * CONNECTIONS) {
+      throw new IllegalStateException("frames are lost or flooded");
+    }
+    return (sent - before) * 1e9 / ns;
   }
 
   private int port(String peer) {
@@ -163,9 +140,7 @@ final class Forwarding implements Datapath {
     return east.ports().stream().mapToInt(Switch.Port::number).toArray();
   }
 
-  public static void main(String[] rounds) throws IOException {
-    try (DummySwitch ovs = new DummySwitch()) {
-      new Forwarding(ovs).run(rounds[0]);
-    }
+  public static void main(String[] rounds) {
+    new Forwarding().run(rounds[0]);
   }
 }

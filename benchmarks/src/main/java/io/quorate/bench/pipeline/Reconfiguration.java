@@ -17,7 +17,8 @@ import java.util.Map;
 
 /**
  * The time from a changed fabric file to the switch's confirmation, for 10,000 entries, beside
- * {@code ovs-ofctl --bundle replace-flows} on a second bridge.
+ * {@code ovs-ofctl --bundle replace-flows} on a second bridge. The controller is warm and
+ * connected, whereas ovs-ofctl has to start, parse all entries and read the switch's each time.
  */
 final class Reconfiguration {
   private static final int ENTRIES = 10_000;
@@ -45,6 +46,12 @@ final class Reconfiguration {
         Samples times = new Samples();
         Samples.repeat(rounds[0], () -> benchmark.round(times));
         times.print(0, "entries replaced, of 10,000", "controller, ms", "ovs-ofctl, ms");
+        for (String row : times.rows()) {
+          System.out.println(
+              row
+                  + ", controller / ovs-ofctl: "
+                  + times.series(row, 0).ratioTo(times.series(row, 1)));
+        }
       }
     }
   }

@@ -49,7 +49,7 @@ public final class LinkTable {
               });
           return samples;
         });
-    samples.print(0, "link", "late by, median µs", "99th percentile", "frames lost");
+    samples.print(0, "link", "late by, median µs", "mean", "99th percentile", "frames lost");
   }
 
   private static void connect(String namespace, String outer, String inner) {
@@ -72,6 +72,7 @@ public final class LinkTable {
       thread.join();
       return new double[] {
         (times[times.length / 2] - latencyNs) / 1e3,
+        (LongStream.of(times).average().orElseThrow() - latencyNs) / 1e3,
         (times[times.length * 99 / 100] - latencyNs) / 1e3,
         frames - times.length
       };

@@ -23,7 +23,6 @@ public final class PortPeer {
   private static final int BATCH = 64;
   private static final String PCAP4J = "pcap4j";
 
-  private final PortKind kind;
   private final RawPort port;
   private final Sum sum = new Sum();
 
@@ -40,12 +39,10 @@ public final class PortPeer {
   private PortPeer(String interfaceName, String how) {
     PortOptions options = PortOptions.defaults().withBufferBytes(BUFFER_BYTES);
     if (how.equals(PCAP4J)) {
-      kind = PortKind.PCAP4J;
-      port = RawPorts.open(kind, interfaceName, options);
+      port = RawPorts.open(PortKind.PCAP4J, interfaceName, options);
     } else {
-      kind = PortKind.FFM;
       Reception reception = Reception.valueOf(how.toUpperCase(Locale.ROOT));
-      port = RawPorts.open(kind, interfaceName, options.with(reception));
+      port = RawPorts.open(PortKind.FFM, interfaceName, options.with(reception));
     }
   }
 
@@ -76,12 +73,10 @@ public final class PortPeer {
     return (long) (Double.parseDouble(text) * 1e9);
   }
 
-  /** The thread's processor time; the process's where libpcap's reader is another thread. */
-  private long processorNs() {
-    return kind == PortKind.FFM
-        ? ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime()
-        : ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
-            .getProcessCpuTime();
+  /** Of the whole process: the compilers, the collector and libpcap's reader are other threads. */
+  private static long processorNs() {
+    return ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
+        .getProcessCpuTime();
   }
 
   private static byte[] frame(int bytes) {
@@ -161,8 +156,8 @@ public final class PortPeer {
       }
     }
     Arrays.sort(times);
-    System.out.println(
-        times[rounds / 2] + " " + times[rounds / 10 * 9] + " " + times[rounds / 100 * 99]);
+    long mean = Arrays.stream(times).sum() / rounds;
+    System.out.println(times[rounds / 2] + " " + mean + " " + times[rounds / 100 * 99]);
   }
 
   private void echo() {

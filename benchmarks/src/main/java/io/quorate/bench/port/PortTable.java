@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the C program and ours in turn on one pair of virtual interfaces between two network
  * namespaces of its own, and prints medians. Whoever is measured has a core, and the other end the
- * other one; receivers are always flooded by the C sender. Both run with the highest ordinary
+ * other one; receivers are always flooded by the C sender, so a receiver that loses nothing shows
+ * the sender's rate, and only its processor time is its own. Both run with the highest ordinary
  * priority, because the machine is shared.
  */
 public final class PortTable {
@@ -57,11 +58,9 @@ public final class PortTable {
   }
 
   private void round() {
-    for (String bytes : List.of("64", "128")) {
-      send("send " + bytes + " B, C", peer, bytes, "");
-      send("send " + bytes + " B, ours", ours, bytes, "messages");
-      send("send " + bytes + " B, ours over Pcap4J", ours, bytes, "pcap4j");
-    }
+    send("send 64 B, C", peer, "");
+    send("send 64 B, ours", ours, "messages");
+    send("send 64 B, ours over Pcap4J", ours, "pcap4j");
     for (String how : List.of("messages", "frame_ring", "block_ring")) {
       receive("receive 64 B, " + how + ", C", peer, how);
       receive("receive 64 B, " + how + ", ours", ours, how);
@@ -81,8 +80,8 @@ public final class PortTable {
     ping(path + "ours over Pcap4J", pair, ours, "pcap4j");
   }
 
-  private void send(String row, List<String> program, String bytes, String how) {
-    List<String> arguments = new ArrayList<>(List.of("send", "a0", bytes, WARM_UP_S, MEASURED_S));
+  private void send(String row, List<String> program, String how) {
+    List<String> arguments = new ArrayList<>(List.of("send", "a0", "64", WARM_UP_S, MEASURED_S));
     if (!how.isEmpty()) {
       arguments.add(how);
     }
@@ -110,12 +109,12 @@ public final class PortTable {
     List<String> arguments = List.of("ping", "a0", how, WARM_UP_ROUNDS, ROUNDS);
     Process ping = Command.start(pair.left(), 0, program, arguments);
     pings.add(row, Command.figures(ping, 1e3));
-    Command.output(echo);
+    echo.destroy();
+    echo.onExit().join();
   }
 
   /** The other end must have its socket before the first frame is sent. */
   private static void awaitSocket(String namespace) {
-
     String list = "ip netns exec " + namespace + " cat /proc/net/packet";
     Wait.until("the receiver opens no socket", () -> Command.run(list).lines().count() > 1);
   }
@@ -130,9 +129,9 @@ public final class PortTable {
 
   private void print() {
     rates.print(1, "frames", "thousands/s by the clock", "ns of processor a frame", "lost, %");
-    pings.print(1, "round trips", "p50, µs", "p90", "p99");
-    compare(rates, "%s / C: rate %s, processor time a frame %s%n");
-    compare(pings, "%s / C: p50 %s, p90 %s%n");
+    pings.print(1, "round trips", "p50, µs", "mean", "p99");
+    compare(rates, "%s / C: rate %s; processor time a frame %s%n");
+    compare(pings, "%s / C: p50 %s; mean %s%n");
   }
 
   private static void compare(Samples table, String format) {
@@ -142,8 +141,8 @@ public final class PortTable {
         System.out.printf(
             format,
             row,
-            table.series(row, 0).over(table.series(other, 0)).text(2),
-            table.series(row, 1).over(table.series(other, 1)).text(2));
+            table.series(row, 0).ratioTo(table.series(other, 0)),
+            table.series(row, 1).ratioTo(table.series(other, 1)));
       }
     }
   }

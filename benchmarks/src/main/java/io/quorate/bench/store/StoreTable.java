@@ -22,6 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
  * Durable commits a second with so many in flight, beside the rate of the disk's own syncs, each
  * round measuring all of them in turn. A commit is a vote for a value of 64 bytes that is durable;
  * as in {@code Journal}, one sync is under way at a time and what comes meanwhile shares the next.
+ * This is one member's log alone, without Paxos or a network.
  *
  * <p>The folder is {@code -Dbench.folder}, or the working directory; a folder in memory measures
  * nothing.

@@ -29,12 +29,14 @@ import net.jpountz.lz4.LZ4Factory;
 
 /**
  * A Netty connection over loopback with no protocol: one thread copies payloads into pooled buffers
- * and writes them, and another counts bytes. With LZ4 each block has its length before it, and the
- * reader decompresses it; the codec is the trunk's.
+ * and writes them, and another counts bytes. Small payloads share a buffer of 64 KiB, as they share
+ * a trunk's frame. With LZ4 each block has its length before it, and the reader decompresses it;
+ * the codec is the trunk's.
  */
 final class BareStream implements AutoCloseable {
 
   private static final LZ4Factory LZ4 = LZ4Factory.safeInstance();
+  private static final int BUFFER_BYTES = 64 << 10;
   private static final int FLUSH_BYTES = 256 << 10;
 
   private final EventLoopGroup writerLoop =
@@ -92,8 +94,8 @@ final class BareStream implements AutoCloseable {
 
   private void write(long deadline, CompletableFuture<Long> total) {
     ChannelFuture last = channel.newSucceededFuture();
-    for (long end = sent + FLUSH_BYTES; sent < end; sent += payloads.length()) {
-      last = channel.write(encode(payloads.next()));
+    for (long end = sent + FLUSH_BYTES; sent < end; ) {
+      last = channel.write(compress ? compressed(next()) : filled());
     }
     channel.flush();
     var _ =
@@ -107,10 +109,20 @@ final class BareStream implements AutoCloseable {
             });
   }
 
-  private ByteBuf encode(ByteBuffer payload) {
-    if (!compress) {
-      return channel.alloc().directBuffer(payload.remaining()).writeBytes(payload);
-    }
+  private ByteBuffer next() {
+    sent += payloads.length();
+    return payloads.next();
+  }
+
+  private ByteBuf filled() {
+    ByteBuf buffer = channel.alloc().directBuffer(BUFFER_BYTES);
+    do {
+      buffer.writeBytes(next());
+    } while (buffer.readableBytes() + payloads.length() <= BUFFER_BYTES);
+    return buffer;
+  }
+
+  private ByteBuf compressed(ByteBuffer payload) {
     int length =
         LZ4.fastCompressor()
             .compress(

@@ -19,8 +19,9 @@ import java.util.stream.Stream;
  * a regular expression for the rows. The properties {@code trunk.millis} and {@code trunk.warmups}
  * set the length of a measurement and the number of rounds that are discarded.
  *
- * <p>The peer is a bare Netty stream with the same allocator and read sizes, which flushes every
- * 256 KiB and only counts the bytes that arrive; with LZ4 it uses the trunk's codec.
+ * <p>The peer is a bare Netty stream with the same allocator, batches and read sizes, which flushes
+ * every 256 KiB and only counts the bytes that arrive; with LZ4 it uses the trunk's codec. It has
+ * no messages and no checksums, so it is the limit rather than a rival.
  */
 public final class TrunkTable {
 
@@ -110,8 +111,8 @@ public final class TrunkTable {
           "| %s : %s | %s | %s |%n",
           row.name(),
           other.name(),
-          samples.series(row.name(), 0).over(samples.series(other.name(), 0)).text(2),
-          samples.series(other.name(), 2).over(samples.series(row.name(), 2)).text(2));
+          samples.series(row.name(), 0).ratioTo(samples.series(other.name(), 0)),
+          samples.series(other.name(), 2).ratioTo(samples.series(row.name(), 2)));
     }
   }
 }
