@@ -12,6 +12,7 @@ import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.EtherType;
 import io.quorate.spi.Traceable;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -27,6 +28,40 @@ public final class PaxosLabels implements Traceable {
 
   private final Supplier<Replica> replica;
   private final Function<Value, String> values;
+
+  /** The state is asked for after every step, and hardly ever changes. */
+  private @Nullable State last;
+
+  private String lastText = "";
+
+  private record State(
+      Ballot promised,
+      int trusted,
+      boolean isHandingOver,
+      Incarnations known,
+      String evictions,
+      @Nullable String trouble) {
+
+    /** Several times as fast as {@code equals} until the optimizing compiler has run. */
+    boolean isLike(State other) {
+      return promised.compareTo(other.promised) == 0
+          && trusted == other.trusted
+          && isHandingOver == other.isHandingOver
+          && Objects.equals(known, other.known)
+          && evictions.equals(other.evictions)
+          && Objects.equals(trouble, other.trouble);
+    }
+
+    String text() {
+      return "promised "
+          + promised
+          + (trusted == 0 ? "" : ", trusts node " + trusted)
+          + (isHandingOver ? ", handing over" : "")
+          + PaxosLabels.known(known)
+          + (evictions.isEmpty() ? "" : ", " + evictions)
+          + (trouble == null ? "" : ", " + trouble);
+    }
+  }
 
   /**
    * @param replica the member's current replica
@@ -49,16 +84,19 @@ public final class PaxosLabels implements Traceable {
   @Override
   public String state() {
     Replica now = replica.get();
-    boolean follows = now.trusted() != 0 && !now.isLeader();
-    String trouble = now.trouble();
-    String evictions = now.describeEvictions();
-    return "promised "
-        + now.promised()
-        + (follows ? ", trusts node " + now.trusted() : "")
-        + (now.isHandingOver() ? ", handing over" : "")
-        + known(now.incarnations())
-        + (evictions.isEmpty() ? "" : ", " + evictions)
-        + (trouble == null ? "" : ", " + trouble);
+    State state =
+        new State(
+            now.promised(),
+            now.isLeader() ? 0 : now.trusted(),
+            now.isHandingOver(),
+            now.incarnations(),
+            now.describeEvictions(),
+            now.trouble());
+    if (last == null || !last.isLike(state)) {
+      last = state;
+      lastText = state.text();
+    }
+    return lastText;
   }
 
   @Override
@@ -73,7 +111,12 @@ public final class PaxosLabels implements Traceable {
     if (!(PaxosFrame.read(frame) instanceof Decoded.Frame read)) {
       return "a malformed frame";
     }
-    return describe(read.envelope().message(), values);
+    return text(read.envelope().message());
+  }
+
+  /** What {@link #describe(byte[])} says of the frame of this message. */
+  public String text(Message message) {
+    return describe(message, values);
   }
 
   /** For a violation's text, in which a value is known by its session and sequence. */
@@ -195,8 +238,11 @@ public final class PaxosLabels implements Traceable {
       case StoreRecord.Voted r ->
           "vote [" + proposal(r.slot(), r.ballot(), values.apply(r.value())) + "]";
       case StoreRecord.Delivered(long slot, @Nullable Value value) ->
-          "decision [slot %s = %s]"
-              .formatted(slot, value == null ? "its own vote" : values.apply(value));
+          "decision [slot "
+              + slot
+              + " = "
+              + (value == null ? "its own vote" : values.apply(value))
+              + "]";
       case StoreRecord.Checkpoint r ->
           "checkpoint [before slot %s, promised %s, %s]"
               .formatted(r.nextSlot(), r.promised(), held(r.held()));

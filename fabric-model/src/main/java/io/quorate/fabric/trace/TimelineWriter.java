@@ -3,8 +3,9 @@ package io.quorate.fabric.trace;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.text.Printable;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -16,11 +17,33 @@ import java.nio.file.StandardOpenOption;
  */
 public final class TimelineWriter implements TraceLog, AutoCloseable {
 
-  private final Writer out;
-  private final StringBuilder line = new StringBuilder();
+  private static final int BUFFER_BYTES = 1 << 16;
 
-  /** Writes to {@code out}, which should be buffered and is closed in the end. */
-  public TimelineWriter(Writer out) {
+  private static final byte[] TIME = utf8("{\"time\":");
+  private static final byte[] NODE = utf8(",\"node\":\"");
+  private static final byte[] KIND = utf8(",\"kind\":\"");
+  private static final byte[] PEER = utf8(",\"peer\":\"");
+  private static final byte[] SLOT = utf8(",\"slot\":");
+  private static final byte[] BALLOT = utf8(",\"ballot\":\"");
+  private static final byte[] TEXT = utf8(",\"text\":\"");
+  private static final byte[] SENT = utf8(",\"sent\":");
+  private static final byte[] FROM = utf8(",\"from\":\"");
+  private static final byte[] TO = utf8(",\"to\":\"");
+  private static final byte[] REQUEST = utf8(",\"request\":\"");
+  private static final byte[] ROLE = utf8(",\"role\":\"");
+  private static final byte[] STATE = utf8(",\"state\":\"");
+  private static final byte[] QUOTE = utf8("\"");
+  private static final byte[] END = utf8("}\n");
+
+  private final OutputStream out;
+
+  /** A run writes tens of megabytes, which a {@code Writer} would copy three times. */
+  private final byte[] buffer = new byte[BUFFER_BYTES];
+
+  private int size;
+
+  /** Writes UTF-8 to {@code out}, which is closed in the end. */
+  public TimelineWriter(OutputStream out) {
     this.out = out;
   }
 
@@ -31,7 +54,7 @@ public final class TimelineWriter implements TraceLog, AutoCloseable {
    */
   public static TimelineWriter create(Path file) {
     return UncheckedIo.get(
-        () -> new TimelineWriter(Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW)));
+        () -> new TimelineWriter(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)));
   }
 
   @Override
@@ -41,43 +64,87 @@ public final class TimelineWriter implements TraceLog, AutoCloseable {
 
   @Override
   public void log(TraceEvent event) {
-    line.setLength(0);
-    line.append("{\"time\":").append(event.timeNs());
-    text("node", event.node());
-    text("kind", event.kind().word());
-    text("peer", event.peer());
+    number(TIME, event.timeNs());
+    text(NODE, event.node());
+    text(KIND, event.kind().word());
+    text(PEER, event.peer());
     if (event.slot() != TraceEvent.NO_SLOT) {
-      line.append(",\"slot\":").append(event.slot());
+      number(SLOT, event.slot());
     }
-    text("ballot", event.ballot());
-    text("text", event.text());
+    text(BALLOT, event.ballot());
+    text(TEXT, event.text());
     TraceEvent.Detail detail = event.detail();
     if (detail.sentNs() >= 0) {
-      line.append(",\"sent\":").append(detail.sentNs());
+      number(SENT, detail.sentNs());
     }
-    text("from", detail.from());
-    text("to", detail.to());
-    text("request", detail.request());
-    text("role", detail.role());
-    text("state", detail.state());
-    line.append("}\n");
-    try {
-      out.append(line);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    text(FROM, detail.from());
+    text(TO, detail.to());
+    text(REQUEST, detail.request());
+    text(ROLE, detail.role());
+    text(STATE, detail.state());
+    put(END);
   }
 
-  private void text(String field, String value) {
+  private void number(byte[] field, long value) {
+    put(field);
+    put(Long.toString(value).getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  private void text(byte[] field, String value) {
     if (value.isEmpty()) {
       return;
     }
-    String escaped = Printable.visible(value.replace("\\", "\\\\").replace("\"", "\\\""));
-    line.append(",\"").append(field).append("\":\"").append(escaped).append('"');
+    // This is a mere copy. What it cannot hold becomes a question mark.
+    byte[] copy = value.getBytes(StandardCharsets.ISO_8859_1);
+    put(field);
+    put(isPlain(copy) ? copy : escaped(value));
+    put(QUOTE);
+  }
+
+  private static boolean isPlain(byte[] text) {
+    for (byte c : text) {
+      if (c < ' ' || c > '~' || c == '"' || c == '\\' || c == '?') {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static byte[] escaped(String text) {
+    return utf8(Printable.visible(text.replace("\\", "\\\\").replace("\"", "\\\"")));
+  }
+
+  private static byte[] utf8(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  private void put(byte[] bytes) {
+    if (bytes.length > buffer.length - size) {
+      flushWith(bytes);
+    } else {
+      System.arraycopy(bytes, 0, buffer, size, bytes.length);
+      size += bytes.length;
+    }
+  }
+
+  private void flushWith(byte[] last) {
+    int filled = size;
+    size = 0;
+    UncheckedIo.run(
+        () -> {
+          out.write(buffer, 0, filled);
+          out.write(last);
+        });
   }
 
   @Override
   public void close() {
-    UncheckedIo.run(out::close);
+    try (out) {
+      if (size > 0) {
+        flushWith(new byte[0]);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -93,9 +93,11 @@ public record TraceEvent(
     /** A tick of a member's clock made it act. */
     TIMER;
 
+    private final String word = name().toLowerCase(Locale.ROOT);
+
     /** The word in {@code timeline.jsonl}: the name in lower case. */
     public String word() {
-      return name().toLowerCase(Locale.ROOT);
+      return word;
     }
 
     /** The kind with this word, or null. */

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TimelineTest {
 
@@ -52,9 +54,10 @@ class TimelineTest {
     assertThat(read).isEqualTo(EVENTS);
   }
 
-  @Test
-  void any_text_survives_the_file() {
-    TraceEvent strange = TraceEvent.at(1, "S\"1\\", Kind.NOTE, "tab\t line\n é ▶ \ud83d\ude00");
+  @ParameterizedTest
+  @CsvSource({"'tab\t line\n é ▶ \ud83d\ude00', 1", "é, 1", "▶, 1", "why?, 1", "long, 20000"})
+  void any_text_survives_the_file(String text, int times) {
+    TraceEvent strange = TraceEvent.at(1, "S\"1\\", Kind.NOTE, text.repeat(times));
     Path file = directory.resolve("strange.jsonl");
     try (TimelineWriter writer = TimelineWriter.create(file)) {
       writer.log(strange);

@@ -27,23 +27,40 @@ public record Labels(Traceable protocol) implements Traceable {
     return text(() -> protocol.describeRecord(record));
   }
 
+  // These two are called for every event, where a lambda would cost more than the call.
+
   @Override
   public String role() {
-    return text(protocol::role);
+    try {
+      return cut(protocol.role());
+    } catch (RuntimeException | AssertionError e) {
+      return threw(e);
+    }
   }
 
   @Override
   public String state() {
-    return text(protocol::state);
+    try {
+      return cut(protocol.state());
+    } catch (RuntimeException | AssertionError e) {
+      return threw(e);
+    }
   }
 
-  private static String text(Supplier<@Nullable String> label) {
-    String text;
+  static String text(Supplier<@Nullable String> label) {
     try {
-      text = String.valueOf(label.get());
+      return cut(label.get());
     } catch (RuntimeException | AssertionError e) {
-      text = "(threw " + e + ")";
+      return threw(e);
     }
+  }
+
+  private static String threw(Throwable thrown) {
+    return cut("(threw " + thrown + ")");
+  }
+
+  private static String cut(@Nullable String label) {
+    String text = String.valueOf(label);
     return text.length() > CHARS_MAX ? text.substring(0, CHARS_MAX) + "..." : text;
   }
 }

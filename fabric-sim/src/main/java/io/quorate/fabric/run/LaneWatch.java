@@ -155,6 +155,7 @@ final class LaneWatch implements Tap {
     }
     String from = names.getOrDefault(Ethernet.source(frame), "");
     String to = names.getOrDefault(Ethernet.destination(frame), "");
+    String text = type.concat(beyond(lane, frame, to));
     boolean received = kind == TraceEvent.Kind.RECEIVE;
     context.timeline.log(
         new TraceEvent(
@@ -164,7 +165,7 @@ final class LaneWatch implements Tap {
             (received ? lane.from() : lane.to()).name(),
             slot,
             ballot,
-            type + beyond(lane, frame, to) + (comment.isEmpty() ? "" : TraceEvent.REASON + comment),
+            comment.isEmpty() ? text : text + TraceEvent.REASON + comment,
             new TraceEvent.Detail(sentNs, from, to, context.requests.of(message), "", "")));
   }
 

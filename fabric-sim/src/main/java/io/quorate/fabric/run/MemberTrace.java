@@ -1,7 +1,6 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.sim.SimulatedInstance;
-import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.trace.PaxosLabels;
 import io.quorate.fabric.trace.RecordedLabels;
@@ -16,9 +15,10 @@ import io.quorate.paxos.store.LogReader;
 import io.quorate.paxos.store.StoreRecord;
 import io.quorate.spi.Traceable;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,10 +91,12 @@ final class MemberTrace {
 
   private String unsynced() {
     int others = unsynced.size() - RECORDS_SHOWN;
-    return unsynced.stream()
-        .limit(RECORDS_SHOWN)
-        .map(Unsynced::text)
-        .collect(Collectors.joining(", ", "", others > 0 ? " and " + others + " more" : ""));
+    StringJoiner text = new StringJoiner(", ", "", others > 0 ? " and " + others + " more" : "");
+    Iterator<Unsynced> records = unsynced.iterator();
+    for (int shown = 0; shown < RECORDS_SHOWN && records.hasNext(); shown++) {
+      text.add(records.next().text());
+    }
+    return text.toString();
   }
 
   /** A record was appended, and ends at this offset of the log. */
@@ -141,7 +143,7 @@ final class MemberTrace {
             toClient ? TraceEvent.A_CLIENT : receiver,
             label.slot(),
             replica == null ? "" : PaxosLabels.ballot(message),
-            label.text() + suffix,
+            label.text().concat(suffix),
             new Detail(-1, at.name(), receiver, request, "", "")));
   }
 
@@ -162,8 +164,8 @@ final class MemberTrace {
       String text = PaxosLabels.describe(message, context.requests::describeResult);
       return new LongMessages.Label(text, TraceEvent.NO_SLOT);
     }
-    byte[] frame = PaxosFrame.of(0, 0, replica.envelope(message));
-    return new LongMessages.Label(labels().describe(frame), labels().slot(frame));
+    String text = Labels.text(() -> paxos.text(message));
+    return new LongMessages.Label(text, Math.max(TraceEvent.NO_SLOT, PaxosLabels.slot(message)));
   }
 
   private void noteElection(int to, Message message) {
@@ -253,7 +255,7 @@ final class MemberTrace {
 
   private TraceEvent event(Kind kind, long slot, String text, Detail detail) {
     long nowNs = context.simulator.nowNs();
-    return new TraceEvent(nowNs, at.name(), kind, "", slot, "", text + suffix, detail);
+    return new TraceEvent(nowNs, at.name(), kind, "", slot, "", text.concat(suffix), detail);
   }
 
   private void log(TraceEvent event) {

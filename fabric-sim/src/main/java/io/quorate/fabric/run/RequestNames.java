@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the client's request that a value holds, by its name in the timeline, such as {@code c1.0
@@ -27,6 +28,8 @@ import java.util.stream.Collectors;
 final class RequestNames implements TraceLog {
   /** Older requests are forgotten, and their values are then named by session and sequence. */
   private static final int KEPT_MAX = 1 << 18;
+
+  private static final int RECENT = 1 << 8;
 
   /** The start of a datagram that identifies it. Its first fragment holds that much. */
   private static final int KEY_BYTES_MAX = 128;
@@ -37,6 +40,11 @@ final class RequestNames implements TraceLog {
 
   /** A value as it first appeared. */
   private record Form(long session, long sequence, int bytesHash) {}
+
+  private record Named(Value value, String name) {}
+
+  /** A value is named a dozen times on its way. */
+  private final @Nullable Named[] recent = new Named[RECENT];
 
   private final TraceLog timeline;
   private final LinkedHashMap<String, List<Form>> forms = new LinkedHashMap<>();
@@ -55,8 +63,9 @@ final class RequestNames implements TraceLog {
   @Override
   public void log(TraceEvent event) {
     if (event.kind() != TraceEvent.Kind.REPLY) {
-      latestOfHost.put(event.node(), event.requestName());
-      remember(event.requestName(), event.requestName());
+      String name = event.requestName();
+      latestOfHost.put(event.node(), name);
+      remember(name, name);
     }
     timeline.log(event);
   }
@@ -107,7 +116,11 @@ final class RequestNames implements TraceLog {
 
   /** The requests in a value, separated by commas; empty for none. */
   String of(Value value) {
-    return value.parts().stream()
+    List<Value> parts = value.parts();
+    if (parts.size() == 1) {
+      return name(parts.getFirst());
+    }
+    return parts.stream()
         .map(this::name)
         .filter(name -> !name.isEmpty())
         .collect(Collectors.joining(", "));
@@ -115,8 +128,14 @@ final class RequestNames implements TraceLog {
 
   /** Also notes the name under the session and sequence, by which violations know a value. */
   private String name(Value value) {
+    int place = Long.hashCode(31 * value.session() + value.sequence()) & (RECENT - 1);
+    Named known = recent[place];
+    if (known != null && known.value.equals(value)) {
+      return known.name;
+    }
     String name = names.getOrDefault(key(value), "");
     if (!name.isEmpty()) {
+      recent[place] = new Named(value, name);
       remember(Long.toHexString(value.session()) + ":" + value.sequence(), name);
     }
     return name;
@@ -135,7 +154,11 @@ final class RequestNames implements TraceLog {
       return "no-op";
     }
     if (!of(value).isEmpty()) {
-      return value.parts().stream()
+      List<Value> parts = value.parts();
+      if (parts.size() == 1) {
+        return distinctName(parts.getFirst());
+      }
+      return parts.stream()
           .filter(part -> !name(part).isEmpty())
           .map(this::distinctName)
           .collect(Collectors.joining(" + "));
@@ -161,7 +184,7 @@ final class RequestNames implements TraceLog {
     Form form = new Form(value.session(), value.sequence(), Arrays.hashCode(value.bytes()));
     for (int i = 0; i < known.size(); i++) {
       if (known.get(i).session == form.session && known.get(i).sequence == form.sequence) {
-        return name + copy(i) + (known.get(i).equals(form) ? "" : " (altered)");
+        return name + copy(i) + (known.get(i).bytesHash == form.bytesHash ? "" : " (altered)");
       }
     }
     known.add(form);

@@ -166,7 +166,8 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   private MemberTrace trace(SimulatedInstance at) {
-    return traces.computeIfAbsent(at.node(), _ -> newTrace.apply(at));
+    MemberTrace known = traces.get(at.node());
+    return known != null ? known : traces.computeIfAbsent(at.node(), _ -> newTrace.apply(at));
   }
 
   @Override

@@ -71,18 +71,16 @@ public final class Inbox {
    */
   public void announce(byte[] frame, int alterations, Witness witness) {
     announced = at.isRunning() ? witness : null;
-    FrameHarm stop =
-        faults.stream()
-            .filter(each -> at.isRunning() && harms(each, frame))
-            .map(each -> each.fault.harm())
-            .filter(harm -> harm != FrameHarm.DUPLICATE)
-            .findFirst()
-            .orElse(null);
-    if (stop == null) {
-      witness.received(alterations);
-    } else if (stop == FrameHarm.DROP) {
-      witness.dropped();
+    for (Active each : faults) {
+      FrameHarm harm = each.fault.harm();
+      if (at.isRunning() && harms(each, frame) && harm != FrameHarm.DUPLICATE) {
+        if (harm == FrameHarm.DROP) {
+          witness.dropped();
+        }
+        return;
+      }
     }
+    witness.received(alterations);
   }
 
   /** False if the member does not get this frame now. */

@@ -20,7 +20,7 @@ import io.quorate.fabric.trace.TimelineWriter;
 import io.quorate.fixture.Recorded;
 import io.quorate.fixture.Rounds;
 import java.io.ByteArrayOutputStream;
-import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,15 +134,17 @@ class WholeRunsTest {
   @MethodSource("shipped")
   void recordingChangesNothing(String fabric) {
     ByteArrayOutputStream pcap = new ByteArrayOutputStream();
-    StringWriter timeline = new StringWriter();
+    ByteArrayOutputStream timeline = new ByteArrayOutputStream();
     RunResult recorded;
-    try (PcapngWriter capture = new PcapngWriter(pcap, "")) {
-      recorded = demo(fabric).run(new Outputs(capture, new TimelineWriter(timeline)));
+    try (PcapngWriter capture = new PcapngWriter(pcap, "");
+        TimelineWriter events = new TimelineWriter(timeline)) {
+      recorded = demo(fabric).run(new Outputs(capture, events));
     }
 
     assertThat(recorded.digest()).isEqualTo(demo(fabric).run().digest());
     assertThat(pcap.size()).isGreaterThan(100_000);
-    assertThat(timeline.toString()).contains("\"kind\":\"delivered\"", "\"kind\":\"fault\"");
+    assertThat(timeline.toString(StandardCharsets.UTF_8))
+        .contains("\"kind\":\"delivered\"", "\"kind\":\"fault\"");
   }
 
   @Tag("slow")

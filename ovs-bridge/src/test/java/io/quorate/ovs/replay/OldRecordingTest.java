@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.tally.SlotLog;
 import io.quorate.fabric.trace.TimelineWriter;
-import java.io.StringWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -31,16 +33,17 @@ final class OldRecordingTest {
   void replaysToItsRecordedDigests(String name) throws URISyntaxException {
     Path folder = Path.of(Objects.requireNonNull(getClass().getResource(name)).toURI());
 
-    StringWriter timeline = new StringWriter();
-    ReplayedRun run =
-        ReplayedRun.of(
-            folder.resolve("fabric.yaml"), folder, SlotLog.NONE, new TimelineWriter(timeline));
+    ByteArrayOutputStream timeline = new ByteArrayOutputStream();
+    ReplayedRun run;
+    try (TimelineWriter events = new TimelineWriter(timeline)) {
+      run = ReplayedRun.of(folder.resolve("fabric.yaml"), folder, SlotLog.NONE, events);
+    }
     ReplayReport report = run.instances().getFirst();
 
     assertThat(run.instances()).extracting(ReplayReport::difference).containsOnlyNulls();
     assertThat(report.digests()).isPositive();
     assertThat(report.nextSlot()).isEqualTo(5);
-    assertThat(timeline.toString())
+    assertThat(timeline.toString(StandardCharsets.UTF_8))
         .contains("\"slot\":4,\"text\":\"delivered: executed\"", "\"peer\":\"S1\",\"slot\":4,");
   }
 
@@ -70,7 +73,7 @@ final class OldRecordingTest {
             folder.resolve("fabric.yaml"),
             folder.resolve("late-join"),
             SlotLog.NONE,
-            new TimelineWriter(new StringWriter()));
+            new TimelineWriter(OutputStream.nullOutputStream()));
     ReplayReport report = run.instances().getFirst();
 
     assertThat(report.difference()).isNull();

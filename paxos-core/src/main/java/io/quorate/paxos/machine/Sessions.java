@@ -149,8 +149,10 @@ public final class Sessions {
   }
 
   String describe() {
-    return "sessions known: %d, highest request of a forgotten session: %s"
-        .formatted(windows.size(), horizon == NOTHING_FORGOTTEN ? "none" : horizon);
+    return "sessions known: "
+        + windows.size()
+        + ", highest request of a forgotten session: "
+        + (horizon == NOTHING_FORGOTTEN ? "none" : horizon);
   }
 
   String describeEvictions() {
