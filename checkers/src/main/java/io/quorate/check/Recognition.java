@@ -49,7 +49,7 @@ public final class Recognition {
     boolean forks = !history.calls().isEmpty();
     for (Call call : history.calls()) {
       transactions &= call.f().equals("txn");
-      forks &= isOfLongFork(call);
+      forks = forks && isOfLongFork(call);
       words.add(call.f());
       addMicroWords(call, words);
     }

@@ -33,7 +33,8 @@ final class Dialect {
 
   /** Ignores case and accepts synonyms such as Porcupine's call and return. */
   static String type(String word) {
-    String type = word.strip().toLowerCase(Locale.ROOT).replaceFirst("^:", "");
+    String lower = word.strip().toLowerCase(Locale.ROOT);
+    String type = lower.startsWith(":") ? lower.substring(1) : lower;
     if (Vocabulary.INVOKE_TYPES.contains(type)) {
       return "invoke";
     }

@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +42,7 @@ public final class RawEvent {
   private final FieldRules mapping;
 
   /** Caches field lookups by name. */
-  private final Map<String, Optional<EventField>> fields = new HashMap<>();
+  private final Map<String, @Nullable EventField> fields = new HashMap<>();
 
   /** Fields assigned by the user, which override those recognised by name. */
   private final Set<EventField> overridden = EnumSet.noneOf(EventField.class);
@@ -71,8 +70,7 @@ public final class RawEvent {
     if (!mapping.isEmpty()) {
       names.add(name);
     }
-    EventField field =
-        fields.computeIfAbsent(name, each -> Optional.ofNullable(mapping.field(each))).orElse(null);
+    EventField field = field(name);
     if (field == EventField.FOUND && !(content instanceof Boolean)) {
       field = null;
     }
@@ -95,6 +93,15 @@ public final class RawEvent {
     boolean again = contents.containsKey(field);
     contents.put(field, content);
     return !again || field.compareTo(EventField.POSITION) > 0;
+  }
+
+  private @Nullable EventField field(String name) {
+    EventField field = fields.get(name);
+    if (field == null && !fields.containsKey(name)) {
+      field = mapping.field(name);
+      fields.put(name, field);
+    }
+    return field;
   }
 
   boolean has(EventField field) {
@@ -186,6 +193,9 @@ public final class RawEvent {
 
   /** Combines the separate argument fields of a cas or transfer into one value. */
   void gather(String f) {
+    if (unknown.isEmpty()) {
+      return;
+    }
     Map<Object, @Nullable Object> parts = new HashMap<>();
     unknown.forEach(field -> parts.put(field.name().toLowerCase(Locale.ROOT), field.content()));
     if (f.equals("transfer") && parts.containsKey("from") && parts.containsKey("to")) {

@@ -89,7 +89,7 @@ final class Spelling {
 
   /** Only {@code ok} asserts success; synonyms such as {@code return} do not. */
   static boolean isOk(String type) {
-    return OK.matcher(type).matches();
+    return type.equals("ok") || OK.matcher(type).matches();
   }
 
   static boolean isAcknowledgement(String reply) {

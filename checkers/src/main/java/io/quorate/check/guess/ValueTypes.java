@@ -46,6 +46,9 @@ final class ValueTypes {
   }
 
   static Object asIn(List<Call> calls, Object value) {
+    if (value instanceof Long && areIntegers(calls)) {
+      return value;
+    }
     ValueTypes spelling = new ValueTypes();
     calls.forEach(spelling::addWritten);
     calls.forEach(call -> seen(call, seen -> spelling.written.putIfAbsent(text(seen), seen)));

@@ -25,7 +25,7 @@ final class CallTable {
     int cell = hash & (cells.length - 1);
     while (cells[cell] != 0) {
       int known = (int) cells[cell] - 1;
-      if (hashIn(cells[cell]) == hash && calls.get(known).equals(call)) {
+      if (hashIn(cells[cell]) == hash && areEqual(calls.get(known), call)) {
         return known;
       }
       cell = (cell + 1) & (cells.length - 1);
@@ -36,6 +36,15 @@ final class CallTable {
       cells = Hashing.rehashed(cells, 2 * cells.length);
     }
     return calls.size() - 1;
+  }
+
+  /** A record's own {@code equals} is slow until the optimizing compiler has run. */
+  private static boolean areEqual(Call one, Call other) {
+    return one.outcome() == other.outcome()
+        && one.f().equals(other.f())
+        && Objects.equals(one.key(), other.key())
+        && Objects.equals(one.input(), other.input())
+        && Objects.equals(one.output(), other.output());
   }
 
   List<Call> calls() {

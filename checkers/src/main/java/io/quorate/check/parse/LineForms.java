@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the lines of an EDN history of registers. Such lines differ in little but their numbers, so
- * each form of line is parsed once, and of a later line of that form only the numbers are read.
+ * Reads the lines of a history of registers, in EDN or JSON. Such lines differ in little but their
+ * numbers, so each form of line is parsed once, and of a later line of that form only the numbers
+ * are read.
  */
 final class LineForms {
   // The places in fields.
@@ -39,6 +40,16 @@ final class LineForms {
   static final List<String> FUNCTIONS = List.of("read", "write", "cas");
 
   private static final Pattern PLAIN_TEXT = Pattern.compile("[ -~\\t]*+\\r?");
+
+  /** JSON that is EDN but for its colons and nulls: numbers, words, and pairs of them. */
+  private static final Pattern PLAIN_JSON =
+      Pattern.compile(
+          "\\{F(, ?F){2,7}}\\r?"
+              .replace("F", "\"[a-z]++\": ?(\"[a-z -]*+\"|N|\\[N, ?(N|\\[N, ?N])])")
+              .replace("N", "(null|0|[1-9][0-9]*+)"));
+
+  private static final Pattern JSON_NAME = Pattern.compile("\"([a-z]++)\":");
+  private static final Pattern JSON_NULL = Pattern.compile("null(?=[,}\\]])");
   private static final VarHandle WORDS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long ONES = 0x0101010101010101L;
@@ -47,7 +58,7 @@ final class LineForms {
   private static final int FORMS_MAX = 256;
   private static final int BUCKETS = 256;
   private static final Set<String> NAMES =
-      Set.of("process", "type", "f", "value", "time", "index", "error");
+      Set.of("process", "type", "f", "key", "value", "time", "index", "error");
 
   /**
    * What a line says besides its numbers.
@@ -83,6 +94,11 @@ final class LineForms {
 
   /** How many lines had to be parsed in full. */
   int parsed;
+
+  /** Set by the first line, and the first operation. All others must be written in the same way. */
+  private @Nullable Boolean isJson;
+
+  private @Nullable Boolean hasKeyFields;
 
   LineForms() {
     numbers[0] = NONE;
@@ -189,7 +205,10 @@ final class LineForms {
 
   /** Fills the fields from any line; null if it is not such an event. */
   @Nullable Form interpret(String line) {
-    Map<String, @Nullable Object> event = event(line);
+    if (isJson == null) {
+      isJson = line.startsWith("{\"");
+    }
+    Map<String, @Nullable Object> event = event(line, isJson);
     if (event == null || !(event.get("f") instanceof Keyword(String f))) {
       return null;
     }
@@ -203,15 +222,27 @@ final class LineForms {
     Object error = event.get("error");
     if (event.get("process") instanceof Keyword(String name)) {
       boolean isPlain = name.matches("[a-z]+") && f.matches("[a-z-]+") && error == null;
-      return isPlain && type == EventType.INFO ? new Form(type, -1, null, event) : null;
+      return isPlain && type == EventType.INFO && !event.containsKey("key")
+          ? new Form(type, -1, null, event)
+          : null;
     }
     boolean mayHaveError = type == EventType.FAIL || type == EventType.INFO;
     return take(PROCESS, event.get("process"))
             && FUNCTIONS.contains(f)
             && (error == null || mayHaveError)
             && takeValue(f, event.get("value"))
+            && takeKeyField(event)
         ? new Form(type, FUNCTIONS.indexOf(f), error, null)
         : null;
+  }
+
+  private boolean takeKeyField(Map<String, @Nullable Object> event) {
+    boolean hasKey = event.containsKey("key");
+    if (hasKeyFields == null) {
+      hasKeyFields = hasKey;
+    }
+    return hasKeyFields == hasKey
+        && (!hasKey || (fields[KEY] == NONE && take(KEY, event.get("key"))));
   }
 
   private static @Nullable EventType typeOf(String word) {
@@ -222,13 +253,14 @@ final class LineForms {
   }
 
   /** The line's map, if it has only standard fields. */
-  private static @Nullable Map<String, @Nullable Object> event(String line) {
-    if (!PLAIN_TEXT.matcher(line).matches()) {
+  private static @Nullable Map<String, @Nullable Object> event(String line, boolean isJson) {
+    if (!(isJson ? PLAIN_JSON : PLAIN_TEXT).matcher(line).matches()) {
       return null;
     }
+    String edn = isJson ? asEdn(line) : line;
     Object value;
     try {
-      value = line.startsWith("{:") || line.startsWith("#jepsen") ? Parsers.value(line) : null;
+      value = edn.startsWith("{:") || edn.startsWith("#jepsen") ? Parsers.value(edn) : null;
     } catch (IllegalArgumentException _) {
       return null;
     }
@@ -240,9 +272,15 @@ final class LineForms {
       if (!(field.getKey() instanceof Keyword(String name)) || !NAMES.contains(name)) {
         return null;
       }
-      event.put(name, field.getValue());
+      boolean isWord = isJson && (name.equals("type") || name.equals("f"));
+      Object content = field.getValue();
+      event.put(name, isWord && content instanceof String word ? new Keyword(word) : content);
     }
     return event;
+  }
+
+  private static String asEdn(String json) {
+    return JSON_NAME.matcher(JSON_NULL.matcher(json).replaceAll("nil")).replaceAll(":$1 ");
   }
 
   /** Takes {@code v} or for a cas {@code [from to]}, alone or as {@code [key value]}. */

@@ -6,7 +6,7 @@ import io.quorate.check.history.Keyword;
 import io.quorate.check.history.MalformedHistory;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.StringReader;
+import java.io.Reader;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Parses log lines of the form {@code [logger prefix] process type f value [error]}. */
 final class LogHistory {
   private static final Pattern TYPE = Pattern.compile("\\s:((?i)invoke|ok|fail|info)(?=\\s|$)");
-  private static final Pattern LAST_WORD = Pattern.compile("(?<=^|\\s)(\\S+)\\s*$");
   private static final Pattern FIRST_WORD = Pattern.compile("\\s*:?(\\S+)");
+  private static final Pattern KEYWORD = Pattern.compile(":\\S+");
   private static final Pattern PROCESS = Pattern.compile("-?[0-9]+|:?nemesis");
   private static final Pattern BEGINS_WITH_PROCESS =
       Pattern.compile("\\s*([0-9]+|:nemesis)\\s+[\\w:].*");
@@ -33,6 +33,8 @@ final class LogHistory {
   private final BufferedReader reader;
   private final EventSink sink;
   private final RawEvent raw;
+  private final Source rest;
+  private final EdnReader edn;
   private boolean hasEvents;
 
   /** The first line with an event in another format, or 0. */
@@ -42,6 +44,8 @@ final class LogHistory {
     this.reader = reader;
     this.sink = sink;
     this.raw = sink.newRawEvent();
+    this.rest = new Source(sink.file(), Reader.of(""));
+    this.edn = new EdnReader(rest);
   }
 
   void read() throws IOException {
@@ -71,9 +75,8 @@ final class LogHistory {
 
   private void read(String line, long number) throws IOException {
     Matcher type = TYPE.matcher(line);
-    Matcher before = type.find() ? LAST_WORD.matcher(line).region(0, type.start()) : null;
-    boolean event = before != null && before.find() && PROCESS.matcher(before.group(1)).matches();
-    if (before == null || !event) {
+    String process = type.find() ? wordBefore(line, type.start()) : "";
+    if (!PROCESS.matcher(process).matches()) {
       requireNonEvent(line, number);
       if (otherFormatLine == 0 && OTHER_FORMAT.matcher(line).lookingAt()) {
         otherFormatLine = number;
@@ -82,7 +85,7 @@ final class LogHistory {
     }
     hasEvents = true;
     raw.clear(number);
-    raw.set("process", process(before.group(1), number));
+    raw.set("process", process(process, number));
     raw.set("type", type.group(1));
     Matcher f = FIRST_WORD.matcher(line).region(type.end(), line.length());
     if (!f.lookingAt()) {
@@ -91,6 +94,23 @@ final class LogHistory {
     raw.set("f", f.group(1));
     valueAndError(line.substring(f.end()), number);
     sink.acceptLogLine(raw, type.group(1));
+  }
+
+  private static String wordBefore(String line, int end) {
+    int to = end;
+    while (to > 0 && isSpace(line.charAt(to - 1))) {
+      to--;
+    }
+    int from = to;
+    while (from > 0 && !isSpace(line.charAt(from - 1))) {
+      from--;
+    }
+    return line.substring(from, to);
+  }
+
+  /** What {@code \s} matches. */
+  private static boolean isSpace(char c) {
+    return c == ' ' || (c >= '\t' && c <= '\r');
   }
 
   /** A line that begins like an event but has no type was cut or mistyped. */
@@ -125,17 +145,16 @@ final class LogHistory {
   }
 
   private void valueAndError(String text, long number) throws IOException {
-    Source rest = new Source(sink.file(), new StringReader(text), number);
-    EdnReader edn = new EdnReader(rest);
+    rest.restart(text, number);
     if (edn.peekForm() == Source.END) {
       return;
     }
     raw.set("value", edn.read());
-    raw.set("error", error(rest));
+    raw.set("error", error());
   }
 
   /** What follows the value is the reason; it need not be EDN. */
-  private static @Nullable Object error(Source rest) throws IOException {
+  private @Nullable Object error() throws IOException {
     StringBuilder text = new StringBuilder();
     for (int c = rest.read(); c != Source.END; c = rest.read()) {
       text.append((char) c);
@@ -146,6 +165,6 @@ final class LogHistory {
     if (reason.isEmpty()) {
       return null;
     }
-    return reason.matches(":\\S+") ? new Keyword(reason.substring(1)) : reason;
+    return KEYWORD.matcher(reason).matches() ? new Keyword(reason.substring(1)) : reason;
   }
 }

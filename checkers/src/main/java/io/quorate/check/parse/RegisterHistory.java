@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a history of registers as Jepsen writes it, several times as fast as the general reader and
- * with the same result: an EDN event on each line; read, write and cas of natural numbers, with or
- * without keys. In such a history nothing has to be guessed. It gives up at anything else, errors
- * included, and leaves the file to the general reader.
+ * with the same result: an event in EDN or JSON on each line; read, write and cas of natural
+ * numbers, with or without keys. In such a history nothing has to be guessed. It gives up at
+ * anything else, errors included, and leaves the file to the general reader.
  */
 public final class RegisterHistory {
   private static final int BUFFER_BYTES = LineForms.LINE_BYTES_MAX;

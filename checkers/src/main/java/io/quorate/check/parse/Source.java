@@ -11,21 +11,26 @@ final class Source {
   private static final int BUFFER_CHARS = 1 << 15;
 
   private final String file;
-  private final Reader reader;
+  private Reader reader;
   private final char[] buffer = new char[BUFFER_CHARS + 1];
   private int at;
   private int size;
-  private long line;
+  private long line = 1;
   private boolean ended;
 
   Source(String file, Reader reader) {
-    this(file, reader, 1);
-  }
-
-  Source(String file, Reader reader, long firstLine) {
     this.file = file;
     this.reader = reader;
-    this.line = firstLine;
+  }
+
+  /** Drops what is unread, and goes on with this part of a line. */
+  void restart(String text, long atLine) {
+    reader = Reader.of(text);
+    line = atLine;
+    at = 0;
+    size = 0;
+    ended = false;
+    buffer[0] = 0;
   }
 
   int peek() throws IOException {

@@ -45,7 +45,13 @@ final class RegisterFilesTest {
           ":fail",
           " :time 3",
           " :key 1",
-          " :error :x");
+          " :error :x",
+          ",",
+          ":",
+          "null",
+          "\"key\":1,",
+          "\"time\":3,",
+          "\"error\":\"x\",");
 
   private static String history(SplittableRandom random, int events) {
     boolean isKeyed = random.nextBoolean();
@@ -72,6 +78,29 @@ final class RegisterFilesTest {
       text.append("%s{%s, :time %d%s}%s".formatted(tag, fields, 10L * i, index, end));
     }
     return random.nextBoolean() ? text.toString() : text.toString().strip();
+  }
+
+  /** The same events in EDN or JSON, with their keys in the values or in fields. */
+  private static String respelled(SplittableRandom random, String edn) {
+    String text = edn;
+    if (random.nextBoolean() && edn.matches("(?s).*:read, :value \\[.*")) {
+      text = text.replaceAll(":value \\[(\\d) (nil|\\d|\\[\\d \\d])]", ":key $1, :value $2");
+    }
+    if (random.nextBoolean()) {
+      return text;
+    }
+    text =
+        text.replaceAll("(?m)^.*nemesis.*\\R?|#jepsen.history.Op", "")
+            .replaceAll("\\[:refused .*?]", ":refused")
+            .replaceAll("(?<=\\{|, ):(\\w+) ", "\"$1\": ")
+            .replaceAll(" :(\\w+)", " \"$1\"")
+            .replaceAll("(?<=\\d) ", ", ")
+            .replace("nil", "null");
+    return random.nextBoolean() ? text : text.replace(" ", "");
+  }
+
+  private static String anyHistory(SplittableRandom random, int events) {
+    return respelled(random, history(random, events));
   }
 
   private static String call(SplittableRandom random, boolean isKeyed) {
@@ -115,8 +144,8 @@ final class RegisterFilesTest {
 
   @Test
   void whatJepsenWritesIsReadAlike() throws IOException {
-    for (int seed = 0; seed < 40; seed++) {
-      String text = history(new SplittableRandom(seed), seed == 0 ? 3_000 : 60);
+    for (int seed = 0; seed < 80; seed++) {
+      String text = anyHistory(new SplittableRandom(seed), seed < 3 ? 3_000 : 60);
 
       assertThat(fast(text))
           .as(text)
@@ -129,10 +158,10 @@ final class RegisterFilesTest {
   @Test
   void aDamagedFileIsReadAlikeOrLeft() throws IOException {
     int taken = 0;
-    int tries = Integer.getInteger("tries", 1_000);
+    int tries = Integer.getInteger("tries", 2_000);
     for (int seed = 0; seed < tries; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
-      StringBuilder text = new StringBuilder(history(random, 12));
+      StringBuilder text = new StringBuilder(anyHistory(random, 12));
       int at = random.nextInt(text.length());
       text.replace(at, at + random.nextInt(3), ODDITIES.get(random.nextInt(ODDITIES.size())));
 
