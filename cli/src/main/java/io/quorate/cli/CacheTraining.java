@@ -7,6 +7,7 @@ import io.quorate.control.server.ControlServer;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,22 +48,26 @@ final class CacheTraining {
 
   private CacheTraining() {}
 
+  /** Arguments: the cache, the project's directory, the jar, and a directory to write to. */
   public static void main(String[] args) throws IOException {
     Main.endOnFault(Thread.currentThread());
     Console console = Console.ofProcess();
     Path home = Path.of(args[1]);
+    Path scratch = Files.createDirectories(Path.of(args[3]));
     switch (args[0]) {
-      case "short" -> forShortCalls(console, home);
+      case "short" -> forShortCalls(console, home, scratch);
       case "store" -> forStores(console, args[2]);
       case "control" -> forControllers(console, args[2]);
-      default -> forRuns(console, home, args[2]);
+      default -> forRuns(console, home, args[2], scratch);
     }
     System.exit(0);
   }
 
-  private static void forShortCalls(Console console, Path home) {
-    for (String history : List.of("register-stale.edn", "kv-ok.jsonl", "list-append-ok.edn")) {
-      var _ = Main.run(console, "check", home.resolve("histories").resolve(history).toString());
+  private static void forShortCalls(Console console, Path home, Path scratch) throws IOException {
+    TrainingHistories.write(scratch);
+    Path shipped = home.resolve("histories");
+    for (Path histories : List.of(shipped.resolve("register-stale.edn"), shipped, scratch)) {
+      var _ = Main.run(console, "check", histories.toString());
     }
     var _ = Main.run(console, "flows", "fabrics/wan-three.yaml", "--switch", "S1");
     var _ = Main.run(console, "check", "--help");
@@ -70,9 +75,12 @@ final class CacheTraining {
     var _ = Main.run(console, "--version");
   }
 
-  private static void forRuns(Console console, Path home, String program) throws IOException {
+  private static void forRuns(Console console, Path home, String program, Path scratch)
+      throws IOException {
     String fabric = home.resolve("fabrics/wan-three.yaml").toString();
-    var _ = Main.run(console, "run", fabric, "--no-out", "--duration", "2s");
+    String out = "--out=" + scratch.resolve("run");
+    var _ =
+        Main.run(console, "run", fabric, "--faults=random", "--seed=1", "--duration=1500ms", out);
     loadAll(program, LIVE);
   }
 
