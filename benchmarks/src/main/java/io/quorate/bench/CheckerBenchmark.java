@@ -22,7 +22,10 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
-/** The search for a linear order of a history that a run of wan-three has left. */
+/**
+ * The check of a history that a run of wan-three has left, as that run makes it. Such a history has
+ * the positions of its operations, so this mostly measures how fast a given order is verified.
+ */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class CheckerBenchmark {

@@ -2,32 +2,32 @@ package io.quorate.bench.check;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
+import io.quorate.bench.WholeCommand;
 import io.quorate.bench.check.BusyClients.Shape;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryReader;
+import io.quorate.check.history.HistoryWriter;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.Models;
 import io.quorate.check.model.Reading;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A history, or several, that is judged on a clock, and the time that the project wants to reach.
- */
+/** A history, or several, whose check is timed. */
 public enum CheckerRow {
-  C10_N1000("cas-register, c10, n 1,000", 0.5),
-  C15_N1000("cas-register, c15, n 1,000", 2),
-  C20_N1000("cas-register, c20, n 1,000", 10),
-  C30_N1000("cas-register, c30, n 1,000", 100),
-  C10_N100000("cas-register, c10, n 100,000", 1_000),
-  DISTINCT_C30_N10000("distinct writes, c30, n 10,000", 20),
-  DISTINCT_STALE_C8_N10000("distinct writes, one stale read, c8, n 10,000: invalid", 20),
-  STALE_CRASHED_C8_N500("one stale read, 3 % crashed, c8, n 500: invalid", 100),
-  FIFO_C10_N1000("FIFO queue, distinct values, c10, n 1,000", 20),
-  KEYS_C30_N100000("1,000 keys, c30, n 100,000", 25),
-  ETCD("the 52 etcd logs of shared/histories", 30);
+  C3_N10000("cas-register, c3, n 10,000"),
+  C10_N1000("cas-register, c10, n 1,000"),
+  C15_N1000("cas-register, c15, n 1,000"),
+  C30_N1000("cas-register, c30, n 1,000"),
+  C10_N100000("cas-register, c10, n 100,000"),
+  DISTINCT_STALE_C8_N10000("distinct writes, one stale read, c8, n 10,000: invalid"),
+  STALE_CRASHED_C8_N500("one stale read, 3 % crashed, c8, n 500: invalid"),
+  FIFO_C10_N1000("FIFO queue, distinct values, c10, n 1,000"),
+  KEYS_C30_N100000("1,000 keys, c30, n 100,000"),
+  ETCD("52 of Porcupine's logs of etcd");
 
   private static final int VALUES = 5;
   private static final int VALID_ETCD_LOGS = 11;
@@ -37,20 +37,13 @@ public enum CheckerRow {
   private static final long SEED_OF_STALE = 2;
 
   private final String title;
-  private final double aimMs;
 
-  CheckerRow(String title, double aimMs) {
+  CheckerRow(String title) {
     this.title = title;
-    this.aimMs = aimMs;
   }
 
   String title() {
     return title;
-  }
-
-  /** Milliseconds in which all of it should be judged. */
-  double aimMs() {
-    return aimMs;
   }
 
   /** How many of the histories are linearizable, if they are all there. */
@@ -63,19 +56,18 @@ public enum CheckerRow {
   }
 
   /** Whether the row needs files that are not there. */
-  boolean isAbsent() {
+  public boolean isAbsent() {
     return this == ETCD && etcd().isEmpty();
   }
 
   /** What is to be judged; empty where the files are absent. */
-  List<History> histories() {
+  public List<History> histories() {
     return switch (this) {
+      case C3_N10000 -> busy(new Shape(3, 10_000, VALUES));
       case C10_N1000 -> busy(new Shape(10, 1_000, VALUES));
       case C15_N1000 -> busy(new Shape(15, 1_000, VALUES));
-      case C20_N1000 -> busy(new Shape(20, 1_000, VALUES));
       case C30_N1000 -> busy(new Shape(30, 1_000, VALUES));
       case C10_N100000 -> busy(new Shape(10, 100_000, VALUES));
-      case DISTINCT_C30_N10000 -> busy(new Shape(30, 10_000, 0));
       case DISTINCT_STALE_C8_N10000 -> busy(new Shape(8, 10_000, 0).withStaleRead());
       case STALE_CRASHED_C8_N500 ->
           List.of(
@@ -94,6 +86,33 @@ public enum CheckerRow {
         : Models.casRegister(initial(), Reading.PORCUPINE);
   }
 
+  /** The call of {@code quorate check} for this row, whose history it writes into the folder. */
+  public WholeCommand command(Path folder) {
+    if (this == ETCD) {
+      return commandOn(etcdFolder());
+    }
+    Path file = folder.resolve(name() + ".edn");
+    HistoryWriter.writeEdn(histories().getFirst(), file);
+    return commandOn(file);
+  }
+
+  /** The call for a file or directory that holds this row's histories. */
+  public WholeCommand commandOn(Path histories) {
+    List<String> words = new ArrayList<>(List.of("check", histories.toString()));
+    words.addAll(
+        switch (this) {
+          case FIFO_C10_N1000 -> List.of("--model", "fifo-queue");
+          case ETCD -> List.of("--reading", "porcupine");
+          default -> List.of("--reading", "porcupine", "--initial", "0");
+        });
+    if (this == ETCD) {
+      return new WholeCommand(words, 1, VALID_ETCD_LOGS + " fine, 41 wrong");
+    }
+    return valid() == 0
+        ? new WholeCommand(words, 1, ": not linearizable")
+        : new WholeCommand(words, 0, ": linearizable");
+  }
+
   /** The peer has a model for registers only. */
   boolean isForThePeer() {
     return this != FIFO_C10_N1000;
@@ -108,9 +127,14 @@ public enum CheckerRow {
     return List.of(BusyClients.history(shape, SEED));
   }
 
+  /** Where the even-numbered logs of Porcupine's {@code test_data/jepsen} are expected. */
+  public static Path etcdFolder() {
+    Path root = Path.of(System.getProperty("quorate.root", "")).toAbsolutePath();
+    return root.resolve("../shared/histories/porcupine-jepsen-etcd").normalize();
+  }
+
   private static List<History> etcd() {
-    Path root = Path.of(System.getProperty("quorate.root", ""));
-    Path folder = root.resolve("../shared/histories/porcupine-jepsen-etcd").normalize();
+    Path folder = etcdFolder();
     if (!Files.isDirectory(folder)) {
       return List.of();
     }

@@ -1,8 +1,13 @@
 package io.quorate.bench.check;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.bench.ProcessorTime;
 import io.quorate.bench.Samples;
+import io.quorate.bench.WholeCommand;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -26,12 +31,17 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  * JVM of its own, and prints a table of milliseconds of processor time, by {@link ProcessorTime}:
  * the median of all iterations.
  *
- * <p>The peer is {@code LinearizabilityChecker} of {@code org.opensearch.test:framework} 3.8, a
- * port of Porcupine to Java. {@code BusyClients} generates the histories from a fixed seed:
- * <i>c</i> clients always have an operation pending, until there are <i>n</i>. Half are reads, a
- * quarter writes and a quarter cas, of the values 0 to 4. With "distinct writes" every write has
- * its own value and there is no cas. No history has positions, so both checkers must find an order
- * themselves. Both use Temurin 25 and the serial collector.
+ * <p>The peer is {@code LinearizabilityChecker} of {@code org.opensearch.test:framework}, a port of
+ * Porcupine to Java, and not Porcupine itself. Both get the same warm-up, heap, collector and time
+ * limit, and both split a history by key. Neither reads a file or explains a violation. Each gets
+ * the history in its own form, in which this project's equal calls already have one number. The
+ * last column has all of that too: {@code quorate check} on the history as an EDN file.
+ *
+ * <p>{@code BusyClients} generates the histories from a fixed seed: <i>c</i> clients always have an
+ * operation pending, until there are <i>n</i>. Half are reads, a quarter writes and a quarter cas,
+ * of the values 0 to 4. Many concurrent equal calls suit this project's search, and few clients
+ * suit the peer's. With "distinct writes" every write has its own value and there is no cas, for
+ * which this project needs no search. No history has positions.
  */
 public final class CheckerTable {
   /** Of warm-up, and again of measurement. */
@@ -48,11 +58,12 @@ public final class CheckerTable {
 
   private final Map<CheckerRow, Times> ours = new EnumMap<>(CheckerRow.class);
   private final Map<CheckerRow, Times> peers = new EnumMap<>(CheckerRow.class);
+  private final Map<CheckerRow, Times> commands = new EnumMap<>(CheckerRow.class);
 
   private CheckerTable() {}
 
   /** Arguments: the number of rounds and, optionally, the names of rows. */
-  public static void main(String[] args) throws RunnerException {
+  public static void main(String[] args) throws RunnerException, IOException {
     int rounds = args.length > 0 ? Integer.parseInt(args[0]) : 3;
     List<CheckerRow> asked =
         args.length > 1
@@ -63,19 +74,37 @@ public final class CheckerTable {
     CheckerTable table = new CheckerTable();
     for (int round = 1; round <= rounds && rows.length > 0; round++) {
       System.err.println("round " + round + " of " + rounds);
-      table.take(new Runner(options(OURS, "-Xmx1g", rows)).run(), table.ours);
-      table.take(new Runner(options(PEER, "-Xmx4g", rows)).run(), table.peers);
+      table.take(new Runner(options(OURS, rows)).run(), table.ours);
+      table.take(new Runner(options(PEER, rows)).run(), table.peers);
+      table.timeCommands(Stream.of(rows).map(CheckerRow::valueOf).toList());
     }
     table.print(asked, System.out);
   }
 
-  private static Options options(String benchmark, String heap, String[] rows) {
+  private void timeCommands(List<CheckerRow> rows) throws IOException {
+    Path root = Path.of(System.getProperty("quorate.root", ""));
+    Path folder = Files.createTempDirectory("quorate-histories");
+    try {
+      for (CheckerRow row : rows) {
+        WholeCommand command = row.command(folder);
+        command.prepare(root);
+        List<Double> ms = commands.computeIfAbsent(row, _ -> new Times()).ms;
+        for (int i = 0; i < ITERATIONS; i++) {
+          ms.add(1_000 * command.time(root).processorS());
+        }
+      }
+    } finally {
+      FileTrees.delete(folder);
+    }
+  }
+
+  private static Options options(String benchmark, String[] rows) {
     var options =
         new OptionsBuilder()
             .include("io\\.quorate\\.bench\\.check\\." + benchmark)
             .forks(1)
             .jvmArgs(
-                heap,
+                "-Xmx4g",
                 "-XX:+UseSerialGC",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Dquorate.root=" + System.getProperty("quorate.root", ""))
@@ -108,7 +137,7 @@ public final class CheckerTable {
   }
 
   private void print(List<CheckerRow> rows, PrintStream out) {
-    out.println("| history | this project, ms | OpenSearch, ms | reach, ms |");
+    out.println("| history | warm, ms | OpenSearch, warm, ms | whole command, ms |");
     out.println("| --- | ---: | ---: | ---: |");
     for (CheckerRow row : rows) {
       out.printf(
@@ -117,7 +146,7 @@ public final class CheckerTable {
           row.title(),
           text(ours.get(row)),
           row.isForThePeer() ? text(peers.get(row)) : "–",
-          figure(row.aimMs()));
+          text(commands.get(row)));
     }
   }
 

@@ -22,6 +22,9 @@ import org.opensearch.cluster.coordination.LinearizabilityChecker.SequentialSpec
  * anything.
  */
 final class OpenSearch {
+  /** The peer asks at every step whether to give up, and must not pay for a clock each time. */
+  private static final int STEPS_PER_CLOCK = 1 << 10;
+
   enum Answer {
     VALID,
     INVALID,
@@ -74,6 +77,7 @@ final class OpenSearch {
   Answer judge(long limitNs) {
     long end = System.nanoTime() + limitNs;
     boolean[] late = {false};
+    long[] steps = {0};
     try {
       boolean linearizable =
           new LinearizabilityChecker()
@@ -81,7 +85,8 @@ final class OpenSearch {
                   spec,
                   history,
                   ask -> Answered.CRASHED,
-                  () -> late[0] |= System.nanoTime() - end > 0);
+                  () ->
+                      late[0] |= ++steps[0] % STEPS_PER_CLOCK == 0 && System.nanoTime() - end > 0);
       return late[0] ? Answer.GAVE_UP : linearizable ? Answer.VALID : Answer.INVALID;
     } catch (OutOfMemoryError e) {
       return Answer.GAVE_UP;
