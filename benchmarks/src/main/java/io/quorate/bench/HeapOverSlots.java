@@ -1,8 +1,6 @@
 package io.quorate.bench;
 
 import io.quorate.paxos.Limits;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryMXBean;
 import java.util.Locale;
 
 /**
@@ -28,7 +26,6 @@ public final class HeapOverSlots {
 
   private final PaxosCluster<io.quorate.paxos.message.Envelope> cluster =
       new PaxosCluster<>(new MessageTransport.Direct(), Limits.DEFAULT, false);
-  private final MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
   private long round;
 
   private HeapOverSlots() {}
@@ -52,7 +49,7 @@ public final class HeapOverSlots {
     double used = 0;
     for (long target = FIRST; ; target = Math.min(slots, next(target))) {
       order(Math.min(target, slots));
-      used = usedBytes() / MIB;
+      used = IdleGroups.usedHeap() / MIB;
       double seconds = (System.nanoTime() - beganNs) / 1e9;
       System.out.printf(Locale.ROOT, "%,15d %12.2f %10.1f%n", cluster.slots(), used, seconds);
       if (warm == 0 && target >= Math.min(WARM, slots)) {
@@ -79,11 +76,5 @@ public final class HeapOverSlots {
       }
       cluster.tick();
     }
-  }
-
-  /** After a collection: what is reachable. */
-  private long usedBytes() {
-    memory.gc();
-    return memory.getHeapMemoryUsage().getUsed();
   }
 }

@@ -89,7 +89,7 @@ public final class IdleGroups {
   }
 
   /** The serial collector leaves some dead objects in place, except in every fourth collection. */
-  private static long usedHeap() {
+  static long usedHeap() {
     MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
     long least = Long.MAX_VALUE;
     for (int i = 0; i < 4; i++) {
