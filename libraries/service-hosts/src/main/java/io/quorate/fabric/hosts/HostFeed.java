@@ -287,7 +287,7 @@ final class HostFeed implements Feed {
     }
     for (int step = 0; step < STEPS_MAX; step++) {
       long offset = sent();
-      LogEntry entry = waiting != null && waitingAt == offset ? waiting : log.entryAt(offset);
+      LogEntry entry = waiting != null && waitingAt == offset ? waiting : log.writtenAt(offset);
       isBlocked = false;
       if (entry == null) {
         behindNs = packets.hasGap() ? Math.min(behindNs, nowNs) : Long.MAX_VALUE;

@@ -83,7 +83,7 @@ final class OrderedPackets {
   }
 
   boolean hasGap() {
-    return log.next().isBefore(chosen);
+    return log.next().isBefore(chosen) || log.isFull();
   }
 
   private boolean follow(LogEntry value) {
@@ -125,8 +125,15 @@ final class OrderedPackets {
     merged = 0;
   }
 
-  /** Moves entries whose turn has come to the log; true if more are ready. */
+  /** Moves entries whose turn has come to the log, and writes both logs; true if more are ready. */
   boolean merge() {
+    boolean hasMore = moveSome();
+    var _ = log.flush();
+    var _ = ahead.flush();
+    return hasMore;
+  }
+
+  private boolean moveSome() {
     if (log.isDamaged()) {
       output.count(Count.LOG_DAMAGED);
       beginAt(0);
@@ -144,6 +151,9 @@ final class OrderedPackets {
     for (int moved = 0; moved < MERGED_MAX; moved++) {
       LogEntry entry = ahead.entryAt(merged);
       if (entry == null) {
+        if (!log.flush()) {
+          return false; // Only the second log has those entries on disk.
+        }
         if (ahead.isDamaged()) {
           output.count(Count.LOG_DAMAGED);
         }

@@ -1,6 +1,8 @@
 package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.hosts.LogEntry.Position;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -12,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Entries in a row of files, each named after the offset of its first entry. Offsets count from the
- * first entry that the group has ever had. The oldest file is deleted when the log is full.
+ * first entry that the group has ever had. The oldest file is deleted when the log is full. Entries
+ * gather until {@link #flush}, since a write costs more than all else that is done for one.
  */
 final class PacketLog {
 
@@ -40,6 +43,11 @@ final class PacketLog {
   private int newest;
 
   private String lastFile = "";
+
+  /** The end of the log that the last file lacks, and whether the disk has refused it. */
+  private final ByteArrayOutputStream gathered = new ByteArrayOutputStream();
+
+  private boolean isFull;
   private long end;
   private @Nullable LogEntry last;
   private boolean isDamaged;
@@ -62,6 +70,8 @@ final class PacketLog {
   void dropFrom(long slot) {
     last = null;
     end = 0;
+    gathered.reset();
+    isFull = false;
     Arrays.fill(cached, null);
     while (last == null && !starts.isEmpty()) {
       long start = starts.last();
@@ -139,7 +149,11 @@ final class PacketLog {
   boolean append(LogEntry entry) {
     boolean begins = starts.isEmpty() || end - starts.last() >= fileBytes;
     String file = begins ? name(end) : lastFile;
-    if (!files.append(file, entry.encode())) {
+    if ((begins || isFull) && !flush()) {
+      return false;
+    } else if (!begins) {
+      gathered.writeBytes(entry.encode());
+    } else if (!files.append(file, entry.encode())) {
       return false;
     }
     newest = (newest + 1) % CACHED;
@@ -155,6 +169,20 @@ final class PacketLog {
     end += entry.length();
     last = entry;
     return true;
+  }
+
+  /** Writes the gathered entries; false if the disk has no room, and then they wait. */
+  boolean flush() {
+    isFull = gathered.size() > 0 && !files.append(lastFile, gathered.toByteArray());
+    if (!isFull) {
+      gathered.reset();
+    }
+    return !isFull;
+  }
+
+  /** True while entries wait for room on the disk. */
+  boolean isFull() {
+    return isFull;
   }
 
   private boolean holdsHalfWithoutTheOldest() {
@@ -179,6 +207,11 @@ final class PacketLog {
     return entry;
   }
 
+  /** As {@link #entryAt}, of the files alone: no host may get what a restart would forget. */
+  @Nullable LogEntry writtenAt(long offset) {
+    return offset < end - gathered.size() ? entryAt(offset) : null;
+  }
+
   /** As {@link #entryAt}, for an offset at which no entry may begin. */
   @Nullable LogEntry peek(long offset) {
     if (offset < start() || offset >= end) {
@@ -198,7 +231,21 @@ final class PacketLog {
   /** Encoded entries from any offset in the log on, at most to the end of one file. */
   byte[] bytes(long from, int most) {
     long start = Objects.requireNonNull(starts.floor(from));
-    return files.read(name(start), from - start, most);
+    return read(start, from, most);
+  }
+
+  private byte[] read(long start, long from, int most) {
+    boolean isWhole = flush() || start != starts.last();
+    byte[] written = files.read(name(start), from - start, most);
+    int at = Math.clamp(from + written.length - (end - gathered.size()), -1, gathered.size());
+    if (isWhole || at < 0) {
+      return written;
+    }
+    int more = Math.min(most - written.length, gathered.size() - at);
+    return ByteBuffer.allocate(written.length + more)
+        .put(written)
+        .put(gathered.toByteArray(), at, more)
+        .array();
   }
 
   /** Visits all entries from an offset on, and perhaps some before it. */
@@ -212,7 +259,7 @@ final class PacketLog {
 
   /** Returns the offset of the first entry that is damaged, or that the visitor refuses. */
   private long scanFile(long start, BiPredicate<Long, LogEntry> visitor) {
-    byte[] bytes = files.read(name(start), 0, FILE_BYTES_MAX + LogEntry.BYTES_MAX);
+    byte[] bytes = read(start, start, FILE_BYTES_MAX + LogEntry.BYTES_MAX);
     int at = 0;
     for (LogEntry entry = LogEntry.decode(bytes, at);
         entry != null && visitor.test(start + at, entry);

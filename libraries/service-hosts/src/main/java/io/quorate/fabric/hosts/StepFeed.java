@@ -170,7 +170,7 @@ final class StepFeed implements Feed {
 
   private long offerEntries(long nowNs) {
     for (int left = HostFeed.STEPS_MAX; left > 0; left--) {
-      LogEntry entry = foundNs == Long.MAX_VALUE ? log.entryAt(next) : null;
+      LogEntry entry = foundNs == Long.MAX_VALUE ? log.writtenAt(next) : null;
       if (entry == null) {
         proof.reachedEnd(!packets.hasGap());
         return Long.MAX_VALUE;
