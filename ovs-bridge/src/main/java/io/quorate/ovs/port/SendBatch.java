@@ -76,15 +76,15 @@ final class SendBatch implements AutoCloseable {
   }
 
   /** For a socket that is not bound, which must name the interface of every frame. */
-  void putFor(int interfaceIndex, byte[] frame) {
+  void putFor(int interfaceIndex, byte[] frame, int length) {
     isAddressed = true;
-    if (accepts(frame.length)) {
+    if (accepts(length)) {
       long name = (long) count * NAME_BYTES;
       names.set(Native.SHORT, name, AF_PACKET);
       names.set(INT, name + INTERFACE_AT, interfaceIndex);
       messages.set(LONG, (long) count * MESSAGE_BYTES, names.address() + name);
       messages.set(INT, (long) count * MESSAGE_BYTES + NAME_LENGTH_AT, NAME_BYTES);
-      put(frame, frame.length);
+      put(frame, length);
     }
   }
 

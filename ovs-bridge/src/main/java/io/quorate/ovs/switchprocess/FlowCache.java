@@ -50,8 +50,16 @@ interface FlowCache extends AutoCloseable {
   default void send(int port, byte[] frame) {}
 
   /**
-   * Sends what {@link #send} has gathered, by one system call; returns how many frames the ports
-   * have refused.
+   * Sends and counts a frame of the process at the port to which the cache would forward it, which
+   * spares it a link. False if the cache would not, or would change it.
+   */
+  default boolean forward(byte[] frame, int length) {
+    return false;
+  }
+
+  /**
+   * Sends the frames that were gathered, by one system call; returns how many frames the ports have
+   * refused.
    */
   default int flush() {
     return 0;

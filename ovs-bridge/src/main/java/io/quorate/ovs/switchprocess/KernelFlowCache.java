@@ -208,6 +208,11 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   }
 
   @Override
+  public boolean forward(byte[] frame, int length) {
+    return source != null && cache.forward(paxosPort, frame, length);
+  }
+
+  @Override
   public int flush() {
     return cache.flush();
   }

@@ -76,6 +76,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
   private boolean isEnding;
   private long endNs;
   private long framesWithoutProgram;
+  private long framesForwarded;
   private volatile boolean serving;
 
   /** Opens the members' files and takes ownership of the port. Nothing runs before {@link #run}. */
@@ -90,7 +91,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     this.of = live.switchNamed(switchName);
     this.port = access.port();
     // Those who read captures take a frame for a message.
-    this.frames = new PaxosPort(fabric, !live.isCaptured(), access.key(), port::send);
+    this.frames = new PaxosPort(fabric, !live.isCaptured(), access.key(), this::send);
     this.turn = new SwitchTurn(fabric, frames, this);
     this.files = new SwitchFiles(live, switchName);
     PortNumbers numbers = live.portNumbers(switchName);
@@ -215,6 +216,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
 
   @Override
   public void flushed() {
+    var _ = cache.flush(); // What a port refuses is lost as on a link, and sent again by Paxos.
     port.flush();
     instances.recordReplies();
   }
@@ -323,6 +325,14 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
         });
   }
 
+  private void send(byte[] frame, int length) {
+    if (cache.forward(frame, length)) {
+      framesForwarded++;
+    } else {
+      port.send(frame, length);
+    }
+  }
+
   @Override
   public void changed(PortState state) {
     logger.accept("the Paxos port is " + state);
@@ -408,7 +418,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
         flows.repairs(),
         flows.arePointed(),
         counted.received(),
-        counted.sent(),
+        counted.sent() + framesForwarded,
         frames.framesSaved(),
         counted.kernelDrops(),
         framesWithoutProgram,

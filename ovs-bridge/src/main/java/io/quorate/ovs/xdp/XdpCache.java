@@ -18,6 +18,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Forwards frames between the ports of one switch in the kernel, as its tables would. It does so
  * only while it is open, and only as long as this process lives. Loading needs CAP_SYS_ADMIN and
- * CAP_NET_ADMIN; what follows needs no privilege. Thread-safe.
+ * CAP_NET_ADMIN; what follows needs no privilege. Thread-safe, except that only one thread may
+ * send, which never waits for the others.
  */
 public final class XdpCache implements AutoCloseable {
 
@@ -36,16 +39,22 @@ public final class XdpCache implements AutoCloseable {
   /** Linux 5.19 is the first in which a process may use its maps after it has dropped root. */
   private static final int RELEASE_MIN = 5_019;
 
-  /** An entry in the map, with what has been counted and not yet taken. */
+  /**
+   * An entry in the map, with what this process has sent by it, and what was taken of all counts.
+   */
   private static final class Entry {
     final byte[] key;
     final CachedAction action;
-    long packets;
-    long bytes;
+    final int egress;
+    final AtomicLong sentPackets = new AtomicLong();
+    final AtomicLong sentBytes = new AtomicLong();
+    long takenPackets;
+    long takenBytes;
 
-    Entry(byte[] key, CachedAction action) {
+    Entry(byte[] key, CachedAction action, int egress) {
       this.key = key;
       this.action = action;
+      this.egress = egress;
     }
   }
 
@@ -58,9 +67,11 @@ public final class XdpCache implements AutoCloseable {
   private final Map<String, Integer> attached = new HashMap<>();
 
   /** The same by OpenFlow port. */
-  private final Map<Integer, Integer> indexes = new HashMap<>();
+  private final Map<Integer, Integer> indexes = new ConcurrentHashMap<>();
 
-  private final Map<CacheKey, Entry> entries = new HashMap<>();
+  /** Replaced, never changed. */
+  private volatile Map<CacheKey, Entry> entries = Map.of();
+
   private final List<CountedFlow> counted = new ArrayList<>();
 
   private XdpCache(Bpf bpf, List<String> names) {
@@ -154,60 +165,80 @@ public final class XdpCache implements AutoCloseable {
       Map<CacheKey, CachedAction> next, Map<Integer, Integer> cached, Map<Integer, Integer> mtus) {
     collect();
     entries.values().forEach(entry -> bpf.remove(map, entry.key));
-    entries.clear();
+    entries = Map.of();
 
     indexes.putAll(cached);
+    Map<CacheKey, Entry> installed = new HashMap<>();
     next.forEach(
         (key, action) -> {
-          Entry entry = new Entry(CacheProgram.key(key, index(key.port())), action);
           int egress = index(action.port());
+          Entry entry = new Entry(CacheProgram.key(key, index(key.port())), action, egress);
           bpf.put(
               map,
               entry.key,
               CacheProgram.value(key, action, egress, mtus.getOrDefault(egress, 0)));
-          entries.put(key, entry);
+          installed.put(key, entry);
         });
+    entries = installed;
   }
 
   private int index(int port) {
     return indexes.getOrDefault(port, 0);
   }
 
-  public synchronized int size() {
+  public int size() {
     return entries.size();
   }
 
   /** True if the tables send this untagged frame from one port to the other, unchanged. */
-  public synchronized boolean forwards(int from, int to, byte[] frame) {
-    return entry(from, to, frame) != null;
+  public boolean forwards(int from, int to, byte[] frame) {
+    Entry entry = unchanging(from, frame);
+    return entry != null && entry.action.port() == to;
   }
 
-  private @Nullable Entry entry(int from, int to, byte[] frame) {
-    Entry entry =
-        entries.get(
-            new CacheKey(from, 0, 0, CacheKey.Shape.DESTINATION, Ethernet.destination(frame)));
-    boolean plain =
+  private @Nullable Entry unchanging(int from, byte[] frame) {
+    long destination = Ethernet.destination(frame);
+    int type = Ethernet.type(frame);
+    Map<CacheKey, Entry> all = entries;
+    Entry entry = all.get(new CacheKey(from, 0, 0, CacheKey.Shape.DESTINATION, destination));
+    if (entry == null) {
+      entry = all.get(new CacheKey(from, 0, type, CacheKey.Shape.DESTINATION, destination));
+    }
+    boolean isPlain =
         entry != null
-            && entry.action.port() == to
+            && type != Ethernet.TYPE_VLAN
+            && type != Ethernet.TYPE_SERVICE_VLAN
             && entry.action.vlan() == 0
             && entry.action.destination() == CachedAction.UNCHANGED;
-    return plain ? entry : null;
+    return isPlain ? entry : null;
   }
 
   /**
    * Sends a frame out of a port, as a packet-out does, and counts it as if it had been forwarded.
    */
-  public synchronized void send(int from, int to, byte[] frame) {
-    interfaces.send(index(to), frame);
-    Entry entry = entry(from, to, frame);
-    if (entry != null) {
-      entry.packets++;
-      entry.bytes += frame.length;
+  public void send(int from, int to, byte[] frame) {
+    if (!(forwards(from, to, frame) && forward(from, frame, frame.length))) {
+      interfaces.send(index(to), frame, frame.length);
     }
   }
 
-  /** Sends what {@link #send} has gathered; returns how many frames the ports have refused. */
-  public synchronized int flush() {
+  /**
+   * Does with a frame what the cache would if it came in by this port, provided that is to send it
+   * on unchanged; false otherwise.
+   */
+  public boolean forward(int from, byte[] frame, int length) {
+    Entry entry = unchanging(from, frame);
+    if (entry == null) {
+      return false;
+    }
+    interfaces.send(entry.egress, frame, length);
+    entry.sentPackets.incrementAndGet();
+    entry.sentBytes.addAndGet(length);
+    return true;
+  }
+
+  /** Sends the frames that were gathered; returns how many the ports have refused. */
+  public int flush() {
     return interfaces.flush();
   }
 
@@ -219,16 +250,16 @@ public final class XdpCache implements AutoCloseable {
     return taken;
   }
 
-  /** The kernel's counters only grow, so an entry notes what was taken of them as a debt. */
   private void collect() {
     for (Entry entry : entries.values()) {
       ByteBuffer value =
           ByteBuffer.wrap(bpf.get(map, entry.key, CacheProgram.VALUE_BYTES))
               .order(ByteOrder.LITTLE_ENDIAN);
-      long packets = entry.packets + value.getLong(CacheProgram.PACKETS);
-      long bytes = entry.bytes + value.getLong(CacheProgram.BYTES);
-      entry.packets -= packets;
-      entry.bytes -= bytes;
+      long packets =
+          entry.sentPackets.get() + value.getLong(CacheProgram.PACKETS) - entry.takenPackets;
+      long bytes = entry.sentBytes.get() + value.getLong(CacheProgram.BYTES) - entry.takenBytes;
+      entry.takenPackets += packets;
+      entry.takenBytes += bytes;
       for (Flow.Key key : packets == 0 && bytes == 0 ? List.<Flow.Key>of() : entry.action.flows()) {
         Flow flow = new Flow(key.table(), key.priority(), 0, 0, 0, key.match(), List.of());
         counted.add(new CountedFlow(flow, packets, bytes));
@@ -239,7 +270,7 @@ public final class XdpCache implements AutoCloseable {
   /** Takes the program off the interfaces. */
   @Override
   public synchronized void close() {
-    entries.clear();
+    entries = Map.of();
     bpf.close();
     interfaces.close();
   }

@@ -21,6 +21,8 @@
  *       shows only the switch's share; the cache's is in {@code switches/S1/cache.counts} (which
  *       leaves out the actions, so each line says {@code drop}), and a killed process loses the
  *       last half second of it.
+ *   <li><b>The switch's process uses them too.</b> It writes a frame that an entry would pass on
+ *       unchanged to that entry's port, and not to its own.
  *   <li>Frames with one entry stay in order. They can overtake frames that wait for the switch,
  *       which includes their own predecessors at the moment when the cache opens.
  * </ul>

@@ -55,6 +55,11 @@ final class TappedSwitch implements AutoCloseable {
   private Map<Integer, List<String>> out = new TreeMap<>();
   private boolean marked;
 
+  /** Gets the first chance at the frames of the Paxos port, as from a switch's process. */
+  private @Nullable XdpCache direct;
+
+  private long sentDirectly;
+
   TappedSwitch(LiveFabric live, String name) {
     this.live = live;
     this.name = name;
@@ -110,7 +115,16 @@ final class TappedSwitch implements AutoCloseable {
     Ethernet.putHeader(mark, MARK, MARK, 0x88b5);
     for (Burst burst : bursts) {
       RawPort port = Objects.requireNonNull(taps.get(burst.port()));
-      burst.frames().forEach(frame -> port.send(frame, frame.length));
+      for (byte[] frame : burst.frames()) {
+        if (direct != null
+            && burst.port() == FlowPlan.PAXOS_PORT
+            && direct.forward(burst.port(), frame, frame.length)) {
+          sentDirectly++;
+          var _ = direct.flush();
+        } else {
+          port.send(frame, frame.length);
+        }
+      }
       port.flush();
       // The switch may reorder what it reads at once, so the second mark comes after all else.
       for (int marks = 0; marks < 2; marks++) {
@@ -122,6 +136,20 @@ final class TappedSwitch implements AutoCloseable {
     }
     while (poller.poll(0) > 0) {}
     return out;
+  }
+
+  /** As {@link #play}, but the cache sends what it can of the Paxos port's frames itself. */
+  Outcome playDirectly(List<Burst> bursts, XdpCache cache) {
+    direct = cache;
+    try {
+      return play(bursts, cache);
+    } finally {
+      direct = null;
+    }
+  }
+
+  long sentDirectly() {
+    return sentDirectly;
   }
 
   private boolean awaitMark() {

@@ -78,8 +78,12 @@ final class XdpCacheTest {
         assertThat(with.frames()).as("frames of seed %d", seed).isEqualTo(without.frames());
         assertThat(with.counts()).as("counters of seed %d", seed).isEqualTo(without.counts());
         assertThat(with.hits()).as("hits of seed %d", seed).isGreaterThan(BURSTS / 4);
+        assertThat(tapped.playDirectly(bursts, cache))
+            .as("seed %d, directly", seed)
+            .isEqualTo(with);
       }
     }
+    assertThat(tapped.sentDirectly()).isPositive();
   }
 
   @Test
