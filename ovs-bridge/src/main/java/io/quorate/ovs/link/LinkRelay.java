@@ -9,7 +9,7 @@ import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.port.PortOptions;
 import io.quorate.ovs.port.RawPort;
 import io.quorate.ovs.port.RawPorts;
-import java.lang.foreign.MemorySegment;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -21,9 +21,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes frames from one end of each link to the other, on one thread: it sleeps until a frame comes
- * in or one is due, with the kernel's high-resolution timers, and never spins. Only {@link #ask}
- * and {@link #stop} may be called by other threads.
+ * Takes frames from one end of each link to the other, on one thread. It sleeps until a frame comes
+ * in or one is nearly due. A frame's latency counts from its arrival in the kernel, so waking this
+ * thread adds nothing to it. Only {@link #ask} and {@link #stop} may be called by other threads.
  */
 public final class LinkRelay implements Runnable, AutoCloseable {
 
@@ -31,12 +31,19 @@ public final class LinkRelay implements Runnable, AutoCloseable {
 
   private static final int BEYOND_MTU_BYTES = 18;
 
+  /** The relay stays awake for so long before a frame is due, since a timer may be that late. */
+  private static final long AWAKE_NS = 100_000;
+
+  /** The longest wait that counts towards a latency, since the kernel's clock may be set. */
+  private static final long WAITED_NS_MAX = 5_000_000;
+
   private final List<RelayLane> lanes = new ArrayList<>();
   private final List<RawPort> ports = new ArrayList<>();
   private final FramesInFlight due = new FramesInFlight();
   private final Poller poller = new Poller();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final LongSupplier clockNs;
+  private final long waitedNsMax;
   private final PortOptions options;
   private final SeededRandom random;
   private volatile boolean stopped;
@@ -55,7 +62,7 @@ public final class LinkRelay implements Runnable, AutoCloseable {
    * @param tap of all frames; null for none
    */
   public LinkRelay(List<Link> links, int mtuBytes, SeededRandom random, @Nullable LinkTap tap) {
-    this(links, mtuBytes, random, tap, System::nanoTime);
+    this(links, mtuBytes, random, tap, System::nanoTime, WAITED_NS_MAX);
   }
 
   LinkRelay(
@@ -63,7 +70,9 @@ public final class LinkRelay implements Runnable, AutoCloseable {
       int mtuBytes,
       SeededRandom random,
       @Nullable LinkTap tap,
-      LongSupplier clockNs) {
+      LongSupplier clockNs,
+      long waitedNsMax) {
+    this.waitedNsMax = waitedNsMax;
     this.clockNs = clockNs;
     this.random = random;
     this.options =
@@ -118,8 +127,14 @@ public final class LinkRelay implements Runnable, AutoCloseable {
   }
 
   private FrameHandler taking(RelayLane lane) {
-    return (MemorySegment memory, long offset, int length, long _) ->
-        lane.take(clockNs.getAsLong(), FrameHandler.copy(memory, offset, length));
+    return (memory, offset, length, arrivedNs) -> {
+      Instant now = Instant.now();
+      long waitedNs = now.getEpochSecond() * 1_000_000_000L + now.getNano() - arrivedNs;
+      lane.take(
+          clockNs.getAsLong(),
+          Math.clamp(waitedNs, 0, waitedNsMax),
+          FrameHandler.copy(memory, offset, length));
+    };
   }
 
   /** Names of all directions, {@code from->to}: in link order, forward and then reverse. */
@@ -136,7 +151,12 @@ public final class LinkRelay implements Runnable, AutoCloseable {
       for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
         task.run();
       }
-      receive(dueInNs());
+      long waitNs = dueInNs();
+      if (waitNs > AWAKE_NS) {
+        receive(waitNs - AWAKE_NS);
+      } else if (receive(0) == 0 && waitNs > 0) {
+        Thread.yield();
+      }
     }
   }
 

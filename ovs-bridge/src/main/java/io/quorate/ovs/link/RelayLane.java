@@ -34,6 +34,7 @@ final class RelayLane implements Medium.Arrivals {
   /** Counts carrier losses; a frame that was sent under another count is lost. */
   private int epoch;
 
+  private long admittedNs = Long.MIN_VALUE;
   private long received;
   private long duplicates;
   private long forwarded;
@@ -78,19 +79,21 @@ final class RelayLane implements Medium.Arrivals {
     return medium;
   }
 
-  void take(long nowNs, byte[] frame) {
+  /** Takes a frame that has waited for the relay for so long. */
+  void take(long nowNs, long waitedNs, byte[] frame) {
     received++;
     if (!carrier) {
       drop(frame, DropReason.NO_CARRIER);
       return;
     }
-    DropReason lost = medium.admit(nowNs, frame.length);
+    admittedNs = Math.max(admittedNs, nowNs - waitedNs);
+    DropReason lost = medium.admit(admittedNs, frame.length);
     if (lost != null) {
       drop(frame, lost);
       return;
     }
     if (tap != null) {
-      tap.sent(number, wallTimeNs(), frame);
+      tap.sent(number, wallTimeNs() - (nowNs - admittedNs), frame);
     }
     medium.carry(frame, this);
   }

@@ -17,8 +17,7 @@ public interface FrameHandler {
    * @param memory that contains the frame, among other things
    * @param offset of the frame's first byte, the destination address
    * @param length bytes of the frame
-   * @param timestampNs when it was received, in nanoseconds since 1970; with {@link
-   *     Reception#MESSAGES}, when its batch was read
+   * @param timestampNs when the kernel received it, in nanoseconds since 1970
    */
   void frame(MemorySegment memory, long offset, int length, long timestampNs);
 

@@ -10,7 +10,8 @@ import java.lang.invoke.MethodHandle;
 
 /**
  * The calls that sockets need. Each takes the memory for errno first, and returns what the C
- * function returns: -1 when it failed.
+ * function returns: -1 when it failed. Those made for every frame do without {@link Native#call},
+ * because only the optimizing compiler creates its lambda cheaply.
  */
 final class Libc {
 
@@ -122,8 +123,11 @@ final class Libc {
 
   /** Waits; a null timeout is for ever. */
   static int ppoll(MemorySegment state, MemorySegment set, long count, MemorySegment timeout) {
-    return Native.call(
-        () -> (int) PPOLL.invokeExact(state, set, count, timeout, MemorySegment.NULL));
+    try {
+      return (int) PPOLL.invokeExact(state, set, count, timeout, MemorySegment.NULL);
+    } catch (Throwable e) {
+      throw Native.unexpected(e);
+    }
   }
 
   static int epollCreate(MemorySegment state, int flags) {
@@ -138,21 +142,30 @@ final class Libc {
 
   static int epollWait(
       MemorySegment state, int epoll, MemorySegment events, int count, int timeoutMs) {
-    return Native.call(() -> (int) EPOLL_WAIT.invokeExact(state, epoll, events, count, timeoutMs));
+    try {
+      return (int) EPOLL_WAIT.invokeExact(state, epoll, events, count, timeoutMs);
+    } catch (Throwable e) {
+      throw Native.unexpected(e);
+    }
   }
 
   static int recvmmsg(
       MemorySegment state, int descriptor, MemorySegment messages, int count, int flags) {
-    return Native.call(
-        () ->
-            (int)
-                RECVMMSG.invokeExact(
-                    state, descriptor, messages, count, flags, MemorySegment.NULL));
+    try {
+      return (int)
+          RECVMMSG.invokeExact(state, descriptor, messages, count, flags, MemorySegment.NULL);
+    } catch (Throwable e) {
+      throw Native.unexpected(e);
+    }
   }
 
   static int sendmmsg(
       MemorySegment state, int descriptor, MemorySegment messages, int count, int flags) {
-    return Native.call(() -> (int) SENDMMSG.invokeExact(state, descriptor, messages, count, flags));
+    try {
+      return (int) SENDMMSG.invokeExact(state, descriptor, messages, count, flags);
+    } catch (Throwable e) {
+      throw Native.unexpected(e);
+    }
   }
 
   static int eventfd(MemorySegment state, int flags) {
@@ -160,10 +173,18 @@ final class Libc {
   }
 
   static int eventfdRead(MemorySegment state, int descriptor, MemorySegment value) {
-    return Native.call(() -> (int) EVENTFD_READ.invokeExact(state, descriptor, value));
+    try {
+      return (int) EVENTFD_READ.invokeExact(state, descriptor, value);
+    } catch (Throwable e) {
+      throw Native.unexpected(e);
+    }
   }
 
   static int eventfdWrite(MemorySegment state, int descriptor) {
-    return Native.call(() -> (int) EVENTFD_WRITE.invokeExact(state, descriptor, 1L));
+    try {
+      return (int) EVENTFD_WRITE.invokeExact(state, descriptor, 1L);
+    } catch (Throwable e) {
+      throw Native.unexpected(e);
+    }
   }
 }

@@ -6,16 +6,17 @@ import static io.quorate.ovs.port.Native.SHORT;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.time.Instant;
 
 /**
  * Batches by recvmmsg(2). Each message has a buffer for its frame with room for a VLAN tag before
- * it, and one for the control message that tells the tag (PACKET_AUXDATA).
+ * it, and one for two control messages: the time of its arrival (SO_TIMESTAMPNS), which the kernel
+ * puts first, and the tag (PACKET_AUXDATA).
  */
 final class MessageReceiver implements FrameReceiver {
 
   private static final int SO_RCVBUF = 8;
   private static final int SO_RCVBUFFORCE = 33;
+  private static final int SO_TIMESTAMPNS = 35;
   private static final int PACKET_AUXDATA = 8;
   private static final int DONT_WAIT = 0x40;
   private static final int TRUNCATED = 0x20;
@@ -30,13 +31,15 @@ final class MessageReceiver implements FrameReceiver {
   private static final int LENGTH_AT = 56;
   private static final int VECTOR_BYTES = 16;
 
-  // struct cmsghdr, then struct tpacket_auxdata
-  private static final int CONTROL_BYTES = 64;
-  private static final int CONTROL_TYPE_AT = 12;
-  private static final int AUXDATA_AT = 16;
+  // struct cmsghdr and struct timespec, then struct cmsghdr and struct tpacket_auxdata
+  private static final int CONTROL_BYTES = 128;
+  private static final int SECONDS_AT = 16;
+  private static final int NANOS_AT = 24;
+  private static final int CONTROL_TYPE_AT = 44;
+  private static final int AUXDATA_AT = 48;
   private static final int AUXDATA_TCI_AT = AUXDATA_AT + 16;
   private static final int AUXDATA_PROTOCOL_AT = AUXDATA_AT + 18;
-  private static final int AUXDATA_CONTROL_BYTES = 36;
+  private static final int AUXDATA_CONTROL_BYTES = AUXDATA_AT + 20;
 
   /** Frames begin here in their slots, so that what follows the Ethernet header is aligned. */
   private static final int HEADROOM = 18;
@@ -64,6 +67,7 @@ final class MessageReceiver implements FrameReceiver {
     if (!socket.set(PacketSocket.SOL_SOCKET, SO_RCVBUFFORCE, room)) {
       socket.demandSet(PacketSocket.SOL_SOCKET, SO_RCVBUF, room, "setting its buffer", "");
     }
+    socket.demandSet(PacketSocket.SOL_SOCKET, SO_TIMESTAMPNS, 1, "requesting timestamps", "");
     socket.demandSet(PacketSocket.SOL_PACKET, PACKET_AUXDATA, 1, "requesting VLAN tags", "");
     for (int i = 0; i < BATCH; i++) {
       prepare(i, options.frameBytesMax());
@@ -94,8 +98,6 @@ final class MessageReceiver implements FrameReceiver {
       int errno = Native.errno(state);
       return errno == Native.EAGAIN || errno == Native.EINTR ? 0 : -1;
     }
-    Instant now = Instant.now();
-    long timestampNs = now.getEpochSecond() * 1_000_000_000L + now.getNano();
     int given = 0;
     for (int i = 0; i < count; i++) {
       long message = (long) i * MESSAGE_BYTES;
@@ -104,7 +106,7 @@ final class MessageReceiver implements FrameReceiver {
       if ((messages.get(INT, message + FLAGS_AT) & TRUNCATED) != 0) {
         counters.truncated.add(1);
       } else {
-        give(i, messages.get(INT, message + LENGTH_AT), controlBytes, timestampNs, handler);
+        give(i, messages.get(INT, message + LENGTH_AT), controlBytes, handler);
         given++;
       }
     }
@@ -112,7 +114,7 @@ final class MessageReceiver implements FrameReceiver {
     return given;
   }
 
-  private void give(int i, int length, long controlBytes, long timestampNs, FrameHandler handler) {
+  private void give(int i, int length, long controlBytes, FrameHandler handler) {
     long offset = i * slotBytes + HEADROOM;
     long control = (long) i * CONTROL_BYTES;
     boolean told =
@@ -122,7 +124,8 @@ final class MessageReceiver implements FrameReceiver {
         handler,
         offset,
         length,
-        timestampNs,
+        controls.get(LONG, control + SECONDS_AT) * 1_000_000_000L
+            + controls.get(LONG, control + NANOS_AT),
         told ? controls.get(INT, control + AUXDATA_AT) : 0,
         controls.get(SHORT, control + AUXDATA_TCI_AT),
         controls.get(SHORT, control + AUXDATA_PROTOCOL_AT));

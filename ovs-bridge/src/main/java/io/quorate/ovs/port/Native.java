@@ -110,7 +110,7 @@ final class Native {
     }
   }
 
-  private static AssertionError unexpected(Throwable thrown) {
+  static AssertionError unexpected(Throwable thrown) {
     if (thrown instanceof Error error) {
       throw error;
     }

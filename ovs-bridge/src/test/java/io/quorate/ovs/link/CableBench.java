@@ -60,6 +60,17 @@ final class CableBench implements AutoCloseable {
       int queueFrames,
       double loss,
       @Nullable LinkCapture tap) {
+    this(latency, bitsPerSecond, queueFrames, loss, tap, 0);
+  }
+
+  /** Up to {@code waitedNsMax} of a frame's real wait for the relay counts towards its latency. */
+  CableBench(
+      Latency latency,
+      long bitsPerSecond,
+      int queueFrames,
+      double loss,
+      @Nullable LinkCapture tap,
+      long waitedNsMax) {
     Link link = new Link("A-B", "A", "B", latency, bitsPerSecond, queueFrames, loss, false);
     ip("netns", "add", namespace);
     try {
@@ -71,7 +82,8 @@ final class CableBench implements AutoCloseable {
       }
       awaitUp();
       SeededRandom random = new SeededRandom(7);
-      relay = inside(() -> new LinkRelay(List.of(link), 1500, random, tap, this::nowNs));
+      relay =
+          inside(() -> new LinkRelay(List.of(link), 1500, random, tap, this::nowNs, waitedNsMax));
       faults = new LinkFaults(List.of(link), relay, this::carrier);
       a = inside(() -> RawPorts.open(PortKind.FFM, "a", options()));
       b = inside(() -> RawPorts.open(PortKind.FFM, "b", options()));
@@ -177,6 +189,20 @@ final class CableBench implements AutoCloseable {
     }
     deliverUntil(nowNs + TimeUnit.MINUTES.toNanos(1), collect);
     return got;
+  }
+
+  /** Lets a frame from A wait in the kernel for at least so long; returns when it is then due. */
+  long dueInNsAfterWaiting(long waitNs) {
+    return relay
+        .ask(
+            () -> {
+              send(a);
+              long sentNs = System.nanoTime();
+              Patience.until("time stands still", () -> System.nanoTime() - sentNs >= waitNs);
+              Patience.until("the relay does not get a frame", () -> relay.receive(POLL_NS) > 0);
+              return relay.dueInNs();
+            })
+        .join();
   }
 
   /** Moves the clock on by as much as the relay would sleep, again and again. */

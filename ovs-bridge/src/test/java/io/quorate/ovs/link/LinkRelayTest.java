@@ -37,6 +37,15 @@ final class LinkRelayTest {
   }
 
   @Test
+  void theWaitForTheRelayCountsTowardsTheLatencyUpToALimit() {
+    try (CableBench cable =
+        new CableBench(new Latency.Constant(30 * MS), 0, 256, 0, null, 5 * MS)) {
+      // Linux begins to stamp frames a moment after a socket has asked for it.
+      Patience.until("the wait does not count", () -> cable.dueInNsAfterWaiting(8 * MS) == 25 * MS);
+    }
+  }
+
+  @Test
   void delaysAreDistributedAsTheDescriptionSays() {
     try (CableBench cable = new CableBench(new Latency.Uniform(5 * MS, 15 * MS))) {
       // So far apart that the order in which they were sent holds nobody back.
