@@ -235,9 +235,7 @@ public final class FabricProcesses implements SwitchProcesses {
   private void startSwitches(List<String> names) {
     Process process =
         live.startBesideSwitches(
-            processName(names.getFirst()),
-            ProcessCommands.switches(
-                live.runDirectory(), live.isShared(), crowded, names, options));
+            processName(names.getFirst()), ProcessCommands.switches(live, crowded, names, options));
     names.stream().skip(1).forEach(each -> live.adopt(processName(each), process.toHandle()));
   }
 

@@ -4,6 +4,9 @@ import io.quorate.base.json.JsonText;
 import io.quorate.ovs.process.JavaCommand;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.Privileges;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.LinkMode;
+import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.Shell;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,40 +20,46 @@ public final class ProcessCommands {
 
   /** {@code crowded} means that there are fewer processors than switches. */
   static List<String> switches(
-      Path runDirectory,
-      boolean shared,
-      boolean crowded,
-      List<String> switches,
-      LaunchOptions options) {
+      Deployment live, boolean crowded, List<String> switches, LaunchOptions options) {
     List<String> command = new ArrayList<>(Shell.URGENT);
-    command.addAll(Privileges.before(shared));
-    command.addAll(switchJvm(LiveMain.class, switches.size(), crowded));
-    command.addAll(List.of(LiveMain.SWITCHES, runDirectory.toString(), JsonText.write(options)));
+    command.addAll(Privileges.before(live.isShared()));
+    command.addAll(switchJvm(LiveMain.class, live, switches.size(), crowded));
+    command.addAll(
+        List.of(LiveMain.SWITCHES, live.runDirectory().toString(), JsonText.write(options)));
     command.addAll(switches);
     return command;
   }
 
   /** Starts a JVM like one that serves this many switches. */
-  public static List<String> switchJvm(Class<?> main, int switches, boolean crowded) {
+  public static List<String> switchJvm(
+      Class<?> main, Deployment live, int switches, boolean crowded) {
     // A checkpoint of a full window of packets is some 100 MB, and there thrice.
     String heap = "-Xmx" + switches + "g";
     if (!crowded) {
       return JavaCommand.thorough(main, heap);
     }
-    return switches > 1 ? JavaCommand.patient(main, heap) : JavaCommand.quick(main, heap);
+    return switches > 1 ? sharedJvm(main, live, heap) : JavaCommand.prompt(main, heap);
+  }
+
+  /** Behind emulated links too few requests come through for C2 to pay. */
+  private static List<String> sharedJvm(Class<?> main, Deployment live, String heap) {
+    return live instanceof LiveFabric built && built.links() == LinkMode.EMULATED
+        ? JavaCommand.prompt(main, heap)
+        : JavaCommand.patient(main, heap);
   }
 
   /**
    * The process of the service hosts' servers. Every reply waits for a majority of the built-in
    * ones, so they run like switches; a user's own server keeps the usual priority.
    */
-  static List<String> servers(Path runDirectory, int hosts, LaunchOptions options) {
+  static List<String> servers(Deployment live, int hosts, LaunchOptions options) {
+    Path runDirectory = live.runDirectory();
     int heapMiB = 128 * hosts;
     if (!options.hasBuiltInServers()) {
       return daemon(heapMiB, LiveMain.SERVERS, runDirectory, JsonText.write(options));
     }
     List<String> command = new ArrayList<>(Shell.URGENT);
-    command.addAll(JavaCommand.patient(LiveMain.class, "-Xmx" + heapMiB + "m"));
+    command.addAll(sharedJvm(LiveMain.class, live, "-Xmx" + heapMiB + "m"));
     command.addAll(List.of(LiveMain.SERVERS, runDirectory.toString(), JsonText.write(options)));
     return command;
   }
@@ -63,7 +72,11 @@ public final class ProcessCommands {
   }
 
   static List<String> role(int heapMiB, String role, Object... arguments) {
-    List<String> command = JavaCommand.quick(LiveMain.class, "-Xmx" + heapMiB + "m");
+    String heap = "-Xmx" + heapMiB + "m";
+    List<String> command =
+        role.equals(LiveMain.CLIENTS)
+            ? JavaCommand.prompt(LiveMain.class, heap)
+            : JavaCommand.quick(LiveMain.class, heap);
     command.add(role);
     Stream.of(arguments).map(String::valueOf).forEach(command::add);
     return command;

@@ -49,7 +49,7 @@ final class Servers {
       throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
     }
     Process process =
-        live.startBesideSwitches(PROCESS, ProcessCommands.servers(directory, hosts, options));
+        live.startBesideSwitches(PROCESS, ProcessCommands.servers(live, hosts, options));
     Wait.until(
         TIMEOUT, "a server is not listening", () -> Files.exists(socket) || !process.isAlive());
     if (!Files.exists(socket)) {

@@ -32,7 +32,7 @@ public final class LinkProcess {
    * @param capture file for all frames, or null
    */
   public static List<String> command(Path fabric, Path socket, long seed, @Nullable Path capture) {
-    List<String> command = JavaCommand.quick(LinkProcess.class, "-Xmx512m");
+    List<String> command = JavaCommand.prompt(LinkProcess.class, "-Xmx512m");
     command.addAll(List.of(fabric.toString(), socket.toString(), Long.toString(seed)));
     if (capture != null) {
       command.add(capture.toString());

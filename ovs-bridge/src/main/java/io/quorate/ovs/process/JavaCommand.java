@@ -19,6 +19,9 @@ public final class JavaCommand {
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-AOTReplayTraining");
 
+  /** A page fault takes as long as a request, and a new heap has one for every few. */
+  private static final String HUGE_PAGES = "-XX:+UseTransparentHugePages";
+
   /**
    * Thresholds of several times the defaults, so that C2 compiles only what runs for every frame of
    * a long load; and less inlining, so that it is soon done.
@@ -30,7 +33,21 @@ public final class JavaCommand {
           "-XX:Tier4CompileThreshold=60000",
           "-XX:Tier4BackEdgeThreshold=200000",
           "-XX:InlineSmallCode=500",
-          "-XX:FreqInlineSize=100");
+          "-XX:FreqInlineSize=100",
+          "-Xmn32m", // A larger one takes so long to collect that the XDP cache's lease ends.
+          "-XX:MaxTenuringThreshold=1", // What survives one collection is in a log, and stays.
+          HUGE_PAGES);
+
+  /** With the defaults, the first few hundred requests would run in the interpreter. */
+  private static final List<String> EARLY_C1 =
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:Tier0InvokeNotifyFreqLog=4",
+          "-XX:Tier3InvocationThreshold=30",
+          "-XX:Tier3MinInvocationThreshold=15",
+          "-XX:Tier3CompileThreshold=300",
+          "-Xmn8m", // It stays in the processor's cache, and is collected in a few milliseconds.
+          HUGE_PAGES);
 
   /** Some children answer on standard output, where the JVM would write its warnings too. */
   private static final List<String> WARNINGS_TO_STDERR =
@@ -44,6 +61,14 @@ public final class JavaCommand {
    */
   public static List<String> quick(Class<?> main, String heap) {
     return of(main, heap, untrained(List.of("-XX:TieredStopAtLevel=1")));
+  }
+
+  /**
+   * For a process through which requests pass too seldom for C2. Code that gathers profiles for C2
+   * takes twice as long as C1's own.
+   */
+  public static List<String> prompt(Class<?> main, String heap) {
+    return of(main, heap, untrained(EARLY_C1));
   }
 
   /**
