@@ -61,23 +61,18 @@ interface ClientCodec {
     }
   }
 
-  /** The same frames in datagrams for an end host. */
-  record InDatagrams(PaxosFrames inner, Host to, int port) implements ClientCodec {
-    @Override
-    public List<Integer> types() {
-      return List.of(Ethernet.TYPE_IPV4);
+  /** Where UDP clients send their requests. */
+  record Server(long mac, int ipv4, int port) {
+    static Server of(Service service) {
+      return new Server(service.mac(), service.ipv4(), service.udpPort());
     }
 
-    @Override
-    public byte[] request(Host from, Value command) {
-      byte[] payload = inner.request(from, command);
-      return Udp.frame(to.mac(), from.mac(), from.ipv4(), to.ipv4(), CLIENT_PORT, port, payload);
+    static Server on(Host host, int port) {
+      return new Server(host.mac(), host.ipv4(), port);
     }
 
-    @Override
-    public @Nullable Message answer(byte[] frame) {
-      int at = Udp.at(frame);
-      return at < 0 ? null : inner.answer(Udp.payload(frame, at));
+    byte[] frame(Host from, long session, byte[] payload) {
+      return Udp.frame(mac, from.mac(), from.ipv4(), ipv4, portOf(session), port, payload);
     }
   }
 
@@ -87,10 +82,10 @@ interface ClientCodec {
     /** For local experiments (IEEE 802). */
     static final int TYPE = 0x88b5;
 
-    static byte[] wrap(long destination, long source, byte[] inner) {
-      byte[] frame = new byte[Ethernet.HEADER_BYTES + inner.length];
+    static byte[] wrap(long destination, long source, byte[] inner, int length) {
+      byte[] frame = new byte[Ethernet.HEADER_BYTES + length];
       Ethernet.putHeader(frame, destination, source, TYPE);
-      System.arraycopy(inner, 0, frame, Ethernet.HEADER_BYTES, inner.length);
+      System.arraycopy(inner, 0, frame, Ethernet.HEADER_BYTES, length);
       return frame;
     }
 
@@ -101,7 +96,8 @@ interface ClientCodec {
 
     @Override
     public byte[] request(Host from, Value command) {
-      return wrap(to.mac(), from.mac(), inner.request(from, command));
+      byte[] request = inner.request(from, command);
+      return wrap(to.mac(), from.mac(), request, request.length);
     }
 
     @Override
@@ -111,7 +107,7 @@ interface ClientCodec {
   }
 
   /** The text protocol of the key-value servers on service hosts. */
-  record ServicePackets(Service service) implements ClientCodec {
+  record ServicePackets(Server server) implements ClientCodec {
     @Override
     public List<Integer> types() {
       return List.of(Ethernet.TYPE_IPV4);
@@ -123,14 +119,7 @@ interface ClientCodec {
       byte[] payload =
           (head + new String(command.bytes(), StandardCharsets.ISO_8859_1))
               .getBytes(StandardCharsets.ISO_8859_1);
-      return Udp.frame(
-          service.mac(),
-          from.mac(),
-          from.ipv4(),
-          service.ipv4(),
-          portOf(command.session()),
-          service.udpPort(),
-          payload);
+      return server.frame(from, command.session(), payload);
     }
 
     @Override
@@ -151,13 +140,13 @@ interface ClientCodec {
   /** memcached's {@code set}, whose reply names its request only by 16 bits. Not thread-safe. */
   final class Memcached implements ClientCodec {
 
-    private final Service service;
+    private final Server server;
 
     /** Each client's latest request, by its address and port. */
     private final Map<Long, Value> latest = new HashMap<>();
 
-    Memcached(Service service) {
-      this.service = service;
+    Memcached(Server server) {
+      this.server = server;
     }
 
     private static long socket(int address, int port) {
@@ -171,13 +160,11 @@ interface ClientCodec {
 
     @Override
     public byte[] request(Host from, Value command) {
-      int port = portOf(command.session());
-      latest.put(socket(from.ipv4(), port), command);
+      latest.put(socket(from.ipv4(), portOf(command.session())), command);
       String[] put = new String(command.bytes(), StandardCharsets.ISO_8859_1).split(" ", 3);
       String set = "set " + put[1] + " 0 3600 " + put[2].length() + "\r\n" + put[2] + "\r\n";
       byte[] payload = new MemcachedFrame((char) command.sequence(), set).bytes();
-      return Udp.frame(
-          service.mac(), from.mac(), from.ipv4(), service.ipv4(), port, service.udpPort(), payload);
+      return server.frame(from, command.session(), payload);
     }
 
     @Override
@@ -199,7 +186,7 @@ interface ClientCodec {
   /** For the service that a fabric replicates. */
   static ClientCodec of(Fabric fabric) {
     return switch (fabric.service().delivery()) {
-      case PACKETS -> new ServicePackets(fabric.service());
+      case PACKETS -> new ServicePackets(Server.of(fabric.service()));
       case STATE_MACHINE -> new PaxosFrames(fabric.group().id());
     };
   }

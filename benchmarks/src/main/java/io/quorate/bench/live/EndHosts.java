@@ -17,26 +17,24 @@ import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * The key-value service on end hosts of a live fabric, one host on each member's switch. A replica
- * is the class that runs behind a switch, in a JVM with the same flags and priority. The fabric
- * forwards its frames like any host's.
+ * The key-value service on end hosts of a live fabric, one host on each member's switch. It has all
+ * that a switch's process has except the fast path: the classes, the {@link HostPort}, the JVM's
+ * flags and the priority. The fabric forwards its frames like any host's.
  */
 public enum EndHosts {
-  UDP_SOCKETS("on end hosts, UDP sockets", 7_001),
-  RAW_PORTS("on end hosts, raw ports", 0),
-  UNREPLICATED("unreplicated, UDP socket", 7_002);
+  REPLICATED("state machine on end hosts"),
+
+  /** The state machine alone, on the leader's host. */
+  UNREPLICATED("state machine, unreplicated");
 
   final String title;
-  private final int port;
 
-  EndHosts(String title, int port) {
+  EndHosts(String title) {
     this.title = title;
-    this.port = port;
   }
 
   /**
@@ -72,16 +70,15 @@ public enum EndHosts {
    * @param group the fabric file with the settings of the group
    */
   ClientCodec start(LiveFabric live, Path group) {
-    List<String> command = new ArrayList<>(Shell.URGENT);
     int switches = live.fabric().switches().size();
-    command.addAll(ProcessCommands.switchJvm(EndHosts.class, switches, isCrowded(live)));
+    List<String> command =
+        ProcessCommands.switchJvm(EndHosts.class, live, switches, isCrowded(live));
+    command.add(1, "-ea:io.quorate..."); // A switch's process inherits it from the launcher.
+    command.addAll(0, Shell.URGENT);
     command.addAll(List.of(name(), live.runDirectory().toString(), group.toString()));
     var _ = live.startBesideSwitches(name(), command);
     ClientCodec.PaxosFrames inner = new ClientCodec.PaxosFrames(live.fabric().group().id());
-    Host first = members(live.fabric()).getFirst();
-    return this == RAW_PORTS
-        ? new ClientCodec.InRawFrames(inner, first)
-        : new ClientCodec.InDatagrams(inner, first, port);
+    return new ClientCodec.InRawFrames(inner, members(live.fabric()).getFirst());
   }
 
   /** True if the switches would share a process. */
@@ -91,48 +88,40 @@ public enum EndHosts {
 
   /** Arguments: the name of a constant, the run directory, and the group's fabric file. */
   public static void main(String[] args) {
-    EndHosts kind = valueOf(args[0]);
     LiveFabric live = LiveFabric.open(Path.of(args[1]));
-    Fabric group = FabricFile.read(Path.of(args[2]));
     List<Host> members = members(live.fabric());
-    List<HostSocket> sockets = members.stream().map(host -> kind.open(live, host)).toList();
-    if (kind == UNREPLICATED) {
-      serveAlone((HostSocket.Datagrams) sockets.getFirst());
-    }
+    CompletableFuture<?> failure =
+        switch (valueOf(args[0])) {
+          case REPLICATED -> replicate(live, members, FabricFile.read(Path.of(args[2])));
+          case UNREPLICATED -> serveAlone(open(live, members.getFirst()));
+        };
+    failure.join();
+  }
+
+  private static HostPort open(LiveFabric live, Host host) {
+    return NetworkNamespace.callIn(
+        live.hostNamespace(host.name()), () -> new HostPort(live.fabric()));
+  }
+
+  private static CompletableFuture<?> replicate(LiveFabric live, List<Host> members, Fabric group) {
+    List<HostPort> ports = members.stream().map(host -> open(live, host)).toList();
     List<PortLoop> loops =
         isCrowded(live)
             ? PortLoop.startFor(members.size(), "hosts", () -> {})
             : members.stream().map(host -> PortLoop.start(host.name(), () -> {})).toList();
+    CompletableFuture<?>[] failures = new CompletableFuture<?>[members.size()];
     for (int i = 0; i < members.size(); i++) {
       var position = new InstanceMachine.Position(group, 0, members.get(i).attachedTo());
-      HostMember member = new HostMember(position, sockets.get(i));
-      Runnable serve =
-          switch (sockets.get(i)) {
-            case HostSocket.Raw raw -> raw.serve(loops.get(i % loops.size()), member)::join;
-            case HostSocket.Datagrams socket -> () -> replicate(member, socket);
-          };
-      Thread.ofPlatform().name(members.get(i).name()).start(serve);
+      HostMember member = new HostMember(position, ports.get(i));
+      failures[i] = ports.get(i).serve(loops.get(i % loops.size()), member::step, member::turn);
     }
+    return CompletableFuture.anyOf(failures);
   }
 
-  private HostSocket open(LiveFabric live, Host host) {
-    return NetworkNamespace.callIn(
-        live.hostNamespace(host.name()),
-        () ->
-            this == RAW_PORTS
-                ? new HostSocket.Raw(live.fabric())
-                : new HostSocket.Datagrams(live.fabric(), port));
-  }
-
-  private static void replicate(HostMember member, HostSocket.Datagrams socket) {
-    while (true) {
-      socket.receive(member.turn() - System.nanoTime(), member::step);
-    }
-  }
-
-  private static void serveAlone(HostSocket.Datagrams socket) {
+  private static CompletableFuture<?> serveAlone(HostPort port) {
     KeyValueMachine machine = new KeyValueMachine();
-    Consumer<byte[]> server =
+    return port.serve(
+        PortLoop.start("hosts", () -> {}),
         frame -> {
           if (PaxosFrame.read(frame) instanceof Decoded.Frame read
               && read.envelope().message() instanceof Message.Client(Value command)) {
@@ -140,12 +129,9 @@ public enum EndHosts {
             Message reply =
                 new Message.Reply(Value.of(command.session(), command.sequence(), result));
             Envelope envelope = new Envelope(read.envelope().group(), 1, 1, reply);
-            socket.send(PaxosFrame.of(Ethernet.source(frame), 0, envelope));
+            port.send(PaxosFrame.of(Ethernet.source(frame), 0, envelope));
           }
-        };
-    while (true) {
-      socket.receive(HostMember.WAIT_MAX_NS, server);
-      socket.flush();
-    }
+        },
+        () -> System.nanoTime() + HostMember.WAIT_MAX_NS);
   }
 }

@@ -13,7 +13,8 @@ import java.util.Map;
 final class FailoverTrial {
 
   /** Six clients that pause for five milliseconds, and ask again after twenty. */
-  private static final LoadGenerator.Pace PACE = new LoadGenerator.Pace(6, 5_000_000, 20_000_000);
+  private static final LoadGenerator.Pace PACE =
+      new LoadGenerator.Pace(6, 5_000_000, 20_000_000, false);
 
   private static final long BEFORE_MS = 300;
   private static final long AFTER_MS = 300;

@@ -21,13 +21,11 @@ final class HostMember {
   /** A longer wait was a pause. It must start no election, since clients know only one member. */
   private static final long PAUSED_NS = 5 * WAIT_MAX_NS;
 
-  private final HostSocket socket;
   private final InstanceMachine machine;
   private long turnNs = System.nanoTime();
 
   /** Boots the member; its first frames leave with its first turn. */
-  HostMember(InstanceMachine.Position position, HostSocket socket) {
-    this.socket = socket;
+  HostMember(InstanceMachine.Position position, HostPort port) {
     Registers registers =
         Registers.inMemory(Registers.Places.count(new Directory(position.fabric())));
     this.machine =
@@ -40,7 +38,7 @@ final class HostMember {
             null,
             null,
             registers,
-            output(socket),
+            output(port),
             InstanceMachine.Recorder.NONE);
     machine.instance().clock().start(System.nanoTime());
     machine.instance().boot();
@@ -50,7 +48,7 @@ final class HostMember {
     var _ = machine.instance().run(program(frame), new Frame(frame));
   }
 
-  /** Delivers the ticks that are due, sends, and returns the time of the next turn. */
+  /** Delivers the ticks that are due, and returns the time of the next turn. */
   long turn() {
     SwitchInstance member = machine.instance();
     long nowNs = System.nanoTime();
@@ -59,7 +57,6 @@ final class HostMember {
     }
     turnNs = nowNs;
     member.tick(nowNs);
-    socket.flush();
     member.clock().expectQuiet(Objects.requireNonNull(member.replica()).quietTicks());
     return nowNs + Math.min(WAIT_MAX_NS, member.clock().dueInNs(nowNs));
   }
@@ -76,11 +73,11 @@ final class HostMember {
     return type == EtherType.LEARN.code() ? Programs.ON_LEARN : Programs.ON_CONTROL;
   }
 
-  private static InstanceOutput output(HostSocket socket) {
+  private static InstanceOutput output(HostPort port) {
     return new InstanceOutput() {
       @Override
       public void emit(byte[] frame) {
-        socket.send(frame);
+        port.send(frame);
       }
 
       @Override

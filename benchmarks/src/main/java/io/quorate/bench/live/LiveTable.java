@@ -1,8 +1,8 @@
 package io.quorate.bench.live;
 
 import io.quorate.bench.Samples;
-import io.quorate.bench.live.LiveContenders.Entrant;
-import io.quorate.bench.live.LiveContenders.Reading;
+import io.quorate.bench.live.Entrant.Clients;
+import io.quorate.bench.live.Entrant.Reading;
 import io.quorate.bench.live.LiveContenders.Setup;
 import io.quorate.ovs.topology.UpOptions;
 import java.io.IOException;
@@ -13,46 +13,35 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Measures live fabrics beside those of releases, and Paxos behind the switches beside the same
- * core on end hosts. Each ratio is of two readings from the same round.
+ * Measures live fabrics beside the same service unreplicated, which is their limit, and Paxos in
+ * the switches beside the same replicas on {@link EndHosts}. Each ratio is of two readings from one
+ * round.
  *
- * <p>Each service warms up once for 8 s (with packets 64 s, until the compilers are done), and a
- * reading takes 1 s while all other fabrics are stopped ({@code -Dbench.warm-up.ms}, {@code
- * -Dbench.ms} and, for the disk, {@code -Dbench.folder} in {@code BENCH_JAVA_OPTIONS}). Each ratio
- * is of two readings from one round. <i>One sync of three logs</i> is the time of a sync when three
- * files begin theirs together.
- *
- * <p><b>On end hosts</b> the same replicas and state machine run on one host of each member's
- * switch. The switches, links, datapath, clients, JVM flags and priorities are the same. The hosts
- * use UDP sockets, as ordinary programs do, or the raw ports of a switch process. The
- * <i>unreplicated</i> service is the state machine alone, on the leader's host. The rows {@code
- * curve} read them with 1 to 256 clients.
+ * <p>Each service warms up until its compilers rest, and a reading takes 0.7 s while all other
+ * fabrics are stopped ({@code -Dbench.warm-up.ms}, {@code -Dbench.ms} and, for the disk, {@code
+ * -Dbench.folder} in {@code BENCH_JAVA_OPTIONS}). The rows {@code shipped} are {@link ShippedRun}s
+ * instead. <i>A sync of three logs</i> is the time of a sync when three files begin theirs
+ * together.
  *
  * <p>On one machine a switch's process is attached like a host, by a veth pair, so a frame crosses
- * as many links either way. The hosts with raw ports have all that a switch's process has: its
- * ring, its shared event loop, and frames that hold several messages. Those with UDP sockets have a
- * thread each, and send a datagram for each message.
+ * as many links either way.
  */
 public final class LiveTable {
 
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", "."));
   private static final Path FOLDER = Path.of(System.getProperty("bench.folder", "/var/tmp"));
-  private static final int CLIENTS = 64;
-  private static final List<Integer> CURVE = List.of(1, 4, 16, CLIENTS, 256);
-  private static final String RELEASE = ReleasedCommand.UNCACHED;
-
-  /** By service, and then by the number of clients. */
-  private static final Comparator<String> ROW_ORDER =
-      Comparator.<String, String>comparing(row -> row.replaceFirst("\\d+$", ""))
-          .thenComparingInt(String::length)
-          .thenComparing(row -> row);
+  private static final @Nullable String BESIDE = System.getProperty("bench.beside");
+  private static final String ONE_CLIENT = "kv:clients=1,askers=1";
+  private static final String MANY_CLIENTS = "kv:clients=64,askers=1,keys=1000,think=0";
 
   private final LiveContenders contenders;
   private final Samples ratios = new Samples();
   private final Samples readings = new Samples();
-  private final Samples syncs = new Samples();
+  private final Samples shipped = new Samples();
+  private final Samples others = new Samples();
 
   /** The readings of this round, by their rows. */
   private final Map<String, Reading> round = new HashMap<>();
@@ -61,15 +50,13 @@ public final class LiveTable {
 
   private LiveTable(LiveContenders contenders) {
     this.contenders = contenders;
-    rows.put("volatile", () -> latency(Setup.VOLATILE, RELEASE, "0.15"));
-    rows.put("packets", this::packets);
-    rows.put("proofs", this::proofs);
-    rows.put("memcached", this::memcached);
-    rows.put("durable", this::durable);
-    rows.put("rate", this::rate);
+    rows.put("shipped", this::shipped);
     rows.put("hosts", this::hosts);
-    rows.put("kernel", () -> List.of(Setup.VOLATILE, Setup.THREE_HOSTS).forEach(this::kernel));
-    rows.put("curve", this::curve);
+    rows.put("kernel", this::kernel);
+    rows.put("durable", this::durable);
+    rows.put("packets", this::packets);
+    rows.put("nine", this::nineHosts);
+    rows.put("memcached", this::memcached);
   }
 
   /** Arguments: the number of rounds, the rows or "all", the number of leaders to kill. */
@@ -97,6 +84,7 @@ public final class LiveTable {
   private boolean run(String rounds, String names) {
     List<String> chosen =
         names.equals("all") ? List.copyOf(rows.keySet()) : List.of(names.split(",", -1));
+    rows.put("curve", this::curve); // Only on request.
     if (!rows.keySet().containsAll(chosen)) {
       System.err.println("benchmarks/run: --rows takes some of " + String.join(",", rows.keySet()));
       return false;
@@ -107,135 +95,110 @@ public final class LiveTable {
           round.clear();
           chosen.forEach(name -> Objects.requireNonNull(rows.get(name)).run());
         });
-    ratios.print(2, "ratio", "median (min – max)");
-    System.out.println();
-    readings
-        .sorted(ROW_ORDER)
-        .print(0, "service, clients", "commits/s", "p50, µs", "p99, µs", "CPU, µs a commit");
-    if (!syncs.rows().isEmpty()) {
-      System.out.println();
-      syncs.print(0, "the disk alone", "p50, µs");
-    }
+    print(shipped, 0, "live run", "answers/s", "p50, µs", "mean, µs", "p99, µs");
+    Samples byService = readings.sorted(Comparator.comparing(row -> row.split(":", -1)[0]));
+    print(byService, 0, "service: clients", "answers/s", "p50, µs", "mean", "p99", "processor");
+    print(ratios, 2, "ratio", "one: p50", "mean", "polling: p50", "mean", "rate of 64");
+    print(others, 2, "figure", "median (min – max)");
     return true;
   }
 
-  private Reading read(Entrant entrant, int clients) {
+  private static void print(Samples table, int decimals, String... header) {
+    if (!table.rows().isEmpty()) {
+      table.print(decimals, header);
+      System.out.println();
+    }
+  }
+
+  private Reading read(Entrant entrant, Clients clients) {
     return round.computeIfAbsent(
-        entrant.title() + ", " + clients,
+        entrant.title() + ": " + clients,
         row -> {
-          Reading read = entrant.measure(clients);
-          readings.add(row, read.perSecond(), read.p50Us(), read.p99Us(), read.cpuUs());
-          return read;
+          Reading got = entrant.measure(clients);
+          readings.add(row, got.perSecond(), got.p50Us(), got.meanUs(), got.p99Us(), got.cpuUs());
+          return got;
         });
   }
 
-  private void latency(Setup setup, String release, String aim) {
+  private void compare(Entrant one, Entrant other) {
     ratios.add(
-        "%s, one client, p50 ÷ %s (aim ≤ %s)".formatted(setup.title, release, aim),
-        read(contenders.today(setup), 1).p50Us()
-            / read(contenders.released(setup, release), 1).p50Us());
+        one.title() + " ÷ " + other.title(),
+        read(one, Clients.ONE).p50Us() / read(other, Clients.ONE).p50Us(),
+        read(one, Clients.ONE).meanUs() / read(other, Clients.ONE).meanUs(),
+        read(one, Clients.ONE_POLLING).p50Us() / read(other, Clients.ONE_POLLING).p50Us(),
+        read(one, Clients.ONE_POLLING).meanUs() / read(other, Clients.ONE_POLLING).meanUs(),
+        read(one, Clients.MANY).perSecond() / read(other, Clients.MANY).perSecond());
   }
 
-  private void durable() {
-    double volatileUs = read(contenders.today(Setup.VOLATILE), 1).p50Us();
-    double durableUs = read(contenders.today(Setup.DURABLE), 1).p50Us();
-    double syncUs = BareSync.medianUs(FOLDER, 3);
-    syncs.add("a sync, while three logs sync", syncUs);
-    ratios.add(
-        "durable, one client, p50 ÷ (volatile + one sync of three logs) (aim ≤ 1.3)",
-        durableUs / (volatileUs + syncUs));
+  /** Compares a fabric with its peer and, given {@code --beside}, with the other checkout's. */
+  private void compare(Setup setup, Entrant peer) {
+    compare(contenders.inSwitches(setup), peer);
+    if (BESIDE != null) {
+      compare(contenders.inSwitches(setup), contenders.beside(Path.of(BESIDE), setup));
+    }
   }
 
-  private void packets() {
-    String release = ReleasedCommand.UNLOGGED;
-    latency(Setup.THREE_HOSTS, release, "0.4");
-    rate(Setup.THREE_HOSTS, release, "2.2");
-    latency(Setup.PACKETS, release, "0.55");
-    rate(Setup.PACKETS, release, "1.7");
-    rate(Setup.DURABLE_PACKETS, release, "1.5");
+  private void shipped() {
+    for (String fabric : List.of("wan-three", "wan-three-kv")) {
+      ShippedRun one = shipped(ROOT, fabric, ONE_CLIENT, "");
+      if (BESIDE != null) {
+        ShippedRun other = shipped(Path.of(BESIDE), fabric, ONE_CLIENT, ", other checkout");
+        others.add(fabric + ", one client's p50 ÷ other checkout", one.p50Us() / other.p50Us());
+      }
+      var _ = shipped(ROOT, fabric, MANY_CLIENTS, "");
+    }
   }
 
-  /** What the digests of replies cost. Each version is started by its own launcher. */
-  private void proofs() {
-    String release = ReleasedCommand.UNPROVED;
-    Entrant today = contenders.launched(Setup.THREE_HOSTS, null);
-    Entrant before = contenders.launched(Setup.THREE_HOSTS, release);
-    ratios.add(
-        "%s, one client, p50 ÷ %s (aim ≤ 1.1)".formatted(Setup.THREE_HOSTS.title, release),
-        read(today, 1).p50Us() / read(before, 1).p50Us());
-    ratios.add(
-        "%s, %d clients, commits/s ÷ %s (aim ≥ 0.9)"
-            .formatted(Setup.THREE_HOSTS.title, CLIENTS, release),
-        read(today, CLIENTS).perSecond() / read(before, CLIENTS).perSecond());
-  }
-
-  /** What the log's clock costs. */
-  private void memcached() {
-    Entrant with = contenders.memcached(true);
-    Entrant without = contenders.memcached(false);
-    ratios.add(
-        "memcached, one client, p50 with --deterministic ÷ without (aim ≤ 1.25)",
-        read(with, 1).p50Us() / read(without, 1).p50Us());
-    ratios.add(
-        "memcached, %d clients, commits/s with --deterministic ÷ without (aim ≥ 0.7)"
-            .formatted(CLIENTS),
-        read(with, CLIENTS).perSecond() / read(without, CLIENTS).perSecond());
-  }
-
-  private void rate() {
-    rate(Setup.VOLATILE, RELEASE, "3");
-    rate(Setup.DURABLE, RELEASE, "3");
-  }
-
-  private void rate(Setup setup, String release, String aim) {
-    ratios.add(
-        "%s, %d clients, commits/s ÷ %s (aim ≥ %s)".formatted(setup.title, CLIENTS, release, aim),
-        read(contenders.today(setup), CLIENTS).perSecond()
-            / read(contenders.released(setup, release), CLIENTS).perSecond());
+  private ShippedRun shipped(Path checkout, String fabric, String workload, String remark) {
+    ShippedRun run = ShippedRun.of(checkout, fabric, workload);
+    String row = fabric + " --workload " + workload + remark;
+    shipped.add(row, run.perSecond(), run.p50Us(), run.meanUs(), run.p99Us());
+    return run;
   }
 
   private void hosts() {
-    hosts(EndHosts.UDP_SOCKETS, " (aim ≥ 1.5)", " (aim ≤ 0.9)");
-    hosts(EndHosts.RAW_PORTS, " (aim ≥ 1.3)", " (aim ≤ 0.7)");
-    hosts(EndHosts.UNREPLICATED, "", " (aim ≤ 2)");
+    compare(Setup.VOLATILE, contenders.onHosts(EndHosts.REPLICATED));
+    compare(contenders.inSwitches(Setup.VOLATILE), contenders.onHosts(EndHosts.UNREPLICATED));
   }
 
-  private void hosts(EndHosts kind, String rateAim, String latencyAim) {
-    Entrant switches = contenders.today(Setup.VOLATILE);
-    Entrant hosts = contenders.onHosts(kind);
-    ratios.add(
-        "behind the switches ÷ %s: commits/s of %d clients%s"
-            .formatted(kind.title, CLIENTS, rateAim),
-        read(switches, CLIENTS).perSecond() / read(hosts, CLIENTS).perSecond());
-    ratios.add(
-        "behind the switches ÷ %s: p50 of one client%s".formatted(kind.title, latencyAim),
-        read(switches, 1).p50Us() / read(hosts, 1).p50Us());
-  }
-
-  /** What the fast path gains, and how much of the work it takes. */
-  private void kernel(Setup setup) {
-    Entrant with = contenders.today(setup);
-    Entrant without = contenders.withoutFastPath(setup);
-    ratios.add(
-        setup.title + ", one client, p50 ÷ --no-fast-path (aim ≤ 0.75)",
-        read(with, 1).p50Us() / read(without, 1).p50Us());
-    ratios.add(
-        "%s, %d clients, commits/s ÷ --no-fast-path".formatted(setup.title, CLIENTS),
-        read(with, CLIENTS).perSecond() / read(without, CLIENTS).perSecond());
-    for (int clients : List.of(1, CLIENTS)) {
-      ratios.add(
-          "%s, the kernel's share with %d (aim ≥ 0.95)".formatted(setup.title, clients),
-          with.kernelShare(clients));
+  /** What is left without the help that end hosts lack, and how much of the work that takes. */
+  private void kernel() {
+    Entrant without = contenders.inSwitches(Setup.VOLATILE, "--no-fast-path");
+    compare(without, contenders.onHosts(EndHosts.REPLICATED));
+    for (Clients clients : List.of(Clients.ONE, Clients.MANY)) {
+      others.add(
+          "the kernel's share of proposals and votes with " + clients,
+          contenders.inSwitches(Setup.VOLATILE).kernelShare(clients));
     }
+  }
+
+  private void durable() {
+    compare(Setup.DURABLE, contenders.onHosts(EndHosts.UNREPLICATED));
+    others.add("a sync of three logs, µs", BareSync.medianUs(FOLDER, 3));
+  }
+
+  private void packets() {
+    compare(Setup.THREE_HOSTS, contenders.unreplicatedServer());
+  }
+
+  private void nineHosts() {
+    compare(Setup.DURABLE_NINE_HOSTS, contenders.unreplicatedServer());
+  }
+
+  private void memcached() {
+    compare(contenders.memcached(), contenders.unreplicatedMemcached());
+    compare(contenders.memcached("--deterministic"), contenders.unreplicatedMemcached());
+    compare(contenders.memcached("--deterministic"), contenders.memcached());
   }
 
   /** Latency over load. */
   private void curve() {
-    List<Entrant> entrants =
-        List.of(
-            contenders.today(Setup.VOLATILE),
-            contenders.onHosts(EndHosts.UDP_SOCKETS),
-            contenders.onHosts(EndHosts.UNREPLICATED));
-    entrants.forEach(entrant -> CURVE.forEach(clients -> read(entrant, clients)));
+    for (int count : List.of(1, 4, 16, 64, 256)) {
+      Clients clients = new Clients(count, false);
+      var _ = read(contenders.inSwitches(Setup.VOLATILE), clients);
+      for (EndHosts kind : EndHosts.values()) {
+        var _ = read(contenders.onHosts(kind), clients);
+      }
+    }
   }
 }

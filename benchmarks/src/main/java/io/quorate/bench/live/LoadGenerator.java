@@ -40,9 +40,13 @@ final class LoadGenerator implements AutoCloseable {
   private static final long LATENCY_MAX_NS = 60_000_000_000L;
   private static final long WAIT_NS = 1_000_000;
 
-  /** The number of sessions, their think time and their retransmission time-out. */
-  record Pace(int sessions, long pauseNs, long timeoutNs) {
-    static final Pace NONE = new Pace(0, 0, Long.MAX_VALUE);
+  /**
+   * The number of sessions, their think time and their retransmission time-out.
+   *
+   * @param polls true if the clients' thread never sleeps, so that an answer need not wake it
+   */
+  record Pace(int sessions, long pauseNs, long timeoutNs, boolean polls) {
+    static final Pace NONE = new Pace(0, 0, Long.MAX_VALUE, false);
   }
 
   /**
@@ -207,7 +211,7 @@ final class LoadGenerator implements AutoCloseable {
   }
 
   private long untilDue() {
-    return Math.clamp(nextLookNs - System.nanoTime(), 0, WAIT_NS);
+    return pace.polls() ? 0 : Math.clamp(nextLookNs - System.nanoTime(), 0, WAIT_NS);
   }
 
   /** Sends what is due: requests whose pause is over, and those that nobody has answered. */

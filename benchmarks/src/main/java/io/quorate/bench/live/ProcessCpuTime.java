@@ -1,5 +1,7 @@
 package io.quorate.bench.live;
 
+import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunningProcess;
 import java.io.IOException;
@@ -39,12 +41,29 @@ final class ProcessCpuTime {
     return cpuBefore;
   }
 
+  /** Nanoseconds that the compilers of the fabric's JVMs and of this one have taken. */
+  static long ofCompilers(LiveFabric live) {
+    return Stream.concat(
+            live.processes().stream().map(RunningProcess::pid),
+            Stream.of(ProcessHandle.current().pid()))
+        .distinct()
+        .map(pid -> Path.of("/proc", Long.toString(pid), "task"))
+        .flatMap(tasks -> UncheckedIo.get(() -> FileTrees.list(tasks)).stream())
+        .mapToLong(thread -> ns(thread, " Compiler"))
+        .sum();
+  }
+
   private static long ns(long pid) {
+    return ns(Path.of("/proc", Long.toString(pid)), "");
+  }
+
+  /** The time of a process or thread if its name has this part, and otherwise 0. */
+  private static long ns(Path task, String namePart) {
     try {
-      String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
+      String stat = Files.readString(task.resolve("stat"));
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-      return TICK_NS
-          * (Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[USER_TICKS + 1]));
+      long ticks = Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[USER_TICKS + 1]);
+      return stat.contains(namePart) ? TICK_NS * ticks : 0;
     } catch (IOException ended) {
       return 0;
     }

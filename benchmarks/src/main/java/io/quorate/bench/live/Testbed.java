@@ -1,12 +1,12 @@
 package io.quorate.bench.live;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.bench.Command;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortKind;
-import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -22,7 +22,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -66,21 +68,34 @@ final class Testbed implements AutoCloseable {
         UpOptions.defaults().withPortType(ports).withDatapath(DatapathKind.USERSPACE));
   }
 
-  /** Has a release build a fabric and start its processes. */
-  static Testbed of(ReleasedCommand release, Path file, Path folder) {
+  /** Has a checkout's {@code quorate live up} build a fabric and start its processes. */
+  static Testbed launch(Path checkout, Path file, Path folder, List<String> options) {
+    List<String> command = new ArrayList<>(List.of(checkout.resolve("quorate").toString()));
+    command.addAll(List.of("live", "up", file.toString(), "--links", "direct", "--no-record"));
+    command.addAll(options);
     return inNewRoot(
         folder,
         false,
         root -> {
           Path directory = root.resolve(FabricFile.read(file).name());
           try {
-            release.liveUp(file, root);
+            run(command, root);
           } catch (IllegalStateException e) {
             LiveFabric.down(directory);
             throw e;
           }
           return LiveFabric.open(directory);
         });
+  }
+
+  private static void run(List<String> command, Path root) {
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().put(UpOptions.ROOT_VARIABLE, root.toString());
+    Process process = UncheckedIo.get(builder::start);
+    String said = Command.output(process);
+    if (process.exitValue() != 0) {
+      throw new IllegalStateException(String.join(" ", command) + ": " + said);
+    }
   }
 
   private static Testbed inNewRoot(Path folder, boolean recorded, Function<Path, LiveFabric> up) {
@@ -95,20 +110,6 @@ final class Testbed implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /** Starts the processes; those of an ordinary start have the fast path. */
-  void startWithoutFastPath() {
-    start(new LaunchOptions(PortKind.FFM, 1, false).withFastPath(false));
-  }
-
-  /** Starts the processes, with this command as each host's server. */
-  void startWith(String server, HostOptions hosts) {
-    start(new LaunchOptions(PortKind.FFM, 1, false).withServers(server, "").withHosts(hosts));
-  }
-
-  private void start(LaunchOptions options) {
-    FabricProcesses.sharing(live, options, FaultSchedule.NONE).start();
   }
 
   FastPathStatus fastPath() {

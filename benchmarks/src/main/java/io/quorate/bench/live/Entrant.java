@@ -1,0 +1,96 @@
+package io.quorate.bench.live;
+
+import io.quorate.ovs.switchprocess.FastPathStatus;
+import io.quorate.ovs.topology.Wait;
+import java.util.Map;
+
+/** A service with its clients. Its fabric is paused except while it is measured. */
+record Entrant(String title, Testbed testbed, LoadGenerator clients) {
+
+  private static final long WARM_UP_MS_MAX = Long.getLong("bench.warm-up.ms", 60_000);
+  private static final long MEASURE_MS = Long.getLong("bench.ms", 700);
+  private static final long SETTLE_MS = 200;
+  private static final long DRAIN_MS = 30;
+  private static final long TIMEOUT_NS = 500_000_000;
+
+  /** A service is warm once its compilers take less than this part of a core for a second. */
+  private static final double COMPILING_MAX = 0.05;
+
+  /** So many clients, each with one request in flight, whose thread sleeps or polls. */
+  record Clients(int count, boolean poll) {
+    static final Clients ONE = new Clients(1, false);
+    static final Clients ONE_POLLING = new Clients(1, true);
+    static final Clients MANY = new Clients(64, false);
+
+    @Override
+    public String toString() {
+      return count + (poll ? ", polling" : "");
+    }
+  }
+
+  /** One interval under load; {@code cpuUs} is what all processes spent on an answer. */
+  record Reading(double perSecond, double p50Us, double meanUs, double p99Us, double cpuUs) {}
+
+  /** Loads the service with many clients, one, and many again, each until it is warm. */
+  void warmUp() {
+    long endNs = System.nanoTime() + WARM_UP_MS_MAX * 1_000_000;
+    for (Clients load : new Clients[] {Clients.MANY, Clients.ONE, Clients.MANY}) {
+      begin(load);
+      while (isCompiling()) {
+        if (System.nanoTime() - endNs > 0) {
+          System.err.println(title + " is still compiling, so it may be faster than measured");
+          break;
+        }
+      }
+    }
+    pause();
+  }
+
+  private boolean isCompiling() {
+    long beforeNs = ProcessCpuTime.ofCompilers(testbed.live);
+    Wait.sleep(1_000);
+    return ProcessCpuTime.ofCompilers(testbed.live) - beforeNs > COMPILING_MAX * 1e9;
+  }
+
+  Reading measure(Clients load) {
+    begin(load);
+    Map<String, Long> cpuBefore = ProcessCpuTime.by(testbed.live);
+    var _ = clients.figures();
+    Wait.sleep(MEASURE_MS);
+    LoadGenerator.Figures seen = clients.figures();
+    long cpuNs =
+        ProcessCpuTime.since(cpuBefore, testbed.live).values().stream()
+            .reduce(seen.cpuNs(), Long::sum);
+    pause();
+    return new Reading(
+        seen.answered() * 1e9 / seen.ns(),
+        seen.latencies().getValueAtPercentile(50) / 1e3,
+        seen.latencies().getMean() / 1e3,
+        seen.latencies().getValueAtPercentile(99) / 1e3,
+        cpuNs / 1e3 / seen.answered());
+  }
+
+  /** The part of the proposals and votes that the kernel sends during one interval. */
+  double kernelShare(Clients load) {
+    begin(load);
+    FastPathStatus before = testbed.fastPath();
+    Wait.sleep(MEASURE_MS);
+    FastPathStatus after = testbed.fastPath();
+    pause();
+    return (double) (after.byKernel() - before.byKernel()) / (after.messages() - before.messages());
+  }
+
+  private void begin(Clients load) {
+    testbed.resume();
+    testbed.awaitLed();
+    clients.ask(new LoadGenerator.Pace(load.count(), 0, TIMEOUT_NS, load.poll()));
+    clients.awaitAnswers(load.count());
+    Wait.sleep(SETTLE_MS);
+  }
+
+  private void pause() {
+    clients.ask(LoadGenerator.Pace.NONE);
+    Wait.sleep(DRAIN_MS);
+    testbed.pause();
+  }
+}

@@ -1,0 +1,57 @@
+package io.quorate.bench.live;
+
+import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
+import io.quorate.bench.Command;
+import io.quorate.check.history.Event;
+import io.quorate.check.history.EventType;
+import io.quorate.check.history.HistoryReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.HdrHistogram.Histogram;
+
+/**
+ * What the clients of {@code quorate live run} see, with no option but the workload: a shipped
+ * fabric, emulated links, recordings, and JVMs that have just started. A run that does not pass its
+ * checks ends the benchmark.
+ */
+record ShippedRun(double perSecond, double p50Us, double meanUs, double p99Us) {
+
+  static ShippedRun of(Path checkout, String fabric, String workload) {
+    return UncheckedIo.get(() -> run(checkout, fabric, workload));
+  }
+
+  private static ShippedRun run(Path checkout, String fabric, String workload) throws IOException {
+    Path folder = Files.createTempDirectory("ql");
+    try {
+      Path out = folder.resolve("run");
+      String quorate = checkout.resolve("quorate").toString();
+      String file = checkout.resolve("fabrics/" + fabric + ".yaml").toString();
+      Command.run("%s live run %s --workload %s --out %s".formatted(quorate, file, workload, out));
+      return of(HistoryReader.read(out.resolve("history.jsonl")).events());
+    } finally {
+      FileTrees.delete(folder);
+    }
+  }
+
+  private static ShippedRun of(List<Event> events) {
+    Histogram latencies = new Histogram(3);
+    Map<Object, Long> invokedNs = new HashMap<>();
+    for (Event event : events) {
+      if (event.type() == EventType.INVOKE) {
+        invokedNs.put(event.process(), event.timeNs());
+      } else if (invokedNs.remove(event.process()) instanceof Long fromNs) {
+        latencies.recordValue(event.timeNs() - fromNs);
+      }
+    }
+    return new ShippedRun(
+        1e9 * latencies.getTotalCount() / (events.getLast().timeNs() - events.getFirst().timeNs()),
+        latencies.getValueAtPercentile(50) / 1e3,
+        latencies.getMean() / 1e3,
+        latencies.getValueAtPercentile(99) / 1e3);
+  }
+}
