@@ -206,8 +206,7 @@ public final class XdpCache implements AutoCloseable {
     }
     boolean isPlain =
         entry != null
-            && type != Ethernet.TYPE_VLAN
-            && type != Ethernet.TYPE_SERVICE_VLAN
+            && !Ethernet.isTagType(type)
             && entry.action.vlan() == 0
             && entry.action.destination() == CachedAction.UNCHANGED;
     return isPlain ? entry : null;
