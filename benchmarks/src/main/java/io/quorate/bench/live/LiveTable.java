@@ -8,11 +8,13 @@ import io.quorate.ovs.topology.UpOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,14 +39,21 @@ public final class LiveTable {
   private static final String ONE_CLIENT = "kv:clients=1,askers=1";
   private static final String MANY_CLIENTS = "kv:clients=64,askers=1,keys=1000,think=0";
 
+  // The columns of the readings
+  private static final int RATE = 0;
+  private static final int P50 = 1;
+  private static final int MEAN = 2;
+
   private final LiveContenders contenders;
-  private final Samples ratios = new Samples();
   private final Samples readings = new Samples();
   private final Samples shipped = new Samples();
   private final Samples others = new Samples();
 
-  /** The readings of this round, by their rows. */
-  private final Map<String, Reading> round = new HashMap<>();
+  /** The services that are compared, by their titles. */
+  private final Set<List<String>> pairs = new LinkedHashSet<>();
+
+  /** The rows that have been read in this round. */
+  private final Set<String> round = new HashSet<>();
 
   private final Map<String, Runnable> rows = new LinkedHashMap<>();
 
@@ -98,7 +107,7 @@ public final class LiveTable {
     print(shipped, 0, "live run", "answers/s", "p50, µs", "mean, µs", "p99, µs");
     Samples byService = readings.sorted(Comparator.comparing(row -> row.split(":", -1)[0]));
     print(byService, 0, "service: clients", "answers/s", "p50, µs", "mean", "p99", "processor");
-    print(ratios, 2, "ratio", "one: p50", "mean", "polling: p50", "mean", "rate of 64");
+    printRatios();
     print(others, 2, "figure", "median (min – max)");
     return true;
   }
@@ -110,24 +119,50 @@ public final class LiveTable {
     }
   }
 
-  private Reading read(Entrant entrant, Clients clients) {
-    return round.computeIfAbsent(
-        entrant.title() + ": " + clients,
-        row -> {
-          Reading got = entrant.measure(clients);
-          readings.add(row, got.perSecond(), got.p50Us(), got.meanUs(), got.p99Us(), got.cpuUs());
-          return got;
-        });
+  private void printRatios() {
+    if (pairs.isEmpty()) {
+      return;
+    }
+    System.out.println("| ratio | one client: p50 | mean | polling: p50 | mean | rate of 64 |");
+    System.out.println("| --- |" + " ---: |".repeat(5));
+    for (List<String> pair : pairs) {
+      System.out.printf(
+          "| %s | %s | %s | %s | %s | %s |%n",
+          String.join(" ÷ ", pair),
+          ratio(pair, Clients.ONE, P50),
+          ratio(pair, Clients.ONE, MEAN),
+          ratio(pair, Clients.ONE_POLLING, P50),
+          ratio(pair, Clients.ONE_POLLING, MEAN),
+          ratio(pair, Clients.MANY, RATE));
+    }
+    System.out.println();
+  }
+
+  private String ratio(List<String> pair, Clients clients, int column) {
+    return readings
+        .series(row(pair.getFirst(), clients), column)
+        .ratioTo(readings.series(row(pair.getLast(), clients), column));
+  }
+
+  private static String row(String title, Clients clients) {
+    return title + ": " + clients;
+  }
+
+  /** Measures a service, unless this round has. */
+  private void read(Entrant entrant, Clients clients) {
+    String row = row(entrant.title(), clients);
+    if (round.add(row)) {
+      Reading got = entrant.measure(clients);
+      readings.add(row, got.perSecond(), got.p50Us(), got.meanUs(), got.p99Us(), got.cpuUs());
+    }
   }
 
   private void compare(Entrant one, Entrant other) {
-    ratios.add(
-        one.title() + " ÷ " + other.title(),
-        read(one, Clients.ONE).p50Us() / read(other, Clients.ONE).p50Us(),
-        read(one, Clients.ONE).meanUs() / read(other, Clients.ONE).meanUs(),
-        read(one, Clients.ONE_POLLING).p50Us() / read(other, Clients.ONE_POLLING).p50Us(),
-        read(one, Clients.ONE_POLLING).meanUs() / read(other, Clients.ONE_POLLING).meanUs(),
-        read(one, Clients.MANY).perSecond() / read(other, Clients.MANY).perSecond());
+    pairs.add(List.of(one.title(), other.title()));
+    for (Clients clients : List.of(Clients.ONE, Clients.ONE_POLLING, Clients.MANY)) {
+      read(one, clients);
+      read(other, clients);
+    }
   }
 
   /** Compares a fabric with its peer and, given {@code --beside}, with the other checkout's. */
@@ -195,9 +230,9 @@ public final class LiveTable {
   private void curve() {
     for (int count : List.of(1, 4, 16, 64, 256)) {
       Clients clients = new Clients(count, false);
-      var _ = read(contenders.inSwitches(Setup.VOLATILE), clients);
+      read(contenders.inSwitches(Setup.VOLATILE), clients);
       for (EndHosts kind : EndHosts.values()) {
-        var _ = read(contenders.onHosts(kind), clients);
+        read(contenders.onHosts(kind), clients);
       }
     }
   }
