@@ -83,7 +83,7 @@ public final class CollectorRate {
   }
 
   /** A collector process. The batch policy keeps it from waking for each datagram of a burst. */
-  private record Daemon(Process process, Endpoint at, Map<Integer, Integer> sequences)
+  private record Daemon(Process process, Endpoint at, ExportSocket socket, Map<Integer, Integer> sequences)
       implements AutoCloseable {
     static Daemon start(IntFunction<List<String>> onPort) throws IOException {
       Endpoint at;
@@ -95,6 +95,11 @@ public final class CollectorRate {
       return new Daemon(
           new ProcessBuilder(command).inheritIO().redirectOutput(Redirect.DISCARD).start(),
           at,
+          new ExportSocket(
+              at,
+              error -> {
+                throw new IllegalStateException(error);
+              }),
           new HashMap<>());
     }
 
@@ -110,6 +115,7 @@ public final class CollectorRate {
 
     @Override
     public void close() {
+      socket.close();
       process.destroyForcibly().onExit().join();
     }
   }
@@ -155,18 +161,11 @@ public final class CollectorRate {
   private double round(Daemon daemon) {
     daemon.awaitIdle();
     Duration before = daemon.process.info().totalCpuDuration().orElseThrow();
-    try (ExportSocket socket =
-        new ExportSocket(
-            daemon.at,
-            error -> {
-              throw new IllegalStateException(error);
-            })) {
-      for (int i = 0; i < BURSTS * BURST_DATAGRAMS; i++) {
-        socket.accept(0, daemon.at, datagram(i, daemon.sequences));
-        if ((i + 1) % BURST_DATAGRAMS == 0) {
-          Wait.sleep(10);
-          daemon.awaitIdle();
-        }
+    for (int i = 0; i < BURSTS * BURST_DATAGRAMS; i++) {
+      daemon.socket.accept(0, daemon.at, datagram(i, daemon.sequences));
+      if ((i + 1) % BURST_DATAGRAMS == 0) {
+        Wait.sleep(10);
+        daemon.awaitIdle();
       }
     }
     return samplesPerRound

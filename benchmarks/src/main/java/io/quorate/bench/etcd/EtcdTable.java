@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  *
  * <p>A client has one call open at a time, and about ten share a connection; the connections are
  * spread over the members, and a single client calls the leader. Puts and reads go to 100,000 keys
- * of 16 bytes with values of 256, for 2 s a row. For the watch row, 100 connections have 100
+ * of 16 bytes with values of 256, for 2 s a row, or 8 s if many clients put. For the watch row, 100 connections have 100
  * watches of one prefix each, and one client puts 100 keys; the time ends when all events have
  * arrived. The store warms up for 40 s, and etcd, which has no compiler, for one pass.
  *
@@ -50,6 +50,10 @@ public final class EtcdTable {
   private static final int KEYS = Integer.getInteger("bench.keys", 100_000);
   private static final Duration ROW_TIME =
       Duration.ofSeconds(Integer.getInteger("bench.seconds", 2));
+
+  /** Long enough to include a snapshot of the store, at least with 1,000 clients. */
+  private static final Duration PUTS_TIME = ROW_TIME.multipliedBy(4);
+
   private static final int WATCH_STREAMS = 100;
   private static final int WATCHES_PER_STREAM = 100;
   private static final int WATCHED_PUTS = 100;
@@ -156,7 +160,7 @@ public final class EtcdTable {
     for (int count : List.of(64, 1_000)) {
       try (Clients many = connect(members, count)) {
         long processorNs = members.processorNs();
-        Clients.Load puts = many.run(count, "KV/Put", i -> put(scattered(i)), time);
+        Clients.Load puts = many.run(count, "KV/Put", i -> put(scattered(i)), counts ? PUTS_TIME : time);
         processorNs = members.processorNs() - processorNs;
         recorder.add("puts a second, " + count + " clients", puts.perSecond());
         recorder.add(

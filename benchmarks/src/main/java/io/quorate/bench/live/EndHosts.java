@@ -21,9 +21,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The key-value service on end hosts of a live fabric, one host on each member's switch. It has all
- * that a switch's process has except the fast path: the classes, the {@link HostPort}, the JVM's
- * flags and the priority. The fabric forwards its frames like any host's.
+ * The key-value service on end hosts of a live fabric, one host on each member's switch. It has the
+ * classes, the {@link HostPort}, the JVM's flags and the priority of a switch's process. It lacks
+ * the fast path, and cannot write to the switch's egress ports, so each frame crosses one more veth
+ * pair.
  */
 public enum EndHosts {
   REPLICATED("state machine on end hosts"),

@@ -1,11 +1,17 @@
 package io.quorate.bench.live;
 
+import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.topology.Wait;
+import java.util.List;
 import java.util.Map;
 
-/** A service with its clients. Its fabric is paused except while it is measured. */
-record Entrant(String title, Testbed testbed, LoadGenerator clients) {
+/**
+ * A service with its clients. Its fabric is paused except while it is measured.
+ *
+ * @param usesGroup false if the fabric only forwards
+ */
+record Entrant(String title, Testbed testbed, LoadGenerator clients, boolean usesGroup) {
 
   private static final long WARM_UP_MS_MAX = Long.getLong("bench.warm-up.ms", 60_000);
   private static final long MEASURE_MS = Long.getLong("bench.ms", 700);
@@ -61,6 +67,9 @@ record Entrant(String title, Testbed testbed, LoadGenerator clients) {
     long cpuNs =
         ProcessCpuTime.since(cpuBefore, testbed.live).values().stream()
             .reduce(seen.cpuNs(), Long::sum);
+    if (!hostsOutOfStep().isEmpty()) {
+      throw new IllegalStateException(title + " ran without " + hostsOutOfStep());
+    }
     pause();
     return new Reading(
         seen.answered() * 1e9 / seen.ns(),
@@ -68,6 +77,13 @@ record Entrant(String title, Testbed testbed, LoadGenerator clients) {
         seen.latencies().getMean() / 1e3,
         seen.latencies().getValueAtPercentile(99) / 1e3,
         cpuNs / 1e3 / seen.answered());
+  }
+
+  private List<HostStatus> hostsOutOfStep() {
+    return testbed.statuses().values().stream()
+        .flatMap(member -> member.hosts().stream())
+        .filter(host -> usesGroup && host.state() != HostStatus.State.IN_STEP)
+        .toList();
   }
 
   /** The part of the proposals and votes that the kernel sends during one interval. */
@@ -83,6 +99,7 @@ record Entrant(String title, Testbed testbed, LoadGenerator clients) {
   private void begin(Clients load) {
     testbed.resume();
     testbed.awaitLed();
+    Wait.until("a host stays out of step", () -> hostsOutOfStep().isEmpty());
     clients.ask(new LoadGenerator.Pace(load.count(), 0, TIMEOUT_NS, load.poll()));
     clients.awaitAnswers(load.count());
     Wait.sleep(SETTLE_MS);

@@ -4,6 +4,7 @@ import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.bench.live.ClientCodec.Server;
 import io.quorate.fabric.Host;
+import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LiveFabric;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -121,8 +122,12 @@ final class LiveContenders implements AutoCloseable {
   }
 
   private Testbed launch(Path by, String fabric, String... options) {
-    testbeds.add(Testbed.launch(by, write(fabric), disk, List.of(options)));
-    return testbeds.getLast();
+    Testbed testbed = Testbed.launch(by, write(fabric), disk, List.of(options));
+    testbeds.add(testbed);
+    if (testbed.live.datapath() != DatapathKind.XDP && !List.of(options).contains("--datapath")) {
+      System.out.println("This machine has no XDP cache, so expect far lower figures.");
+    }
+    return testbed;
   }
 
   private Entrant enter(
@@ -132,7 +137,7 @@ final class LiveContenders implements AutoCloseable {
         _ -> {
           Testbed testbed = fabric.get();
           LoadGenerator clients = new LoadGenerator(testbed.live, service.apply(testbed.live));
-          Entrant entrant = new Entrant(title, testbed, clients);
+          Entrant entrant = new Entrant(title, testbed, clients, testbed.live.fabric().flows().isEmpty());
           entrant.warmUp();
           return entrant;
         });

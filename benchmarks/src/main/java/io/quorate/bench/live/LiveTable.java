@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * instead. <i>A sync of three logs</i> is the time of a sync when three files begin theirs
  * together.
  *
- * <p>On one machine a switch's process is attached like a host, by a veth pair, so a frame crosses
- * as many links either way.
+ * <p>A reading fails unless all service hosts are in step at its end.
  */
 public final class LiveTable {
 
@@ -196,10 +195,11 @@ public final class LiveTable {
     compare(contenders.inSwitches(Setup.VOLATILE), contenders.onHosts(EndHosts.UNREPLICATED));
   }
 
-  /** What is left without the help that end hosts lack, and how much of the work that takes. */
+  /** What is left without the fast path, or without any XDP; and the fast path's share. */
   private void kernel() {
     Entrant without = contenders.inSwitches(Setup.VOLATILE, "--no-fast-path");
     compare(without, contenders.onHosts(EndHosts.REPLICATED));
+    compare(contenders.inSwitches(Setup.VOLATILE, "--datapath", "userspace"), contenders.inSwitches(Setup.VOLATILE));
     for (Clients clients : List.of(Clients.ONE, Clients.MANY)) {
       others.add(
           "the kernel's share of proposals and votes with " + clients,

@@ -4,11 +4,12 @@ import io.quorate.bench.Samples;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Three durable nodes beside Aeron Cluster, Apache Ratis and SOFAJRaft. All JVMs stay warm for the
@@ -40,6 +41,7 @@ public final class NodeTable {
       System.getProperty("bench.systems", "quorate|aeron.*|jraft_tuned");
   private static final int COLD_CALLERS = 64;
   private static final int RATE = 0;
+  private static final int MEAN = 1;
   private static final int P50 = 2;
   private static final int P99 = 3;
   private static final int COMPILING = 6;
@@ -147,30 +149,34 @@ public final class NodeTable {
     }
   }
 
-  /** Compares with each peer at the setting that is fastest for this many callers. */
+  /** Compares each figure with that of a peer's setting which is best at it. */
   private void printRatio(int callers) {
-    Map<String, Contender> best = new LinkedHashMap<>();
-    Comparator<Contender> byRate =
-        Comparator.comparingDouble(each -> samples.series(row(each, callers), RATE).median());
-    for (Cluster each : clusters.subList(1, clusters.size())) {
-      best.merge(each.contender().system(), each.contender(), BinaryOperator.maxBy(byRate));
-    }
-    for (Contender peer : best.values()) {
-      boolean isCompiling =
-          samples.series(row(peer, callers), COMPILING).median() > COMPILE_PERCENT_MAX;
-      System.out.printf(
-          "%d callers, beside %s: rate %s; p50 %s; p99 %s%s%n",
-          callers,
-          peer.title(),
-          ratio(peer, callers, RATE),
-          ratio(peer, callers, P50),
-          ratio(peer, callers, P99),
-          isCompiling ? "; the peer was still compiling, which flatters Quorate" : "");
-    }
+    Map<String, List<Contender>> settings =
+        clusters.stream()
+            .skip(1)
+            .map(Cluster::contender)
+            .collect(
+                Collectors.groupingBy(Contender::system, LinkedHashMap::new, Collectors.toList()));
+    settings.forEach(
+        (system, peers) ->
+            System.out.printf(
+                "%d callers, beside %s: rate %s; p50 %s; mean %s; p99 %s%n",
+                callers,
+                system,
+                ratio(peers, callers, RATE),
+                ratio(peers, callers, P50),
+                ratio(peers, callers, MEAN),
+                ratio(peers, callers, P99)));
   }
 
-  private String ratio(Contender peer, int callers, int column) {
+  private String ratio(List<Contender> settings, int callers, int column) {
+    Comparator<Contender> byFigure =
+        Comparator.comparingDouble(each -> samples.series(row(each, callers), column).median());
+    Contender peer = Collections.max(settings, column == RATE ? byFigure : byFigure.reversed());
     Samples.Series ours = samples.series(row(Contender.QUORATE, callers), column);
-    return ours.ratioTo(samples.series(row(peer, callers), column));
+    boolean isCompiling =
+        samples.series(row(peer, callers), COMPILING).median() > COMPILE_PERCENT_MAX;
+    return ours.ratioTo(samples.series(row(peer, callers), column))
+        + (isCompiling ? ", while the peer was still compiling" : "");
   }
 }
