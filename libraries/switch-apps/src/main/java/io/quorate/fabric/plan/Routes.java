@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -68,21 +69,24 @@ public final class Routes {
     return link.backup() ? COST_BACKUP : COST_NORMAL;
   }
 
-  /** Floyd and Warshall; fabrics have tens of switches. */
+  /** Fabrics have few links for each switch, so a search from each is cheap. */
   private int[][] distances() {
-    int count = hops.size();
-    int[][] d = new int[count][count];
-    for (int i = 0; i < count; i++) {
-      Arrays.fill(d[i], UNREACHABLE);
-      d[i][i] = 0;
-      for (Hop hop : hops.get(i)) {
-        d[i][hop.neighbour()] = Math.min(d[i][hop.neighbour()], hop.cost());
-      }
-    }
-    for (int via = 0; via < count; via++) {
-      for (int i = 0; i < count; i++) {
-        for (int j = 0; j < count; j++) {
-          d[i][j] = Math.min(d[i][j], d[i][via] + d[via][j]);
+    int[][] all = new int[hops.size()][];
+    Arrays.setAll(all, this::distancesFrom);
+    return all;
+  }
+
+  private int[] distancesFrom(int source) {
+    int[] d = new int[hops.size()];
+    Arrays.fill(d, UNREACHABLE);
+    d[source] = 0;
+    ArrayDeque<Integer> nearer = new ArrayDeque<>(List.of(source));
+    while (!nearer.isEmpty()) {
+      int at = nearer.remove();
+      for (Hop hop : hops.get(at)) {
+        if (d[at] + hop.cost() < d[hop.neighbour()]) {
+          d[hop.neighbour()] = d[at] + hop.cost();
+          nearer.add(hop.neighbour());
         }
       }
     }
