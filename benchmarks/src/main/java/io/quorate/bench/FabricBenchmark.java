@@ -5,6 +5,7 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
+import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.trace.PcapngWriter;
@@ -77,7 +78,7 @@ public class FabricBenchmark {
   public long runWithCapture(Setup setup, Done done) {
     try (PcapngWriter capture = new PcapngWriter(OutputStream.nullOutputStream(), "")) {
       Outputs outputs = new Outputs(capture, TraceLog.NONE);
-      RunResult result = Worker.checked(setup.scenario(1), outputs);
+      RunResult result = Worker.checked(setup.scenario(1), outputs, Progress.NONE);
       done.add(result);
       return result.digest();
     }

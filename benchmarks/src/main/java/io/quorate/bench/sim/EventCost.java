@@ -11,6 +11,7 @@ import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
+import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
@@ -33,7 +34,7 @@ import java.util.stream.LongStream;
  */
 public final class EventCost {
 
-  private static final int WARM_UP_ROUNDS = Integer.getInteger("bench.warmup", 4);
+  private static final int WARM_UP_ROUNDS = Integer.getInteger("bench.warmup", 2);
   private static final int MEMBERS = 3;
   private static final int PROCESSES = 480;
   private static final long RUN_NS = 300_000_000;
@@ -67,25 +68,39 @@ public final class EventCost {
   }
 
   /**
-   * Returns the nanoseconds of the events and of the set-up, and the events. A run that stops at
-   * time 0 gives the cost of the set-up. It has another name, or it would leave its flow entries to
-   * the next.
+   * Returns the nanoseconds after the first report of progress, those before it, and the events
+   * after it. The first include the checks and counts at the end.
    */
   static LongStream measure(int aggregations, int edges, int busyEdges) {
-    Scenario twin = tree("twin", aggregations, edges, busyEdges);
-    Scenario scenario = tree("tree", aggregations, edges, busyEdges);
+    Scenario scenario = tree(aggregations, edges, busyEdges);
+    SetUp setUp = new SetUp();
     long startNs = cpuNs();
-    Run.execute(twin, Outputs.NONE, Progress.NONE, Budget.unlimitedTime(), 0);
-    long setUpNs = cpuNs() - startNs;
-    long events = Worker.checked(scenario).count(Figure.EVENTS);
-    return LongStream.of(cpuNs() - startNs - 2 * setUpNs, setUpNs, events);
+    long events = Worker.checked(scenario, Outputs.NONE, setUp).count(Figure.EVENTS);
+    long eventsNs = cpuNs() - setUp.cpuNs;
+    RunResult beginning =
+        Run.execute(scenario, Outputs.NONE, Progress.NONE, Budget.unlimitedTime(), setUp.virtualNs);
+    return LongStream.of(eventsNs, setUp.cpuNs - startNs, events - beginning.count(Figure.EVENTS));
+  }
+
+  /** Notes the first report of progress, which ends the set-up. */
+  private static final class SetUp implements Progress {
+    long cpuNs;
+    long virtualNs;
+
+    @Override
+    public void show(Status status) {
+      if (virtualNs == 0) {
+        virtualNs = status.nowNs();
+        cpuNs = cpuNs();
+      }
+    }
   }
 
   private static long cpuNs() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 
-  private static Scenario tree(String name, int aggregations, int edges, int busyEdges) {
+  private static Scenario tree(int aggregations, int edges, int busyEdges) {
     StringJoiner switches = new StringJoiner(", ");
     StringJoiner links = new StringJoiner(", ");
     StringJoiner hosts = new StringJoiner(", ");
@@ -104,14 +119,14 @@ public final class EventCost {
     }
     String text =
         """
-        fabric: %s
+        fabric: tree
         service: {ip: 10.9.0.1, port: 7000, delivery: state machine}
         paxos: {members: [M0, M1, M2], leader: M0, durability: durable}
         switches: [%s]
         hosts: [%s]
         links: [%s]
         """
-            .formatted(name, switches, hosts, links);
+            .formatted(switches, hosts, links);
     Fabric fabric = FabricFile.parse(new TextFile("tree.yaml", text));
     Workload load =
         Workload.parse(

@@ -72,11 +72,11 @@ public final class Worker {
 
   /** Runs a scenario with all checks, that of its history too, and without files. */
   public static RunResult checked(Scenario scenario) {
-    return checked(scenario, Outputs.NONE);
+    return checked(scenario, Outputs.NONE, Progress.NONE);
   }
 
-  public static RunResult checked(Scenario scenario, Outputs outputs) {
-    RunResult result = Run.execute(scenario, outputs, Progress.NONE, Budget.unlimitedTime());
+  public static RunResult checked(Scenario scenario, Outputs outputs, Progress progress) {
+    RunResult result = Run.execute(scenario, outputs, progress, Budget.unlimitedTime());
     if (result.outcome() != RunResult.Outcome.FINE || result.count(Figure.ANSWERED) == 0) {
       throw new IllegalStateException("the run is not fine: " + result.violations());
     }
