@@ -119,7 +119,8 @@ public final class SwitchTurn {
 
   /**
    * Ends the turn. Ticks follow the frames that waited, so that a pause starts no election. Frames
-   * leave before the sync starts, so that all members' disks work at the same time.
+   * leave before the sync starts, so that all members' disks work at the same time. The packet log
+   * is written before it too, or a checkpoint could reach the disk without its deliveries.
    *
    * @param isEnding true while the process hands over before it ends
    * @return the time of the next turn, unless an event comes first

@@ -93,7 +93,7 @@ final class RelayLane implements Medium.Arrivals {
       return;
     }
     if (tap != null) {
-      tap.sent(number, wallTimeNs() - (nowNs - admittedNs), frame);
+      tap.sent(number, wallTimeNs(), frame);
     }
     medium.carry(frame, this);
   }

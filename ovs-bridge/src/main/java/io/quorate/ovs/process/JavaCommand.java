@@ -1,6 +1,8 @@
 package io.quorate.ovs.process;
 
+import io.quorate.base.disk.UncheckedIo;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +21,6 @@ public final class JavaCommand {
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-AOTReplayTraining");
 
-  /** A page fault takes as long as a request, and a new heap has one for every few. */
-  private static final String HUGE_PAGES = "-XX:+UseTransparentHugePages";
-
   /**
    * Thresholds of several times the defaults, so that C2 compiles only what runs for every frame of
    * a long load; and less inlining, so that it is soon done.
@@ -35,8 +34,7 @@ public final class JavaCommand {
           "-XX:InlineSmallCode=500",
           "-XX:FreqInlineSize=100",
           "-Xmn32m", // A larger one takes so long to collect that the XDP cache's lease ends.
-          "-XX:MaxTenuringThreshold=1", // What survives one collection is in a log, and stays.
-          HUGE_PAGES);
+          "-XX:MaxTenuringThreshold=1"); // What survives one collection is in a log, and stays.
 
   /** With the defaults, the first few hundred requests would run in the interpreter. */
   private static final List<String> EARLY_C1 =
@@ -46,36 +44,44 @@ public final class JavaCommand {
           "-XX:Tier3InvocationThreshold=30",
           "-XX:Tier3MinInvocationThreshold=15",
           "-XX:Tier3CompileThreshold=300",
-          "-Xmn8m", // It stays in the processor's cache, and is collected in a few milliseconds.
-          HUGE_PAGES);
+          "-Xmn8m"); // It stays in the processor's cache, and is collected in a few milliseconds.
 
   /** Some children answer on standard output, where the JVM would write its warnings too. */
   private static final List<String> WARNINGS_TO_STDERR =
       List.of("-Xlog:all=warning:stderr", "-XX:+DisplayVMOutputToStderr");
 
+  private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+
   private JavaCommand() {}
 
-  /**
-   * For a process that has little to do, or is one of many on few processors, where C2 costs more
-   * than it saves.
-   */
+  /** For a process that has little to do, so that C2 costs more than it saves. */
   public static List<String> quick(Class<?> main, String heap) {
     return of(main, heap, untrained(List.of("-XX:TieredStopAtLevel=1")));
   }
 
   /**
-   * For a process through which requests pass too seldom for C2. Code that gathers profiles for C2
-   * takes twice as long as C1's own.
+   * For a process through which requests pass, but too few for C2, or on too few processors. Code
+   * that gathers profiles for C2 is much slower than C1's own.
    */
   public static List<String> prompt(Class<?> main, String heap) {
-    return of(main, heap, untrained(EARLY_C1));
+    return of(main, heap, untrained(withHugePages(EARLY_C1)));
   }
 
   /**
    * For a process on few processors that does the work of many, so that compiling pays under load.
    */
   public static List<String> patient(Class<?> main, String heap) {
-    return of(main, heap, untrained(LATE_C2));
+    return of(main, heap, untrained(withHugePages(LATE_C2)));
+  }
+
+  /** Huge pages spare a growing heap most page faults. Where they are off, Java would warn. */
+  private static List<String> withHugePages(List<String> options) {
+    List<String> all = new ArrayList<>(options);
+    if (Files.isReadable(HUGE_PAGES)
+        && UncheckedIo.get(() -> Files.readString(HUGE_PAGES)).contains("[madvise]")) {
+      all.add("-XX:+UseTransparentHugePages");
+    }
+    return all;
   }
 
   private static List<String> untrained(List<String> compilers) {

@@ -66,7 +66,7 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   private long withdrawals;
 
   private long version;
-  private long leaseEndNs;
+  private volatile long leaseEndNs;
   private volatile long renewNs = System.nanoTime();
   private boolean awaitsOthers;
   private boolean closed;
@@ -197,9 +197,14 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
     }
   }
 
+  /** After a pause the lease is over, and another process may have changed the tables. */
+  private boolean isOpen() {
+    return source != null && System.nanoTime() <= leaseEndNs;
+  }
+
   @Override
   public boolean forwards(int port, byte[] frame) {
-    return source != null && cache.forwards(paxosPort, port, frame);
+    return isOpen() && cache.forwards(paxosPort, port, frame);
   }
 
   @Override
@@ -209,7 +214,7 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
 
   @Override
   public boolean forward(byte[] frame, int length) {
-    return source != null && cache.forward(paxosPort, frame, length);
+    return isOpen() && cache.forward(paxosPort, frame, length);
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.quorate.fabric.switchprogram.VlanTag;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.port.FrameHandler;
+import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.port.PortLoop;
 import io.quorate.ovs.port.PortState;
 import io.quorate.ovs.port.PortStatistics;
@@ -91,7 +92,12 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     this.of = live.switchNamed(switchName);
     this.port = access.port();
     // Those who read captures take a frame for a message.
-    this.frames = new PaxosPort(fabric, !live.isCaptured(), access.key(), this::send);
+    this.frames =
+        new PaxosPort(
+            fabric,
+            !live.isCaptured(),
+            access.key(),
+            options.port() == PortKind.FFM ? this::send : port::send);
     this.turn = new SwitchTurn(fabric, frames, this);
     this.files = new SwitchFiles(live, switchName);
     PortNumbers numbers = live.portNumbers(switchName);
@@ -216,7 +222,8 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
 
   @Override
   public void flushed() {
-    var _ = cache.flush(); // What a port refuses is lost as on a link, and sent again by Paxos.
+    // What a port refuses is lost as on a link. The packets for hosts follow, and are counted apart.
+    var _ = cache.flush();
     port.flush();
     instances.recordReplies();
   }

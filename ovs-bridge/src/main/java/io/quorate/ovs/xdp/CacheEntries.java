@@ -42,14 +42,14 @@ final class CacheEntries {
   }
 
   /**
-   * The entries for frames that enter and leave by these ports; {@code moreTypes} are EtherTypes
+   * The entries for frames that enter by a live one of these ports, and leave by any; {@code moreTypes} are EtherTypes
    * that are worth entries even if no flow names them.
    */
   static Map<CacheKey, CachedAction> of(
       SwitchTables held, Set<Integer> ports, Set<Integer> livePorts, List<Long> moreTypes) {
     CacheEntries derived = new CacheEntries(held, ports, livePorts, moreTypes);
     if (!changeThemselves(held)) {
-      ports.forEach(derived::addPort);
+      ports.stream().filter(livePorts::contains).forEach(derived::addPort);
     }
     return derived.entries;
   }

@@ -56,6 +56,11 @@ public final class XdpCache implements AutoCloseable {
       this.action = action;
       this.egress = egress;
     }
+
+    void countSent(int bytes) {
+      sentPackets.incrementAndGet();
+      sentBytes.addAndGet(bytes);
+    }
   }
 
   private final Bpf bpf;
@@ -216,14 +221,16 @@ public final class XdpCache implements AutoCloseable {
    * Sends a frame out of a port, as a packet-out does, and counts it as if it had been forwarded.
    */
   public void send(int from, int to, byte[] frame) {
-    if (!(forwards(from, to, frame) && forward(from, frame, frame.length))) {
-      interfaces.send(index(to), frame, frame.length);
+    interfaces.send(index(to), frame, frame.length);
+    Entry entry = unchanging(from, frame);
+    if (entry != null && entry.action.port() == to) {
+      entry.countSent(frame.length);
     }
   }
 
   /**
    * Does with a frame what the cache would if it came in by this port, provided that is to send it
-   * on unchanged; false otherwise.
+   * on unchanged; false otherwise. The caller must know that the cache is open.
    */
   public boolean forward(int from, byte[] frame, int length) {
     Entry entry = unchanging(from, frame);
@@ -231,8 +238,7 @@ public final class XdpCache implements AutoCloseable {
       return false;
     }
     interfaces.send(entry.egress, frame, length);
-    entry.sentPackets.incrementAndGet();
-    entry.sentBytes.addAndGet(length);
+    entry.countSent(length);
     return true;
   }
 

@@ -37,6 +37,13 @@ final class CacheEntriesTest {
         .toList();
   }
 
+  /** Otherwise the process of a switch whose Paxos port is down would go on sending. */
+  @Test
+  void aPortThatIsDownHasNoEntries() {
+    assertThat(outputs(ALL, ALL, TO_A + "output:2")).containsExactly(2);
+    assertThat(outputs(ALL, Set.of(2, 3), TO_A + "output:2")).isEmpty();
+  }
+
   @Test
   void aFailoverGroupSendsToItsFirstLivePort() {
     assertThat(outputs(ALL, ALL, TO_A + "group:7")).containsExactly(2);

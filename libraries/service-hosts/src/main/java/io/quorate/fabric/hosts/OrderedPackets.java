@@ -30,6 +30,7 @@ final class OrderedPackets {
   private final ArrayDeque<LogEntry> unwritten = new ArrayDeque<>();
 
   private int unwrittenBytes;
+  private boolean wereBothWritten = true;
   private boolean hasOtherOption;
 
   /** The offset of the first entry ahead that the log may lack. */
@@ -82,6 +83,7 @@ final class OrderedPackets {
     chosen = chosen.isBefore(position) ? position : chosen;
   }
 
+  /** True while the files lack something that is chosen, so that hosts cannot get it. */
   boolean hasGap() {
     return log.next().isBefore(chosen) || log.isFull();
   }
@@ -128,8 +130,12 @@ final class OrderedPackets {
   /** Moves entries whose turn has come to the log, and writes both logs; true if more are ready. */
   boolean merge() {
     boolean hasMore = moveSome();
-    var _ = log.flush();
-    var _ = ahead.flush();
+    boolean isLogWritten = log.flush();
+    boolean areBothWritten = ahead.flush() && isLogWritten;
+    if (wereBothWritten && !areBothWritten) {
+      output.count(Count.NOT_LOGGED);
+    }
+    wereBothWritten = areBothWritten;
     return hasMore;
   }
 

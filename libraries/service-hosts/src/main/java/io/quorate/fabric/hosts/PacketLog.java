@@ -145,7 +145,7 @@ final class PacketLog {
     return isDamaged;
   }
 
-  /** False if the disk has no room. */
+  /** Takes an entry, which the next {@link #flush} writes; false if the disk is known to be full. */
   boolean append(LogEntry entry) {
     boolean begins = starts.isEmpty() || end - starts.last() >= fileBytes;
     String file = begins ? name(end) : lastFile;
@@ -234,13 +234,15 @@ final class PacketLog {
     return read(start, from, most);
   }
 
+  /** Reads from the file that begins at {@code start}, and from what its disk has refused. */
   private byte[] read(long start, long from, int most) {
     boolean isWhole = flush() || start != starts.last();
     byte[] written = files.read(name(start), from - start, most);
-    int at = Math.clamp(from + written.length - (end - gathered.size()), -1, gathered.size());
-    if (isWhole || at < 0) {
+    long refusedFrom = end - gathered.size();
+    if (isWhole || from + written.length < refusedFrom) {
       return written;
     }
+    int at = (int) (from + written.length - refusedFrom);
     int more = Math.min(most - written.length, gathered.size() - at);
     return ByteBuffer.allocate(written.length + more)
         .put(written)
