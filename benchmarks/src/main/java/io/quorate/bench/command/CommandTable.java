@@ -125,6 +125,6 @@ public final class CommandTable {
   }
 
   private String ratio(String row, int column) {
-    return ours.series(row, column).over(others.series(row, column)).text(2);
+    return ours.series(row, column).ratioTo(others.series(row, column));
   }
 }

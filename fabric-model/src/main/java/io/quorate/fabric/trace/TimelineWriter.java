@@ -5,6 +5,7 @@ import io.quorate.base.text.Printable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,15 +37,45 @@ public final class TimelineWriter implements TraceLog, AutoCloseable {
   private static final byte[] END = utf8("}\n");
 
   private final OutputStream out;
+  private final boolean gathersLines;
 
   /** A run writes tens of megabytes, which a {@code Writer} would copy three times. */
   private final byte[] buffer = new byte[BUFFER_BYTES];
 
   private int size;
 
-  /** Writes UTF-8 to {@code out}, which is closed in the end. */
-  public TimelineWriter(OutputStream out) {
+  /** Writes to {@code out}, which should be buffered and is closed in the end. */
+  public TimelineWriter(Writer out) {
+    this(new Decoding(out), false);
+  }
+
+  private TimelineWriter(OutputStream out, boolean gathersLines) {
     this.out = out;
+    this.gathersLines = gathersLines;
+  }
+
+  /** Gives a writer the text of UTF-8 that is written in whole characters. */
+  private static final class Decoding extends OutputStream {
+    private final Writer out;
+
+    Decoding(Writer out) {
+      this.out = out;
+    }
+
+    @Override
+    public void write(int ascii) throws IOException {
+      out.write(ascii);
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) throws IOException {
+      out.write(new String(bytes, from, length, StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void close() throws IOException {
+      out.close();
+    }
   }
 
   /**
@@ -54,7 +85,7 @@ public final class TimelineWriter implements TraceLog, AutoCloseable {
    */
   public static TimelineWriter create(Path file) {
     return UncheckedIo.get(
-        () -> new TimelineWriter(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)));
+        () -> new TimelineWriter(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW), true));
   }
 
   @Override
@@ -82,7 +113,11 @@ public final class TimelineWriter implements TraceLog, AutoCloseable {
     text(REQUEST, detail.request());
     text(ROLE, detail.role());
     text(STATE, detail.state());
-    put(END);
+    if (gathersLines) {
+      put(END);
+    } else {
+      flushWith(END);
+    }
   }
 
   private void number(byte[] field, long value) {

@@ -20,7 +20,7 @@ import io.quorate.fabric.trace.TimelineWriter;
 import io.quorate.fixture.Recorded;
 import io.quorate.fixture.Rounds;
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,17 +134,15 @@ class WholeRunsTest {
   @MethodSource("shipped")
   void recordingChangesNothing(String fabric) {
     ByteArrayOutputStream pcap = new ByteArrayOutputStream();
-    ByteArrayOutputStream timeline = new ByteArrayOutputStream();
+    StringWriter timeline = new StringWriter();
     RunResult recorded;
-    try (PcapngWriter capture = new PcapngWriter(pcap, "");
-        TimelineWriter events = new TimelineWriter(timeline)) {
-      recorded = demo(fabric).run(new Outputs(capture, events));
+    try (PcapngWriter capture = new PcapngWriter(pcap, "")) {
+      recorded = demo(fabric).run(new Outputs(capture, new TimelineWriter(timeline)));
     }
 
     assertThat(recorded.digest()).isEqualTo(demo(fabric).run().digest());
     assertThat(pcap.size()).isGreaterThan(100_000);
-    assertThat(timeline.toString(StandardCharsets.UTF_8))
-        .contains("\"kind\":\"delivered\"", "\"kind\":\"fault\"");
+    assertThat(timeline.toString()).contains("\"kind\":\"delivered\"", "\"kind\":\"fault\"");
   }
 
   @Tag("slow")

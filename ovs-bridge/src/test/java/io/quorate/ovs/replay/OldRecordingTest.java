@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.tally.SlotLog;
 import io.quorate.fabric.trace.TimelineWriter;
-import java.io.ByteArrayOutputStream;
-import java.io.OutputStream;
+import java.io.StringWriter;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -33,17 +31,16 @@ final class OldRecordingTest {
   void replaysToItsRecordedDigests(String name) throws URISyntaxException {
     Path folder = Path.of(Objects.requireNonNull(getClass().getResource(name)).toURI());
 
-    ByteArrayOutputStream timeline = new ByteArrayOutputStream();
-    ReplayedRun run;
-    try (TimelineWriter events = new TimelineWriter(timeline)) {
-      run = ReplayedRun.of(folder.resolve("fabric.yaml"), folder, SlotLog.NONE, events);
-    }
+    StringWriter timeline = new StringWriter();
+    ReplayedRun run =
+        ReplayedRun.of(
+            folder.resolve("fabric.yaml"), folder, SlotLog.NONE, new TimelineWriter(timeline));
     ReplayReport report = run.instances().getFirst();
 
     assertThat(run.instances()).extracting(ReplayReport::difference).containsOnlyNulls();
     assertThat(report.digests()).isPositive();
     assertThat(report.nextSlot()).isEqualTo(5);
-    assertThat(timeline.toString(StandardCharsets.UTF_8))
+    assertThat(timeline.toString())
         .contains("\"slot\":4,\"text\":\"delivered: executed\"", "\"peer\":\"S1\",\"slot\":4,");
   }
 
@@ -73,7 +70,7 @@ final class OldRecordingTest {
             folder.resolve("fabric.yaml"),
             folder.resolve("late-join"),
             SlotLog.NONE,
-            new TimelineWriter(OutputStream.nullOutputStream()));
+            new TimelineWriter(new StringWriter()));
     ReplayReport report = run.instances().getFirst();
 
     assertThat(report.difference()).isNull();
