@@ -83,7 +83,8 @@ public final class CollectorRate {
   }
 
   /** A collector process. The batch policy keeps it from waking for each datagram of a burst. */
-  private record Daemon(Process process, Endpoint at, ExportSocket socket, Map<Integer, Integer> sequences)
+  private record Daemon(
+      Process process, Endpoint at, ExportSocket socket, Map<Integer, Integer> sequences)
       implements AutoCloseable {
     static Daemon start(IntFunction<List<String>> onPort) throws IOException {
       Endpoint at;

@@ -18,12 +18,12 @@ import java.util.function.Function;
  * <p>Two switches in namespaces have 200 networks of 10 ports, half on each, and 20 routers. The
  * ports' interfaces are dummies, except those that ping. OVN has port security and no ACLs; Quorate
  * has port security, the default security group, and its own store. Time and memory are those of
- * all the controller's processes, without Open vSwitch's. A first start begins with a full store, no
- * daemon, and switches that it has never seen. A change creates a port whose interface is waiting,
- * by one request without starting a process; its host pings one on the other switch every 5 ms. The
- * request waits until the switches are idle, because a new interface keeps one that has thousands
- * busy for a second or two. Each round has seven changes. With ten times the networks, two ports of
- * each are plugged in.
+ * all the controller's processes, without Open vSwitch's. A first start begins with a full store,
+ * no daemon, and switches that it has never seen. A change creates a port whose interface is
+ * waiting, by one request without starting a process; its host pings one on the other switch every
+ * 5 ms. The request waits until the switches are idle, because a new interface keeps one that has
+ * thousands busy for a second or two. Each round has seven changes. With ten times the networks,
+ * two ports of each are plugged in.
  */
 public final class OvnTable {
 

@@ -37,9 +37,10 @@ import java.util.stream.Stream;
  *
  * <p>A client has one call open at a time, and about ten share a connection; the connections are
  * spread over the members, and a single client calls the leader. Puts and reads go to 100,000 keys
- * of 16 bytes with values of 256, for 2 s a row, or 8 s if many clients put. For the watch row, 100 connections have 100
- * watches of one prefix each, and one client puts 100 keys; the time ends when all events have
- * arrived. The store warms up for 40 s, and etcd, which has no compiler, for one pass.
+ * of 16 bytes with values of 256, for 2 s a row, or 8 s if many clients put. For the watch row, 100
+ * connections have 100 watches of one prefix each, and one client puts 100 keys; the time ends when
+ * all events have arrived. The store warms up for 40 s, and etcd, which has no compiler, for one
+ * pass.
  *
  * <p>In further rounds all three members are killed at once. A restart ends when each has answered
  * a linearizable count, and the load that follows at once meets cold JVMs. Memory is that of the
@@ -160,7 +161,8 @@ public final class EtcdTable {
     for (int count : List.of(64, 1_000)) {
       try (Clients many = connect(members, count)) {
         long processorNs = members.processorNs();
-        Clients.Load puts = many.run(count, "KV/Put", i -> put(scattered(i)), counts ? PUTS_TIME : time);
+        Clients.Load puts =
+            many.run(count, "KV/Put", i -> put(scattered(i)), counts ? PUTS_TIME : time);
         processorNs = members.processorNs() - processorNs;
         recorder.add("puts a second, " + count + " clients", puts.perSecond());
         recorder.add(

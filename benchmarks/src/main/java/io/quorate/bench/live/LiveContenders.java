@@ -137,7 +137,8 @@ final class LiveContenders implements AutoCloseable {
         _ -> {
           Testbed testbed = fabric.get();
           LoadGenerator clients = new LoadGenerator(testbed.live, service.apply(testbed.live));
-          Entrant entrant = new Entrant(title, testbed, clients, testbed.live.fabric().flows().isEmpty());
+          Entrant entrant =
+              new Entrant(title, testbed, clients, testbed.live.fabric().flows().isEmpty());
           entrant.warmUp();
           return entrant;
         });

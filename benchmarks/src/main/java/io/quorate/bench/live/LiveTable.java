@@ -199,7 +199,9 @@ public final class LiveTable {
   private void kernel() {
     Entrant without = contenders.inSwitches(Setup.VOLATILE, "--no-fast-path");
     compare(without, contenders.onHosts(EndHosts.REPLICATED));
-    compare(contenders.inSwitches(Setup.VOLATILE, "--datapath", "userspace"), contenders.inSwitches(Setup.VOLATILE));
+    compare(
+        contenders.inSwitches(Setup.VOLATILE, "--datapath", "userspace"),
+        contenders.inSwitches(Setup.VOLATILE));
     for (Clients clients : List.of(Clients.ONE, Clients.MANY)) {
       others.add(
           "the kernel's share of proposals and votes with " + clients,

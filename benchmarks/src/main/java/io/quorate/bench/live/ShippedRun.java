@@ -44,7 +44,8 @@ record ShippedRun(double perSecond, double p50Us, double meanUs, double p99Us) {
     for (Event event : events) {
       if (event.type() == EventType.INVOKE) {
         invokedNs.put(event.process(), event.timeNs());
-      } else if (invokedNs.remove(event.process()) instanceof Long fromNs && event.type() != EventType.INFO) {
+      } else if (invokedNs.remove(event.process()) instanceof Long fromNs
+          && event.type() != EventType.INFO) {
         latencies.recordValue(event.timeNs() - fromNs);
       }
     }

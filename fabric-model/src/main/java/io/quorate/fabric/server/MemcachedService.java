@@ -146,7 +146,6 @@ public final class MemcachedService implements UdpService {
     return number <= max ? number : -1;
   }
 
-  /** Covers all items and the version counter; takes linear time. */
   private static boolean isDigits(String word, int most) {
     for (int i = 0; i < word.length(); i++) {
       if (word.charAt(i) < '0' || word.charAt(i) > '9') {
@@ -156,6 +155,7 @@ public final class MemcachedService implements UdpService {
     return !word.isEmpty() && word.length() <= most;
   }
 
+  /** Covers all items and the version counter; takes linear time. */
   @Override
   public long stateDigest() {
     long digest = SeededRandom.mix(stored);

@@ -166,7 +166,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   }
 
   private MemberTrace trace(SimulatedInstance at) {
-    MemberTrace known = traces.get(at.node());
+    MemberTrace known = traces.get(at.node()); // Spares every step the lambda below.
     return known != null ? known : traces.computeIfAbsent(at.node(), _ -> newTrace.apply(at));
   }
 

@@ -99,7 +99,7 @@ final class EventQueue {
     return true;
   }
 
-  /** The number of events at a time that is later than that of the last one taken. */
+  /** The number of events at a future time. The pool's free events all lie in the past. */
   int countAt(long timeNs) {
     int count = 0;
     for (Event event : pool) {

@@ -222,7 +222,8 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
 
   @Override
   public void flushed() {
-    // What a port refuses is lost as on a link. The packets for hosts follow, and are counted apart.
+    // What a port refuses is lost as on a link. The packets for hosts follow, and are counted
+    // apart.
     var _ = cache.flush();
     port.flush();
     instances.recordReplies();

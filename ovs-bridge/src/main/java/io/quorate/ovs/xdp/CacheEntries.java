@@ -42,8 +42,8 @@ final class CacheEntries {
   }
 
   /**
-   * The entries for frames that enter by a live one of these ports, and leave by any; {@code moreTypes} are EtherTypes
-   * that are worth entries even if no flow names them.
+   * The entries for frames that enter by a live one of these ports, and leave by any; {@code
+   * moreTypes} are EtherTypes that are worth entries even if no flow names them.
    */
   static Map<CacheKey, CachedAction> of(
       SwitchTables held, Set<Integer> ports, Set<Integer> livePorts, List<Long> moreTypes) {

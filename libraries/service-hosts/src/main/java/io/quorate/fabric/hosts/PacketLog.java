@@ -145,7 +145,9 @@ final class PacketLog {
     return isDamaged;
   }
 
-  /** Takes an entry, which the next {@link #flush} writes; false if the disk is known to be full. */
+  /**
+   * Takes an entry, which the next {@link #flush} writes; false if the disk is known to be full.
+   */
   boolean append(LogEntry entry) {
     boolean begins = starts.isEmpty() || end - starts.last() >= fileBytes;
     String file = begins ? name(end) : lastFile;

@@ -222,9 +222,12 @@ final class ReplyMatcher {
 
   /** True if the reply to a request that the server has read may still come. */
   boolean isAnyReplyDue() {
-    return expectsUnknownReplies()
-        || recent.stream().anyMatch(each -> each.isRead && isDue(each))
-        || (!overdue.isEmpty() && isDue(overdue.getLast()));
+    for (SentRequest each : recent) {
+      if (each.isRead && isDue(each)) {
+        return true;
+      }
+    }
+    return expectsUnknownReplies() || (!overdue.isEmpty() && isDue(overdue.getLast()));
   }
 
   private boolean isDue(SentRequest sent) {
