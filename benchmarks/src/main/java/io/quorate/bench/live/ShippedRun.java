@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -44,8 +45,8 @@ record ShippedRun(double perSecond, double p50Us, double meanUs, double p99Us) {
     for (Event event : events) {
       if (event.type() == EventType.INVOKE) {
         invokedNs.put(event.process(), event.timeNs());
-      } else if (invokedNs.remove(event.process()) instanceof Long fromNs
-          && event.type() != EventType.INFO) {
+      } else if (event.type() != EventType.INFO) {
+        long fromNs = Objects.requireNonNull(invokedNs.get(event.process()));
         latencies.recordValue(event.timeNs() - fromNs);
       }
     }

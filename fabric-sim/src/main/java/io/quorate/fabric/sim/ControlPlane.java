@@ -74,7 +74,10 @@ final class ControlPlane implements SwitchControl {
     return book;
   }
 
-  /** The code of a user's apps may have changed since the last run. */
+  /**
+   * True if all that flow plans read is equal. A pipeline never is, because the code of a user's
+   * apps may have changed since the last run.
+   */
   static boolean haveEqualFlows(Fabric one, Fabric other) {
     return one.pipeline() == null
         && one.group().id() == other.group().id()

@@ -144,6 +144,7 @@ public final class LinkRelay implements Runnable, AutoCloseable {
 
   /** Relays until {@link #stop} is called. */
   @Override
+  @SuppressWarnings("ThreadPriorityCheck") // Whoever needs the core may have it.
   public void run() {
     Poller.precise();
     while (!stopped) {
