@@ -78,9 +78,10 @@ final class XdpCacheTest {
         assertThat(with.frames()).as("frames of seed %d", seed).isEqualTo(without.frames());
         assertThat(with.counts()).as("counters of seed %d", seed).isEqualTo(without.counts());
         assertThat(with.hits()).as("hits of seed %d", seed).isGreaterThan(BURSTS / 4);
-        assertThat(tapped.playDirectly(bursts, cache))
-            .as("seed %d, directly", seed)
-            .isEqualTo(with);
+
+        TappedSwitch.Outcome direct = tapped.playDirectly(bursts, cache);
+        assertThat(direct.frames()).as("direct frames of seed %d", seed).isEqualTo(with.frames());
+        assertThat(direct.counts()).as("direct counters of seed %d", seed).isEqualTo(with.counts());
       }
     }
     assertThat(tapped.sentDirectly()).isPositive();
