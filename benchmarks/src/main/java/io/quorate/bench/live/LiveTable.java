@@ -210,7 +210,7 @@ public final class LiveTable {
   }
 
   private void durable() {
-    compare(Setup.DURABLE, contenders.onHosts(EndHosts.UNREPLICATED));
+    compare(contenders.inSwitches(Setup.DURABLE), contenders.onHosts(EndHosts.UNREPLICATED));
     others.add("a sync of three logs, µs", BareSync.medianUs(FOLDER, 3));
   }
 
@@ -219,7 +219,7 @@ public final class LiveTable {
   }
 
   private void nineHosts() {
-    compare(Setup.DURABLE_NINE_HOSTS, contenders.unreplicatedServer());
+    compare(contenders.inSwitches(Setup.DURABLE_NINE_HOSTS), contenders.unreplicatedServer());
   }
 
   private void memcached() {
