@@ -207,6 +207,8 @@ final class OrdinaryServersLiveTest {
   void aServerThatStartsFromItsJournalIsKeptOutAlthoughItsRepliesAreTheSame() throws IOException {
     TestFabric fabric = start("journal");
     ask(client(fabric), "add");
+    // The other two hosts are enough for that answer.
+    Patience.until("h2 keeps no journal", () -> folder.resolve("h2/journal").toFile().length() > 0);
 
     crash(fabric, "h2");
     Patience.until("h2 is not kept out", () -> status(fabric, "h2").state() == State.KEPT_OUT);
