@@ -8,14 +8,13 @@ import io.quorate.fabric.hosts.StepReport;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.Programs;
-import io.quorate.ovs.port.NetworkNamespace;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,41 +31,66 @@ final class PreloadedServer implements AutoCloseable {
   private static final int HOST = 0x0a000002;
   static final int CLIENT = 0x0a000001;
 
+  private static final InetSocketAddress ADDRESS =
+      new InetSocketAddress(PreloadedNetwork.HOST, PORT);
+
+  /** The byte of a start that names the revision. */
+  private static final int REVISION_AT = 2;
+
   final Process process;
+  final PreloadedNetwork network;
+
+  /** The real path of the server's {@code $SERVER_DIR}. */
+  final Path files;
+
+  private final boolean ownsNetwork;
   private final DatagramSocket socket;
   private final Step.Seed seed;
   private final ArrayDeque<byte[]> unread = new ArrayDeque<>();
   private long number;
+  private int revision = 1;
 
+  /** The server's folder is made next to the file {@code output}. */
   PreloadedServer(String command, long seed, Path output) throws IOException {
-    this.seed = new Step.Seed(seed, 0);
-    String script =
-        "ip link set lo up; ip address add 10.0.0.2/8 dev lo; echo; exec >&2;"
-            + " LD_PRELOAD=$1 SERVICE_PORT=$2 exec sh -c \"$3\"";
-    String library = ClockLibrary.find().toString();
-    process =
-        Programs.builder(
-                List.of("unshare", "--net", "sh", "-c", script, "sh", library, "" + PORT, command))
-            .redirectError(ProcessBuilder.Redirect.appendTo(output.toFile()))
-            .start();
-    Path namespace = Path.of("/proc/" + process.pid() + "/ns/net");
-    var _ = process.getInputStream().read();
-    socket = NetworkNamespace.callIn(namespace, PreloadedServer::open);
+    this(new PreloadedNetwork(), true, command, seed, output);
   }
 
-  private static DatagramSocket open() {
-    try {
-      DatagramSocket socket = new DatagramSocket();
-      socket.setSoTimeout(20);
-      socket.setReceiveBufferSize(1 << 20);
-      return socket;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** A network is slow to make, and can have one server after the other. */
+  PreloadedServer(PreloadedNetwork network, String command, long seed, Path output)
+      throws IOException {
+    this(network, false, command, seed, output);
+  }
+
+  private PreloadedServer(
+      PreloadedNetwork network, boolean ownsNetwork, String command, long seed, Path output)
+      throws IOException {
+    this.network = network;
+    this.ownsNetwork = ownsNetwork;
+    this.seed = new Step.Seed(seed, 0);
+    files = Files.createTempDirectory(output.toAbsolutePath().getParent(), "files");
+    Files.setAttribute(files, "unix:mode", 0b1_111_111_111);
+    ProcessBuilder builder =
+        Programs.builder(List.of("sh", "-c", command))
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
+    builder.environment().put("LD_PRELOAD", ClockLibrary.find().toString());
+    builder.environment().put("HOST_ADDRESS", PreloadedNetwork.HOST);
+    builder.environment().put("SERVICE_ADDRESS", PreloadedNetwork.SERVICE);
+    builder.environment().put("SERVICE_PORT", Integer.toString(PORT));
+    builder.environment().put("SERVER_DIR", files.toString());
+    socket = network.socket(PreloadedNetwork.SERVICE, PORT);
+    socket.setReceiveBufferSize(1 << 20);
+    process = network.onHost(builder::start);
+  }
+
+  /** Chooses the revision that the start asks for. */
+  PreloadedServer revision(int wanted) {
+    revision = wanted;
+    return this;
   }
 
   PreloadedServer start() throws IOException {
-    var _ = take(Step.without(Step.Kind.START, HOST, 0, START_NS, seed));
+    var _ = take(Step.start(HOST, 0, START_NS, seed, 0));
     return this;
   }
 
@@ -129,8 +153,7 @@ final class PreloadedServer implements AutoCloseable {
       byte[] step = request(++number, seed, each, PORT).encode();
       out.putShort((short) step.length).put(step);
     }
-    socket.send(
-        new DatagramPacket(out.array(), out.position(), InetAddress.ofLiteral("10.0.0.2"), PORT));
+    socket.send(new DatagramPacket(out.array(), out.position(), ADDRESS));
     DatagramPacket packet = new DatagramPacket(new byte[9_999], 9_999);
     socket.setSoTimeout(Patience.LIMIT_MS);
     socket.receive(packet);
@@ -154,12 +177,15 @@ final class PreloadedServer implements AutoCloseable {
   /** Sends a step until some report comes. */
   StepReport exchange(Step step) throws IOException {
     byte[] bytes = step.encode();
+    if (step.kind() == Step.Kind.START) {
+      bytes[REVISION_AT] = (byte) revision;
+    }
     while (step.segment() == null && receive(1) != null) {
       // Repeated steps have had repeated reports.
     }
     long beganNs = System.nanoTime();
     while (process.isAlive() && System.nanoTime() - beganNs < Patience.LIMIT.toNanos()) {
-      socket.send(new DatagramPacket(bytes, bytes.length, InetAddress.ofLiteral("10.0.0.2"), PORT));
+      socket.send(new DatagramPacket(bytes, bytes.length, ADDRESS));
       StepReport report =
           receive(step.kind() == Step.Kind.START || number == 0 ? 20 : Patience.LIMIT_MS);
       if (report != null) {
@@ -196,5 +222,10 @@ final class PreloadedServer implements AutoCloseable {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly().onExit().join();
     socket.close();
+    if (ownsNetwork) {
+      network.close();
+    } else {
+      network.awaitFree(PORT);
+    }
   }
 }

@@ -129,7 +129,7 @@ final class PreloadedStreamsTest {
     assertThat(folder.resolve("output")).content().contains("heard this");
     assertThat(whole(edge, "names\n"))
         .isEqualTo(
-            "('AF_INET6', ('::ffff:10.0.0.2', 7000), ('::ffff:10.0.0.1', 4002),"
+            "('AF_INET6', ('::ffff:10.0.0.100', 7000), ('::ffff:10.0.0.1', 4002),"
                 + " ('::ffff:10.0.0.1', 4002))");
   }
 
@@ -150,7 +150,7 @@ final class PreloadedStreamsTest {
     edge.until(() -> waiting.got.toString().endsWith("x\r\n*-1\r\n"));
     assertThat(whole(edge, "GET k\r\nINFO everything\r\nCLIENT LIST\r\n"))
         .startsWith("$-1\r\n")
-        .contains("used_memory_rss:", "rdb_saves:1", "addr=10.0.0.1:4001 laddr=10.0.0.2:7000");
+        .contains("used_memory_rss:", "rdb_saves:1", "addr=10.0.0.1:4001 laddr=10.0.0.100:7000");
   }
 
   @Test
