@@ -90,9 +90,7 @@
   -->
   <properties>
     <!-- Quorate's version. The manual and examples/starter spell it too, which LibrariesTest checks. -->
-    <revision>0.5.0</revision>
-    <!-- What the releases 0.1 to 0.4 called themselves, and the projects written for them name. -->
-    <former.revision>0.1.0-SNAPSHOT</former.revision>
+    <revision>0.6.0</revision>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -705,7 +703,7 @@
         <quorate.short>false</quorate.short>
       </properties>
     </profile>
-    <!-- Beside each library its sources, its Javadoc and its former version; build/install uses it. -->
+    <!-- Beside each library its sources, its Javadoc and its former versions; build/install uses it. -->
     <profile>
       <id>libraries</id>
       <properties>
@@ -753,25 +751,47 @@
               </execution>
             </executions>
           </plugin>
-          <!-- A POM for the former version, which leads to the current one. -->
+          <!-- For each former version, a POM that leads to the current one. 0.1.0-SNAPSHOT is what 0.1 to 0.4 called themselves. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-resources-plugin</artifactId>
             <executions>
               <execution>
-                <id>former-version</id>
+                <id>former-0.1.0-SNAPSHOT</id>
                 <phase>package</phase>
                 <goals>
                   <goal>copy-resources</goal>
                 </goals>
                 <configuration>
+                  <filters>
+                    <filter>${quorate.root}/build/former-version/0.1.0-SNAPSHOT.properties</filter>
+                  </filters>
                   <resources>
                     <resource>
                       <directory>${quorate.root}/build/former-version</directory>
                       <filtering>true</filtering>
                     </resource>
                   </resources>
-                  <outputDirectory>${project.build.directory}/former-version</outputDirectory>
+                  <outputDirectory>${project.build.directory}/former-0.1.0-SNAPSHOT</outputDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <id>former-0.5.0</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <filters>
+                    <filter>${quorate.root}/build/former-version/0.5.0.properties</filter>
+                  </filters>
+                  <resources>
+                    <resource>
+                      <directory>${quorate.root}/build/former-version</directory>
+                      <filtering>true</filtering>
+                    </resource>
+                  </resources>
+                  <outputDirectory>${project.build.directory}/former-0.5.0</outputDirectory>
                 </configuration>
               </execution>
             </executions>
@@ -781,16 +801,32 @@
             <artifactId>maven-install-plugin</artifactId>
             <executions>
               <execution>
-                <id>former-version</id>
+                <id>former-0.1.0-SNAPSHOT</id>
                 <phase>install</phase>
                 <goals>
                   <goal>install-file</goal>
                 </goals>
                 <configuration>
-                  <file>${project.build.directory}/former-version/for-${project.packaging}.xml</file>
+                  <file>${project.build.directory}/former-0.1.0-SNAPSHOT/for-${project.packaging}.xml</file>
                   <groupId>${project.groupId}</groupId>
                   <artifactId>${project.artifactId}</artifactId>
-                  <version>${former.revision}</version>
+                  <version>0.1.0-SNAPSHOT</version>
+                  <packaging>pom</packaging>
+                  <extension>pom</extension>
+                  <generatePom>false</generatePom>
+                </configuration>
+              </execution>
+              <execution>
+                <id>former-0.5.0</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>install-file</goal>
+                </goals>
+                <configuration>
+                  <file>${project.build.directory}/former-0.5.0/for-${project.packaging}.xml</file>
+                  <groupId>${project.groupId}</groupId>
+                  <artifactId>${project.artifactId}</artifactId>
+                  <version>0.5.0</version>
                   <packaging>pom</packaging>
                   <extension>pom</extension>
                   <generatePom>false</generatePom>

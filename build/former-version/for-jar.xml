@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Installed beside each library: sends a project that names the former version to the current one. -->
+<!-- Installed beside each library: sends a project that names a former version to the current one. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>${project.groupId}</groupId>
@@ -8,7 +8,7 @@
   <distributionManagement>
     <relocation>
       <version>${project.version}</version>
-      <message>Quorate has version numbers now: write ${project.version}</message>
+      <message>This version is no longer installed: write ${project.version}</message>
     </relocation>
   </distributionManagement>
 </project>

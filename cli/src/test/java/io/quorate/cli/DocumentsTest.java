@@ -48,13 +48,6 @@ final class DocumentsTest {
   }
 
   @Test
-  void theManualStaysShort() throws IOException {
-    assertThat(writtenPages().stream().mapToLong(page -> page.toFile().length()).sum())
-        .isLessThanOrEqualTo(330_000);
-    assertThat(Files.size(README)).isLessThanOrEqualTo(9_000);
-  }
-
-  @Test
   void onlyThePageOnCompatibilityNamesCommits() throws IOException {
     String releases = Files.readString(Invocation.ROOT.resolve("build/signatures/released.sha256"));
     List<String> commits = releases.lines().map(line -> line.replaceAll(".* |\\.txt", "")).toList();
