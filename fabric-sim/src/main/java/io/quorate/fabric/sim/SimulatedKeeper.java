@@ -7,6 +7,7 @@ import io.quorate.fabric.hosts.HostKeeper;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.MemoryFiles;
 import io.quorate.fabric.hosts.RequestId;
+import io.quorate.fabric.hosts.Revision;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.Collections;
@@ -83,7 +84,8 @@ public final class SimulatedKeeper implements HostKeeper {
             : new HostSetup.Deterministic(
                 clocks.draw(own),
                 () -> new Step.Seed(own.nextLong(), own.nextLong()),
-                settings.hasStreams());
+                settings.hasStreams(),
+                Revision.NEWEST);
     return new HostSetup(
         settings.logBytes(), settings.requestId(), null, keeper.files, keeper, sources);
   }

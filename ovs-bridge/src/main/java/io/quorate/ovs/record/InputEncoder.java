@@ -30,8 +30,11 @@ final class InputEncoder {
 
   static final byte[] MAGIC = {'Q', 'I', 'N', 'P'};
 
-  /** Raise it with each new {@code ProgramRevision}, and add the last one to {@code Revisions}. */
-  static final int FORMAT = 7;
+  /**
+   * Raise it with each new {@code ProgramRevision}, and add the last one to {@code Revisions}.
+   * Format 7 differs only in that no tick offers a revision of the log.
+   */
+  static final int FORMAT = 8;
 
   /** The same without {@code WALL_CLOCK}, for recordings that need none. */
   static final int FORMAT_WITHOUT_CLOCK = 6;

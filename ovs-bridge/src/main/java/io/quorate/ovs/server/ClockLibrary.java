@@ -1,5 +1,6 @@
 package io.quorate.ovs.server;
 
+import io.quorate.fabric.hosts.Revision;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -13,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -22,6 +24,8 @@ public final class ClockLibrary {
 
   /** The loader splits LD_PRELOAD at the first two, and expands what follows the third. */
   private static final Pattern UNLOADABLE = Pattern.compile("[\\s:$]");
+
+  private static final Pattern KERNEL_VERSION = Pattern.compile("(\\d+)\\.(\\d+)");
 
   private static final Set<PosixFilePermission> ONLY_OWNER_WRITES =
       PosixFilePermissions.fromString("rwxr-xr-x");
@@ -41,6 +45,24 @@ public final class ClockLibrary {
     } catch (URISyntaxException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** The newest {@link Revision} that the library can run on this machine. */
+  public static int newestRevision() {
+    return newestRevision(System.getProperty("os.arch"), System.getProperty("os.version"));
+  }
+
+  /**
+   * Revision 2 catches system calls by syscall user dispatch, which x86-64 has since Linux 5.11.
+   */
+  static int newestRevision(String machine, String kernel) {
+    Matcher version = KERNEL_VERSION.matcher(kernel);
+    if (!machine.equals("amd64") || !version.lookingAt()) {
+      return Revision.FIRST;
+    }
+    int major = Integer.parseInt(version.group(1));
+    int minor = Integer.parseInt(version.group(2));
+    return major > 5 || (major == 5 && minor >= 11) ? Revision.NEWEST : Revision.FIRST;
   }
 
   /** {@code code} is an installed jar, or a jar or a folder of classes in a checkout's module. */

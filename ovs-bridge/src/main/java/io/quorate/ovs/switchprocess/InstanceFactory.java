@@ -9,6 +9,7 @@ import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.node.log.WriteAheadLog;
+import io.quorate.ovs.server.ClockLibrary;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.PortSockets;
 import java.security.SecureRandom;
@@ -77,7 +78,8 @@ record InstanceFactory(
     return new HostSetup.Deterministic(
         () -> ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()),
         () -> new Step.Seed(random.nextLong(), random.nextLong()),
-        hasStreams);
+        hasStreams,
+        ClockLibrary.newestRevision());
   }
 
   private LiveInstance.Log log(InstanceMachine.Position position) {

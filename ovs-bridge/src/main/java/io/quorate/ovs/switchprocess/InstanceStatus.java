@@ -2,6 +2,7 @@ package io.quorate.ovs.switchprocess;
 
 import io.quorate.base.json.JsonKey;
 import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.Revision;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchcontrol.TickClock;
@@ -140,6 +141,12 @@ public record InstanceStatus(
 
   private String hostsInStep() {
     long counting = hosts.stream().filter(each -> each.state() == HostStatus.State.IN_STEP).count();
-    return counting + " of " + Line.counted(hosts.size(), "host") + " in step";
+    int revision = hosts.getFirst().revision();
+    boolean isNamed = revision != 0 && revision != Revision.NEWEST;
+    return "%d of %s in step%s"
+        .formatted(
+            counting,
+            Line.counted(hosts.size(), "host"),
+            isNamed ? ", log of revision " + revision : "");
   }
 }

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ClockLibraryTest {
 
@@ -55,5 +57,19 @@ final class ClockLibraryTest {
     Files.setPosixFilePermissions(link.getParent(), PosixFilePermissions.fromString("rwxrwxrwx"));
     assertThatThrownBy(() -> ClockLibrary.loadable(library, temp))
         .hasMessageContaining("other users can write");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "amd64, 5.11.0-1-generic, 2",
+    "amd64, 6.1, 2",
+    "amd64, 5.10.226, 1",
+    "amd64, 5.4.0, 1",
+    "amd64, 4.18.0-553.el8, 1",
+    "aarch64, 6.8.0, 1"
+  })
+  void theRevisionOfANewLogDependsOnProcessorAndKernel(
+      String machine, String kernel, int revision) {
+    assertThat(ClockLibrary.newestRevision(machine, kernel)).isEqualTo(revision);
   }
 }

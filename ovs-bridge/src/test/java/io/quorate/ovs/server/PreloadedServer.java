@@ -90,12 +90,12 @@ final class PreloadedServer implements AutoCloseable {
   }
 
   PreloadedServer start() throws IOException {
-    var _ = take(Step.start(HOST, 0, START_NS, seed, 0));
+    var _ = take(Step.start(HOST, 0, START_NS, seed, 0, revision));
     return this;
   }
 
   PreloadedServer startWithStreams() throws IOException {
-    var _ = take(Step.start(HOST, 0, START_NS, seed, PORT));
+    var _ = take(Step.start(HOST, 0, START_NS, seed, PORT, revision));
     return this;
   }
 

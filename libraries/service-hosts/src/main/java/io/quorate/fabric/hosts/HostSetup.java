@@ -28,14 +28,11 @@ public record HostSetup(
    * @param wallNs the nanoseconds since 1970
    * @param seeds gives secret seeds, of which the log keeps the first
    * @param hasStreams true if clients may use TCP too
+   * @param revision the newest {@link Revision} that this machine can run, which it offers to a new
+   *     log
    */
-  public record Deterministic(LongSupplier wallNs, Supplier<Step.Seed> seeds, boolean hasStreams) {
-
-    /** For UDP alone. */
-    public Deterministic(LongSupplier wallNs, Supplier<Step.Seed> seeds) {
-      this(wallNs, seeds, false);
-    }
-  }
+  public record Deterministic(
+      LongSupplier wallNs, Supplier<Step.Seed> seeds, boolean hasStreams, int revision) {}
 
   public static final long LOG_BYTES_DEFAULT = 1L << 28;
 

@@ -1,6 +1,7 @@
 package io.quorate.fabric.hosts;
 
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * What a switch knows of one of its service hosts.
@@ -8,8 +9,19 @@ import java.util.Locale;
  * @param packets the requests that the host's present server has got, or has in its loaded state
  * @param behind the requests in the switch's log that it has not got or not handled yet
  * @param reason why it does not count, in one line; empty if it does
+ * @param revision the {@link Revision} of the switch's log; 0 if the log has none, or the switch
+ *     does not say
  */
-public record HostStatus(String name, State state, long packets, long behind, String reason) {
+public record HostStatus(
+    String name, State state, long packets, long behind, String reason, Integer revision) {
+
+  public HostStatus {
+    revision = Objects.requireNonNullElse(revision, 0); // Older processes lack the field.
+  }
+
+  public HostStatus(String name, State state, long packets, long behind, String reason) {
+    this(name, state, packets, behind, reason, 0);
+  }
 
   public enum State {
     /** Its replies count. */
@@ -37,5 +49,9 @@ public record HostStatus(String name, State state, long packets, long behind, St
   /** True if it is in step and has handled the whole log. */
   public boolean hasAll() {
     return state == State.IN_STEP && behind == 0;
+  }
+
+  HostStatus withRevision(int ofLog) {
+    return new HostStatus(name, state, packets, behind, reason, ofLog);
   }
 }

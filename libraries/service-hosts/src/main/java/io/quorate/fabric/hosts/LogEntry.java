@@ -29,10 +29,13 @@ record LogEntry(
 
   static final int HEADER_BYTES = 36;
   private static final int CLOCK_BYTES = 3 * Long.BYTES;
-  static final int BYTES_MAX = HEADER_BYTES + 0xffff + CLOCK_BYTES;
+  static final int BYTES_MAX = HEADER_BYTES + 0xffff + CLOCK_BYTES + 1;
 
   /** Beside the kind, the flag for a clock behind the packet. */
   private static final int HAS_CLOCK = 0x80;
+
+  /** The flag for a revision behind the clock. Release 0.5.0 refuses an entry that has it. */
+  private static final int HAS_REVISION = 0x40;
 
   private static final int CHECKED_FROM = 2 * Integer.BYTES;
 
@@ -49,8 +52,30 @@ record LogEntry(
     TICK
   }
 
-  /** The log's time, which is the latest that any step so far has had, and its seed. */
-  record Clock(long timeNs, Step.Seed seed) {}
+  /**
+   * The log's time, which is the latest that any step so far has had, its seed and its {@link
+   * Revision}.
+   */
+  record Clock(long timeNs, Step.Seed seed, int revision) {
+
+    Clock at(long otherNs) {
+      return new Clock(otherNs, seed, revision);
+    }
+
+    /** The first revision has no byte. */
+    ByteBuffer put(ByteBuffer out) {
+      out.putLong(timeNs).putLong(seed.high()).putLong(seed.low());
+      return revision == Revision.FIRST ? out : out.put((byte) revision);
+    }
+
+    /** Reads the rest of the buffer. */
+    static Clock get(ByteBuffer in) {
+      long timeNs = in.getLong();
+      Step.Seed seed = new Step.Seed(in.getLong(), in.getLong());
+      return new Clock(
+          timeNs, seed, in.hasRemaining() ? Byte.toUnsignedInt(in.get()) : Revision.FIRST);
+    }
+  }
 
   /** A slot, and an index in that slot's batch. */
   record Position(long slot, int index) {
@@ -75,7 +100,7 @@ record LogEntry(
 
   /** The clock as the entries before this one have left it. */
   @Nullable Clock clockBefore() {
-    return clock != null && isStep() ? new Clock(original, clock.seed()) : clock;
+    return clock != null && isStep() ? clock.at(original) : clock;
   }
 
   /** What the host with this address gets for a step with a clock. */
@@ -105,16 +130,27 @@ record LogEntry(
   }
 
   int length() {
-    return HEADER_BYTES + packet.length + (clock == null ? 0 : CLOCK_BYTES);
+    return HEADER_BYTES + packet.length + clockBytes(clockFlags());
+  }
+
+  private int clockFlags() {
+    if (clock == null) {
+      return 0;
+    }
+    return clock.revision() == Revision.FIRST ? HAS_CLOCK : HAS_CLOCK | HAS_REVISION;
+  }
+
+  private static int clockBytes(int flags) {
+    return flags == 0 ? 0 : CLOCK_BYTES + (flags == HAS_CLOCK ? 0 : 1);
   }
 
   byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(length());
     out.putInt(length()).putInt(0).putLong(position.slot()).putShort((short) position.index());
-    out.put((byte) (isLast ? 1 : 0)).put((byte) (kind.ordinal() | (clock == null ? 0 : HAS_CLOCK)));
+    out.put((byte) (isLast ? 1 : 0)).put((byte) (kind.ordinal() | clockFlags()));
     out.putLong(number).putLong(original).put(packet);
     if (clock != null) {
-      out.putLong(clock.timeNs()).putLong(clock.seed().high()).putLong(clock.seed().low());
+      clock.put(out);
     }
     return out.putInt(Integer.BYTES, checksum(out.array(), 0, length())).array();
   }
@@ -137,21 +173,31 @@ record LogEntry(
     Position position = new Position(in.getLong(), Short.toUnsignedInt(in.getShort()));
     boolean isLast = in.get() != 0;
     int flagged = Byte.toUnsignedInt(in.get());
-    int kind = flagged & ~HAS_CLOCK;
-    boolean hasClock = flagged >= HAS_CLOCK;
+    int flags = flagged < HAS_CLOCK ? 0 : flagged & (HAS_CLOCK | HAS_REVISION);
+    int kind = flagged - flags;
     long number = in.getLong();
     long original = in.getLong();
-    if (hasClock ? in.remaining() < CLOCK_BYTES : kind == Kind.TICK.ordinal()) {
+    if (kind >= Kind.values().length || in.remaining() < clockBytes(flags)) {
       return null;
     }
-    byte[] packet = new byte[in.remaining() - (hasClock ? CLOCK_BYTES : 0)];
+    byte[] packet = new byte[in.remaining() - clockBytes(flags)];
     in.get(packet);
-    Clock clock =
-        hasClock ? new Clock(in.getLong(), new Step.Seed(in.getLong(), in.getLong())) : null;
-    boolean isRequest = kind == Kind.REQUEST.ordinal() || kind == Kind.RETRY.ordinal();
-    return kind >= Kind.values().length || (isRequest && !Request.isDatagram(packet))
-        ? null
-        : new LogEntry(position, isLast, Kind.values()[kind], number, original, packet, clock);
+    Clock clock = flags == 0 ? null : Clock.get(in);
+    LogEntry entry =
+        new LogEntry(position, isLast, Kind.values()[kind], number, original, packet, clock);
+    return entry.length() == length && entry.isSound() ? entry : null;
+  }
+
+  /**
+   * Release 0.5.0 logs the first tick of a later revision as a request; see {@link Stamps}. Such an
+   * entry counts as damaged, so that no member copies it, and an upgrade replaces it.
+   */
+  private boolean isSound() {
+    return switch (kind) {
+      case NOTHING, PIECE -> true;
+      case REQUEST, RETRY -> Request.isDatagram(packet) && !Stamps.isTick(packet);
+      case TICK -> clock != null;
+    };
   }
 
   private static int checksum(byte[] bytes, int at, int length) {

@@ -116,7 +116,13 @@ final class MemberHosts {
 
   /** Why the local servers cannot be fed this log; empty if they can. */
   private String conflict() {
-    if (packets.log.requests() == 0 || site.isStepped == (packets.log.clock() != null)) {
+    LogEntry.Clock clock = packets.log.clock();
+    HostSetup.Deterministic sources = site.setup.deterministic();
+    if (clock != null && sources != null && clock.revision() > sources.revision()) {
+      return "the packet log has revision %d, but this machine runs only revision %d"
+          .formatted(clock.revision(), sources.revision());
+    }
+    if (packets.log.requests() == 0 || site.isStepped == (clock != null)) {
       return "";
     }
     return site.isStepped
@@ -244,7 +250,9 @@ final class MemberHosts {
   }
 
   List<HostStatus> status() {
-    return local.stream().map(this::status).toList();
+    LogEntry.Clock clock = packets.log.clock();
+    int revision = clock == null ? 0 : clock.revision();
+    return local.stream().map(each -> status(each).withRevision(revision)).toList();
   }
 
   private HostStatus status(HostSupervisor of) {

@@ -82,7 +82,9 @@ final class RecentRequests {
       return entry(value, Kind.NOTHING, 0, NOTHING, log.clock());
     }
     if (Stamps.isTick(packet)) {
-      return step(value, Kind.TICK, packet, NOTHING);
+      return isOutbid(packet)
+          ? entry(value, Kind.NOTHING, 0, NOTHING, log.clock())
+          : step(value, Kind.TICK, packet, NOTHING);
     }
     byte[] bare = log.clock() == null ? packet : Stamps.unstamped(packet);
     long original = originalOf(bare);
@@ -92,6 +94,13 @@ final class RecentRequests {
     return log.clock() == null
         ? entry(value, Kind.REQUEST, 0, packet, null)
         : step(value, Kind.REQUEST, packet, bare);
+  }
+
+  /** Release 0.5.0 drops the offer of a later revision from its log, so every member must. */
+  private boolean isOutbid(byte[] tick) {
+    Clock offer = Stamps.offer(tick);
+    Clock clock = log.clock();
+    return offer != null && clock != null && offer.revision() > clock.revision();
   }
 
   /** Why the log cannot have it; null if it can. Either all steps of a log have a time, or none. */
@@ -106,15 +115,15 @@ final class RecentRequests {
     if (log.requests() > 0) {
       return Count.OPTION_DIFFERS;
     }
-    return Stamps.seed(packet) == null ? Count.EARLY_REQUEST : null;
+    return Stamps.offer(packet) == null ? Count.EARLY_REQUEST : null;
   }
 
   private LogEntry step(LogEntry value, Kind kind, byte[] stamped, byte[] packet) {
     long timeNs = Stamps.timeNs(stamped);
     Clock before =
         Objects.requireNonNullElseGet(
-            log.clock(), () -> new Clock(timeNs, Objects.requireNonNull(Stamps.seed(stamped))));
-    Clock after = new Clock(Math.max(before.timeNs(), timeNs), before.seed());
+            log.clock(), () -> Objects.requireNonNull(Stamps.offer(stamped)));
+    Clock after = before.at(Math.max(before.timeNs(), timeNs));
     return entry(value, kind, before.timeNs(), packet, after);
   }
 

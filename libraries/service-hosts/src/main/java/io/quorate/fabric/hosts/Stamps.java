@@ -1,6 +1,8 @@
 package io.quorate.fabric.hosts;
 
+import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Udp;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The Paxos values that move the log's clock: a client's packet with the time behind it, and a
  * member's tick. docs/internals/wire-format.md has the layouts.
+ *
+ * <p>A tick that offers a later {@link Revision} than the first is wrapped in a datagram without
+ * addresses. A member of release 0.5.0 takes that datagram for a request without a time. The member
+ * then reports that the log was begun without {@code --deterministic}, and feeds no host. If it
+ * skipped the tick instead, it would begin a log of its own with the next one.
  */
 public final class Stamps {
 
@@ -19,6 +26,7 @@ public final class Stamps {
 
   private static final int TICK_BYTES = 1 + Long.BYTES;
   private static final int SEED_BYTES = 2 * Long.BYTES;
+  private static final int WRAPPING_BYTES = Ipv4.HEADER_BYTES + Udp.BYTES;
 
   private Stamps() {}
 
@@ -27,23 +35,47 @@ public final class Stamps {
     return ByteBuffer.allocate(packet.length + Long.BYTES).put(packet).putLong(timeNs).array();
   }
 
-  /** Only a member that knows of no earlier tick offers a seed. */
-  static byte[] tick(long timeNs, Step.@Nullable Seed seed) {
-    ByteBuffer out = ByteBuffer.allocate(TICK_BYTES + (seed == null ? 0 : SEED_BYTES));
-    out.put(TICK).putLong(timeNs);
-    return (seed == null ? out : out.putLong(seed.high()).putLong(seed.low())).array();
+  static byte[] tick(long timeNs) {
+    return ByteBuffer.allocate(TICK_BYTES).put(TICK).putLong(timeNs).array();
+  }
+
+  /** The tick of a member that knows of no earlier one, which offers a seed and a revision. */
+  static byte[] firstTick(LogEntry.Clock offer) {
+    ByteBuffer out = offer.put(ByteBuffer.allocate(TICK_BYTES + SEED_BYTES + 1).put(TICK));
+    if (offer.revision() == Revision.FIRST) {
+      return Arrays.copyOf(out.array(), out.position());
+    }
+    byte[] frame = Udp.frame(0, 0, 0, 0, 0, 0, out.array());
+    return Arrays.copyOfRange(frame, Ethernet.HEADER_BYTES, frame.length);
   }
 
   public static boolean isTick(byte[] value) {
-    return (value.length == TICK_BYTES || value.length == TICK_BYTES + SEED_BYTES)
-        && value[0] == TICK
-        && timeAt(value, 1) != NO_TIME;
+    return tickAt(value) >= 0;
+  }
+
+  /** Where the tick begins in a value; -1 if the value is no tick. */
+  private static int tickAt(byte[] value) {
+    boolean isWrapped = isWrapped(value);
+    int at = isWrapped ? WRAPPING_BYTES : 0;
+    boolean fits =
+        isWrapped || value.length == TICK_BYTES || value.length == TICK_BYTES + SEED_BYTES;
+    return fits && value[at] == TICK && timeAt(value, at + 1) != NO_TIME ? at : -1;
+  }
+
+  /** No client's packet has the destination 0. */
+  private static boolean isWrapped(byte[] value) {
+    return value.length == WRAPPING_BYTES + TICK_BYTES + SEED_BYTES + 1
+        && Request.isDatagram(value)
+        && Ipv4.end(value, 0) == value.length
+        && Ipv4.destination(value, 0) == 0
+        && Byte.toUnsignedInt(value[value.length - 1]) > Revision.FIRST;
   }
 
   /** Of a tick or a whole IPv4 packet. */
   static long timeNs(byte[] value) {
-    if (isTick(value)) {
-      return timeAt(value, 1);
+    int tick = tickAt(value);
+    if (tick >= 0) {
+      return timeAt(value, tick + 1);
     }
     int end = Ipv4.end(value, 0);
     return value.length == end + Long.BYTES ? timeAt(value, end) : NO_TIME;
@@ -55,12 +87,13 @@ public final class Stamps {
     return timeNs >>> (Long.SIZE - 2) == 0 ? timeNs : NO_TIME;
   }
 
-  /** Null unless the value is a tick that offers one. */
-  static Step.@Nullable Seed seed(byte[] value) {
-    ByteBuffer in = ByteBuffer.wrap(value);
-    return isTick(value) && value.length > TICK_BYTES
-        ? new Step.Seed(in.getLong(TICK_BYTES), in.getLong(TICK_BYTES + Long.BYTES))
-        : null;
+  /** The clock with which the value would begin a log; null unless it is a {@link #firstTick}. */
+  static LogEntry.@Nullable Clock offer(byte[] value) {
+    int at = tickAt(value);
+    if (at < 0 || value.length == TICK_BYTES) {
+      return null;
+    }
+    return LogEntry.Clock.get(ByteBuffer.wrap(value).position(at + 1));
   }
 
   static byte[] unstamped(byte[] packet) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param client with {@code clientPort}, the sender of a request; otherwise 0
  * @param port the server's port to which a request goes; in a start, the one on which it takes
  *     connections; otherwise 0
+ * @param revision in a start, the log's {@link Revision}; otherwise the first
  */
 @SuppressWarnings({"ArrayRecordComponent", "EnumOrdinal"}) // Never compared; kinds are only added.
 public record Step(
@@ -26,15 +27,16 @@ public record Step(
     int client,
     int clientPort,
     int port,
-    byte[] payload) {
+    byte[] payload,
+    int revision) {
 
   public static final int HEADER_BYTES = 48;
 
   /** The longest request, since its step must fit one datagram. */
   public static final int PAYLOAD_BYTES_MAX = Reply.PAYLOAD_BYTES_MAX - HEADER_BYTES;
 
-  /** "QS" and the format's number, above the byte for the kind. */
-  private static final int MARK = 0x5153_0100;
+  /** "QS", before the bytes for the revision and the kind. */
+  private static final short MARK = 0x5153;
 
   public enum Kind {
     /** Lets a new server run. One that runs already repeats its last report. */
@@ -52,14 +54,29 @@ public record Step(
     }
   }
 
-  /** A start or a tick. */
+  /** A step that names no later revision. */
+  public Step(
+      Kind kind,
+      int host,
+      long number,
+      long timeNs,
+      Seed seed,
+      int client,
+      int clientPort,
+      int port,
+      byte[] payload) {
+    this(kind, host, number, timeNs, seed, client, clientPort, port, payload, Revision.FIRST);
+  }
+
+  /** A tick, or a start of the first revision. */
   public static Step without(Kind kind, int host, long number, long timeNs, Seed seed) {
     return new Step(kind, host, number, timeNs, seed, 0, 0, 0, new byte[0]);
   }
 
   /** A start, after which the server takes connections on this port, unless that is 0. */
-  public static Step start(int host, long number, long timeNs, Seed seed, int tcpPort) {
-    return new Step(Kind.START, host, number, timeNs, seed, 0, 0, tcpPort, new byte[0]);
+  public static Step start(
+      int host, long number, long timeNs, Seed seed, int tcpPort, int revision) {
+    return new Step(Kind.START, host, number, timeNs, seed, 0, 0, tcpPort, new byte[0], revision);
   }
 
   /** Null unless it is a request that belongs to a stream. */
@@ -69,7 +86,8 @@ public record Step(
 
   public byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + payload.length);
-    out.putInt(MARK + kind.ordinal()).putInt(host).putLong(number).putLong(timeNs);
+    out.putShort(MARK).put((byte) revision).put((byte) kind.ordinal());
+    out.putInt(host).putLong(number).putLong(timeNs);
     out.putLong(seed.high()).putLong(seed.low());
     out.putInt(client).putShort((short) clientPort).putShort((short) port);
     return out.put(payload).array();
@@ -78,8 +96,16 @@ public record Step(
   /** Null if the datagram is no step. */
   public static @Nullable Step decode(byte[] datagram) {
     ByteBuffer in = ByteBuffer.wrap(datagram);
-    int kind = datagram.length < HEADER_BYTES ? -1 : in.getInt() - MARK;
-    if (kind < 0 || kind >= Kind.values().length) {
+    if (datagram.length < HEADER_BYTES || in.getShort() != MARK) {
+      return null;
+    }
+    int revision = in.get();
+    int kind = in.get();
+    int newest = kind == Kind.START.ordinal() ? Revision.NEWEST : Revision.FIRST;
+    if (kind < 0
+        || kind >= Kind.values().length
+        || revision < Revision.FIRST
+        || revision > newest) {
       return null;
     }
     byte[] payload = new byte[datagram.length - HEADER_BYTES];
@@ -93,6 +119,7 @@ public record Step(
         in.getInt(),
         Short.toUnsignedInt(in.getShort()),
         Short.toUnsignedInt(in.getShort()),
-        payload);
+        payload,
+        revision);
   }
 }

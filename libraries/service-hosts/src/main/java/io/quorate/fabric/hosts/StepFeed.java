@@ -11,7 +11,6 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
-import io.quorate.fabric.stream.Segment;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +61,9 @@ final class StepFeed implements Feed {
   /** When the open steps were last sent again. */
   private long resentNs;
 
-  /** The log's time when the server last got a request or sent a datagram; 0 if unknown. */
+  /**
+   * The log's time when the server last got a request, sent a datagram or was busy; 0 if unknown.
+   */
   private long activeNs;
 
   /** What reports have shown. It stops the feed, and is told at the look that it calls for. */
@@ -290,8 +291,7 @@ final class StepFeed implements Feed {
     openBytes -= entry.length();
     progressNs = site.nowNs();
     StepVotes.Outcome outcome = votes.close(step.offset(), entry);
-    if ((entry.kind() == LogEntry.Kind.REQUEST || outcome.hasDatagram())
-        && !outcome.request().is(Segment.Kind.BEAT)) {
+    if (outcome.isActivity()) {
       activeNs = Objects.requireNonNull(entry.clock()).timeNs();
     }
     registers.set(READ_NUMBER, entry.number());

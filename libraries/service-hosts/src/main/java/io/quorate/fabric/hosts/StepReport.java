@@ -38,6 +38,9 @@ public record StepReport(
   /** A sign: it has made a call that the library does not cover, which its output names. */
   public static final int UNCOVERED_CALL = 1 << 5;
 
+  /** A sign: a thread still has work to do, and goes on at the report's timer. */
+  public static final int BUSY = 1 << 6;
+
   private static final int HAS_DATAGRAM = 1;
 
   /** "QR" and the format's number, above the byte for the state. */

@@ -2,6 +2,7 @@ package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.stream.Segment;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,12 @@ final class StepVotes {
 
     boolean hasDatagram() {
       return !replies.isEmpty() && replies.getFirst().payload().length > 0;
+    }
+
+    /** False for a step of an idle server, whose timers may be late; see {@link Ticker}. */
+    boolean isActivity() {
+      return (signs & StepReport.BUSY) != 0
+          || ((!request.isTick() || hasDatagram()) && !request.is(Segment.Kind.BEAT));
     }
 
     /** Only for a whole one. */

@@ -1,9 +1,9 @@
 package io.quorate.fabric.hosts;
 
 /**
- * Proposes a member's ticks: the first, which gives the log its seed, and one whenever a timer of a
- * local server is due and no request has moved the log's clock. Members wait for each other in the
- * order of their ids, so that one tick is usually enough.
+ * Proposes a member's ticks: the first, which gives the log its seed and its revision, and one
+ * whenever a timer of a local server is due and no request has moved the log's clock. Members wait
+ * for each other in the order of their ids, so that one tick is usually enough.
  */
 final class Ticker {
 
@@ -45,7 +45,7 @@ final class Ticker {
    * When a server that has had the whole log needs a tick; the longest for never. All times are the
    * log's.
    *
-   * @param activeNs when it last got a request or sent a datagram
+   * @param activeNs when it last got a request, sent a datagram or was busy
    */
   static long dueNs(long timeNs, long timerNs, long activeNs) {
     long gapNs = Math.clamp((timeNs - activeNs) / IDLE_PARTS, GAP_MIN_NS, GAP_MAX_NS);
@@ -78,11 +78,15 @@ final class Ticker {
       }
     }
     if (nowNs >= againNs) {
-      if (site.output.propose(Stamps.tick(timeNs, clock == null ? sources.seeds().get() : null))) {
+      if (site.output.propose(clock == null ? firstTick(timeNs) : Stamps.tick(timeNs))) {
         retryNs = Math.min(2 * retryNs, RETRY_PATIENCES_MAX * site.patienceNs);
       }
       againNs = nowNs + retryNs;
     }
     return againNs;
+  }
+
+  private byte[] firstTick(long timeNs) {
+    return Stamps.firstTick(new LogEntry.Clock(timeNs, sources.seeds().get(), sources.revision()));
   }
 }

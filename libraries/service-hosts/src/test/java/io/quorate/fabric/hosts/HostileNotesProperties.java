@@ -24,7 +24,7 @@ class HostileNotesProperties {
               1,
               1,
               new byte[0],
-              new LogEntry.Clock(1, SEED))
+              new LogEntry.Clock(1, SEED, Revision.NEWEST))
           .encode();
 
   private static final List<byte[]> SAMPLES =
@@ -33,8 +33,9 @@ class HostileNotesProperties {
           new Note.Vote(0, 1, true, false, 0, 9, 3, List.of(VOTER), new byte[3]).encode(),
           new Note.Vote(0, 0, false, true, 0, 17, 0, List.of(VOTER), new byte[17]).encode(),
           new Note.VotesWanted(0, 1).encode(),
-          Stamps.tick(1, null),
-          Stamps.tick(1, SEED),
+          Stamps.tick(1),
+          Stamps.firstTick(new LogEntry.Clock(1, SEED, Revision.FIRST)),
+          Stamps.firstTick(new LogEntry.Clock(1, SEED, Revision.NEWEST)),
           TICK,
           new Note.LogPart(0, true, true, TICK).encode(),
           new StepReport(StepReport.State.AT_REST, 0, 0, 5, 1, null).encode(),

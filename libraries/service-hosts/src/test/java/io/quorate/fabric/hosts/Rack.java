@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,7 @@ final class Rack {
   long epochNs = 1_800_000_000_000L * MS;
 
   Predicate<String> lacksOption = _ -> false;
+  ToIntFunction<String> revisionAt = _ -> Revision.NEWEST;
   Predicate<String> losesTicksOf = _ -> false;
 
   /** How many were ordered, and sent. */
@@ -205,7 +207,7 @@ final class Rack {
     }
   }
 
-  private void order(byte[] value) {
+  void order(byte[] value) {
     long at = slot++;
     nodes.values().forEach(node -> node.act(hosts -> hosts.delivered(at, 0, true, value)));
   }
@@ -264,7 +266,10 @@ final class Rack {
       HostFiles disk = (HostFiles) Proxy.newProxyInstance(type[0].getClassLoader(), type, refusing);
       HostSetup.Deterministic sources =
           new HostSetup.Deterministic(
-              Rack.this::wallNs, () -> new Step.Seed(name.hashCode(), nowNs), hasStreams);
+              Rack.this::wallNs,
+              () -> new Step.Seed(name.hashCode(), nowNs),
+              hasStreams,
+              revisionAt.applyAsInt(name));
       HostSetup setup =
           new HostSetup(
               logBytes, requestId, mayDiffer, disk, this, hasOption(name) ? sources : null);

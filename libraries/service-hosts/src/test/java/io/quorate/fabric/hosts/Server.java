@@ -11,6 +11,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,6 +37,9 @@ final class Server {
   int signs;
 
   int loads;
+
+  /** Those that the starts of all its servers have named. */
+  final Set<Integer> revisions = new TreeSet<>();
 
   /** Whether the link doubles a frame, in either direction. */
   BooleanSupplier doubles = () -> false;
@@ -142,6 +147,10 @@ final class Server {
   }
 
   private List<String> reports(byte[] step) {
+    Step decoded = Step.decode(step);
+    if (decoded != null && decoded.kind() == Step.Kind.START) {
+      revisions.add(decoded.revision());
+    }
     return steps.receive(step).stream()
         .map(
             each ->

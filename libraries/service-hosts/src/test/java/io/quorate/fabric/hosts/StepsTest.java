@@ -277,4 +277,21 @@ final class StepsTest {
     assertThat(rack.ticks).isZero();
     assertThat(rack.status("h1").reason()).contains("the packet log was begun without");
   }
+
+  @Test
+  void aBusyServerGetsEachTickAtItsTimer() {
+    rack.started().ask("every 10");
+    rack.run(60_000);
+    int before = rack.ticks;
+    rack.run(10_000);
+    assertThat(rack.ticks - before).as("while it is idle").isLessThan(10);
+
+    List.of("h1", "h2", "h3").forEach(each -> rack.server(each).signs = StepReport.BUSY);
+    rack.run(10_000);
+    before = rack.ticks;
+    rack.run(1_000);
+
+    assertThat(rack.ticks - before).isBetween(99, 101);
+    assertThat(rack.events).isEmpty();
+  }
 }

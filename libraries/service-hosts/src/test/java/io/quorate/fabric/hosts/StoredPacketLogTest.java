@@ -60,4 +60,36 @@ final class StoredPacketLogTest {
             "c1.0 4 cas k3 never-written c1.0/1",
             "c1.0 5 get k4");
   }
+
+  /** Members of both versions copy from each other, so they must derive the same bytes. */
+  @Test
+  void theValuesOfALogOfFormat2StillGiveItsBytes() throws IOException {
+    MemoryFiles stored = filesWith("format-2");
+    Rack rack = Rack.stepped();
+    rack.losesTicksOf = _ -> true;
+    Rack.Node member = rack.started().node("S1");
+
+    new PacketLog(stored, PacketLog.MAIN, HostSetup.LOG_BYTES_DEFAULT)
+        .scan(
+            0,
+            (_, entry) -> {
+              LogEntry.Position at = entry.position();
+              member.act(
+                  hosts -> hosts.delivered(at.slot(), at.index(), entry.isLast(), valueOf(entry)));
+              return true;
+            });
+
+    assertThat(member.files.read(FILE, 0, Integer.MAX_VALUE))
+        .isNotEmpty()
+        .isEqualTo(stored.read(FILE, 0, Integer.MAX_VALUE));
+    assertThat(rack.status("h1").revision()).isEqualTo(Revision.FIRST);
+  }
+
+  private static byte[] valueOf(LogEntry entry) {
+    LogEntry.Clock clock = Objects.requireNonNull(entry.clock());
+    if (entry.kind() == LogEntry.Kind.REQUEST) {
+      return Stamps.stamped(entry.packet(), clock.timeNs());
+    }
+    return entry.number() == 1 ? Stamps.firstTick(clock) : Stamps.tick(clock.timeNs());
+  }
 }
