@@ -1,25 +1,18 @@
 package io.quorate.ovs.run;
 
+import static io.quorate.ovs.run.RecipeFabric.SEED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.hosts.HostEvent.Kind;
-import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.Programs;
 import io.quorate.ovs.Live;
-import io.quorate.ovs.launch.FabricProcesses;
-import io.quorate.ovs.port.PortKind;
-import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.HostNotes;
-import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LinkMode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,100 +36,33 @@ import org.junit.jupiter.params.provider.CsvSource;
     programs = {"memcached", "socat"})
 final class RecipesLiveTest {
 
-  private static final Path RECIPES =
-      TestFabric.SHIPPED.resolveSibling("examples/servers").toAbsolutePath().normalize();
   private static final Duration FAULTS =
       Duration.ofSeconds(Math.max(20, 60 * Long.getLong("quorate.minutes", 0)));
-  private static final long SEED = Long.getLong("quorate.seed", 1);
 
   /** A client tries so often after the faults, since nothing repeats a datagram of some. */
   private static final int TRIES = 5;
 
   @TempDir private Path folder;
 
-  private static String fabricFile(String recipe) {
-    return RECIPES.resolve(recipe).resolve("fabric.yaml").toString();
-  }
-
-  private static TestFabric start(String recipe, LinkMode links, FaultSchedule faults)
-      throws IOException {
-    return start(recipe, links, faults, RECIPES.resolve(recipe).resolve("serve").toString());
-  }
-
-  private static TestFabric start(
-      String recipe, LinkMode links, FaultSchedule faults, String server) throws IOException {
-    HostOptions hosts = HostOptions.DEFAULT.underTheLogsClock();
-    LaunchOptions options =
-        new LaunchOptions(PortKind.FFM, SEED, false)
-            .withHosts(recipe.equals("redis") ? hosts.withStreams() : hosts)
-            .withServers("PATH=$PATH:/usr/sbin; " + server, "");
-    return new TestFabric(fabricFile(recipe), links, faults, options);
-  }
-
   /** True if the recipe's client has succeeded. */
-  private boolean client(TestFabric on, String recipe, String host, String verb, int number) {
-    ProcessBuilder builder =
-        Programs.builder(
-                List.of(
-                    "nsenter",
-                    "--net=" + on.live.hostNamespace(host),
-                    RECIPES.resolve(recipe).resolve("client").toString(),
-                    verb,
-                    Integer.toString(number)))
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-    builder.environment().put("TMPDIR", folder.toString());
-    try {
-      return builder.start().onExit().join().exitValue() == 0;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private boolean client(RecipeFabric on, String recipe, String host, String verb, int number) {
+    Path client = RecipeFabric.file(recipe, "client");
+    return on.attempt(host, "TMPDIR=%s %s %s %d".formatted(folder, client, verb, number))
+        .isSuccess();
   }
 
-  private static void awaitAllInStep(TestFabric fabric) {
-    var _ =
-        Patience.comesTrue(
-            () ->
-                hosts(fabric).stream().filter(HostStatus::hasAll).count() == 3
-                    || count(fabric, Kind.KEPT_OUT) > 0);
-    assertThat(hosts(fabric))
-        .as(() -> String.join("\n", fabric.processes.describe()))
-        .hasSize(3)
-        .allMatch(each -> each.state() == HostStatus.State.IN_STEP);
-  }
-
-  private static List<HostStatus> hosts(TestFabric fabric) {
-    return FabricProcesses.hosts(fabric.processes.answering().values(), 0);
-  }
-
-  private static long count(TestFabric of, Kind kind) {
-    return of.processes.notes(0).events().stream().filter(each -> each.kind() == kind).count();
-  }
-
-  private static void assertNoHostHasDiffered(TestFabric fabric) {
-    HostNotes notes = fabric.processes.notes(0);
-    assertThat(notes.events())
-        .filteredOn(each -> each.isFinding() && each.kind() != Kind.RESTARTED)
-        .isEmpty();
-    assertThat(notes.differing()).isZero();
-  }
-
-  /** Without the log's clock, a host that is fed again would hold the key that has expired. */
+  /** Without deterministic mode, a replay would bring back the key that has expired. */
   @Test
   void aKeyThatHasExpiredStaysGoneWhenEveryHostHasCrashed() throws IOException {
-    try (TestFabric fabric = start("memcached", LinkMode.DIRECT, FaultSchedule.NONE)) {
-      Patience.until("nothing is stored", () -> client(fabric, "memcached", "c1", "put", 1));
-      Patience.until("nothing expires", () -> client(fabric, "memcached", "c2", "get", 1));
+    try (RecipeFabric service = new RecipeFabric("memcached")) {
+      Patience.until("nothing is stored", () -> client(service, "memcached", "c1", "put", 1));
+      Patience.until("nothing expires", () -> client(service, "memcached", "c2", "get", 1));
 
-      HostFaultInjector faults = new HostFaultInjector(fabric.live.runDirectory(), _ -> {});
-      List.of("h1", "h2", "h3").forEach(host -> faults.apply(new Fault.HostReboot(host), true));
-      Patience.until(
-          "the hosts are not back",
-          () -> count(fabric, Kind.BACK) + count(fabric, Kind.UNPROVEN) >= 3);
+      service.crash("h1", "h2", "h3");
 
-      awaitAllInStep(fabric);
-      Patience.until("the key is lost", () -> client(fabric, "memcached", "c2", "get", 1));
-      assertNoHostHasDiffered(fabric);
+      service.assertAllHostsAgree();
+      Patience.until("the key is lost", () -> client(service, "memcached", "c2", "get", 1));
+      service.assertAllHostsAgree();
     }
   }
 
@@ -147,56 +73,84 @@ final class RecipesLiveTest {
     "dhcp, kea-dhcp4, kea-dhcp4-server",
     "radius, freeradius, freeradius",
     "memcached, memcached, memcached",
-    "redis, redis-server, redis-server",
     "coap, coap-server-notls, libcoap3-bin"
   })
-  void noAcknowledgedChangeIsLostUnderRandomFaults(String recipe, String server, String debian)
+  void noChangeByUdpIsLostUnderRandomFaults(String recipe, String program, String debian)
       throws IOException {
-    var _ = Programs.require(server, debian);
+    var _ = Programs.require(program, debian);
+    assertNoAcknowledgedChangeIsLost(recipe);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({
+    "redis, redis-server, redis-server",
+    "postgresql, pg_ctlcluster, postgresql",
+    "mariadb, mariadb-install-db, mariadb-server",
+    "mosquitto, mosquitto, mosquitto",
+    "nginx, nginx, nginx-light",
+    "node, node, nodejs"
+  })
+  void noChangeByTcpIsLostUnderRandomFaults(String recipe, String program, String debian)
+      throws IOException {
+    var _ = Programs.require(program, debian);
+    if (recipe.equals("mosquitto")) {
+      var _ = Programs.require("mosquitto_pub", "mosquitto-clients");
+    }
+    assertNoAcknowledgedChangeIsLost(recipe);
+  }
+
+  private void assertNoAcknowledgedChangeIsLost(String recipe) throws IOException {
     String chosen = System.getProperty("quorate.recipe", recipe);
     assumeTrue(chosen.equals(recipe), "only " + chosen + " was chosen");
     FaultSchedule schedule =
         RandomFaults.draw(
-            FabricFile.read(Path.of(fabricFile(recipe))),
+            FabricFile.read(RecipeFabric.file(recipe, "fabric.yaml")),
             LinkMode.EMULATED,
             SEED,
             FAULTS.toNanos());
+    String server = RecipeFabric.file(recipe, "serve").toString();
 
-    try (TestFabric fabric = start(recipe, LinkMode.EMULATED, schedule)) {
+    try (RecipeFabric service = new RecipeFabric(recipe, server, LinkMode.EMULATED, schedule)) {
       CompletableFuture<Long> faults =
-          CompletableFuture.supplyAsync(() -> play(fabric, schedule), Thread.ofPlatform()::start);
+          CompletableFuture.supplyAsync(
+              () -> play(service.fabric, schedule), Thread.ofPlatform()::start);
       List<Integer> acknowledged = new ArrayList<>();
       int tried = 0;
       while (!faults.isDone() || (acknowledged.isEmpty() && tried < 10 * TRIES)) {
-        if (client(fabric, recipe, "c1", "put", ++tried)) {
+        if (client(service, recipe, "c1", "put", ++tried)) {
           acknowledged.add(tried);
         }
       }
       long injected = faults.join();
 
-      awaitAllInStep(fabric);
-      // A recipe's client may take a second for each, and the radius recipe changes nothing.
-      List<Integer> checked = recipe.equals("radius") ? acknowledged.subList(0, 1) : acknowledged;
-      String repeat = "-Dquorate.recipe=%s -Dquorate.seed=%d".formatted(recipe, SEED);
-      assertThat(checked)
-          .as(repeat)
-          .isNotEmpty()
-          .allMatch(
-              number ->
-                  IntStream.range(0, TRIES)
-                      .anyMatch(_ -> client(fabric, recipe, "c2", "get", number)));
-      awaitAllInStep(fabric);
-      assertNoHostHasDiffered(fabric);
+      assertReplayKeeps(service, recipe, acknowledged);
       System.out.printf(
           "%s: %d faults, %d of %d changes acknowledged and kept, %d steps; %s%n",
           recipe,
           injected,
           acknowledged.size(),
           tried,
-          hosts(fabric).getFirst().packets(),
-          fabric.processes.notes(0).events().stream()
+          service.hosts().getFirst().packets(),
+          service.fabric.processes.notes(0).events().stream()
               .collect(Collectors.groupingBy(HostNotes.Event::kind, Collectors.counting())));
     }
+  }
+
+  /** The random faults may have restarted no server, so one host crashes before the check. */
+  private void assertReplayKeeps(RecipeFabric service, String recipe, List<Integer> changes) {
+    service.assertAllHostsAgree();
+    service.crash("h1");
+    service.assertAllHostsAgree();
+    // A recipe's client may take a second for each, and the radius recipe changes nothing.
+    assertThat(recipe.equals("radius") ? changes.subList(0, 1) : changes)
+        .as("-Dquorate.recipe=%s -Dquorate.seed=%d", recipe, SEED)
+        .isNotEmpty()
+        .allMatch(
+            number ->
+                IntStream.range(0, TRIES)
+                    .anyMatch(_ -> client(service, recipe, "c2", "get", number)));
+    service.assertAllHostsAgree();
   }
 
   /** Returns how many faults there were. */
@@ -214,8 +168,7 @@ final class RecipesLiveTest {
   void aServerWrittenInGoIsNamedAtTheStart() {
     String etcd = Programs.require("etcd", "etcd-server");
 
-    assertThatThrownBy(
-            () -> start("memcached", LinkMode.DIRECT, FaultSchedule.NONE, etcd + " --version"))
+    assertThatThrownBy(() -> new RecipeFabric("memcached", etcd + " --version"))
         .hasMessageContainingAll("cannot reach", "written in Go");
   }
 
@@ -225,7 +178,7 @@ final class RecipesLiveTest {
     String server =
         "LD_PRELOAD= python3 -c 'import socket; socket.socket(2, 2).bind((\"\", 11211))'";
 
-    assertThatThrownBy(() -> start("memcached", LinkMode.DIRECT, FaultSchedule.NONE, server))
+    assertThatThrownBy(() -> new RecipeFabric("memcached", server))
         .hasMessageContainingAll("already in use", "--deterministic does not reach it");
   }
 }
