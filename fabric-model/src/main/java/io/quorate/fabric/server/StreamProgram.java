@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class StreamProgram implements ServerStreams.Program {
 
   /** Equal for the same connection, and hashed alike on all hosts. */
-  private record Offered(ServerConnection of) implements StreamService.Connection {
+  private record Offered(ServerConnection of) implements ResettableConnection {
     @Override
     public InetSocketAddress client() {
       return new InetSocketAddress(
@@ -45,6 +45,11 @@ final class StreamProgram implements ServerStreams.Program {
     @Override
     public void close() {
       of.close();
+    }
+
+    @Override
+    public void reset() {
+      of.reset();
     }
 
     @Override

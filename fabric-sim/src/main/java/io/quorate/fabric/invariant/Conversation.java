@@ -2,8 +2,8 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.server.ResettableConnection;
 import io.quorate.fabric.sim.SimulatedConnection;
-import io.quorate.spi.StreamService;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Both ends of one client's connection. The server gets what the client has sent, and the client
- * what the server has, each once and in order, and then the end if the other has ended.
+ * what the server has, each once and in order, and then the end if the other has ended. If the
+ * server resets the connection, the client gets a reset, and never a clean end in its place.
  *
  * <p>A step that drops connections may cross the opening of one. The server may then get that
  * again, but only one of these openings may carry bytes.
@@ -87,7 +88,7 @@ public final class Conversation implements SimulatedConnection.Watcher {
   public boolean isLevel() {
     return input.isEmpty()
         && openings.stream()
-            .filter(each -> !each.isDropped && !each.hasEnded)
+            .filter(Opening::isWritable)
             .anyMatch(each -> each.output.isEmpty() || !each.mayBeSource);
   }
 
@@ -154,7 +155,9 @@ public final class Conversation implements SimulatedConnection.Watcher {
   @Override
   public void edgeReset() {
     boolean isRefused = openings.isEmpty() && streams.mayBeFull();
-    if (!mayBreak && !isRefused && !mayLackVotes()) {
+    boolean isServers =
+        openings.stream().anyMatch(e -> e.mayBeSource && e.isReset && e.output.isEmpty());
+    if (!mayBreak && !isRefused && !isServers && !mayLackVotes()) {
       broken(
           Invariant.CONNECTIONS_HOLD,
           "is reset after %d bytes, although its edge runs and was heard, and no save has cut it"
@@ -164,7 +167,7 @@ public final class Conversation implements SimulatedConnection.Watcher {
 
   // ---------------------------------------------------------------- at the server
 
-  Opening opened(StreamService.Connection connection) {
+  Opening opened(ResettableConnection connection) {
     if (!openings.isEmpty() && !mayOpenAgain()) {
       broken(Invariant.INPUT_ONCE, "is opened a second time at the server");
     }
@@ -173,8 +176,8 @@ public final class Conversation implements SimulatedConnection.Watcher {
   }
 
   /** The connection as the server has it. */
-  final class Opening implements StreamService.Connection {
-    private final StreamService.Connection real;
+  final class Opening implements ResettableConnection {
+    private final ResettableConnection real;
 
     /** What the server has sent, and the client has not got. */
     private final StringBuilder output = new StringBuilder();
@@ -186,10 +189,15 @@ public final class Conversation implements SimulatedConnection.Watcher {
     private boolean hasGotEnd;
     private boolean isPaused;
     private boolean isClosed;
+    private boolean isReset;
     private boolean isDropped;
 
-    private Opening(StreamService.Connection real) {
+    private Opening(ResettableConnection real) {
       this.real = real;
+    }
+
+    private boolean isWritable() {
+      return !hasEnded && !isReset && !isDropped;
     }
 
     void received(byte[] bytes) {
@@ -221,7 +229,7 @@ public final class Conversation implements SimulatedConnection.Watcher {
 
     @Override
     public void send(byte[] bytes) {
-      output.append(hasEnded || isDropped ? "" : text(bytes));
+      output.append(isWritable() ? text(bytes) : "");
       real.send(bytes);
     }
 
@@ -238,16 +246,23 @@ public final class Conversation implements SimulatedConnection.Watcher {
 
     @Override
     public void shutdownOutput() {
-      hasEnded |= !isDropped;
+      hasEnded |= isWritable();
       isClosed |= hasGotEnd;
       real.shutdownOutput();
     }
 
     @Override
     public void close() {
-      hasEnded |= !isDropped;
+      hasEnded |= isWritable();
       isClosed = true;
       real.close();
+    }
+
+    @Override
+    public void reset() {
+      isReset |= !isClosed && !isDropped;
+      isClosed = true;
+      real.reset();
     }
 
     /** A service may keep its connections in a hash table, whose order must be the hosts'. */

@@ -5,6 +5,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.server.ResettableConnection;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.stream.ServerStreams;
 import io.quorate.fabric.switchprogram.BrokenRule;
@@ -141,7 +142,7 @@ public final class RightStreams {
             Invariant.INPUT_ONCE.broken(
                 "the server gets a connection that " + client + " never made"));
       }
-      openings.put(connection, conversation.opened(connection));
+      openings.put(connection, conversation.opened((ResettableConnection) connection));
       copy.opened(of(connection));
     }
 

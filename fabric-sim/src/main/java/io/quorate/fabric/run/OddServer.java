@@ -2,6 +2,7 @@ package io.quorate.fabric.run;
 
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.server.RedisServer;
+import io.quorate.fabric.server.ResettableConnection;
 import io.quorate.spi.ServiceContext;
 import io.quorate.spi.StreamService;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The server of the {@link OddClients}, which come from odd ports; the others get a {@link
  * RedisServer}. By the log's random numbers it does all that a server can: it greets, answers at
- * any length, writes to other connections and from timers, stops reading, and closes.
+ * any length, writes to other connections and from timers, stops reading, closes and resets.
  */
 final class OddServer implements StreamService {
   private static final int SHORT_BYTES = 60;
@@ -99,7 +100,16 @@ final class OddServer implements StreamService {
     } else if (lot == 88) {
       send(on, SHORT_BYTES);
       on.close();
+    } else if (lot == 89) {
+      reset(on);
     }
+  }
+
+  private void reset(Connection on) {
+    if (draw(2) == 0) {
+      send(on, draw(4) == 0 ? LONG_BYTES >> draw(6) : SHORT_BYTES);
+    }
+    ((ResettableConnection) on).reset();
   }
 
   private void burst(Connection to, int left) {

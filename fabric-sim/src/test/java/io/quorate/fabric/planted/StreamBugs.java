@@ -21,6 +21,10 @@ final class StreamBugs {
                   "fabric/stream/EdgeConnection",
                   "boolean isWhole = written + count == bytes.length;",
                   "boolean isWhole = count > 0 || bytes.length == 0;"),
+          named(
+                  "reset-shown-as-end",
+                  "A client sees a clean end where its server has reset the connection.")
+              .in("fabric/stream/EdgeConnection", "if (next.has(Segment.RESET)) {", "if (false) {"),
           named("saved-with-connections", "A server is saved without a cut, with connections open.")
               .in("fabric/hosts/HostSupervisor", "if (site.hasStreams) {", "if (false) {"),
           named(

@@ -257,7 +257,9 @@ final class EdgeConnection {
       parcels.remove(++delivered);
       unacknowledgedParcels++;
       unacknowledgedBytes += next.bytes().length;
-      if (next.has(Segment.CLOSED)) {
+      if (next.has(Segment.RESET)) {
+        reset();
+      } else if (next.has(Segment.CLOSED)) {
         socket.close();
         beginToClose();
       } else if (next.has(Segment.END)) {

@@ -64,6 +64,9 @@ public record Segment(
    */
   public static final int MAY_DIFFER = 1 << 4;
 
+  /** A flag of the last parcel, beside {@link #CLOSED}: the client gets a reset after its bytes. */
+  public static final int RESET = 1 << 5;
+
   public static final int HEADER_BYTES = 44;
 
   /** The servers make no new parcel while the client lacks so many, or so many bytes. */

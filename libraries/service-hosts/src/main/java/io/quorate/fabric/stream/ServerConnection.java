@@ -32,7 +32,7 @@ public final class ServerConnection {
 
   private long unsentBytes;
 
-  /** {@link Segment#END} and {@link Segment#CLOSED}: as they hold, and as parcels have said. */
+  /** The flags that end a stream: as they hold, and as parcels have said. */
   private int ending;
 
   private int toldEnding;
@@ -99,7 +99,14 @@ public final class ServerConnection {
 
   /** The client gets what was sent, and then the end. Further input is discarded. */
   public void close() {
-    ending = Segment.END | Segment.CLOSED;
+    ending |= Segment.END | Segment.CLOSED;
+  }
+
+  /** As {@link #close}, but the client gets a reset in place of the end. */
+  public void reset() {
+    if ((ending & Segment.CLOSED) == 0) {
+      ending = Segment.END | Segment.CLOSED | Segment.RESET;
+    }
   }
 
   // ---------------------------------------------------------------- its segments

@@ -66,6 +66,12 @@ final class Clockwork implements SteppedServer.Program {
   @Override
   public ServerStreams.Program streams(SteppedServer server) {
     return (from, bytes) -> {
+      if (Rack.text(bytes).equals("abort")) {
+        from.send(Rack.bytes("half"));
+        from.reset();
+        from.close();
+        return;
+      }
       long own = counts.merge(from.token(), 1L, Long::sum);
       from.send(Rack.bytes(Rack.text(bytes).equals("name") ? name : ++count + "/" + own));
     };

@@ -101,6 +101,15 @@ final class StreamsTest {
   }
 
   @Test
+  void aServersResetReachesItsClientAfterItsBytes() {
+    rack.started();
+
+    assertThat(new Client().ask("abort", 1_000)).isEqualTo("half<reset>");
+    assertThat(rack.counts).isEmpty();
+    assertThat(rack.events).isEmpty();
+  }
+
+  @Test
   void aHostThatSendsOtherBytesIsOutvotedAndNamed() {
     rack.started().server("h1").clockwork.name = "other";
 
