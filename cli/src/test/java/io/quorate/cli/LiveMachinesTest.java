@@ -1,22 +1,18 @@
 package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.Machines;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.machine.JoinedFabric;
-import io.quorate.ovs.machine.MachineKeys;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.replay.ReplayReport;
 import io.quorate.ovs.run.LiveRunDirectory;
@@ -76,17 +72,7 @@ final class LiveMachinesTest {
   private int requests;
 
   LiveMachinesTest() throws IOException {
-    String shipped =
-        Files.readString(
-            Path.of(System.getProperty("quorate.root", ".."), "fabrics", NAME + ".yaml"));
-    Files.writeString(
-        root.resolve(FILE),
-        shipped
-            .replace(
-                "hosts:\n",
-                "hosts:\n  - {client: pc, on: S1, ip: 10.0.0.50, mac: \"02:00:00:00:00:50\"}\n")
-            .replace("runs: [S1]", "runs: [S1], interfaces: {pc: lan0}"));
-    MachineKeys.create(Machines.parse(TextFile.read(root.resolve(FILE))), root.resolve("keys"));
+    machines.writeFabric(NAME, FILE);
   }
 
   @AfterEach
@@ -173,8 +159,7 @@ final class LiveMachinesTest {
     assertThat(run.out()).as(run.err()).contains("0 broken connections", "linearizable");
     assertThat(run.exitCode()).as(run.out()).isZero();
 
-    try (Socket outside =
-        NetworkNamespace.callIn(machines.namespace("lan"), LiveMachinesTest::connect)) {
+    try (Socket outside = NetworkNamespace.callIn(machines.namespace("lan"), TestMachines::dial)) {
       String value = "x".repeat(50_000); // The LAN has a larger MTU than the fabric.
       exchange(outside, "SET long " + value, "+OK");
       machines.kill("m3");
@@ -191,16 +176,6 @@ final class LiveMachinesTest {
     }
   }
 
-  private static Socket connect() {
-    try {
-      Socket socket = new Socket(InetAddress.ofLiteral("10.0.0.100"), 7000);
-      socket.setSoTimeout(Patience.LIMIT_MS);
-      return socket;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   private static void exchange(Socket redis, String command, String answer) throws IOException {
     redis.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.US_ASCII));
     assertThat(redis.getInputStream().readNBytes(answer.length() + 2))
@@ -210,7 +185,7 @@ final class LiveMachinesTest {
 
   @Test
   void clientsLoseNothingWhileAllMachinesAreUpgradedAndOneIsReplaced() throws Exception {
-    Path former = formerRelease();
+    Path former = TestMachines.release("e70acd71");
     for (String each : TestMachines.NAMES) {
       machines.launchers.put(each, former);
       boot(each);
@@ -232,19 +207,6 @@ final class LiveMachinesTest {
       machines.kill("m3");
       Patience.until("m1 seems well", () -> page("m1", "/health").contains("S1 has no leader"));
     }
-  }
-
-  /** The launcher of release 0.4, which builds it. */
-  private static Path formerRelease() throws IOException, InterruptedException {
-    Path checkout = Invocation.ROOT.resolve("cli/target/e70acd71");
-    String archive = "test -e $0/quorate || { mkdir -p $0 && git archive e70acd71 | tar -xC $0; }";
-    assumeTrue(
-        Invocation.of(Invocation.ROOT, List.of("sh", "-c", archive, checkout.toString())).exitCode()
-            == 0,
-        "it needs git, and the commit e70acd71 in this checkout's history");
-    Invocation built = Invocation.of(checkout, List.of("./quorate", "live", "--help"));
-    assertThat(built.exitCode()).as(built.err()).isZero();
-    return checkout.resolve("quorate");
   }
 
   private void upgradeInTurn(DatagramSocket outside) throws Exception {

@@ -1,13 +1,20 @@
 package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.fabric.Machines;
+import io.quorate.fabric.file.TextFile;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.KeptLogs;
+import io.quorate.ovs.machine.MachineKeys;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.process.JavaCommand;
 import io.quorate.ovs.topology.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -158,5 +165,45 @@ final class TestMachines implements AutoCloseable {
     List.copyOf(agents.keySet()).forEach(this::kill);
     KeptLogs.save(root);
     shell("for each in net lan m1 m2 m3; do ip netns del $P-$each; done");
+  }
+
+  /** Writes a shipped fabric with the outside host as a client, and the machines' keys. */
+  void writeFabric(String name, String file) throws IOException {
+    String shipped =
+        Files.readString(
+            Path.of(System.getProperty("quorate.root", ".."), "fabrics", name + ".yaml"));
+    Files.writeString(
+        root.resolve(file),
+        shipped
+            .replace(
+                "hosts:\n",
+                "hosts:\n  - {client: pc, on: S1, ip: 10.0.0.50, mac: \"02:00:00:00:00:50\"}\n")
+            .replace("runs: [S1]", "runs: [S1], interfaces: {pc: lan0}"));
+    MachineKeys.create(Machines.parse(TextFile.read(root.resolve(file))), root.resolve("keys"));
+  }
+
+  /** The launcher of a release, which builds it. */
+  static Path release(String commit) throws IOException, InterruptedException {
+    Path checkout = Invocation.ROOT.resolve("cli/target/" + commit);
+    String archive = "test -e $0/quorate || { mkdir -p $0 && git archive $1 | tar -xC $0; }";
+    assumeTrue(
+        Invocation.of(Invocation.ROOT, List.of("sh", "-c", archive, checkout.toString(), commit))
+                .exitCode()
+            == 0,
+        "it needs git, and the commit " + commit + " in this checkout's history");
+    Invocation built = Invocation.of(checkout, List.of("./quorate", "live", "--help"));
+    assertThat(built.exitCode()).as(built.err()).isZero();
+    return checkout.resolve("quorate");
+  }
+
+  /** Call it in the namespace of the outside host. */
+  static Socket dial() {
+    try {
+      Socket socket = new Socket(InetAddress.ofLiteral("10.0.0.100"), 7000);
+      socket.setSoTimeout(Patience.LIMIT_MS);
+      return socket;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -62,6 +62,11 @@ record LogEntry(
       return new Clock(otherNs, seed, revision);
     }
 
+    /** As {@link Step#start}, for a server that is to begin with this clock. */
+    Step start(int host, long number, int tcpPort) {
+      return Step.start(host, number, timeNs, seed, tcpPort, revision);
+    }
+
     /** The first revision has no byte. */
     ByteBuffer put(ByteBuffer out) {
       out.putLong(timeNs).putLong(seed.high()).putLong(seed.low());

@@ -48,14 +48,7 @@ final class StepStart {
     if (clock != null && (sentNs == Long.MAX_VALUE || !look.hasQueue())) {
       sentNs = Math.min(sentNs, site.nowNs());
       int tcpPort = site.hasStreams ? site.fabric.service().udpPort() : 0;
-      port.add(
-          Step.start(
-              host.ipv4(),
-              state.requests(),
-              clock.timeNs(),
-              clock.seed(),
-              tcpPort,
-              clock.revision()));
+      port.add(clock.start(host.ipv4(), state.requests(), tcpPort));
       var _ = port.flush(); // The next look sends another.
       port.clear();
     }
