@@ -95,7 +95,8 @@ final class LiveBuildOptions {
       names = "--server",
       paramLabel = "COMMAND",
       description =
-          "Shell command that each service host runs, with $HOST_NAME, $HOST_ADDRESS, $SERVICE_PORT"
+          "Shell command that each service host runs, with $HOST_NAME, $HOST_ADDRESS,"
+              + " $SERVICE_ADDRESS, $SERVICE_PORT"
               + " and $SERVER_DIR (docs/run/services.md). Default: the built-in key-value server.")
   private @Nullable String server;
 

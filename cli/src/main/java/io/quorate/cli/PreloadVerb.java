@@ -1,11 +1,15 @@
 package io.quorate.cli;
 
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.ovs.server.ClockLibrary;
 import io.quorate.ovs.topology.TopologyException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -28,6 +32,13 @@ final class PreloadVerb implements Callable<Integer> {
 
   @Mixin private final ServicePortOption port = new ServicePortOption();
 
+  @Option(
+      names = "--address",
+      paramLabel = "IPV4",
+      description =
+          "The service's address, from which alone the server then takes its steps. Default: none; it takes them from any address.")
+  private @Nullable String address;
+
   @Parameters(
       paramLabel = "-- COMMAND",
       description =
@@ -42,6 +53,7 @@ final class PreloadVerb implements Callable<Integer> {
   @Override
   public Integer call() {
     int number = port.read();
+    String sender = addressVariable();
     if (!command.isEmpty()) {
       console.complain("preload: write -- before the server's command");
       return ExitCode.BAD_INPUT;
@@ -49,11 +61,22 @@ final class PreloadVerb implements Callable<Integer> {
     try {
       String others = System.getenv().getOrDefault("LD_PRELOAD", "");
       String libraries = ClockLibrary.find() + (others.isBlank() ? "" : ":" + others);
-      console.out().print("LD_PRELOAD=" + libraries + "\nSERVICE_PORT=" + number + "\n");
+      console.out().print("LD_PRELOAD=" + libraries + "\nSERVICE_PORT=" + number + "\n" + sender);
       return ExitCode.FINE;
     } catch (TopologyException e) {
       console.complain(String.valueOf(e.getMessage()));
       return ExitCode.BAD_INPUT;
+    }
+  }
+
+  private String addressVariable() {
+    try {
+      return address == null
+          ? ""
+          : "SERVICE_ADDRESS=" + Ipv4Address.format(Ipv4Address.parse(address)) + "\n";
+    } catch (IllegalArgumentException _) {
+      throw BadFile.whole(
+          "--address " + address, "is not an IPv4 address", "write one like 10.0.0.100");
     }
   }
 }

@@ -37,7 +37,7 @@ final class QualifyVerb implements Callable<Integer> {
       paramLabel = "COMMAND",
       description =
           "Shell command that runs the server in the foreground. As with live up, it gets"
-              + " $HOST_NAME, $HOST_ADDRESS, $SERVICE_PORT and an empty $SERVER_DIR.")
+              + " $HOST_NAME, $HOST_ADDRESS, $SERVICE_ADDRESS, $SERVICE_PORT and an empty $SERVER_DIR.")
   private String server = "";
 
   @Option(

@@ -107,19 +107,24 @@ final class LauncherIT {
     String script =
         """
         ip link set lo up
-        "$0" preload --port 7000 -- sleep 600 &
+        "$0" preload --port 7000 --address 10.0.0.100 -- sleep 600 &
         until grep -q libquorate /proc/$!/maps; do sleep 0.1; kill -0 $! || exit 1; done
-        tr '\\0' '\\n' </proc/$!/environ | grep ^SERVICE_PORT=
+        tr '\\0' '\\n' </proc/$!/environ | grep ^SERVICE_ | sort
         cat /proc/$!/comm
         kill -KILL $!
         """;
 
     Invocation server =
         Invocation.of(temp, List.of("unshare", "-rn", "sh", "-c", script, LAUNCHER.toString()));
-    assertThat(server.out().lines()).as(server.err()).containsExactly("SERVICE_PORT=7000", "sleep");
+    assertThat(server.out().lines())
+        .as(server.err())
+        .containsExactly("SERVICE_ADDRESS=10.0.0.100", "SERVICE_PORT=7000", "sleep");
 
     Invocation wrong = launch("preload", "--port", "0", "--", "touch", "started");
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    Invocation named =
+        launch("preload", "--port", "7", "--address", "vip", "--", "touch", "started");
+    assertThat(named.err()).contains("is not an IPv4 address");
     assertThat(temp.resolve("started")).doesNotExist();
   }
 

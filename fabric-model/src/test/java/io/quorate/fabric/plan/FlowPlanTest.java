@@ -325,6 +325,52 @@ class FlowPlanTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"wan-three", "leaf-spine-five", "campus-paxos"})
+  void noHostReachesAServiceHostFromTheServicesAddress(String name) {
+    assertNoForgeryArrives(WiredPipelines.shipped(name));
+  }
+
+  @Test
+  void noNetworkCarriesAFrameFromTheServicesAddressToAServiceHost() {
+    WiredPipelines wired =
+        new WiredPipelines(
+            TestFabrics.parse(
+                "fabric: flat",
+                "switches: [S1]",
+                "paxos: {members: [S1]}",
+                "hosts: [{client: c1, on: S1}, {service-host: h1, on: S1}, {host: other, on: S1}]",
+                "pipeline:",
+                "  admission: {table: 0, goto: [ordering, forwarding, L2]}",
+                "  ordering: {table: 1, goto: forwarding}",
+                "  forwarding: {table: 2}",
+                "  L2: {table: 5}",
+                "flows: ['add-flow S1 table=5,priority=60000,actions=FLOOD']"));
+    Host other = wired.fabric.host("other");
+    Host to = wired.fabric.host("h1");
+    byte[] honest = Udp.frame(to.mac(), other.mac(), other.ipv4(), to.ipv4(), 1, 2, TEXT);
+
+    assertThat(wired.send(other, honest).hosts).contains("h1");
+    assertNoForgeryArrives(wired);
+  }
+
+  private static void assertNoForgeryArrives(WiredPipelines wired) {
+    int service = wired.fabric.service().ipv4();
+    for (Host from : wired.fabric.hosts()) {
+      for (Host to : wired.hosts(Host.Role.SERVICE)) {
+        for (byte[] frame :
+            List.of(
+                Udp.frame(to.mac(), from.mac(), service, to.ipv4(), 7_000, 7_000, TEXT),
+                Udp.frame(0xffff_ffff_ffffL, from.mac(), service, -1, 7_000, 7_000, TEXT),
+                Icmp.echoRequest(to.mac(), from.mac(), service, to.ipv4(), 1, 1, TEXT))) {
+          assertThat(wired.send(from, frame).hosts)
+              .as("from %s", from.name())
+              .doesNotContain(to.name());
+        }
+      }
+    }
+  }
+
   @Test
   void hostsMayPingEachOtherAndAskArp() {
     WiredPipelines wired = WiredPipelines.shipped("wan-three");

@@ -122,6 +122,8 @@ public final class NamespaceLab implements Lab, AutoCloseable {
                     name,
                     "HOST_ADDRESS",
                     Ipv4Address.format(address),
+                    "SERVICE_ADDRESS",
+                    Ipv4Address.format(SERVICE),
                     "SERVICE_PORT",
                     Integer.toString(subject.port()),
                     "SERVER_DIR",

@@ -7,13 +7,13 @@ import io.quorate.fabric.qualify.Conditions;
 import io.quorate.fabric.qualify.Copy;
 import io.quorate.fabric.qualify.LabFailure;
 import io.quorate.fabric.qualify.Transcript;
+import io.quorate.ovs.server.ClockLibrary;
 import org.jspecify.annotations.Nullable;
 
 /** A server under the library, to which this is the switch. */
 final class SteppedCopy implements Copy {
 
   private static final long LOOK_NS = 20_000_000;
-  private static final int SWITCH_PORT = 1;
 
   private final ServerBox host;
   private final int port;
@@ -29,9 +29,11 @@ final class SteppedCopy implements Copy {
     // The lab's servers keep no secrets, and fixed seeds make its experiments repeatable.
     this.seed = new Step.Seed(conditions.seed(), ~conditions.seed());
     this.transcript = new Transcript(conditions, conditions.startNs());
+    Step start =
+        Step.start(host.address(), 0, conditions.startNs(), seed, 0, ClockLibrary.newestRevision());
     host.awaitStart(
         () -> {
-          send(Step.without(Step.Kind.START, host.address(), 0, conditions.startNs(), seed));
+          send(start);
           long untilNs = host.lab().nowNs() + LOOK_NS;
           boolean rests = false;
           while (!rests && host.lab().nowNs() < untilNs) {
@@ -80,7 +82,7 @@ final class SteppedCopy implements Copy {
   }
 
   private void send(Step step) {
-    host.cable().send(NamespaceLab.SERVICE, SWITCH_PORT, host.address(), port, step.encode());
+    host.cable().send(NamespaceLab.SERVICE, port, host.address(), port, step.encode());
   }
 
   /** Waits a moment for reports; true if the step's last one has come. */

@@ -13,8 +13,13 @@ record ServerOutput(Path file, long from) {
   private static final int READ_BYTES = 1 << 14;
   private static final int LINE_CHARS_MAX = 300;
 
+  private static final String LIBRARY = "quorate: ";
+
   /** How the library for the log's clock begins a line about a static or a Go program. */
-  private static final String UNREACHED = "quorate: cannot reach ";
+  private static final String UNREACHED = LIBRARY + "cannot reach ";
+
+  /** How it begins a line about any other server that it refuses. */
+  private static final String REFUSED = LIBRARY + "cannot run the server: ";
 
   private static final String HELP = "docs/run/deterministic.md#what-it-does-not-cover";
 
@@ -33,8 +38,8 @@ record ServerOutput(Path file, long from) {
   String obstacle() {
     List<String> lines = lines();
     for (String line : lines.reversed()) {
-      if (line.startsWith(UNREACHED)) {
-        return "--deterministic %s; see %s".formatted(line.substring("quorate: ".length()), HELP);
+      if (line.startsWith(UNREACHED) || line.startsWith(REFUSED)) {
+        return "--deterministic %s; see %s".formatted(line.substring(LIBRARY.length()), HELP);
       }
     }
     // The library holds the service's port, so a bind that passes it by must fail.
@@ -58,10 +63,18 @@ record ServerOutput(Path file, long from) {
           .lines()
           .map(String::strip)
           .filter(each -> !each.isEmpty())
-          .map(each -> each.substring(Math.max(0, each.length() - LINE_CHARS_MAX)))
+          .map(ServerOutput::shortened)
           .toList();
     } catch (IOException unreadable) {
       return List.of(file + " tells why");
     }
+  }
+
+  /** The library's lines are known by their beginning, and others say most at their end. */
+  private static String shortened(String line) {
+    int length = Math.min(line.length(), LINE_CHARS_MAX);
+    return line.startsWith(LIBRARY)
+        ? line.substring(0, length)
+        : line.substring(line.length() - length);
   }
 }

@@ -8,8 +8,8 @@ import io.quorate.ovs.topology.Deployment;
 import java.util.List;
 import java.util.Map;
 
-/** A service host, and the UDP port on which its server listens. */
-public record ServicePort(Host host, int port) {
+/** A service host, its service's IPv4 address, and the UDP port on which its server listens. */
+public record ServicePort(Host host, int serviceAddress, int port) {
 
   /** Those of all services with packet delivery. */
   public static List<ServicePort> of(Fabric fabric) {
@@ -19,7 +19,12 @@ public record ServicePort(Host host, int port) {
             serviceFabric ->
                 serviceFabric.hosts().stream()
                     .filter(serviceFabric::serves)
-                    .map(host -> new ServicePort(host, serviceFabric.service().udpPort())))
+                    .map(
+                        host ->
+                            new ServicePort(
+                                host,
+                                serviceFabric.service().ipv4(),
+                                serviceFabric.service().udpPort())))
         .toList();
   }
 
@@ -33,6 +38,7 @@ public record ServicePort(Host host, int port) {
     return Map.of(
         "HOST_NAME", host.name(),
         "HOST_ADDRESS", Ipv4Address.format(host.ipv4()),
+        "SERVICE_ADDRESS", Ipv4Address.format(serviceAddress),
         "SERVICE_PORT", Integer.toString(port));
   }
 }

@@ -8,11 +8,13 @@ import io.quorate.fabric.flow.Field;
 import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Group;
 import io.quorate.fabric.flow.Match;
+import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.openflow.Scope;
+import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.AttachedTables;
 import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.ovs.topology.RoutedClient;
@@ -25,8 +27,9 @@ import java.util.List;
  * and marked cookies. They match only our EtherTypes, client traffic and ARP for the service
  * address, and replies from the service port; all other frames meet the owner's flows.
  *
- * <p>Unlike in a dedicated fabric, hosts can still reach a service host directly, and our
- * EtherTypes are dropped on every port that does not lead to one of our switches.
+ * <p>Unlike in a dedicated fabric, hosts can still reach a service host directly, though not from
+ * the service's address. Our EtherTypes are dropped on every port that does not lead to one of our
+ * switches.
  */
 final class AttachedFlows {
 
@@ -35,7 +38,11 @@ final class AttachedFlows {
   private static final int ARP_REQUEST = 1;
   private static final int ICMP = 1;
 
+  /** Marks Ethernet's broadcast and multicast addresses. */
+  private static final long GROUP_BIT = 1L << 40;
+
   private final Fabric fabric;
+  private final String switchName;
   private final List<Integer> hostPorts;
   private final RouterPorts routers;
   private final PortNumbers numbers;
@@ -43,6 +50,7 @@ final class AttachedFlows {
   AttachedFlows(Fabric fabric, Switch of, List<RoutedClient> routed, PortNumbers numbers) {
     this.numbers = numbers;
     this.fabric = fabric;
+    this.switchName = of.name();
     this.routers = new RouterPorts(fabric, of, routed);
     List<String> hosts = fabric.hosts().stream().map(Host::name).toList();
     this.hostPorts =
@@ -69,12 +77,34 @@ final class AttachedFlows {
       }
     }
     for (EtherType type : EtherType.values()) {
-      Match match = Match.ANY.with(Field.ETH_TYPE, type.code());
-      long cookie = cookie(FlowPlan.COOKIE_ADMISSION);
-      all.add(new Flow(0, PRIORITY, cookie, 0, 0, match, List.of()));
+      all.add(drop(Match.ANY.with(Field.ETH_TYPE, type.code())));
+    }
+    for (ServicePort served : ServicePort.of(fabric)) {
+      if (served.host().attachedTo().equals(switchName)) {
+        forgeries(served).forEach(match -> all.add(drop(match)));
+      }
     }
     return new FlowBook.Entries(
         groups.stream().map(this::moved).toList(), routers.substituted(all));
+  }
+
+  private static Flow drop(Match match) {
+    return new Flow(0, PRIORITY, cookie(FlowPlan.COOKIE_ADMISSION), 0, 0, match, List.of());
+  }
+
+  /**
+   * What a host would take for its switch's packets. The service's other packets must pass, since a
+   * router may send them through this switch to a client.
+   */
+  private static List<Match> forgeries(ServicePort to) {
+    Match fromService =
+        Match.ANY
+            .with(Field.ETH_TYPE, Ethernet.TYPE_IPV4)
+            .with(Field.IP_SRC, Integer.toUnsignedLong(to.serviceAddress()));
+    return List.of(
+        fromService.with(Field.ETH_DST, to.host().mac()),
+        fromService.with(Field.ETH_DST, GROUP_BIT, GROUP_BIT),
+        fromService.with(Field.IP_DST, Integer.toUnsignedLong(to.host().ipv4())));
   }
 
   private void admission(Flow flow, List<Flow> all) {

@@ -46,7 +46,7 @@ final class PortSocketsTest {
     Host some = FabricFile.read(TestFabric.SHIPPED.resolve("wan-three.yaml")).hosts().getFirst();
     int loopback = Ipv4Address.parse(LOOPBACK.getHostAddress());
     Host here = new Host("h1", some.role(), "S1", loopback, 1, 0, 8, 0, List.of(), List.of());
-    return new ServicePort(here, port);
+    return new ServicePort(here, 0, port);
   }
 
   private static DatagramChannel shared(int port) throws IOException {

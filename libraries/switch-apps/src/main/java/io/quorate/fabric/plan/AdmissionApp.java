@@ -20,7 +20,8 @@ import java.util.Set;
 
 /**
  * Decides what may enter by which port. Hosts cannot speak Paxos, and only the fabric can send to a
- * service host's service port.
+ * service host's service port. Nor can a host pose as the service, from which alone a server takes
+ * its steps.
  *
  * <p>In a fabric with ordinary hosts it takes only the services' traffic. The rest goes to the
  * <em>network</em>: the app under {@code goto:} that does not lead to forwarding.
@@ -65,7 +66,14 @@ final class AdmissionApp extends PaxosApp {
         admitHost(own, in, host, group, onward);
       }
     }
+    if (!network.isEmpty() && group.fabric().service().delivery() == Service.Delivery.PACKETS) {
+      admit(own, 140, "ip," + fromService(group), "drop");
+    }
     admit(own, network.isEmpty() ? 100 : 150, "in_port=" + FlowPlan.PAXOS_PORT, onward);
+  }
+
+  private static String fromService(GroupState group) {
+    return "nw_src=" + Ipv4Address.format(group.fabric().service().ipv4());
   }
 
   static Optional<String> networkApp(Fabric fabric, List<String> gotos) {
@@ -115,6 +123,9 @@ final class AdmissionApp extends PaxosApp {
       group
           .requests()
           .forEach(type -> admit(own, 300, in + "," + message(type, group.leaderMac()), onward));
+    }
+    if (alone && service.delivery() == Service.Delivery.PACKETS) {
+      admit(own, 101, in + ",icmp," + fromService(group), "drop");
     }
     if (alone) {
       admit(
