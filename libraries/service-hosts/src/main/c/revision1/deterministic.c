@@ -1,4 +1,7 @@
 /*
+ * Revision 1, for the logs of Quorate 0.5.0 and for machines that cannot run a later revision. Do not
+ * change what a server sees here: those logs would no longer rebuild their servers.
+ *
  * Runs an unmodified server under the log's clock. LD_PRELOAD loads it; it needs 64-bit Linux,
  * glibc 2.34 and $SERVICE_PORT. docs/run/deterministic.md lists what it covers.
  *
@@ -948,8 +951,10 @@ static void end_thread(void *rounds);
 
 static void load(void) {
   const char *port = getenv("SERVICE_PORT");
-  char *end = NULL;
-  long number = port ? strtol(port, &end, 10) : 0;
+  /* Since glibc 2.38, strtol is a symbol that older ones lack. */
+  const char *end = port ? port : "";
+  long number = 0;
+  for (; *end >= '0' && *end <= '9' && number <= 65535; end++) number = 10 * number + *end - '0';
   if (number <= 0 || number > 65535 || *end) return name_unreachable(program_invocation_name, "has no port in $SERVICE_PORT");
   service_port = htons(number);
   aside_port = htons(ASIDE_PORT + (number == ASIDE_PORT));

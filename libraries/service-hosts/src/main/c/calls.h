@@ -1,0 +1,349 @@
+/*
+ * The part of the library that runs inside the server's processes. A function named on_NAME answers
+ * the system call NAME: it has the call's first arguments, and returns what the kernel would.
+ */
+#pragma once
+
+#include <sys/epoll.h>
+#include <sys/resource.h>
+#include <sys/sem.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/times.h>
+#include <sys/timex.h>
+#include <sys/uio.h>
+#include <utime.h>
+
+#include "server.h"
+
+/* Defines a function that the server gets in the place of another library's. */
+#define OVERRIDE(type, name, ...)                                                     \
+  __attribute__((visibility("default"))) type own_##name(__VA_ARGS__) __asm__(#name); \
+  type own_##name(__VA_ARGS__)
+
+/* Where the server finds its folder and this library, on every host. */
+#define WORLD "/run/quorate-server"
+#define WORLD_FILES WORLD "/files"
+#define WORLD_LIBRARY WORLD "/libquorate-inside.so"
+
+/* This variable tells the library that its program runs inside a server. */
+#define INSIDE_VARIABLE "QUORATE_INSIDE"
+
+/* ------------------------------------------------------------------------------------ calls.c */
+
+long answer_call(struct call *call);
+
+/* Lets the kernel answer the calling thread's system call. */
+long forward(void);
+
+/* Names what the library cannot do in the server's output, and returns the negative error. */
+long refuse(const char *what, int error);
+
+/* Names something that the library lets happen, although the hosts may differ afterwards. */
+void not_covered(const char *what);
+
+__attribute__((format(printf, 1, 2))) void say_once(const char *format, ...);
+
+/* What a thread is doing, as part of a sentence. The next call overwrites the text. */
+const char *describe_thread(const struct thread *thread);
+
+/* ------------------------------------------------------------------------------------- trap.c */
+
+#define LIBRARY_SIGNALS (SIGNAL_BIT(SIGSYS) | SIGNAL_BIT(SIGSEGV))
+
+/* For each new program, and for each new thread or process. */
+void begin_trapping(void);
+void trap_calls_of_thread(void);
+
+void trap_time_stamps(bool is_on);
+void on_system_call(int number, siginfo_t *details, void *context);
+void on_fault(int number, siginfo_t *details, void *context);
+void return_from_signal(void);
+signal_set *mask_of(ucontext_t *context);
+bool is_call_of_loader(void);
+
+/* The child calls begin_thread, and then returns from the caller's system call on that stack. */
+long clone_onto_stack(long flags, char *stack, int *parent_id, int *child_id, long tls,
+                      struct thread *thread);
+
+/* --------------------------------------------------------------------------------- programs.c */
+
+/* Null if the environment has no such variable. */
+const char *variable(char *const environment[], const char *name);
+
+/* Each returns a changed copy of the environment, which the next call overwrites. */
+char **preloading(const char *library, char *const environment[]);
+char **inside_environment(char *const arguments[], char *const environment[], bool is_first);
+
+/* Why the library cannot enter a program; null if the program's file shows no reason. */
+const char *obstacle(int folder, const char *path);
+
+/* For a program that has just been loaded, and that still has the turn. */
+void rejoin_order(void);
+
+long on_execve(const char *path, char *const arguments[], char *const environment[]);
+long on_execveat(int folder, const char *path, char *const arguments[], char *const environment[],
+                 int flags);
+
+/* ---------------------------------------------------------------------------------- threads.c */
+
+/* Each returns null if its table is full. */
+struct process *new_process(struct process *parent);
+struct thread *new_thread(struct process *process);
+
+void begin_thread(struct thread *self);
+
+/* Lets a parent that waits in vfork go on. */
+void release_parent(struct process *process);
+
+/* Forgets the process's threads and timers. */
+void leave_order(struct process *process);
+
+long on_clone(long flags, char *stack, int *parent_id, int *child_id, long tls);
+long on_fork(void);
+long on_vfork(void);
+long on_thread_exit(int status);
+long on_exit_group(int status);
+long on_prctl(int option, long value);
+long on_wait4(pid_t id, int *status, int options, struct rusage *used);
+long on_waitid(int kind, pid_t id, siginfo_t *details, int options, struct rusage *used);
+
+/* ------------------------------------------------------------------------------------ futex.c */
+
+/* The kernel changes the words of robust mutexes and of joins when a thread or a process ends. */
+void recheck_shared_futexes(void);
+
+long on_futex(uint32_t *word, int operation, uint32_t value, const struct timespec *time,
+              uint32_t *other, uint32_t bits);
+
+/* ---------------------------------------------------------------------------------- signals.c */
+
+void take_library_signals(void);
+void run_hidden_action(int number, siginfo_t *details, void *context);
+signal_set pending_signals(void);
+
+/* Call after sending a signal. `thread` is 0 for a signal to the whole process. */
+void notice_signal(struct process *process, pid_t thread);
+
+/* Gives the calling thread's wait another mask, unless that is null. Returns 0 or -EINVAL. */
+long wait_with_mask(const signal_set *mask, size_t bytes);
+
+/* Lets the pending signals in that this mask does not block. */
+void run_handlers(signal_set mask);
+
+long on_rt_sigaction(int number, const struct action *wanted, struct action *former, size_t bytes);
+long on_rt_sigprocmask(int how, const signal_set *wanted, signal_set *former, size_t bytes);
+long on_rt_sigsuspend(const signal_set *mask, size_t bytes);
+long on_rt_sigtimedwait(const signal_set *set, siginfo_t *details, const struct timespec *span,
+                        size_t bytes);
+long on_sigaltstack(const stack_t *wanted);
+long on_pause(void);
+long on_kill(pid_t id, int number);
+long on_tgkill(pid_t id, pid_t thread, int number);
+long on_tkill(pid_t thread, int number);
+
+/* ----------------------------------------------------------------------------------- clocks.c */
+
+/* For code that runs outside a trap. */
+ns read_clock(void);
+
+bool is_processor_clock(clockid_t id);
+
+long on_clock_gettime(clockid_t id, struct timespec *time);
+long on_gettimeofday(struct timeval *time, struct timezone *zone);
+long on_time(time_t *copy);
+long on_times(struct tms *used);
+long on_getrusage(int who, struct rusage *used);
+long on_adjtimex(struct timex *state);
+long on_clock_adjtime(clockid_t id, struct timex *state);
+long on_clock_nanosleep(clockid_t id, int flags, const struct timespec *time,
+                        struct timespec *left);
+long on_nanosleep(const struct timespec *span, struct timespec *left);
+long on_sched_yield(void);
+
+/* ----------------------------------------------------------------------------------- timers.c */
+
+/* These follow a timerfd through dup, fork, close and execve. False means too many timers. */
+bool duplicate_timer(int fd, int copy);
+bool inherit_timers(struct process *child);
+void forget_timers(unsigned first_fd, unsigned last_fd);
+void forget_timers_at_exec(void);
+
+long on_alarm(unsigned seconds);
+long on_getitimer(int kind, struct itimerval *setting);
+long on_setitimer(int kind, const struct itimerval *wanted, struct itimerval *former);
+long on_timer_create(clockid_t clock, const struct sigevent *event, int *id);
+long on_timer_settime(int id, int flags, const struct itimerspec *setting,
+                      struct itimerspec *former);
+long on_timer_gettime(int id, struct itimerspec *setting);
+long on_timer_getoverrun(int id);
+long on_timer_delete(int id);
+long on_timerfd_create(clockid_t clock, int flags);
+long on_timerfd_settime(int fd, int flags, const struct itimerspec *setting,
+                        struct itimerspec *former);
+long on_timerfd_gettime(int fd, struct itimerspec *setting);
+
+/* ------------------------------------------------------------------------------------ polls.c */
+
+long on_poll(struct pollfd *fds, unsigned count, int span_ms);
+long on_ppoll(struct pollfd *fds, unsigned count, struct timespec *span, const signal_set *mask,
+              size_t mask_bytes);
+long on_select(int end, uint64_t *in, uint64_t *out, uint64_t *urgent, struct timeval *span);
+long on_pselect6(int end, uint64_t *in, uint64_t *out, uint64_t *urgent, struct timespec *span,
+                 const struct iovec *mask);
+long on_epoll_ctl(int epoll, int operation, int fd, const struct epoll_event *event);
+long on_epoll_wait(int fd, struct epoll_event *events, int most, int span_ms);
+long on_epoll_pwait(int fd, struct epoll_event *events, int most, int span_ms,
+                    const signal_set *mask, size_t mask_bytes);
+long on_epoll_pwait2(int fd, struct epoll_event *events, int most, const struct timespec *span,
+                     const signal_set *mask, size_t mask_bytes);
+
+/* ------------------------------------------------------------------------------------ locks.c */
+
+/* `command` is the one that does not wait. */
+long await_record_lock(int fd, int command, struct flock *range);
+
+long on_flock(int fd, int operation);
+long on_semop(int id, const struct sembuf *wanted, unsigned count);
+long on_semtimedop(int id, const struct sembuf *wanted, unsigned count,
+                   const struct timespec *span);
+long on_msgsnd(int id, const void *message, size_t bytes, int flags);
+long on_msgrcv(int id, void *message, size_t room, long type, int flags);
+long on_message_queue(int fd, void *bytes, size_t count, long priority,
+                      const struct timespec *until);
+long on_mq_notify(void);
+
+/* ------------------------------------------------------------------------------ descriptors.c */
+
+/* The result is valid until the next call of these three, and until the thread waits. */
+struct descriptor *descriptor_of(int fd);
+enum kind kind_of(int fd);
+void forget_descriptor(int fd);
+
+/* Makes calls on a descriptor fail where they would block. Returns what end_haste needs. */
+int begin_haste(int fd);
+void end_haste(int fd, int flags);
+
+/*
+ * Call after EAGAIN. Waits as the descriptor's mode and timeout say, and returns 0 if the caller
+ * should try again. `until` is 0 at first, and keeps the end of the timeout.
+ */
+long await_descriptor(int fd, short events, int message_flags, ns *until);
+
+long on_close(int fd);
+long on_close_range(unsigned first, unsigned last, int flags);
+long on_dup(int fd);
+long on_fcntl(int fd, int command, void *argument);
+
+/* -------------------------------------------------------------------------------- transfers.c */
+
+size_t bytes_in(const struct msghdr *message);
+
+long on_read(int fd, void *bytes, size_t count);
+long on_readv(int fd, struct iovec *parts, int count);
+long on_pread64(int fd, void *bytes, size_t count);
+long on_preadv(int fd, struct iovec *parts, int count);
+long on_preadv2(int fd, struct iovec *parts, int count, off_t at, long unused, int flags);
+long on_recvfrom(int fd, void *bytes, size_t count, int flags, void *sender, socklen_t *length);
+long on_recvmsg(int fd, struct msghdr *message, int flags);
+long on_recvmmsg(int fd, struct mmsghdr *messages, unsigned most, int flags,
+                 const struct timespec *span);
+long on_write(int fd, void *bytes, size_t count);
+long on_writev(int fd, struct iovec *parts, int count);
+long on_pwritev2(int fd, struct iovec *parts, int count, off_t at, long unused, int flags);
+long on_sendto(int fd, void *bytes, size_t count, int flags, void *to, socklen_t length);
+long on_sendmsg(int fd, struct msghdr *message, int flags);
+long on_sendmmsg(int fd, struct mmsghdr *messages, unsigned count, int flags);
+long on_sendfile(int out, int in, off_t *at, size_t count);
+long on_splice(int in, off_t *in_at, int out, off_t *out_at, size_t count, int flags);
+long on_tee(int in, int out, size_t count, int flags);
+
+/* ---------------------------------------------------------------------------------- sockets.c */
+
+long on_bind(int fd, const void *address, socklen_t length);
+long on_listen(int fd);
+long on_accept(int fd, void *peer, socklen_t *room);
+long on_accept4(int fd, void *peer, socklen_t *room, int flags);
+long on_connect(int fd, const void *address, socklen_t length);
+long on_shutdown(int fd, int how);
+long on_getsockname(int fd, void *own, socklen_t *room);
+long on_getpeername(int fd, void *peer, socklen_t *room);
+long on_setsockopt(int fd, int level, int name, const void *value, socklen_t length);
+long on_getsockopt(int fd, int level, int name, void *value, socklen_t *room);
+
+/* ----------------------------------------------------------------------------------- inodes.c */
+
+/* The server has made a file, changed its bytes or attributes, named it, or removed it. */
+void note_created(struct file_id file);
+void note_modified(struct file_id file);
+void note_changed(struct file_id file);
+void note_linked(struct file_id file);
+void note_removed(struct file_id file);
+
+/* Null stands for the present time, and UTIME_NOW and UTIME_OMIT count as in utimensat. */
+void note_times(struct file_id file, const struct timespec *times);
+
+/* Puts the numbers and times into a file's status that are equal on all hosts. */
+void show_file(struct stat *file);
+
+struct file_id id_of(const struct stat *file);
+
+/* ------------------------------------------------------------------------------------ files.c */
+
+/* For init, before the server runs. */
+void note_first_files(void);
+
+/* Call after a write to a descriptor that may be a file's. */
+void note_written(int fd);
+
+long on_open(const char *path, int flags, mode_t mode);
+long on_creat(const char *path, mode_t mode);
+long on_openat(int folder, const char *path, int flags, mode_t mode);
+long on_memfd_create(void);
+long on_make(const char *path);
+long on_make_at(int folder, const char *path);
+long on_symlink(const char *target, const char *path);
+long on_symlinkat(const char *target, int folder, const char *path);
+long on_link(const char *former, const char *path);
+long on_linkat(int former_folder, const char *former, int folder, const char *path);
+long on_remove(const char *path);
+long on_unlinkat(int folder, const char *path);
+long on_rename(const char *former, const char *path);
+long on_renameat(int former_folder, const char *former, int folder, const char *path);
+long on_renameat2(int former_folder, const char *former, int folder, const char *path, int flags);
+long on_modify(int fd);
+long on_truncate(const char *path);
+long on_copy_file_range(int in, off_t *in_at, int out);
+long on_mmap(void *address, size_t bytes, int protection, int flags, int fd);
+long on_change(const char *path);
+long on_change_at(int folder, const char *path);
+long on_change_open(int fd);
+long on_utime(const char *path, const struct utimbuf *times);
+long on_utimes(const char *path, const struct timeval *times);
+long on_futimesat(int folder, const char *path, const struct timeval *times);
+long on_utimensat(int folder, const char *path, const struct timespec *times, int flags);
+long on_stat(long path_or_fd, struct stat *file);
+long on_newfstatat(int folder, const char *path, struct stat *file);
+long on_statx(int folder, const char *path, int flags, unsigned mask, struct statx *file);
+
+/* ----------------------------------------------------------------------------------- random.c */
+
+void begin_random_bytes(void);
+void draw(void *to, size_t count);
+void seed_program(void);
+
+long on_getrandom(void *bytes, size_t count, unsigned flags);
+
+/* ------------------------------------------------------------------------------------- host.c */
+
+/* For init, in the server's mounts. */
+void show_one_processor(void);
+void hide_processor_number(void);
+
+/* Opens a stand-in if the path is that of the process's own counters; otherwise -ENOENT. */
+long open_counters(const char *path, int flags);
+
+long on_sched_getaffinity(pid_t id, size_t bytes, void *set);
+long on_sched_setaffinity(pid_t id, size_t bytes, const uint8_t *set);
+long on_getcpu(unsigned *processor, unsigned *node);
+long on_sysinfo(void);

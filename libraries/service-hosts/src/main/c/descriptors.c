@@ -1,0 +1,148 @@
+/*
+ * What a descriptor is, and how a call on it waits. Each process keeps the kinds in a small cache,
+ * which the calls that close a descriptor keep right.
+ */
+#include <linux/close_range.h>
+#include <sys/sysmacros.h>
+
+#include "calls.h"
+#include "scheduler.h"
+#include "sockets.h"
+
+enum { MEMORY_DEVICES = 1, RANDOM = 8, URANDOM = 9 };
+
+static bool is_output(struct file_id file) {
+  for (size_t i = 0; i < COUNT(server->outputs); i++) {
+    if (memcmp(&file, &server->outputs[i], sizeof file) == 0) return true;
+  }
+  return false;
+}
+
+static enum kind kind_of_socket(int fd, ino_t inode, struct stream **stream) {
+  if (option_of(fd, SOL_SOCKET, SO_PROTOCOL) == IPPROTO_UDP) return UDP_SOCKET;
+  if (option_of(fd, SOL_SOCKET, SO_DOMAIN) != AF_UNIX) return SOCKET;
+  if (!option_of(fd, SOL_SOCKET, STREAM_MARK)) return SOCKET;
+  *stream = find_stream(inode);
+  return (*stream)->is_listener ? LISTENER : STREAM;
+}
+
+static enum kind kind_of_file(int fd, const struct stat *file, struct stream **stream) {
+  if (S_ISREG(file->st_mode)) return REGULAR_FILE;
+  if (S_ISDIR(file->st_mode) || S_ISBLK(file->st_mode)) return PLAIN;
+  if (S_ISCHR(file->st_mode) && major(file->st_rdev) == MEMORY_DEVICES) {
+    return minor(file->st_rdev) == RANDOM || minor(file->st_rdev) == URANDOM ? RANDOM_DEVICE
+                                                                             : PLAIN;
+  }
+  if (is_output(id_of(file))) return OUTSIDE;
+  return S_ISSOCK(file->st_mode) ? kind_of_socket(fd, file->st_ino, stream) : PIPE;
+}
+
+static struct descriptor *place_of(int fd) {
+  return &ME->process->descriptors[(unsigned)fd % COUNT(ME->process->descriptors)];
+}
+
+struct descriptor *descriptor_of(int fd) {
+  struct descriptor *known = place_of(fd);
+  bool has_lost_stream = known->stream && known->stream->inode != known->file.inode;
+  if (known->kind != UNKNOWN && known->fd == fd && !has_lost_stream) return known;
+  struct stat file;
+  *known = (struct descriptor){.fd = fd};
+  if (KERNEL(fstat, fd, &file) < 0) return known;
+  known->file = id_of(&file);
+  known->kind = kind_of_file(fd, &file, &known->stream);
+  return known;
+}
+
+enum kind kind_of(int fd) {
+  return descriptor_of(fd)->kind;
+}
+
+void forget_descriptor(int fd) {
+  *place_of(fd) = (struct descriptor){0};
+}
+
+/* -------------------------------------------------------------------------------------- waits */
+
+/* No other thread runs meanwhile, so none sees the changed flag. */
+int begin_haste(int fd) {
+  enum kind kind = kind_of(fd);
+  bool can_block = kind == PIPE || kind >= SOCKET;
+  int flags = can_block ? KERNEL(fcntl, fd, F_GETFL) : O_NONBLOCK;
+  if (!(flags & O_NONBLOCK)) KERNEL(fcntl, fd, F_SETFL, flags | O_NONBLOCK);
+  return flags;
+}
+
+void end_haste(int fd, int flags) {
+  if (!(flags & O_NONBLOCK)) KERNEL(fcntl, fd, F_SETFL, flags);
+}
+
+static ns end_of_timeout(int fd, short events) {
+  struct timeval limit = {0};
+  socklen_t length = sizeof limit;
+  KERNEL(getsockopt, fd, SOL_SOCKET, events == POLLOUT ? SO_SNDTIMEO : SO_RCVTIMEO, &limit,
+         &length);
+  return timerisset(&limit) ? after(ns_of_timeval(&limit)) : NEVER;
+}
+
+long await_descriptor(int fd, short events, int message_flags, ns *until) {
+  if (!*until) {
+    if (message_flags & (MSG_DONTWAIT | MSG_ERRQUEUE) || KERNEL(fcntl, fd, F_GETFL) & O_NONBLOCK) {
+      ME->effort.polls++;
+      return -EAGAIN;
+    }
+    *until = end_of_timeout(fd, events);
+  }
+  /* A full queue at another address shows in no event of the sender's socket. */
+  bool retries = events == POLLOUT && kind_of(fd) == SOCKET;
+  struct pollfd own = {fd, events, 0};
+  long result = await((struct wait){.until = *until, .fds = &own, .count = 1, .retries = retries});
+  if (result == -ETIMEDOUT) return -EAGAIN;
+  return *until == NEVER ? result : without_restart(result);
+}
+
+/* ------------------------------------------------------------------------ closing and copying */
+
+long on_close(int fd) {
+  forget_descriptor(fd);
+  forget_timers(fd, fd);
+  return forward();
+}
+
+long on_close_range(unsigned first, unsigned last, int flags) {
+  long error = forward();
+  if (error || flags & CLOSE_RANGE_CLOEXEC) return error;
+  memset(ME->process->descriptors, 0, sizeof ME->process->descriptors);
+  forget_timers(first, last);
+  return 0;
+}
+
+long on_dup(int fd) {
+  long copy = forward();
+  if (copy < 0 || copy == fd) return copy;
+  forget_descriptor(copy);
+  forget_timers(copy, copy);
+  if (duplicate_timer(fd, copy)) return copy;
+  KERNEL(close, copy);
+  return -EMFILE;
+}
+
+long on_fcntl(int fd, int command, void *argument) {
+  switch (command) {
+    case F_DUPFD:
+    case F_DUPFD_CLOEXEC:
+      return on_dup(fd);
+    case F_SETLKW:
+      return await_record_lock(fd, F_SETLK, argument);
+    case F_OFD_SETLKW:
+      return await_record_lock(fd, F_OFD_SETLK, argument);
+    case F_SETLEASE:
+      return refuse("a file lease", EINVAL);
+    case F_SETOWN:
+    case F_SETOWN_EX:
+    case F_NOTIFY:
+      ME->process->gets_io_signals = true;
+      return forward();
+    default:
+      return forward();
+  }
+}

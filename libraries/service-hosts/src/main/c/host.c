@@ -1,0 +1,108 @@
+/* What the server sees of its host: one processor, and no counters of its own processes. */
+#include <dlfcn.h>
+#include <sys/mman.h>
+#include <sys/mount.h>
+#include <sys/prctl.h>
+
+#include "calls.h"
+
+/* --------------------------------------------------------------------------------- processors */
+
+/* The C library counts the processors in these files. A host without /sys has none of them. */
+void show_one_processor(void) {
+  static const char list[] = "0\n";
+  long fd = must(KERNEL(creat, WORLD "/processors", 0644), "write to " WORLD);
+  KERNEL(fchmod, fd, 0644);
+  must(KERNEL(write, fd, list, strlen(list)), "write to " WORLD);
+  KERNEL(close, fd);
+  KERNEL(mount, WORLD "/processors", "/sys/devices/system/cpu/online", NULL, MS_BIND);
+  KERNEL(mount, WORLD "/processors", "/sys/devices/system/cpu/possible", NULL, MS_BIND);
+}
+
+/* Since glibc 2.35 the kernel writes that number into each thread's memory, for rseq(2). */
+void hide_processor_number(void) {
+  enum { AREA_BYTES = 32, UNREGISTER = 1, SIGNATURE = 0x53053053 };
+  const ptrdiff_t *offset = dlsym(RTLD_DEFAULT, "__rseq_offset");
+  if (!offset) return;
+  KERNEL(rseq, (char *)__builtin_thread_pointer() + *offset, AREA_BYTES, UNREGISTER, SIGNATURE);
+}
+
+static bool exists(pid_t thread) {
+  return KERNEL(sched_getscheduler, thread) != -ESRCH;
+}
+
+long on_sched_getaffinity(pid_t id, size_t bytes, void *set) {
+  const uint64_t first_only = 1;
+  if (bytes == 0 || bytes % sizeof first_only) return -EINVAL;
+  if (!exists(id)) return -ESRCH;
+  if (!set) return -EFAULT;
+  memcpy(set, &first_only, sizeof first_only);
+  return sizeof first_only;
+}
+
+long on_sched_setaffinity(pid_t id, size_t bytes, const uint8_t *set) {
+  if (!exists(id)) return -ESRCH;
+  if (!set) return -EFAULT;
+  return bytes > 0 && set[0] & 1 ? 0 : -EINVAL;
+}
+
+long on_getcpu(unsigned *processor, unsigned *node) {
+  if (processor) *processor = 0;
+  if (node) *node = 0;
+  return 0;
+}
+
+/* ----------------------------------------------------------------------------------- counters */
+
+/* Nearly every program reads something of its host when it starts, so only later reads are a sign.
+ */
+static void note_counters(void) {
+  if (!server->is_starting) server->signs |= COUNTERS;
+}
+
+long on_sysinfo(void) {
+  note_counters();
+  return forward();
+}
+
+static const char *after_prefix(const char *text, const char *prefix) {
+  return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
+}
+
+/* The name of a file in the calling process's folder of /proc; null for another path. */
+static const char *own_file(const char *path) {
+  char folder[32];
+  snprintf(folder, sizeof folder, "/proc/%d/", ME->process->id);
+  const char *name = after_prefix(path, "/proc/self/");
+  return name ? name : after_prefix(path, folder);
+}
+
+static long open_text(const char *text, int flags) {
+  long fd = KERNEL(memfd_create, "counters", flags & O_CLOEXEC ? MFD_CLOEXEC : 0);
+  if (fd >= 0) must(KERNEL(pwrite64, fd, text, strlen(text)), "write a file in memory");
+  return fd;
+}
+
+static long open_stat(int flags) {
+  enum { FIRST_COUNTER = 7, FIELDS = 52 };
+  char name[16] = "";
+  char line[200];
+  KERNEL(prctl, PR_GET_NAME, name);
+  size_t length = snprintf(line, sizeof line, "%d (%s) R %ld %ld %ld", ME->process->id, name,
+                           KERNEL(getppid), KERNEL(getpgid), KERNEL(getsid));
+  for (int field = FIRST_COUNTER; field <= FIELDS; field++) {
+    length += snprintf(line + length, sizeof line - length, field < FIELDS ? " 0" : " 0\n");
+  }
+  return open_text(line, flags);
+}
+
+/* Servers show their size in memory to clients, as Redis does in INFO. It differs between hosts. */
+long open_counters(const char *path, int flags) {
+  if (!after_prefix(path, "/proc/") && !after_prefix(path, "/sys/")) return -ENOENT;
+  const char *name = own_file(path);
+  if (name && strcmp(name, "stat") == 0) return open_stat(flags);
+  if (name && strcmp(name, "statm") == 0) return open_text("0 0 0 0 0 0 0\n", flags);
+  if (name && after_prefix(name, "smaps")) return open_text("", flags);
+  note_counters();
+  return -ENOENT;
+}

@@ -1,0 +1,213 @@
+/*
+ * Init, the first process of the server's namespace. It takes one step at a time from the switch,
+ * and has the turn whenever the server is at rest. SteppedServer.java does the same for a Java
+ * service.
+ */
+#include "init.h"
+
+#include <netinet/in.h>
+#include <sys/resource.h>
+
+#include "calls.h"
+#include "scheduler.h"
+
+/* After so many timers in one step, as after a long outage, the rest fire once and late. */
+enum { FIRINGS_MAX = 10000 };
+
+/* Between steps, init looks for input from outside the log: often if some has just come. */
+#define LOOK_MIN MS
+#define LOOK_MAX (100 * MS)
+
+/* A server is refused if it has not bound its port after waiting for so long. */
+#define UNBOUND_MAX (45 * SECOND)
+#define UNBOUND_WITHOUT_TIMER_MAX (10 * SECOND)
+
+/* Returns when no thread can go on. */
+static void run_threads(void) {
+  while (true) {
+    pass_turn();
+    report_outbox();
+    if (server->needs_init) {
+      server->needs_init = false;
+      if (server->offer.stream) adopt_listener();
+      bury_processes();
+    } else if (!await_outsiders()) {
+      return;
+    }
+  }
+}
+
+/* Lets the server see its other sockets and its signals. True if any thread has gone on. */
+static bool look_outside(void) {
+  uint64_t calls = server->calls;
+  forward_signals();
+  server->changes++;
+  EACH_PROCESS (each) each->may_have_signals = true;
+  run_threads();
+  return server->calls != calls;
+}
+
+/* ------------------------------------------------------------------- while no port is bound */
+
+static _Noreturn void refuse_unbound_server(void) {
+  unsigned port = ntohs(server->service_port);
+  if (server->has_tcp_in_vain) give_up("it takes only TCP on port %u; add --tcp", port);
+  struct thread *newest = NULL;
+  EACH_THREAD (each) newest = each;
+  give_up("it does not bind port %u for IPv4 on $HOST_ADDRESS or 0.0.0.0; %s", port,
+          newest ? describe_thread(newest) : "only a program outside the order runs");
+}
+
+/* No step moves the clock meanwhile, so the timers take real time. Returns the time waited. */
+static ns run_without_port(void) {
+  static ns waited_for_timer;
+  ns timer = MIN(next_timer(), next_resumption());
+  ns span = MIN(MAX(timer - server->now - waited_for_timer, 0), 10 * MS);
+  real_poll(NULL, 0, span);
+  waited_for_timer += span;
+  if (timer - server->now <= waited_for_timer) {
+    waited_for_timer = 0;
+    advance(timer);
+    resume_busy_threads();
+    run_threads();
+  } else if (look_outside()) {
+    waited_for_timer = 0;
+  }
+  return span;
+}
+
+static void await_bind(void) {
+  ns waited = 0;
+  ns waited_without_timer = 0;
+  run_threads();
+  while (!server->was_bound) {
+    end_if_empty();
+    bool has_hope = next_timer() != NEVER;
+    EACH_PROCESS (each) has_hope |= each->is_outsider;
+    ns span = run_without_port();
+    waited += span;
+    waited_without_timer = has_hope ? 0 : waited_without_timer + span;
+    if (waited > UNBOUND_MAX || waited_without_timer > UNBOUND_WITHOUT_TIMER_MAX) {
+      refuse_unbound_server();
+    }
+  }
+}
+
+/* The server has ended, but its shell may go on, and may start it again with an empty state. */
+static _Noreturn void outlive_server(void) {
+  server->is_in_step = false;
+  while (!server->is_bound_again) {
+    end_if_empty();
+    if (run_without_port() > 0) refuse_steps();
+  }
+  KERNEL(kill, -1, SIGKILL);
+  KERNEL(write, LOCKS_FD, "", 1);
+  end_process(1);
+}
+
+/* ------------------------------------------------------------------------------------- a step */
+
+static void run_server(void) {
+  run_threads();
+  if (!server->binder) outlive_server();
+}
+
+static void run_until(ns time) {
+  for (unsigned firings = 1; next_timer() <= time; firings++) {
+    advance(firings > FIRINGS_MAX ? time : next_timer());
+    run_server();
+  }
+  server->now = MAX(server->now, time);
+}
+
+static void hand_over_request(void) {
+  uint64_t calls = server->calls;
+  server->changes++;
+  if (take_segment()) {
+    run_server();
+  } else if (hand_over_datagram()) {
+    run_server();
+    if (server->calls != calls) return;
+    await_delivery();
+    server->changes++;
+    run_server();
+  } else {
+    server->signs |= NO_SOCKET;
+  }
+}
+
+static void begin_step(void) {
+  server->is_in_step = true;
+  server->calls_at_pause = server->calls;
+  begin_random_bytes();
+  begin_reports();
+}
+
+static void finish_step(void) {
+  run_until(be64toh(server->step.time));
+  if (ntohl(server->step.kind) == REQUEST) hand_over_request();
+  if (resume_busy_threads()) run_server();
+  while (tend_connections()) {
+    server->changes++;
+    run_server();
+  }
+  ns edges_due = report_connections();
+  ns resumption = next_resumption();
+  if (resumption != NEVER) server->signs |= BUSY;
+  server->is_in_step = false;
+  server->is_starting = false;
+  report_rest(MIN(MIN(next_timer(), resumption), edges_due));
+}
+
+/* ------------------------------------------------------------------------------ between steps */
+
+/* A command that saves the server must not wait for a clock that stands still meanwhile. */
+static bool end_brief_waits(void) {
+  bool has_ended = false;
+  EACH_THREAD (each) {
+    if (each->can_run || !each->wait.is_brief) continue;
+    time_out(each);
+    has_ended = true;
+  }
+  return has_ended;
+}
+
+static void await_step(void) {
+  static ns look_at, look_span = LOOK_MAX;
+  while (true) {
+    ns now = real_now();
+    if (now >= look_at) {
+      bool had_brief_waits = end_brief_waits();
+      bool has_input = look_outside() || had_brief_waits;
+      if (!server->binder) outlive_server();
+      if (has_input) server->signs |= OUTSIDE_INPUT;
+      look_span = has_input ? LOOK_MIN : MIN(2 * look_span, LOOK_MAX);
+      now = real_now();
+      look_at = now + look_span;
+    }
+    if (take_step()) return;
+    if (events_of(STEPS_FD, POLLIN, look_at - now) && take_step()) return;
+  }
+}
+
+/* Init has a descriptor for each connection. */
+static void allow_all_descriptors(void) {
+  struct rlimit limit;
+  must(KERNEL(getrlimit, RLIMIT_NOFILE, &limit), "read the limit of descriptors");
+  limit.rlim_cur = limit.rlim_max;
+  KERNEL(setrlimit, RLIMIT_NOFILE, &limit);
+}
+
+void run_init(void) {
+  allow_all_descriptors();
+  must(set_option(RAW_FD, SOL_SOCKET, SO_MARK, REQUEST_MARK), "mark the requests");
+  KERNEL(recvfrom, STEPS_FD, NULL, 0, MSG_DONTWAIT); /* The start is still in the socket. */
+  begin_step();
+  await_bind();
+  run_server();
+  while (true) {
+    finish_step();
+    await_step();
+    begin_step();
+  }
+}

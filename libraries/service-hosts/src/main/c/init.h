@@ -1,0 +1,80 @@
+/* The parts of init, the process that stands between the switch and the server. */
+#pragma once
+
+#include <sys/uio.h>
+
+#include "server.h"
+
+/* The descriptors of the stand-in and of init. Revision 1 expects them at these numbers. */
+enum { STEPS_FD = 1020, RAW_FD, LOCKS_FD };
+
+/* Init's datagrams have this mark, which only a privileged process can set. */
+enum { REQUEST_MARK = 0x51530000 };
+
+/* ------------------------------------------------------------------------------------- init.c */
+
+/*
+ * Runs the server, whose first process waits for its turn. If init has written to LOCKS_FD when it
+ * ends, the stand-in runs the command again.
+ */
+_Noreturn void run_init(void);
+
+/* ------------------------------------------------------------------------------------ steps.c */
+
+/* The bytes of a request. They are valid until the next step is received. */
+extern struct iovec request;
+
+/* False if another process has the port, or this one may not have it. */
+bool take_port(uint16_t port, uint32_t service);
+
+/* Waits for a start, and leaves that in the socket. Returns its revision. */
+int await_start(struct step *start, uint32_t *service);
+
+/* Takes the next step from the socket; false if it has not come. */
+bool take_step(void);
+
+/* Tells the switch that there is no server for the steps that have come. */
+void refuse_steps(void);
+
+void begin_reports(void);
+void report_datagram(struct report addresses, const struct iovec *parts, int count);
+void report_outbox(void);
+void report_rest(ns timer);
+
+/* Sends the request to the server's UDP socket; false if the server has none on that port. */
+bool hand_over_datagram(void);
+
+/* Returns when the kernel has delivered that datagram. */
+void await_delivery(void);
+
+/* ---------------------------------------------------------------------------------- streams.c */
+
+/* False if the step's request is no segment. */
+bool take_segment(void);
+
+/* Reads the server's output; true if that, or a lost connection, may let the server go on. */
+bool tend_connections(void);
+
+/* Reports what the step has caused on each connection. Returns when a step is next needed. */
+ns report_connections(void);
+
+/* -------------------------------------------------------------------------------- listeners.c */
+
+void adopt_listener(void);
+
+/* Gives a listener a new connection. Returns init's end, or -1 if the server takes none. */
+int connect_to_server(struct stream **stream);
+
+/* ------------------------------------------------------------------------------------ watch.c */
+
+/* Waits for the processes that are ending, and lets the others know. */
+void bury_processes(void);
+
+/* Waits for the programs that run outside the order; false if none has ended. */
+bool await_outsiders(void);
+
+/* Passes the signals that init has got from outside on to the server. */
+void forward_signals(void);
+
+/* Ends init if the server has no process left. */
+void end_if_empty(void);

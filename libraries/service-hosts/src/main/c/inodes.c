@@ -1,0 +1,111 @@
+/*
+ * The numbers and times that the server sees of files. The kernel's differ between hosts, so a hash
+ * table holds others: files are numbered as the server meets them, and a file that the server
+ * changes gets the log's time. Reading a file does not move its time of access.
+ */
+#include "calls.h"
+
+struct file_id id_of(const struct stat *file) {
+  return (struct file_id){file->st_dev, file->st_ino};
+}
+
+/* The link that leads to the file's entry, or that is 0 at the end of its bucket. */
+static uint32_t *link_to(struct file_id file) {
+  uint64_t hash = (file.inode + (file.device << 32)) * 0x9e3779b97f4a7c15;
+  uint32_t *link = &server->buckets[(hash >> 32) % FILE_BUCKETS];
+  while (*link && memcmp(&server->inodes[*link].file, &file, sizeof file) != 0) {
+    link = &server->inodes[*link].next;
+  }
+  return link;
+}
+
+static struct inode *inode_of(struct file_id file) {
+  uint32_t *link = link_to(file);
+  if (*link) return &server->inodes[*link];
+  if (server->free_inode) {
+    *link = server->free_inode;
+    server->free_inode = server->inodes[*link].next;
+  } else {
+    if (server->inodes_used == FILES_MAX - 1) give_up("it has more than %d files", FILES_MAX - 1);
+    *link = ++server->inodes_used;
+  }
+  server->inodes[*link] = (struct inode){.file = file, .number = ++server->inode_numbers};
+  return &server->inodes[*link];
+}
+
+/* A file system may give a new file the inode of a removed one, which is then another file here. */
+void note_created(struct file_id file) {
+  bool is_reused = *link_to(file);
+  struct inode *inode = inode_of(file);
+  if (is_reused) inode->number = ++server->inode_numbers;
+  inode->is_removed = false;
+  inode->accessed = server->now;
+  inode->modified = server->now;
+  inode->changed = server->now;
+}
+
+void note_modified(struct file_id file) {
+  struct inode *inode = inode_of(file);
+  inode->modified = server->now;
+  inode->changed = server->now;
+}
+
+void note_changed(struct file_id file) {
+  inode_of(file)->changed = server->now;
+}
+
+void note_linked(struct file_id file) {
+  note_changed(file);
+  inode_of(file)->is_removed = false;
+}
+
+/* The server may still have the file open, so its entry goes only after many further removals. */
+void note_removed(struct file_id file) {
+  struct unlinked *oldest = &server->unlinked[server->unlinks++ % UNLINKED_MAX];
+  uint32_t *link = link_to(oldest->file);
+  uint32_t index = *link;
+  const struct inode *inode = &server->inodes[index];
+  if (index && inode->is_removed && inode->number == oldest->number) {
+    *link = server->inodes[index].next;
+    server->inodes[index].next = server->free_inode;
+    server->free_inode = index;
+  }
+  inode_of(file)->is_removed = true;
+  *oldest = (struct unlinked){file, inode_of(file)->number};
+}
+
+/* A time of 0 in an entry stands for none, so the first instant of 1970 is kept as this. */
+#define EPOCH INT64_MIN
+
+static void set_time(ns *time, const struct timespec *wanted) {
+  if (wanted && wanted->tv_nsec == UTIME_OMIT) return;
+  ns value = !wanted || wanted->tv_nsec == UTIME_NOW ? server->now : ns_of(wanted);
+  *time = value > 0 ? value : EPOCH;
+}
+
+void note_times(struct file_id file, const struct timespec *times) {
+  struct inode *inode = inode_of(file);
+  set_time(&inode->accessed, times ? &times[0] : NULL);
+  set_time(&inode->modified, times ? &times[1] : NULL);
+  inode->changed = server->now;
+}
+
+static struct timespec shown_time(ns time, struct timespec otherwise) {
+  return time ? timespec_of(MAX(time, 0)) : otherwise;
+}
+
+void show_file(struct stat *file) {
+  /* Pipes and sockets come and go without a call that would remove their entries. */
+  if (!S_ISREG(file->st_mode) && !S_ISDIR(file->st_mode) && !S_ISLNK(file->st_mode)) {
+    file->st_mtim = timespec_of(server->started);
+    file->st_atim = file->st_mtim;
+    file->st_ctim = file->st_mtim;
+    return;
+  }
+  const struct inode *inode = inode_of(id_of(file));
+  file->st_mtim = shown_time(inode->modified, file->st_mtim);
+  file->st_atim = shown_time(inode->accessed, file->st_mtim);
+  file->st_ctim = shown_time(inode->changed, file->st_mtim);
+  file->st_ino = inode->number;
+  file->st_dev = inode_of((struct file_id){file->st_dev, 0})->number;
+}

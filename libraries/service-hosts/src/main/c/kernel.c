@@ -1,0 +1,109 @@
+#include "kernel.h"
+
+#include <stdarg.h>
+#include <sys/socket.h>
+
+struct timespec timespec_of(ns time) {
+  return (struct timespec){time / SECOND, time % SECOND};
+}
+
+struct timeval timeval_of(ns time) {
+  return (struct timeval){time / SECOND, time % SECOND / US};
+}
+
+ns ns_of(const struct timespec *time) {
+  if (!time || time->tv_sec >= NEVER / SECOND) return NEVER;
+  return MAX(time->tv_sec, -1) * SECOND + time->tv_nsec;
+}
+
+ns ns_of_timeval(const struct timeval *time) {
+  return time ? ns_of(&(struct timespec){time->tv_sec, time->tv_usec * US}) : NEVER;
+}
+
+bool is_valid(const struct timespec *time) {
+  return !time || (time->tv_sec >= 0 && time->tv_nsec >= 0 && time->tv_nsec < SECOND);
+}
+
+static void write_line(const char *beginning, const char *format, va_list values) {
+  char line[600];
+  size_t length = snprintf(line, sizeof line, "quorate: %s", beginning);
+  vsnprintf(line + length, sizeof line - length - 1, format, values);
+  length = strlen(line);
+  line[length] = '\n';
+  KERNEL(write, STDERR_FILENO, line, length + 1);
+}
+
+void say(const char *format, ...) {
+  va_list values;
+  va_start(values, format);
+  write_line("", format, values);
+  va_end(values);
+}
+
+void give_up(const char *format, ...) {
+  va_list values;
+  va_start(values, format);
+  write_line("cannot run the server: ", format, values);
+  va_end(values);
+  end_process(1);
+}
+
+void end_process(int status) {
+  while (true) KERNEL(exit_group, status);
+}
+
+long must(long result, const char *what) {
+  if (result < 0) give_up("cannot %s: %s", what, strerrordesc_np((int)-result));
+  return result;
+}
+
+ns real_now(void) {
+  struct timespec time = {0};
+  KERNEL(clock_gettime, CLOCK_MONOTONIC, &time);
+  return ns_of(&time);
+}
+
+long real_poll(struct pollfd *fds, nfds_t count, ns span) {
+  struct timespec limit = timespec_of(span);
+  return KERNEL(ppoll, fds, count, span == NEVER ? NULL : &limit);
+}
+
+short events_of(int fd, short wanted, ns span) {
+  struct pollfd own = {fd, wanted, 0};
+  real_poll(&own, 1, span);
+  return own.revents;
+}
+
+int option_of(int fd, int level, int name) {
+  int value = 0;
+  socklen_t length = sizeof value;
+  KERNEL(getsockopt, fd, level, name, &value, &length);
+  return value;
+}
+
+long set_option(int fd, int level, int name, int value) {
+  return KERNEL(setsockopt, fd, level, name, &value, sizeof value);
+}
+
+void read_text(char *text, size_t room, const char *path, ...) {
+  char name[100];
+  va_list values;
+  va_start(values, path);
+  vsnprintf(name, sizeof name, path, values);
+  va_end(values);
+  long fd = KERNEL(open, name, O_RDONLY | O_CLOEXEC);
+  long length = KERNEL(read, fd, text, room - 1);
+  text[MAX(length, 0)] = '\0';
+  KERNEL(close, fd);
+}
+
+signal_set set_signal_mask(signal_set mask) {
+  signal_set former = 0;
+  KERNEL(rt_sigprocmask, SIG_SETMASK, &mask, &former, sizeof mask);
+  return former;
+}
+
+long take_signal(signal_set set, siginfo_t *details) {
+  struct timespec at_once = {0};
+  return KERNEL(rt_sigtimedwait, &set, details, &at_once, sizeof set);
+}

@@ -1,0 +1,248 @@
+/*
+ * The library's entry into a program. In the first program it waits for the start, and builds the
+ * server's world:
+ *
+ *   the stand-in      is the process that was started; it passes signals in and the status out
+ *     init            is process 1 of new namespaces, and talks to the switch
+ *       process 2     runs the program again, now under the order
+ *
+ * In a program that the server runs, the library only finds the shared state again.
+ */
+#include <dirent.h>
+#include <dlfcn.h>
+#include <linux/sched.h>
+#include <netinet/in.h>
+#include <sys/mount.h>
+#include <sys/personality.h>
+#include <sys/prctl.h>
+#include <sys/shm.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+
+#include "calls.h"
+#include "init.h"
+#include "scheduler.h"
+
+/* The shared state: its key in the server's own IPC namespace, and its address. */
+enum { STATE_KEY = 0x51554f52 };
+#define STATE_ADDRESS 0x6f0000000000L
+
+/* Servers look their own name up, and this one needs no name server. */
+#define HOST_NAME "localhost"
+
+/* Revision 1 is loaded through this descriptor if LD_PRELOAD cannot take its path. */
+enum { FORMER_LIBRARY_FD = STEPS_FD - 1 };
+
+/* The program as it was started. */
+static struct {
+  char path[PATH_MAX], library[PATH_MAX];
+  char **arguments, **environment;
+  signal_set mask;
+} program;
+
+/* ------------------------------------------------------------------------------ the variables */
+
+/* Reads a decimal number up to `most` and the character after it; -1 if they are not there. */
+static long read_number(const char **text, long most, char end) {
+  long number = 0;
+  const char *first = *text;
+  for (; **text >= '0' && **text <= '9' && number <= most; ++*text) {
+    number = 10 * number + **text - '0';
+  }
+  if (*text == first || number > most || **text != end) return -1;
+  ++*text;
+  return number;
+}
+
+/* 0 if the variable is not set. */
+static uint32_t service_address(void) {
+  const char *text = variable(program.environment, "SERVICE_ADDRESS");
+  uint32_t address = 0;
+  for (int part = 0; text && part < 4; part++) {
+    long byte = read_number(&text, UINT8_MAX, part < 3 ? '.' : '\0');
+    if (byte < 0) give_up("$SERVICE_ADDRESS is no IPv4 address");
+    address = address << 8 | byte;
+  }
+  return htonl(address);
+}
+
+/* Follows links, since ClockLibrary.java may have put one in the library's place. */
+static void find_paths(void) {
+  Dl_info own;
+  char link[40];
+  ASSERT(dladdr(&program, &own));
+  long fd = must(KERNEL(open, own.dli_fname, O_PATH), "find the preloaded library");
+  snprintf(link, sizeof link, "/proc/self/fd/%ld", fd);
+  must(KERNEL(readlink, link, program.library, PATH_MAX - 1), "read /proc");
+  must(KERNEL(readlink, "/proc/self/exe", program.path, PATH_MAX - 1), "read /proc");
+  KERNEL(close, fd);
+}
+
+static _Noreturn void run_program(char *const environment[]) {
+  must(KERNEL(execve, program.path, program.arguments, environment), "run the program again");
+  __builtin_unreachable();
+}
+
+/* A log keeps the revision under which it was written. That library finds the start waiting. */
+static _Noreturn void hand_over_to_revision_1(void) {
+  char path[PATH_MAX + 16];
+  const char *name = strrchr(program.library, '/');
+  ASSERT(name);
+  snprintf(path, sizeof path, "%.*s/revision1%s", (int)(name - program.library), program.library,
+           name);
+  long fd = must(KERNEL(open, path, O_RDONLY | O_CLOEXEC), "find the library of revision 1");
+  if (strpbrk(path, " \t\n:$")) {
+    must(KERNEL(dup2, fd, FORMER_LIBRARY_FD), "keep the library of revision 1");
+    snprintf(path, sizeof path, "/proc/self/fd/%d", FORMER_LIBRARY_FD);
+  }
+  run_program(preloading(path, program.environment));
+}
+
+/* ------------------------------------------------------------------------- the server's world */
+
+static void bind_mount(const char *source, const char *target, bool is_folder) {
+  if (is_folder) {
+    KERNEL(mkdir, target, 0755);
+  } else {
+    KERNEL(mknod, target, S_IFREG | 0644);
+  }
+  must(KERNEL(mount, source, target, NULL, MS_BIND | MS_REC), "mount the server's files");
+}
+
+/* The copies on one machine would choose the same names there. Folders stay visible. */
+static void separate_shared_memory(void) {
+  _Alignas(struct dirent64) char entries[4096];
+  long former = KERNEL(open, "/dev/shm", O_RDONLY | O_DIRECTORY);
+  if (former < 0) return;
+  must(KERNEL(mount, "shm", "/dev/shm", "tmpfs", MS_NOSUID | MS_NODEV), "mount /dev/shm");
+  for (long bytes; (bytes = KERNEL(getdents64, former, entries, sizeof entries)) > 0;) {
+    for (long at = 0; at < bytes; at += ((struct dirent64 *)(entries + at))->d_reclen) {
+      const struct dirent64 *entry = (struct dirent64 *)(entries + at);
+      char source[NAME_MAX + 40], target[NAME_MAX + 40];
+      if (entry->d_type != DT_DIR || !strcmp(entry->d_name, ".")) continue;
+      if (!strcmp(entry->d_name, "..")) continue;
+      snprintf(source, sizeof source, "/proc/self/fd/%ld/%s", former, entry->d_name);
+      snprintf(target, sizeof target, "/dev/shm/%s", entry->d_name);
+      KERNEL(mkdir, target, 0755);
+      KERNEL(mount, source, target, NULL, MS_BIND | MS_REC); /* The folder may be gone by now. */
+    }
+  }
+  KERNEL(close, former);
+}
+
+static void build_world(void) {
+  const char *folder = variable(program.environment, "SERVER_DIR");
+  must(KERNEL(unshare, CLONE_NEWNS | CLONE_NEWIPC | CLONE_NEWUTS), "make namespaces");
+  must(KERNEL(mount, NULL, "/", NULL, MS_REC | MS_SLAVE), "separate the server's mounts");
+  must(KERNEL(mount, "proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC), "mount /proc");
+  must(KERNEL(sethostname, HOST_NAME, strlen(HOST_NAME)), "name the host");
+  KERNEL(mkdir, WORLD, 0755);
+  must(KERNEL(mount, "quorate", WORLD, "tmpfs", 0, "mode=755"), "mount " WORLD);
+  bind_mount(program.library, WORLD_LIBRARY, false);
+  if (folder) bind_mount(folder, WORLD_FILES, true);
+  separate_shared_memory();
+  show_one_processor();
+}
+
+/* False if there is no state. */
+static bool attach_state(int flags) {
+  long id = KERNEL(shmget, STATE_KEY, sizeof *server, flags);
+  if (id < 0) return false;
+  server = (struct server *)must(KERNEL(shmat, id, STATE_ADDRESS), "map the shared state");
+  return true;
+}
+
+static void create_state(const struct step *start, uint32_t service, uint16_t port) {
+  if (!attach_state(IPC_CREAT | SHM_NORESERVE | 0666)) give_up("cannot make shared memory");
+  server->step = *start;
+  server->service = service;
+  server->service_port = port;
+  server->has_streams = start->port != 0;
+  server->is_starting = true;
+  /* The start takes a second, in which a server that pauses after its bind gets ready. */
+  server->started = be64toh(start->time) - SECOND;
+  server->now = server->started;
+  server->turn = &server->init;
+  note_first_files();
+}
+
+static _Noreturn void run_first_process(struct thread *thread) {
+  for (int fd = STEPS_FD; fd <= LOCKS_FD; fd++) KERNEL(close, fd);
+  KERNEL(setpgid);
+  /* A server that shows or sorts by an address must have the same on every host. */
+  long persona = KERNEL(personality, UINT_MAX);
+  KERNEL(personality, persona | ADDR_NO_RANDOMIZE);
+  await_first_turn(thread);
+  thread->process->is_loading = true;
+  thread->process->mask_after_loading = program.mask;
+  run_program(inside_environment(program.arguments, program.environment, true));
+}
+
+static _Noreturn void become_init(const struct step *start, uint32_t service, uint16_t port) {
+  KERNEL(prctl, PR_SET_PDEATHSIG, SIGKILL);
+  KERNEL(prctl, PR_SET_NAME, "quorate-init");
+  build_world();
+  create_state(start, service, port);
+  struct thread *first = new_thread(new_process(NULL));
+  long id = must(KERNEL(fork), "start the server");
+  if (id == 0) run_first_process(first);
+  first->id = id;
+  first->process->id = id;
+  run_init();
+}
+
+/* Returns init's status. */
+static int stand_in(pid_t init) {
+  KERNEL(close, STEPS_FD);
+  KERNEL(close, RAW_FD);
+  KERNEL(prctl, PR_SET_NAME, "quorate-server");
+  int status = 0;
+  signal_set all = ALL_SIGNALS;
+  while (KERNEL(wait4, init, &status, WNOHANG | __WALL) == 0) {
+    long number = KERNEL(rt_sigtimedwait, &all, NULL, NULL, sizeof all);
+    if (number > 0 && number != SIGCHLD) KERNEL(kill, init, number);
+  }
+  return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
+}
+
+static void launch(uint16_t port) {
+  struct step start;
+  uint32_t service;
+  if (!take_port(port, service_address())) return;
+  long locks = must(KERNEL(memfd_create, "quorate"), "make a file in memory");
+  must(KERNEL(dup2, locks, LOCKS_FD), "use the descriptors 1020 to 1022");
+  KERNEL(close, locks);
+  find_paths();
+  int revision = await_start(&start, &service);
+  if (revision == 1) hand_over_to_revision_1();
+  if (revision != REVISION) give_up("its log has revision %d; upgrade Quorate", revision);
+  program.mask = set_signal_mask(ALL_SIGNALS);
+  /* A process that ignores SIGCHLD cannot wait for its children. */
+  KERNEL(rt_sigaction, SIGCHLD, &(struct action){0}, NULL, sizeof(signal_set));
+  long init = must(KERNEL(clone, CLONE_NEWPID | SIGCHLD), "make namespaces (start it as root)");
+  if (init == 0) become_init(&start, service, port);
+  int status = stand_in(init);
+  if (KERNEL(lseek, LOCKS_FD, 0, SEEK_END) == 0) end_process(status);
+  KERNEL(close, LOCKS_FD);
+  set_signal_mask(program.mask);
+  run_program(program.environment);
+}
+
+/* The linker's option initfirst makes this run before the constructors of all other libraries. */
+__attribute__((constructor)) static void enter(int count, char **arguments, char **environment) {
+  (void)count;
+  program.arguments = arguments;
+  program.environment = environment;
+  if (variable(environment, INSIDE_VARIABLE)) {
+    if (attach_state(0)) rejoin_order();
+    return;
+  }
+  const char *text = variable(environment, "SERVICE_PORT");
+  long port = text ? read_number(&text, UINT16_MAX, '\0') : -1;
+  const char *why =
+      port > 0 ? obstacle(AT_FDCWD, "/proc/self/exe") : "has no port in $SERVICE_PORT";
+  if (why) say("cannot reach %s: it %s", arguments[0], why);
+  if (!why) launch(htons(port));
+  /* A program that cannot be reached must not serve the port by itself. */
+  if (why && port > 0) take_port(htons(port), 0);
+}

@@ -1,0 +1,154 @@
+/* execve: takes the library along into each program that the server runs. */
+#include <elf.h>
+#include <sys/shm.h>
+#include <sys/stat.h>
+
+#include "calls.h"
+#include "scheduler.h"
+
+enum { VARIABLES_MAX = 1 << 14, STACK_UNIT = 1024 };
+
+/* Only the thread that has the turn uses these, and a child of vfork can free nothing. */
+static char *variables[VARIABLES_MAX];
+static char preload[2 * PATH_MAX];
+static char padding[sizeof INSIDE_VARIABLE + STACK_UNIT + 1];
+
+static bool has_name(const char *setting, const char *name) {
+  return strncmp(setting, name, strlen(name)) == 0 && setting[strlen(name)] == '=';
+}
+
+const char *variable(char *const environment[], const char *name) {
+  for (char *const *each = environment; each && *each; each++) {
+    if (has_name(*each, name)) return *each + strlen(name) + 1;
+  }
+  return NULL;
+}
+
+/* Keeps the user's own libraries behind this one. */
+static void name_preloads(const char *library, const char *former) {
+  size_t length = snprintf(preload, sizeof preload, "LD_PRELOAD=%s", library);
+  for (const char *each = former; each && *each && length < sizeof preload;) {
+    size_t bytes = strcspn(each, " :");
+    if (bytes > 0 && !memmem(each, bytes, "quorate-", strlen("quorate-"))) {
+      length += snprintf(preload + length, sizeof preload - length, ":%.*s", (int)bytes, each);
+    }
+    each += bytes + (each[bytes] != '\0');
+  }
+}
+
+char **preloading(const char *library, char *const environment[]) {
+  size_t count = 0;
+  name_preloads(library, variable(environment, "LD_PRELOAD"));
+  for (char *const *each = environment; each && *each; each++) {
+    if (count == VARIABLES_MAX - 3) give_up("a program has more than %zu variables", count);
+    if (has_name(*each, "LD_PRELOAD") || has_name(*each, INSIDE_VARIABLE)) continue;
+    variables[count++] = *each;
+  }
+  variables[count++] = preload;
+  variables[count] = NULL;
+  return variables;
+}
+
+static size_t stack_bytes(char *const strings[]) {
+  size_t bytes = 0;
+  for (char *const *each = strings; each && *each; each++) bytes += strlen(*each) + 1 + sizeof each;
+  return bytes;
+}
+
+char **inside_environment(char *const arguments[], char *const environment[], bool is_first) {
+  char **end = preloading(WORLD_LIBRARY, environment);
+  for (; *end; end++) {
+    if (is_first && has_name(*end, "SERVER_DIR")) *end = "SERVER_DIR=" WORLD_FILES;
+  }
+  /* The hosts' names have different lengths. The padding gives the stack one address anyway. */
+  int spare = STACK_UNIT - (stack_bytes(arguments) + stack_bytes(variables)) % STACK_UNIT;
+  snprintf(padding, sizeof padding, INSIDE_VARIABLE "=%0*d", spare, REVISION);
+  end[0] = padding;
+  end[1] = NULL;
+  return variables;
+}
+
+static const char *obstacle_in_elf(const char *bytes, size_t length) {
+  static const char go_note[] = "\4\0\0\0Go\0";
+  Elf64_Ehdr header;
+  if (length < sizeof header || memcmp(bytes, ELFMAG, SELFMAG) != 0) return NULL;
+  memcpy(&header, bytes, sizeof header);
+  if (header.e_ident[EI_CLASS] != ELFCLASS64) return "is no 64-bit program";
+  if (memmem(bytes, length, go_note, sizeof go_note)) return "is written in Go";
+  for (size_t i = 0; i < header.e_phnum; i++) {
+    Elf64_Phdr part;
+    size_t at = header.e_phoff + i * sizeof part;
+    if (at > length - sizeof part) return NULL;
+    memcpy(&part, bytes + at, sizeof part);
+    if (part.p_type == PT_INTERP) return NULL;
+  }
+  return "is linked statically";
+}
+
+/* The loader ignores LD_PRELOAD in a program that changes the user or the group. */
+static bool changes_user(const struct stat *file) {
+  long user = file->st_mode & S_ISUID ? file->st_uid : KERNEL(geteuid);
+  long group = file->st_mode & S_ISGID ? file->st_gid : KERNEL(getegid);
+  return user != KERNEL(getuid) || group != KERNEL(getgid);
+}
+
+const char *obstacle(int folder, const char *path) {
+  static char bytes[8192];
+  struct stat file;
+  if (KERNEL(newfstatat, folder, path, &file) < 0 || !S_ISREG(file.st_mode)) return NULL;
+  if (changes_user(&file)) return "runs with another user's rights";
+  long fd = KERNEL(openat, folder, path, O_RDONLY | O_CLOEXEC);
+  long length = KERNEL(read, fd, bytes, sizeof bytes);
+  KERNEL(close, fd);
+  return obstacle_in_elf(bytes, MAX(length, 0));
+}
+
+long on_execveat(int folder, const char *path, char *const arguments[], char *const environment[],
+                 int flags) {
+  struct process *process = ME->process;
+  if (!path) return -EFAULT;
+  const char *why = obstacle(folder, path);
+  if (!why && KERNEL(access, WORLD_LIBRARY, R_OK) < 0) why = "runs in another root folder";
+  if (why && !server->was_bound) say("cannot reach %s: it %s", path, why);
+  if (why && server->was_bound) say_once("%s runs outside the order: it %s", path, why);
+  if (!why) environment = inside_environment(arguments, environment, false);
+  process->mask_after_loading = ME->call->mask;
+  process->is_unreachable = why != NULL;
+  process->is_loading = true;
+  /* The loader reads the processor's counter, and nobody unblocks an outsider's signals. */
+  trap_time_stamps(false);
+  signal_set mask = set_signal_mask(why ? ME->call->mask : ALL_SIGNALS);
+  long error = KERNEL(execveat, folder, path, arguments, environment, flags);
+  set_signal_mask(mask);
+  trap_time_stamps(true);
+  process->is_loading = false;
+  return error;
+}
+
+long on_execve(const char *path, char *const arguments[], char *const environment[]) {
+  return on_execveat(AT_FDCWD, path, arguments, environment, 0);
+}
+
+void rejoin_order(void) {
+  struct thread *self = ME;
+  struct process *process = self->process;
+  /* An outsider may have started this program. */
+  if (!process || process->id != KERNEL(getpid) || !process->is_loading) {
+    KERNEL(shmdt, server);
+    server = NULL;
+    return;
+  }
+  EACH_THREAD (each) {
+    if (each != self && each->process == process) each->process = NULL;
+  }
+  self->id = process->id;
+  self->call_number = -1;
+  self->hidden_mask = process->mask_after_loading & LIBRARY_SIGNALS;
+  memset(process->descriptors, 0, sizeof process->descriptors);
+  release_parent(process);
+  forget_timers_at_exec();
+  seed_program();
+  begin_trapping();
+  process->is_loading = false;
+  set_signal_mask(process->mask_after_loading & ~LIBRARY_SIGNALS);
+}

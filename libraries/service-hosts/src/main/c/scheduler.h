@@ -1,0 +1,76 @@
+/* The turn: which thread runs, and how a thread waits. scheduler.c has an overview. */
+#pragma once
+
+#include "server.h"
+
+/* The result of a call that is made again after a signal's handler has run, as in the kernel. */
+enum { RESTART = 512 };
+
+/* For the calls that a signal always ends. */
+static inline long without_restart(long result) {
+  return result == -RESTART ? -EINTR : result;
+}
+
+/*
+ * Lets the other threads run. Returns 0 if the caller should try again, which need not succeed;
+ * otherwise -ETIMEDOUT, or -EINTR or -RESTART for a signal.
+ */
+long await(struct wait wait);
+
+/* As await, but a signal only makes it return. True if the time is up. */
+bool await_quietly(struct wait wait);
+
+/* Lets init do what the shared state asks of it, and goes on before any other thread. */
+void call_init(void);
+
+/* Lets a waiting thread try again. */
+void wake(struct thread *thread);
+
+/* Returns when the caller is to run. For init, that is when the server has nothing to do. */
+void pass_turn(void);
+
+/* For a thread that ends, and so does not want the turn back. */
+void give_turn(struct thread *to);
+
+/* For a new thread. Returns when it is to run. */
+void await_first_turn(struct thread *self);
+
+/* The earliest time at which a wait or a timer ends, without the pauses of busy threads. */
+ns next_timer(void);
+
+/* Moves the clock, and ends the waits and fires the timers that are due. */
+void advance(ns time);
+
+/* Ends a thread's wait as its time would. */
+void time_out(struct thread *thread);
+
+/* ------------------------------------------------------------------------------------- busy.c */
+
+/* True if the calling thread must pause before its next call. */
+bool is_busy(void);
+void pause_busy_thread(void);
+
+/* Lets the paused threads go on whose time has come; false if there is none. */
+bool resume_busy_threads(void);
+
+/* The earliest end of a pause. */
+ns next_resumption(void);
+
+/* ------------------------------------------------------------------------------------ watch.c */
+
+/* For init while another thread has the turn: takes the turn back if that thread cannot. */
+void watch_turn(ns waited);
+
+/* ------------------------------------------- what a process does when one of its threads wakes */
+
+void await_ended_thread(void);
+void deliver_expirations(void);
+
+/* Wakes the calling process's threads if it has a pending signal. */
+void look_for_signals(void);
+
+/* 0, or what a wait returns if a signal interrupts it. */
+long interruption(void);
+
+/* Counts the expirations of the timers that are due. */
+void fire_timers(void);

@@ -1,0 +1,244 @@
+/*
+ * The state that all processes of one server share, at the same address in each. Only the thread
+ * that has the turn changes it, so it needs no locks. README.md says where to start reading.
+ */
+#pragma once
+
+#include <stdatomic.h>
+#include <ucontext.h>
+
+#include "kernel.h"
+#include "wire.h"
+
+enum { THREADS_MAX = 4096, PROCESSES_MAX = 2048, TIMERS_MAX = 4096, STREAMS_MAX = 8192 };
+enum { FILES_MAX = 1 << 22, FILE_BUCKETS = 1 << 18, UNLINKED_MAX = 1024, STREAM_OPTIONS_MAX = 32 };
+
+/* A system call that the library is answering. It lies on its thread's stack. */
+struct call {
+  long number, arguments[6];
+  ucontext_t *context; /* the registers with which the thread goes on */
+  signal_set mask;     /* the signals that do not interrupt the call */
+  bool is_interrupted;
+};
+
+/* What a thread waits for. A signal ends every wait. */
+struct wait {
+  ns until;
+  const struct pollfd *fds;
+  nfds_t count;
+  bool retries;      /* no descriptor shows the end, so the thread tries after each change */
+  bool for_children; /* it ends when a process does */
+  bool is_pause;     /* the thread is busy; see busy.c */
+  bool is_brief;     /* it began between steps, and need not wait for the log's clock */
+};
+
+/* What a thread has done since it last waited; see busy.c. */
+struct effort {
+  unsigned reads, reads_max, polls;
+  ns since; /* the time of its first pause, or 0 */
+};
+
+struct thread {
+  struct process *process; /* null if the place is free */
+  pid_t id;
+  atomic_int bell; /* the futex on which it sleeps until it gets the turn */
+  bool can_run, has_timed_out, may_have_signals;
+  uint64_t ticket; /* orders the threads that can run */
+  uint64_t looked; /* the count of changes at which its wait was last found not to be over */
+  struct wait wait;
+  struct effort effort;
+  struct call *call;
+  long call_number;       /* -1 while it runs the server's own code */
+  signal_set hidden_mask; /* the library's signals that the server believes it has blocked */
+  struct futex_wait {
+    const uint32_t *word; /* null unless it waits, and once it is woken */
+    uint32_t bits;
+    bool is_shared, must_recheck;
+    uint64_t ticket;
+  } futex;
+};
+
+/* The kernel's struct sigaction. */
+struct action {
+  void *handler;
+  unsigned long flags;
+  void (*restorer)(void);
+  signal_set mask;
+};
+
+enum kind {
+  UNKNOWN,       /* not looked at yet, or not open */
+  PLAIN,         /* never blocks: a folder, or a device such as /dev/null */
+  REGULAR_FILE,  /* never blocks, and has times */
+  RANDOM_DEVICE, /* /dev/random or /dev/urandom */
+  PIPE,          /* or whatever else can block and is no socket */
+  OUTSIDE,       /* leads out of the server, so a wait for it is a real one */
+  SOCKET,
+  UDP_SOCKET,
+  LISTENER, /* stands in for a TCP socket on the service's port */
+  STREAM,   /* stands in for a client's TCP connection */
+};
+
+struct file_id {
+  dev_t device;
+  ino_t inode;
+};
+
+struct descriptor {
+  int fd;
+  enum kind kind;
+  struct file_id file;
+  struct stream *stream; /* of a LISTENER or a STREAM */
+};
+
+struct process {
+  bool is_used;
+  pid_t id;
+  struct process *parent;
+  bool may_have_signals, has_expirations;
+  bool gets_io_signals;  /* the kernel may signal it after any change */
+  bool dies_with_parent; /* it has asked for SIGKILL when its parent ends */
+  bool holds_parent;     /* after vfork, until it runs a program or ends */
+  bool is_ending;        /* it exits, or a process of the server has killed it */
+  bool is_loading;       /* it runs execve, and the library is not back yet */
+  bool is_unreachable;   /* the library cannot enter that program */
+  bool is_outsider;      /* it runs such a program, and so has no threads here */
+  bool is_overdue;       /* an outsider for which steps wait no longer */
+  uint64_t looked;       /* the count of changes at which its signals were last looked at */
+  ns busy;               /* the processor time that it is shown */
+  signal_set mask_after_loading;
+  uint32_t *ending_thread;         /* a word that the kernel clears when that thread is gone */
+  struct action hidden_actions[2]; /* what the server has set for SIGSYS and SIGSEGV */
+  int next_timer_id;
+  struct descriptor descriptors[256]; /* a cache; see descriptors.c */
+};
+
+struct timer {
+  struct process *process; /* null if the place is free */
+  enum timer_kind { ALARM, POSIX_TIMER, TIMER_FD } kind;
+  int id;            /* of a POSIX timer, or the descriptor */
+  uint64_t identity; /* equal for the descriptors that are copies of one timerfd */
+  ns due, interval;
+  uint64_t expirations; /* that the process has yet to get */
+  struct sigevent event;
+  bool is_queued;
+  int overruns;
+};
+
+/* What the server is shown of a listener or a connection; see tcp.c. */
+struct stream {
+  ino_t inode;  /* of the server's Unix socket */
+  bool is_live; /* init has the other end, so the place is not free */
+  bool is_listener, is_listening, is_accepted;
+  bool has_input_ended, is_broken, has_error; /* the error is a reset that no call has returned */
+  bool has_output_ended, resets_on_close;
+  uint16_t family, client_port;
+  uint32_t address, client;
+  size_t written; /* an upper bound of the memory that the server's unread writes take */
+  int options[STREAM_OPTIONS_MAX];
+};
+
+/* The number and the times that a file is shown with; see inodes.c. */
+struct inode {
+  struct file_id file;
+  uint32_t next; /* in its bucket, or among the free places; 0 for none */
+  bool is_removed;
+  uint64_t number;
+  ns accessed, modified, changed; /* each 0 until the server sets it */
+};
+
+struct server {
+  ns now, started;
+  struct step step;      /* the latest */
+  uint32_t service;      /* the service's address */
+  uint16_t service_port; /* big-endian, as are all addresses and ports */
+  bool has_streams, is_starting, is_in_step;
+  uint8_t signs; /* for the next report */
+
+  struct thread *_Atomic turn;
+  atomic_bool is_turn_taken; /* the thread that has got the turn has woken up */
+  bool needs_init;           /* init has something to do before any other thread runs */
+  uint64_t tickets, calls, calls_at_pause;
+  uint64_t changes; /* counts whatever may end a wait for descriptors */
+  struct thread init;
+
+  struct process *binder; /* has bound the service's port; null before that, and after its end */
+  bool was_bound, is_bound_again;
+  bool has_tcp_in_vain;  /* it has bound the port for TCP, which the fabric does not carry */
+  bool watches_for_room; /* it has asked epoll for each moment at which a socket gets room */
+  uint8_t udp_ports[65536 / 8];
+  struct file_id outputs[2]; /* the standard output and error with which the server began */
+
+  /* A new listener's other end, which init is to take from a process. */
+  struct offer {
+    struct stream *stream;
+    pid_t process;
+    int fd;
+    long result;
+  } offer;
+
+  struct {
+    char name[40];
+    uint64_t calls; /* how many calls the server had made by then */
+  } last_refusal;
+  uint32_t named[64]; /* hashes of the lines that are said only once */
+
+  struct {
+    uint32_t blocks;
+    unsigned left;
+    uint8_t block[64];
+  } random;
+
+  size_t outbox_bytes;
+  uint8_t outbox[4 * 65536]; /* the server's datagrams, each behind a struct sent */
+
+  unsigned threads_used, processes_used, timers_used, next_stream;
+  struct thread threads[THREADS_MAX];
+  struct process processes[PROCESSES_MAX];
+  struct timer timers[TIMERS_MAX];
+  struct stream streams[STREAMS_MAX];
+
+  uint32_t inodes_used, free_inode, buckets[FILE_BUCKETS];
+  uint64_t inode_numbers, unlinks;
+  struct unlinked {
+    struct file_id file;
+    uint64_t number;
+  } unlinked[UNLINKED_MAX];
+  struct inode inodes[FILES_MAX];
+};
+
+/* A datagram in the outbox. */
+struct sent {
+  struct report report;
+  size_t bytes;
+};
+
+/* Null in a program that is left alone. */
+extern struct server *server;
+
+/* The calling thread, since no other one runs. */
+#define ME (server->turn)
+
+#define EACH(each, table, field)                            \
+  for (__typeof__(&server->table[0]) each = server->table;  \
+       each < server->table + server->table##_used; each++) \
+    if (each->field)
+
+#define EACH_THREAD(each) EACH (each, threads, process)
+#define EACH_PROCESS(each) EACH (each, processes, is_used)
+#define EACH_TIMER(each) EACH (each, timers, process)
+
+/* The first place of a table whose field is 0; null if the table is full. */
+#define FREE_PLACE(table, field)                                  \
+  ({                                                              \
+    unsigned *used = &server->table##_used, at = 0;               \
+    while (*used > 0 && !server->table[*used - 1].field) --*used; \
+    while (at < *used && server->table[at].field) at++;           \
+    if (at == *used && at < COUNT(server->table)) ++*used;        \
+    at < *used ? &server->table[at] : NULL;                       \
+  })
+
+/* The time at which a span from now ends. */
+static inline ns after(ns span) {
+  return span >= NEVER - server->now ? NEVER : server->now + span;
+}

@@ -1,0 +1,220 @@
+/*
+ * Signals. The kernel keeps and delivers them, but a thread blocks all of them while it is in the
+ * library. So a handler runs only when its thread returns from a call, and therefore has the turn.
+ *
+ * The library needs SIGSYS and SIGSEGV for its traps. The server is shown the actions and the mask
+ * that it has set for these two, and its handlers get all that is not a trap.
+ */
+#include "calls.h"
+#include "scheduler.h"
+
+enum { HAS_RESTORER = 0x04000000, SIGNALS_MAX = 64 };
+
+#define UNBLOCKABLE (SIGNAL_BIT(SIGKILL) | SIGNAL_BIT(SIGSTOP))
+
+/* A stopped process would keep the turn, so the signals of a terminal do not stop one. */
+#define IGNORED_BY_DEFAULT                                                                 \
+  (SIGNAL_BIT(SIGCHLD) | SIGNAL_BIT(SIGCONT) | SIGNAL_BIT(SIGURG) | SIGNAL_BIT(SIGWINCH) | \
+   SIGNAL_BIT(SIGTSTP) | SIGNAL_BIT(SIGTTIN) | SIGNAL_BIT(SIGTTOU))
+
+/* ------------------------------------------------------------------------------------ actions */
+
+static long change_action(int number, const struct action *wanted, struct action *former) {
+  return KERNEL(rt_sigaction, number, wanted, former, sizeof(signal_set));
+}
+
+static struct action *hidden_action(int number) {
+  return &ME->process->hidden_actions[number == SIGSEGV];
+}
+
+/* The library's handler of faults runs on the stack, and with the mask, that the server's would. */
+static void handle_faults(void) {
+  const struct action *hidden = hidden_action(SIGSEGV);
+  unsigned long flags = hidden->flags & (SA_ONSTACK | SA_NODEFER | SA_RESTART);
+  struct action own = {on_fault, flags | SA_SIGINFO | HAS_RESTORER, return_from_signal,
+                       hidden->mask & ~LIBRARY_SIGNALS};
+  must(change_action(SIGSEGV, &own, NULL), "handle SIGSEGV");
+}
+
+void take_library_signals(void) {
+  struct action own = {on_system_call, SA_SIGINFO | HAS_RESTORER, return_from_signal, ALL_SIGNALS};
+  struct action of_children = {0};
+  memset(ME->process->hidden_actions, 0, sizeof ME->process->hidden_actions);
+  must(change_action(SIGSYS, &own, NULL), "handle SIGSYS");
+  handle_faults();
+  change_action(SIGCHLD, NULL, &of_children);
+  on_rt_sigaction(SIGCHLD, &of_children, NULL, sizeof(signal_set));
+}
+
+void run_hidden_action(int number, siginfo_t *details, void *context) {
+  struct action action = *hidden_action(number);
+  bool is_sent = details->si_code <= 0;
+  if (action.handler == SIG_IGN && is_sent) return;
+  if (action.handler == SIG_DFL || action.handler == SIG_IGN) {
+    change_action(number, &(struct action){0}, NULL);
+    KERNEL(tkill, ME->id, number);
+    return;
+  }
+  if (action.flags & SA_RESETHAND) hidden_action(number)->handler = SIG_DFL;
+  ((void (*)(int, siginfo_t *, void *))action.handler)(number, details, context);
+}
+
+long on_rt_sigaction(int number, const struct action *wanted, struct action *former, size_t bytes) {
+  if (bytes != sizeof(signal_set) || number < 1 || number > SIGNALS_MAX) return -EINVAL;
+  struct action action = wanted ? *wanted : (struct action){0};
+  if (SIGNAL_BIT(number) & LIBRARY_SIGNALS) {
+    if (former) *former = *hidden_action(number);
+    if (wanted) *hidden_action(number) = action;
+    if (wanted && number == SIGSEGV) handle_faults();
+    return 0;
+  }
+  action.mask &= ~LIBRARY_SIGNALS;
+  /* Only a pause of the host stops a child, and the server must not notice that. */
+  if (number == SIGCHLD) action.flags |= SA_NOCLDSTOP;
+  return change_action(number, wanted ? &action : NULL, former);
+}
+
+/* -------------------------------------------------------------------------------------- masks */
+
+/* The return from the trap sets the mask and the signal stack, so these two change its context. */
+long on_rt_sigprocmask(int how, const signal_set *wanted, signal_set *former, size_t bytes) {
+  signal_set before = ME->call->mask;
+  signal_set mask = before;
+  if (bytes != sizeof mask || (wanted && (how < SIG_BLOCK || how > SIG_SETMASK))) return -EINVAL;
+  if (wanted && how == SIG_BLOCK) mask |= *wanted;
+  if (wanted && how == SIG_UNBLOCK) mask &= ~*wanted;
+  if (wanted && how == SIG_SETMASK) mask = *wanted;
+  if (former) *former = before;
+  *mask_of(ME->call->context) = mask & ~LIBRARY_SIGNALS & ~UNBLOCKABLE;
+  ME->hidden_mask = mask & LIBRARY_SIGNALS;
+  return 0;
+}
+
+long on_sigaltstack(const stack_t *wanted) {
+  long result = forward();
+  if (result == 0 && wanted) KERNEL(sigaltstack, NULL, &ME->call->context->uc_stack);
+  return result;
+}
+
+long wait_with_mask(const signal_set *mask, size_t bytes) {
+  if (!mask) return 0;
+  if (bytes != sizeof *mask) return -EINVAL;
+  ME->call->mask = *mask;
+  ME->may_have_signals = true;
+  return 0;
+}
+
+void run_handlers(signal_set mask) {
+  set_signal_mask(mask & ~LIBRARY_SIGNALS);
+  set_signal_mask(ALL_SIGNALS);
+}
+
+/* ----------------------------------------------------------------------------------- delivery */
+
+signal_set pending_signals(void) {
+  signal_set pending = 0;
+  KERNEL(rt_sigpending, &pending, sizeof pending);
+  return pending;
+}
+
+static void alert(struct thread *thread) {
+  thread->may_have_signals = true;
+  wake(thread);
+}
+
+void look_for_signals(void) {
+  struct process *process = ME->process;
+  process->may_have_signals = false;
+  process->looked = server->changes;
+  if (!pending_signals()) return;
+  EACH_THREAD (each) {
+    if (each->process == process) alert(each);
+  }
+}
+
+long interruption(void) {
+  if (!ME->may_have_signals) return 0;
+  ME->may_have_signals = false;
+  for (signal_set left = pending_signals() & ~ME->call->mask; left; left &= left - 1) {
+    int number = __builtin_ctzl(left) + 1;
+    struct action action = {0};
+    change_action(number, NULL, &action);
+    if (action.handler == SIG_IGN ||
+        (action.handler == SIG_DFL && SIGNAL_BIT(number) & IGNORED_BY_DEFAULT)) {
+      take_signal(SIGNAL_BIT(number), NULL);
+      continue;
+    }
+    ME->call->is_interrupted = true;
+    return action.flags & SA_RESTART ? -RESTART : -EINTR;
+  }
+  return 0;
+}
+
+long on_pause(void) {
+  long result = 0;
+  while (result == 0) result = await((struct wait){.until = NEVER});
+  return -EINTR;
+}
+
+long on_rt_sigsuspend(const signal_set *mask, size_t bytes) {
+  long error = wait_with_mask(mask, bytes);
+  return error ? error : on_pause();
+}
+
+long on_rt_sigtimedwait(const signal_set *set, siginfo_t *details, const struct timespec *span,
+                        size_t bytes) {
+  if (bytes != sizeof *set || !is_valid(span)) return -EINVAL;
+  struct wait wait = {.until = after(ns_of(span))};
+  ME->call->mask |= *set;
+  while (true) {
+    long result = take_signal(*set, details);
+    if (result != -EAGAIN) return result;
+    result = await(wait);
+    if (result) return result == -ETIMEDOUT ? -EAGAIN : -EINTR;
+  }
+}
+
+/* ------------------------------------------------------------------------------------ sending */
+
+void notice_signal(struct process *process, pid_t thread) {
+  if (!thread) process->may_have_signals = true;
+  EACH_THREAD (each) {
+    if (each->process == process && each->id == thread) alert(each);
+  }
+}
+
+/* True if kill(2) with this id reaches the process. */
+static bool is_meant(const struct process *process, pid_t id) {
+  if (id > 0) return process->id == id;
+  if (id == -1) return process != ME->process;
+  return KERNEL(getpgid, process->id) == (id == 0 ? KERNEL(getpgid) : -id);
+}
+
+/* Makes the caller's call, which sends a signal to processes as kill(2) names them. */
+static long send_signal(pid_t id, pid_t thread, int number) {
+  if (number == SIGSTOP) return refuse("SIGSTOP", EPERM);
+  EACH_PROCESS (each) {
+    if (!number || !is_meant(each, id) || KERNEL(kill, each->id) < 0) continue;
+    each->is_ending |= number == SIGKILL;
+    notice_signal(each, thread);
+  }
+  long result = forward();
+  if (number == SIGKILL) call_init();
+  return result;
+}
+
+long on_kill(pid_t id, int number) {
+  return send_signal(id, 0, number);
+}
+
+long on_tgkill(pid_t id, pid_t thread, int number) {
+  long error = KERNEL(tgkill, id, thread);
+  return error ? error : send_signal(id, thread, number);
+}
+
+long on_tkill(pid_t thread, int number) {
+  EACH_THREAD (each) {
+    if (each->id == thread) return send_signal(each->process->id, thread, number);
+  }
+  return forward();
+}

@@ -1,0 +1,157 @@
+/* The calls on sockets. Each goes to udp.c, to tcp.c or to the kernel, by the socket's kind. */
+#include "sockets.h"
+
+#include <netinet/tcp.h>
+
+#include "calls.h"
+#include "scheduler.h"
+
+/* ---------------------------------------------------------------------------------- addresses */
+
+bool copy_address(union address *to, const void *from, socklen_t length) {
+  memset(to, 0, sizeof *to);
+  if (from) memcpy(to, from, MIN(length, sizeof *to));
+  return length >= sizeof to->four &&
+         (to->any.sa_family == AF_INET || to->any.sa_family == AF_INET6);
+}
+
+uint32_t ipv4_of(const union address *address) {
+  const struct in6_addr *six = &address->six.sin6_addr;
+  if (address->any.sa_family == AF_INET) return address->four.sin_addr.s_addr;
+  if (IN6_IS_ADDR_V4MAPPED(six) || IN6_IS_ADDR_UNSPECIFIED(six)) return six->s6_addr32[3];
+  return htonl(INADDR_LOOPBACK);
+}
+
+void *ipv4_place(union address *address) {
+  if (address->any.sa_family == AF_INET) return &address->four.sin_addr;
+  return &address->six.sin6_addr.s6_addr32[3];
+}
+
+bool is_loopback(uint32_t address) {
+  return ntohl(address) >> 24 == IN_LOOPBACKNET;
+}
+
+long show_address(const union address *address, void *to, socklen_t *room) {
+  if (!to || !room) return -EFAULT;
+  socklen_t length = address->any.sa_family == AF_INET ? sizeof address->four : sizeof address->six;
+  memcpy(to, address, MIN(*room, length));
+  *room = length;
+  return 0;
+}
+
+long on_getsockname(int fd, void *own, socklen_t *room) {
+  const struct descriptor *socket = descriptor_of(fd);
+  if (socket->stream) return name_stream(socket->stream, false, own, room);
+  return socket->kind == UDP_SOCKET ? name_udp(fd, own, room) : forward();
+}
+
+long on_getpeername(int fd, void *peer, socklen_t *room) {
+  const struct stream *stream = descriptor_of(fd)->stream;
+  return stream ? name_stream(stream, true, peer, room) : forward();
+}
+
+/* ------------------------------------------------------------------------------------ binding */
+
+void become_binder(void) {
+  if (server->binder) return;
+  if (server->was_bound) {
+    server->is_bound_again = true;
+    return;
+  }
+  server->binder = ME->process;
+  server->was_bound = true;
+}
+
+long on_bind(int fd, const void *wanted, socklen_t length) {
+  union address address;
+  bool is_ip = copy_address(&address, wanted, length);
+  if (descriptor_of(fd)->stream) return -EINVAL;
+  if (address.any.sa_family == AF_PACKET) not_covered("a packet socket");
+  if (!is_ip) return forward();
+  if (kind_of(fd) == UDP_SOCKET) return bind_udp(fd, &address, MIN(length, sizeof address));
+  if (!is_for_service(fd, &address)) return forward();
+  if (server->has_streams) return bind_listener(fd, &address);
+  server->has_tcp_in_vain = true;
+  return forward();
+}
+
+/* A client waits when TCP's backlog is full, so a listener takes all the service's connections. */
+long on_listen(int fd) {
+  struct stream *stream = descriptor_of(fd)->stream;
+  if (!stream) return forward();
+  if (!stream->is_listener) return -EINVAL;
+  stream->is_listening = true;
+  return 0;
+}
+
+/* -------------------------------------------------------------------------------- connections */
+
+static long forward_in_haste(int fd) {
+  int mode = begin_haste(fd);
+  long result = forward();
+  end_haste(fd, mode);
+  return result;
+}
+
+long on_accept4(int fd, void *peer, socklen_t *room, int flags) {
+  ns until = 0;
+  while (true) {
+    long result =
+        kind_of(fd) == LISTENER ? accept_stream(fd, peer, room, flags) : forward_in_haste(fd);
+    if (result != -EAGAIN) return result;
+    result = await_descriptor(fd, POLLIN, 0, &until);
+    if (result) return result;
+  }
+}
+
+long on_accept(int fd, void *peer, socklen_t *room) {
+  return on_accept4(fd, peer, room, 0);
+}
+
+/* Connecting once more tells how a connection that was under way has fared. */
+long on_connect(int fd, const void *address, socklen_t length) {
+  if (descriptor_of(fd)->stream) return -EISCONN;
+  if (kind_of(fd) == UDP_SOCKET) return connect_udp(fd, address, length);
+  ns until = 0;
+  long first = forward_in_haste(fd);
+  long result = first;
+  while (result == -EINPROGRESS || result == -EALREADY || result == -EAGAIN) {
+    server->changes += !until;
+    long error = await_descriptor(fd, POLLOUT, 0, &until);
+    if (error) return error == -EAGAIN ? first : error;
+    result = forward_in_haste(fd);
+  }
+  return result;
+}
+
+long on_shutdown(int fd, int how) {
+  struct stream *stream = descriptor_of(fd)->stream;
+  if (!stream) return forward();
+  if (stream->is_broken || (stream->is_listener && !stream->is_listening)) return -ENOTCONN;
+  if (stream->is_listener && how == SHUT_WR) return 0;
+  long error = forward();
+  if (error) return error;
+  stream->is_listening = false;
+  stream->has_output_ended |= how != SHUT_RD;
+  return 0;
+}
+
+/* ------------------------------------------------------------------------------------ options */
+
+long on_setsockopt(int fd, int level, int name, const void *value, socklen_t length) {
+  if (descriptor_of(fd)->stream) return set_stream_option(fd, level, name, value, length);
+  if (kind_of(fd) == UDP_SOCKET) return set_udp_option(fd, level, name, value, length);
+  /* The socket may become a listener, whose clients the signatures would not protect. */
+  if (server->has_streams && level == IPPROTO_TCP &&
+      (name == TCP_MD5SIG || name == TCP_MD5SIG_EXT)) {
+    return refuse("TCP_MD5SIG", ENOPROTOOPT);
+  }
+  if (level == SOL_SOCKET && name == STREAM_MARK && option_of(fd, level, SO_DOMAIN) == AF_UNIX) {
+    return refuse("SO_DONTROUTE on a Unix socket", ENOPROTOOPT);
+  }
+  return forward();
+}
+
+long on_getsockopt(int fd, int level, int name, void *value, socklen_t *room) {
+  return descriptor_of(fd)->stream ? get_stream_option(fd, level, name, value, room) : forward();
+}

@@ -1,0 +1,87 @@
+/* What the files on sockets share. Addresses and ports are big-endian. */
+#pragma once
+
+#include <netinet/in.h>
+#include <sys/epoll.h>
+#include <sys/socket.h>
+
+#include "server.h"
+
+/* Set on both ends of a connection, or a host's own default would decide when a writer waits. */
+enum { SOCKET_BYTES = 1 << 16 };
+
+/* This option has no effect on a Unix socket, and marks those that stand in for TCP. */
+enum { STREAM_MARK = SO_DONTROUTE };
+
+union address {
+  struct sockaddr any;
+  struct sockaddr_in four; /* Its port lies where that of IPv6 does. */
+  struct sockaddr_in6 six;
+};
+
+/* ---------------------------------------------------------------------------------- sockets.c */
+
+/* False unless it is an address of IPv4 or IPv6. */
+bool copy_address(union address *to, const void *from, socklen_t length);
+
+/* 0 for the wildcard, and the loopback for an address of IPv6 that no client can have. */
+uint32_t ipv4_of(const union address *address);
+void *ipv4_place(union address *address);
+bool is_loopback(uint32_t address);
+
+/* Gives the caller an address as the kernel does. */
+long show_address(const union address *address, void *to, socklen_t *room);
+
+/* The calling process has bound the service's port. */
+void become_binder(void);
+
+/* -------------------------------------------------------------------------------------- udp.c */
+
+/* The port on which the server's socket really is. */
+uint16_t real_port(uint16_t shown);
+
+long bind_udp(int fd, union address *address, socklen_t length);
+long connect_udp(int fd, const void *address, socklen_t length);
+long name_udp(int fd, void *own, socklen_t *room);
+long set_udp_option(int fd, int level, int name, const void *value, socklen_t length);
+long send_udp(int fd, struct msghdr *message, int flags);
+long receive_udp(int fd, struct msghdr *message, int flags);
+bool is_resolver(int fd);
+
+/* -------------------------------------------------------------------------------------- tcp.c */
+
+/* A free place in the table of streams, which keeps its content for as long as it can. */
+struct stream *new_stream(void);
+
+/* The stream of a socket that has the mark. */
+struct stream *find_stream(ino_t inode);
+
+/* Gives the server's end of a new listener or connection the mark. */
+void attach_stream(struct stream *stream, int fd);
+
+void remember_registration(int epoll, int fd, const struct epoll_event *event);
+
+/* True for a TCP socket that would take the service's connections at this address. */
+bool is_for_service(int fd, const union address *address);
+
+long bind_listener(int fd, const union address *address);
+long accept_stream(int listener, void *peer, socklen_t *room, int flags);
+long name_stream(const struct stream *stream, bool is_peer, void *to, socklen_t *room);
+long send_stream(int fd, struct msghdr *message, int flags);
+long receive_stream(int fd, struct msghdr *message, int flags);
+
+/* What a read or a write of the kernel on a descriptor returns if that is a connection. */
+long as_read_of_stream(int fd, long result);
+long reset_before_write(int fd);
+
+/* ------------------------------------------------------------------------------ tcp_options.c */
+
+/* Keeps the options that were set on a TCP socket before a listener took its place. */
+void keep_options(struct stream *stream, int fd);
+
+/* Copies the options that the kernel itself must know. */
+void copy_timeouts(int from, int to);
+
+bool shares_port(const struct stream *listener);
+long set_stream_option(int fd, int level, int name, const void *value, socklen_t length);
+long get_stream_option(int fd, int level, int name, void *value, socklen_t *room);

@@ -1,0 +1,200 @@
+/*
+ * The server's side of its TCP connections. TCP would hold bytes back by timers of the real clock,
+ * so Unix sockets stand in: their bytes are at the other end when the write returns. Init has the
+ * other ends (streams.c). No socket has a name, so nobody else can connect.
+ *
+ * A listener is one end of a socket pair too. Init passes each new connection through it, with the
+ * index of the struct stream that holds the addresses and options which the server is shown.
+ */
+#include "calls.h"
+#include "scheduler.h"
+#include "sockets.h"
+
+/* About the memory that the kernel takes for one write to a Unix socket, beside its bytes. */
+enum { WRITE_BYTES = 1024 };
+
+/* The latest sockets that the process has given to epoll. One of them may become a listener. */
+static struct registration {
+  int epoll, fd;
+  struct epoll_event event;
+} registrations[16];
+static unsigned registration_count;
+
+/* ------------------------------------------------------------------------------------ streams */
+
+struct stream *new_stream(void) {
+  while (true) {
+    struct stream *stream = &server->streams[server->next_stream++ % STREAMS_MAX];
+    if (!stream->is_live) return stream;
+  }
+}
+
+/* A connection whose place was taken has long been broken. */
+struct stream *find_stream(ino_t inode) {
+  for (unsigned age = 1; age <= STREAMS_MAX; age++) {
+    struct stream *stream = &server->streams[(server->next_stream - age) % STREAMS_MAX];
+    if (stream->inode == inode) return stream;
+  }
+  struct stream *stream = new_stream();
+  *stream = (struct stream){inode, .is_broken = true, .has_error = true, .family = AF_INET};
+  return stream;
+}
+
+void attach_stream(struct stream *stream, int fd) {
+  struct stat file;
+  must(KERNEL(fstat, fd, &file), "look at a socket");
+  must(set_option(fd, SOL_SOCKET, STREAM_MARK, true), "mark a socket");
+  stream->inode = file.st_ino;
+}
+
+long name_stream(const struct stream *stream, bool is_peer, void *to, socklen_t *room) {
+  if (is_peer && (stream->is_listener || stream->is_broken)) return -ENOTCONN;
+  uint32_t ipv4 = is_peer ? stream->client : stream->address;
+  union address shown = {.six = {.sin6_family = stream->family}};
+  shown.four.sin_port = is_peer ? stream->client_port : server->service_port;
+  memcpy(ipv4_place(&shown), &ipv4, sizeof ipv4);
+  if (stream->family == AF_INET6 && ipv4) shown.six.sin6_addr.s6_addr32[2] = htonl(0xffff);
+  return show_address(&shown, to, room);
+}
+
+/* ---------------------------------------------------------------------------------- listeners */
+
+void remember_registration(int epoll, int fd, const struct epoll_event *event) {
+  struct registration *place = NULL;
+  for (struct registration *each = registrations; each < registrations + COUNT(registrations);
+       each++) {
+    if (each->epoll == epoll && each->fd == fd) place = each;
+  }
+  if (!place) place = &registrations[registration_count++ % COUNT(registrations)];
+  *place = (struct registration){epoll, fd, *event};
+}
+
+/* Epoll knows a socket and not its number, so the new one must be registered again. */
+static void replace_socket(int fd, int replacement) {
+  bool was_registered[COUNT(registrations)];
+  for (size_t i = 0; i < COUNT(registrations); i++) {
+    was_registered[i] = registrations[i].fd == fd &&
+                        KERNEL(epoll_ctl, registrations[i].epoll, EPOLL_CTL_DEL, fd) == 0;
+  }
+  copy_timeouts(fd, replacement);
+  long mode = KERNEL(fcntl, fd, F_GETFL);
+  KERNEL(fcntl, replacement, F_SETFL, mode);
+  int flags = KERNEL(fcntl, fd, F_GETFD) & FD_CLOEXEC ? O_CLOEXEC : 0;
+  must(KERNEL(dup3, replacement, fd, flags), "replace the listener");
+  forget_descriptor(fd);
+  for (size_t i = 0; i < COUNT(registrations); i++) {
+    if (!was_registered[i]) continue;
+    must(KERNEL(epoll_ctl, registrations[i].epoll, EPOLL_CTL_ADD, fd, &registrations[i].event),
+         "give the listener to epoll");
+  }
+}
+
+bool is_for_service(int fd, const union address *address) {
+  uint32_t ipv4 = ipv4_of(address);
+  return address->four.sin_port == server->service_port &&
+         option_of(fd, SOL_SOCKET, SO_PROTOCOL) == IPPROTO_TCP &&
+         option_of(fd, SOL_SOCKET, SO_DOMAIN) == address->any.sa_family &&
+         !option_of(fd, IPPROTO_IPV6, IPV6_V6ONLY) &&
+         (!ipv4 || ipv4 == server->step.host || ipv4 == server->service);
+}
+
+/* A listener is never writable, so its buffer is filled with bytes that nobody reads. */
+static void make_unwritable(int fd) {
+  set_option(fd, SOL_SOCKET, SO_SNDBUF, 0);
+  while (KERNEL(sendto, fd, "", 1, MSG_DONTWAIT) > 0) continue;
+}
+
+long bind_listener(int fd, const union address *address) {
+  int ends[2];
+  long error = KERNEL(socketpair, AF_UNIX, SOCK_STREAM, 0, ends);
+  if (error) return error;
+  struct stream *stream = new_stream();
+  *stream = (struct stream){.is_listener = true,
+                            .family = address->any.sa_family,
+                            .address = ipv4_of(address) ? server->service : 0};
+  keep_options(stream, fd);
+  attach_stream(stream, ends[0]);
+  make_unwritable(ends[0]);
+  server->offer = (struct offer){stream, ME->process->id, ends[1], 0};
+  call_init();
+  error = server->offer.result;
+  if (!error) {
+    replace_socket(fd, ends[0]);
+    become_binder();
+  }
+  KERNEL(close, ends[0]);
+  KERNEL(close, ends[1]);
+  return error;
+}
+
+/* Returns the next connection's descriptor, and leaves the connection in the queue. */
+static long peek_at_connection(int listener, uint32_t *index, int flags) {
+  _Alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(int))];
+  struct iovec part = {index, sizeof *index};
+  struct msghdr message = {NULL, 0, &part, 1, control, sizeof control, 0};
+  long got = KERNEL(recvmsg, listener, &message, flags | MSG_PEEK | MSG_DONTWAIT);
+  if (got <= 0) return got < 0 ? got : -EINVAL;
+  const struct cmsghdr *rights = CMSG_FIRSTHDR(&message);
+  if (!rights) return -EMFILE;
+  int fd;
+  memcpy(&fd, CMSG_DATA(rights), sizeof fd);
+  return fd;
+}
+
+long accept_stream(int listener, void *peer, socklen_t *room, int flags) {
+  if (flags & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) return -EINVAL;
+  if (!descriptor_of(listener)->stream->is_listening) return -EINVAL;
+  uint32_t index = 0;
+  long fd = peek_at_connection(listener, &index, flags & SOCK_CLOEXEC ? MSG_CMSG_CLOEXEC : 0);
+  if (fd < 0) return fd;
+  KERNEL(recvfrom, listener, &index, sizeof index, MSG_DONTWAIT);
+  if (flags & SOCK_NONBLOCK) KERNEL(fcntl, fd, F_SETFL, O_NONBLOCK);
+  copy_timeouts(listener, fd);
+  struct stream *stream = &server->streams[index % STREAMS_MAX];
+  stream->is_accepted = true;
+  /* Linux also names the peer of a connection that was reset in the queue. */
+  struct stream shown = *stream;
+  shown.is_broken = false;
+  if (peer) name_stream(&shown, true, peer, room);
+  ME->effort.polls = 0;
+  return fd;
+}
+
+/* -------------------------------------------------------------------------------------- bytes */
+
+/* As with TCP, one call gets the error of a reset, and later ones find the connection ended. */
+static long take_error(struct stream *stream) {
+  bool has_error = stream->has_error;
+  stream->has_error = false;
+  return has_error ? -ECONNRESET : 0;
+}
+
+long as_read_of_stream(int fd, long result) {
+  struct stream *stream = descriptor_of(fd)->stream;
+  if (!stream || (result != 0 && result != -ECONNRESET)) return result;
+  return stream->has_input_ended ? 0 : take_error(stream);
+}
+
+long reset_before_write(int fd) {
+  struct stream *stream = descriptor_of(fd)->stream;
+  return stream ? take_error(stream) : 0;
+}
+
+long receive_stream(int fd, struct msghdr *message, int flags) {
+  if (flags & MSG_OOB) return -EINVAL;
+  if (flags & MSG_ERRQUEUE) return -EAGAIN;
+  if (flags & MSG_TRUNC) return refuse("MSG_TRUNC on a connection", EOPNOTSUPP);
+  long got = KERNEL(recvmsg, fd, message, flags);
+  if (got >= 0) message->msg_namelen = 0;
+  return got == 0 && !bytes_in(message) ? 0 : as_read_of_stream(fd, got);
+}
+
+long send_stream(int fd, struct msghdr *message, int flags) {
+  if (flags & MSG_OOB) return refuse("urgent data", EOPNOTSUPP);
+  struct stream *stream = descriptor_of(fd)->stream;
+  struct msghdr bare = {.msg_iov = message->msg_iov, .msg_iovlen = message->msg_iovlen};
+  long result = take_error(stream);
+  if (!result) result = KERNEL(sendmsg, fd, &bare, flags);
+  if (result > 0) stream->written += WRITE_BYTES + 2 * result;
+  return result;
+}

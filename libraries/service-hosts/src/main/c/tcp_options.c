@@ -1,0 +1,174 @@
+/*
+ * The options of listeners and connections. The client's switch runs the real TCP, so an option
+ * that only tunes TCP is kept and shown again. An option that would change what the client or the
+ * server reads, such as TLS in the kernel, is either done or refused.
+ */
+#include <netinet/tcp.h>
+
+#include "calls.h"
+#include "sockets.h"
+
+enum { SEGMENT_BYTES = 1280 };
+
+static const struct option {
+  int level, name;
+  bool is_flag;
+} TUNING[] = {
+    {SOL_SOCKET, SO_REUSEPORT, true},
+    {SOL_SOCKET, SO_REUSEADDR, true},
+    {SOL_SOCKET, SO_KEEPALIVE, true},
+    {SOL_SOCKET, SO_OOBINLINE, true},
+    {SOL_SOCKET, SO_BROADCAST, true},
+    {SOL_SOCKET, SO_DONTROUTE, true},
+    {SOL_SOCKET, SO_SNDBUF, false},
+    {SOL_SOCKET, SO_RCVBUF, false},
+    {SOL_SOCKET, SO_PRIORITY, false},
+    {SOL_SOCKET, SO_MARK, false},
+    {IPPROTO_IP, IP_TOS, false},
+    {IPPROTO_IP, IP_TTL, false},
+    {IPPROTO_IP, IP_MTU_DISCOVER, false},
+    {IPPROTO_IP, IP_FREEBIND, true},
+    {IPPROTO_IPV6, IPV6_TCLASS, false},
+    {IPPROTO_IPV6, IPV6_UNICAST_HOPS, false},
+    {IPPROTO_TCP, TCP_NODELAY, true},
+    {IPPROTO_TCP, TCP_CORK, true},
+    {IPPROTO_TCP, TCP_QUICKACK, true},
+    {IPPROTO_TCP, TCP_MAXSEG, false},
+    {IPPROTO_TCP, TCP_KEEPIDLE, false},
+    {IPPROTO_TCP, TCP_KEEPINTVL, false},
+    {IPPROTO_TCP, TCP_KEEPCNT, false},
+    {IPPROTO_TCP, TCP_SYNCNT, false},
+    {IPPROTO_TCP, TCP_LINGER2, false},
+    {IPPROTO_TCP, TCP_DEFER_ACCEPT, false},
+    {IPPROTO_TCP, TCP_WINDOW_CLAMP, false},
+    {IPPROTO_TCP, TCP_USER_TIMEOUT, false},
+    {IPPROTO_TCP, TCP_FASTOPEN, false},
+    {IPPROTO_TCP, TCP_NOTSENT_LOWAT, false},
+};
+
+_Static_assert(COUNT(TUNING) <= STREAM_OPTIONS_MAX, "a stream has room for its options");
+
+/* -1 unless the option only tunes TCP. */
+static int index_of(int level, int name) {
+  for (size_t i = 0; i < COUNT(TUNING); i++) {
+    if (TUNING[i].level == level && TUNING[i].name == name) return i;
+  }
+  return -1;
+}
+
+bool shares_port(const struct stream *listener) {
+  return listener->options[index_of(SOL_SOCKET, SO_REUSEPORT)];
+}
+
+/* The Unix socket itself keeps these. */
+static bool is_kept_by_kernel(int level, int name) {
+  return level == SOL_SOCKET && (name == SO_RCVTIMEO || name == SO_SNDTIMEO || name == SO_LINGER);
+}
+
+static bool has_zero_linger(int fd) {
+  struct linger linger = {0};
+  socklen_t length = sizeof linger;
+  KERNEL(getsockopt, fd, SOL_SOCKET, SO_LINGER, &linger, &length);
+  return linger.l_onoff && linger.l_linger == 0;
+}
+
+void keep_options(struct stream *stream, int fd) {
+  for (size_t i = 0; i < COUNT(TUNING); i++) {
+    stream->options[i] = option_of(fd, TUNING[i].level, TUNING[i].name);
+  }
+  stream->resets_on_close = has_zero_linger(fd);
+}
+
+void copy_timeouts(int from, int to) {
+  static const int names[] = {SO_RCVTIMEO, SO_SNDTIMEO, SO_LINGER};
+  for (size_t i = 0; i < COUNT(names); i++) {
+    struct timeval value = {0}; /* It also has room for a struct linger. */
+    socklen_t length = sizeof value;
+    KERNEL(getsockopt, from, SOL_SOCKET, names[i], &value, &length);
+    if (timerisset(&value)) KERNEL(setsockopt, to, SOL_SOCKET, names[i], &value, length);
+  }
+}
+
+static long refuse_option(int level, int name) {
+  char what[60];
+  if (level == IPPROTO_TCP && name == TCP_ULP) return refuse("TCP_ULP", ENOPROTOOPT);
+  snprintf(what, sizeof what, "socket option %d of level %d", name, level);
+  return refuse(what, ENOPROTOOPT);
+}
+
+long set_stream_option(int fd, int level, int name, const void *value, socklen_t length) {
+  struct stream *stream = descriptor_of(fd)->stream;
+  if (is_kept_by_kernel(level, name)) {
+    long error = forward();
+    stream->resets_on_close = has_zero_linger(fd);
+    return error;
+  }
+  int index = index_of(level, name);
+  if (level == IPPROTO_IPV6 && stream->family != AF_INET6) return -ENOPROTOOPT;
+  if (index < 0) return refuse_option(level, name);
+  int number = 0;
+  if (length < sizeof number && level != IPPROTO_IP) return -EINVAL;
+  if (!value) return -EFAULT;
+  memcpy(&number, value, MIN(length, sizeof number));
+  /* Linux doubles the size of a buffer. */
+  bool is_buffer = level == SOL_SOCKET && (name == SO_SNDBUF || name == SO_RCVBUF);
+  if (is_buffer) number = 2 * MIN((unsigned)number, INT_MAX / 2);
+  stream->options[index] = TUNING[index].is_flag ? number != 0 : number;
+  return 0;
+}
+
+static long show(const void *shown, size_t bytes, void *value, socklen_t *room) {
+  *room = MIN(*room, bytes);
+  memcpy(value, shown, *room);
+  return 0;
+}
+
+static long show_number(int number, void *value, socklen_t *room) {
+  return show(&number, sizeof number, value, room);
+}
+
+static uint8_t state_of(const struct stream *stream) {
+  if (stream->is_listener) return stream->is_listening ? TCP_LISTEN : TCP_CLOSE;
+  if (stream->is_broken || (stream->has_input_ended && stream->has_output_ended)) return TCP_CLOSE;
+  if (stream->has_input_ended) return TCP_CLOSE_WAIT;
+  return stream->has_output_ended ? TCP_FIN_WAIT2 : TCP_ESTABLISHED;
+}
+
+static long get_socket_option(int fd, int name, void *value, socklen_t *room) {
+  const struct stream *stream = descriptor_of(fd)->stream;
+  switch (name) {
+    case SO_DOMAIN:
+      return show_number(stream->family, value, room);
+    case SO_PROTOCOL:
+      return show_number(IPPROTO_TCP, value, room);
+    case SO_ACCEPTCONN:
+      return show_number(stream->is_listening, value, room);
+    case SO_ERROR:
+      option_of(fd, SOL_SOCKET, SO_ERROR); /* That clears the Unix socket's own error. */
+      return show_number(-reset_before_write(fd), value, room);
+    case SO_PEERCRED:
+      return show(&(struct ucred){0, -1, -1}, sizeof(struct ucred), value, room);
+    case SO_TYPE:
+    case SO_RCVLOWAT:
+    case SO_SNDLOWAT:
+      return forward();
+    default:
+      return refuse_option(SOL_SOCKET, name);
+  }
+}
+
+long get_stream_option(int fd, int level, int name, void *value, socklen_t *room) {
+  const struct stream *stream = descriptor_of(fd)->stream;
+  int index = index_of(level, name);
+  if (!value || !room) return -EFAULT;
+  if (level == IPPROTO_IPV6 && stream->family != AF_INET6) return -EOPNOTSUPP;
+  if (is_kept_by_kernel(level, name)) return forward();
+  if (index >= 0) return show_number(stream->options[index], value, room);
+  if (level == SOL_SOCKET) return get_socket_option(fd, name, value, room);
+  if (level == IPPROTO_IP && name == IP_OPTIONS) return show("", 0, value, room);
+  if (level == IPPROTO_IPV6 && name == IPV6_V6ONLY) return show_number(false, value, room);
+  if (level != IPPROTO_TCP || name != TCP_INFO) return refuse_option(level, name);
+  struct tcp_info shown = {
+      .tcpi_state = state_of(stream), .tcpi_snd_mss = SEGMENT_BYTES, .tcpi_rcv_mss = SEGMENT_BYTES};
+  return show(&shown, sizeof shown, value, room);
+}

@@ -1,0 +1,180 @@
+/* The beginning and the end of threads and processes, and the waits for children. */
+#include <linux/futex.h>
+#include <linux/sched.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+
+#include "calls.h"
+#include "scheduler.h"
+
+struct process *new_process(struct process *parent) {
+  struct process *process = FREE_PLACE(processes, is_used);
+  if (!process) return NULL;
+  *process = (struct process){.is_used = true, .parent = parent};
+  if (parent)
+    memcpy(process->hidden_actions, parent->hidden_actions, sizeof parent->hidden_actions);
+  return process;
+}
+
+struct thread *new_thread(struct process *process) {
+  struct thread *thread = FREE_PLACE(threads, process);
+  if (!thread) return NULL;
+  *thread = (struct thread){.process = process, .call_number = -1};
+  wake(thread);
+  return thread;
+}
+
+void release_parent(struct process *process) {
+  if (!process->holds_parent) return;
+  process->holds_parent = false;
+  EACH_THREAD (each) {
+    if (each->process == process->parent && each->wait.for_children) wake(each);
+  }
+}
+
+void leave_order(struct process *process) {
+  release_parent(process);
+  EACH_THREAD (each) {
+    if (each->process == process) each->process = NULL;
+  }
+  EACH_TIMER (each) {
+    if (each->process == process) each->process = NULL;
+  }
+}
+
+/* ---------------------------------------------------------------------------------- beginning */
+
+void begin_thread(struct thread *self) {
+  trap_calls_of_thread();
+  await_first_turn(self);
+}
+
+/* Null if there are too many threads, processes or timers. */
+static struct thread *new_child(bool is_thread) {
+  struct process *process = is_thread ? ME->process : new_process(ME->process);
+  if (!process) return NULL;
+  struct thread *child = is_thread || inherit_timers(process) ? new_thread(process) : NULL;
+  if (child) {
+    child->hidden_mask = ME->hidden_mask;
+  } else if (!is_thread) {
+    leave_order(process);
+    process->is_used = false;
+  }
+  return child;
+}
+
+static void forget_child(struct thread *child) {
+  struct process *process = child->process;
+  child->process = NULL;
+  if (process == ME->process) return;
+  leave_order(process);
+  process->is_used = false;
+}
+
+/*
+ * The library makes the parent of vfork wait, since the kernel would make it wait with the turn.
+ * A child without a stack of its own gets a copy of the memory, or it would overwrite this frame.
+ */
+long on_clone(long flags, char *stack, int *parent_id, int *child_id, long tls) {
+  if (flags & CLONE_NEWPID) return refuse("clone with CLONE_NEWPID", EINVAL);
+  bool is_thread = flags & CLONE_THREAD;
+  struct thread *child = new_child(is_thread);
+  if (!child) return refuse("a further thread or process", EAGAIN);
+  struct process *process = child->process;
+  long id = stack ? clone_onto_stack(flags & ~CLONE_VFORK, stack, parent_id, child_id, tls, child)
+                  : KERNEL(clone, flags & ~(CLONE_VFORK | CLONE_VM), 0, parent_id, child_id, tls);
+  if (id == 0) {
+    begin_thread(child);
+    return 0;
+  }
+  if (id < 0) {
+    forget_child(child);
+    return id;
+  }
+  child->id = id;
+  if (is_thread) return id;
+  process->id = id;
+  process->holds_parent = flags & CLONE_VFORK;
+  while (process->id == id && process->holds_parent) {
+    await_quietly((struct wait){.until = NEVER, .for_children = true});
+  }
+  return id;
+}
+
+long on_fork(void) {
+  return on_clone(SIGCHLD, NULL, NULL, NULL, 0);
+}
+
+long on_vfork(void) {
+  return on_clone(CLONE_VFORK | SIGCHLD, NULL, NULL, NULL, 0);
+}
+
+/* ------------------------------------------------------------------------------------- ending */
+
+long on_exit_group(int status) {
+  ME->process->is_ending = true;
+  server->needs_init = true;
+  give_turn(&server->init);
+  end_process(status);
+}
+
+long on_thread_exit(int status) {
+  struct thread *self = ME;
+  struct thread *heir = NULL;
+  EACH_THREAD (each) {
+    if (!heir && each != self && each->process == self->process) heir = each;
+  }
+  if (!heir) return on_exit_group(status);
+  KERNEL(prctl, PR_GET_TID_ADDRESS, &self->process->ending_thread);
+  self->process = NULL;
+  recheck_shared_futexes();
+  give_turn(heir);
+  return KERNEL(exit, status);
+}
+
+/* The kernel first releases the thread's robust mutexes, and then clears the word. */
+void await_ended_thread(void) {
+  uint32_t *word = ME->process->ending_thread;
+  for (uint32_t id; (id = __atomic_load_n(word, __ATOMIC_ACQUIRE));) {
+    KERNEL(futex, word, FUTEX_WAIT, id);
+  }
+  ME->process->ending_thread = NULL;
+}
+
+long on_prctl(int option, long value) {
+  if (option == PR_SET_SYSCALL_USER_DISPATCH) return refuse("syscall user dispatch", EINVAL);
+  if (option == PR_SET_SECCOMP) return refuse("seccomp", EINVAL);
+  if (option == PR_SET_TSC) return refuse("PR_SET_TSC", EINVAL);
+  if (option == PR_SET_PDEATHSIG) ME->process->dies_with_parent = value == SIGKILL;
+  return forward();
+}
+
+/* ----------------------------------------------------------------------------------- children */
+
+static long await_child(int options) {
+  if (!(options & WNOHANG)) return await((struct wait){.until = NEVER, .for_children = true});
+  ME->effort.polls++;
+  return -EAGAIN;
+}
+
+long on_wait4(pid_t id, int *status, int options, struct rusage *used) {
+  while (true) {
+    long result = KERNEL(wait4, id, status, options | WNOHANG);
+    if (result > 0 && used) *used = (struct rusage){0};
+    if (result == 0) result = await_child(options);
+    if (result) return result == -EAGAIN ? 0 : result;
+  }
+}
+
+long on_waitid(int kind, pid_t id, siginfo_t *details, int options, struct rusage *used) {
+  siginfo_t own = {0};
+  if (!details) details = &own;
+  if (used) *used = (struct rusage){0};
+  while (true) {
+    long result = KERNEL(waitid, kind, id, details, options | WNOHANG);
+    if (result < 0 || details->si_pid) return result;
+    result = await_child(options);
+    if (result) return result == -EAGAIN ? 0 : result;
+  }
+}

@@ -1,0 +1,205 @@
+/*
+ * The server's UDP sockets. Init has the service's port, so the server's socket for that port lies
+ * aside, and gets its requests from init. What the server sends to a client goes into a report.
+ */
+#include <linux/filter.h>
+#include <net/if_arp.h>
+#include <netinet/udp.h>
+
+#include "calls.h"
+#include "init.h"
+#include "scheduler.h"
+#include "sockets.h"
+
+/* These ports lie above those that Linux chooses. */
+enum { ASIDE_PORT = 61000, CHOSEN_PORTS = 61002, CHOICES_MAX = 100, DNS_PORT = 53 };
+
+static uint16_t aside_port(void) {
+  return htons(ASIDE_PORT + (ntohs(server->service_port) == ASIDE_PORT));
+}
+
+uint16_t real_port(uint16_t shown) {
+  return shown == server->service_port ? aside_port() : shown;
+}
+
+static void replace_address(void *place, uint32_t former, uint32_t address) {
+  if (memcmp(place, &former, sizeof former) == 0) memcpy(place, &address, sizeof address);
+}
+
+/* The server sees the service's address in the place of its host's. */
+static void show_service(void *place) {
+  replace_address(place, server->step.host, server->service);
+}
+
+/* ------------------------------------------------------------------------------------ binding */
+
+/* Lets only those datagrams in for which a field of the kernel has this value. */
+static void admit_only(int fd, int field, uint32_t value) {
+  struct sock_filter code[] = {
+      BPF_STMT(BPF_LD | BPF_W | BPF_ABS, SKF_AD_OFF + field),
+      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, value, 0, 1),
+      BPF_STMT(BPF_RET | BPF_K, UINT_MAX),
+      BPF_STMT(BPF_RET | BPF_K, 0),
+  };
+  struct sock_fprog filter = {COUNT(code), code};
+  must(KERNEL(setsockopt, fd, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter),
+       "filter the server's socket");
+}
+
+/* The kernel would choose another port on each host. */
+static long bind_to_chosen_port(int fd, union address *address, socklen_t length) {
+  long result = -EADDRINUSE;
+  for (int choices = 0; choices < CHOICES_MAX && result == -EADDRINUSE; choices++) {
+    uint32_t drawn;
+    draw(&drawn, sizeof drawn);
+    address->four.sin_port = htons(CHOSEN_PORTS + drawn % (65536 - CHOSEN_PORTS));
+    result = KERNEL(bind, fd, address, length);
+  }
+  return result;
+}
+
+long bind_udp(int fd, union address *address, socklen_t length) {
+  replace_address(ipv4_place(address), server->service, server->step.host);
+  uint16_t port = address->four.sin_port;
+  bool is_service = port == server->service_port;
+  /* The server's further ports stay open to its own host, as for a command that saves it. */
+  if (is_service) {
+    admit_only(fd, SKF_AD_MARK, REQUEST_MARK);
+  } else if (server->was_bound) {
+    admit_only(fd, SKF_AD_HATYPE, ARPHRD_LOOPBACK);
+  }
+  address->four.sin_port = real_port(port);
+  long error = port ? KERNEL(bind, fd, address, length) : bind_to_chosen_port(fd, address, length);
+  if (error) return error;
+  if (!is_loopback(ipv4_of(address)))
+    setbit(server->udp_ports, port ? port : address->four.sin_port);
+  if (is_service) become_binder();
+  return 0;
+}
+
+static union address real_name(int fd) {
+  union address own = {0};
+  socklen_t length = sizeof own;
+  KERNEL(getsockname, fd, &own, &length);
+  return own;
+}
+
+static union address shown_name(int fd) {
+  union address own = real_name(fd);
+  if (own.four.sin_port == aside_port()) own.four.sin_port = server->service_port;
+  show_service(ipv4_place(&own));
+  return own;
+}
+
+long name_udp(int fd, void *own, socklen_t *room) {
+  union address shown = shown_name(fd);
+  return show_address(&shown, own, room);
+}
+
+/* The port that clients see. A socket that has none gets one. */
+static uint16_t port_of(int fd) {
+  union address own = shown_name(fd);
+  if (!own.four.sin_port) bind_udp(fd, &own, sizeof own);
+  return own.four.sin_port;
+}
+
+/*
+ * The C library's resolver connects a new socket with IP_RECVERR to port 53. Each copy asks the
+ * name server by itself, and its step waits for the answer.
+ */
+long connect_udp(int fd, const void *address, socklen_t length) {
+  union address peer;
+  bool is_ip = copy_address(&peer, address, length);
+  bool wants_errors =
+      option_of(fd, IPPROTO_IP, IP_RECVERR) || option_of(fd, SOL_IPV6, IPV6_RECVERR);
+  if (is_ip && peer.four.sin_port == htons(DNS_PORT) && wants_errors &&
+      !real_name(fd).four.sin_port) {
+    descriptor_of(fd)->kind = OUTSIDE;
+  } else if (is_ip) {
+    port_of(fd);
+  }
+  return forward();
+}
+
+bool is_resolver(int fd) {
+  return kind_of(fd) == OUTSIDE && option_of(fd, SOL_SOCKET, SO_PROTOCOL) == IPPROTO_UDP;
+}
+
+long set_udp_option(int fd, int level, int name, const void *value, socklen_t length) {
+  if (level == SOL_UDP) return refuse("an option of UDP, such as UDP_GRO", ENOPROTOOPT);
+  if (level != SOL_SOCKET) return forward();
+  if (name == SO_TIMESTAMPING) return refuse("SO_TIMESTAMPING", ENOPROTOOPT);
+  if (name == SO_ATTACH_FILTER || name == SO_ATTACH_BPF || name == SO_DETACH_FILTER) {
+    return refuse("a filter on a UDP socket", ENOPROTOOPT);
+  }
+  /* Of sockets that share a port, each kernel would choose another. This way the last gets all. */
+  return KERNEL(setsockopt, fd, level, name == SO_REUSEPORT ? SO_REUSEADDR : name, value, length);
+}
+
+/* ---------------------------------------------------------------------------------- datagrams */
+
+/* False unless the datagram leaves the host. */
+static bool find_client(int fd, const struct msghdr *message, union address *to) {
+  socklen_t length = sizeof *to;
+  bool is_known = message->msg_name && message->msg_namelen
+                      ? copy_address(to, message->msg_name, message->msg_namelen)
+                      : KERNEL(getpeername, fd, to, &length) == 0;
+  return is_known && ipv4_of(to) && !is_loopback(ipv4_of(to));
+}
+
+static void append_to_outbox(const void *bytes, size_t count) {
+  if (count) memcpy(server->outbox + server->outbox_bytes, bytes, count);
+  server->outbox_bytes += count;
+}
+
+long send_udp(int fd, struct msghdr *message, int flags) {
+  union address to = {0};
+  if (!server->was_bound || !find_client(fd, message, &to)) {
+    port_of(fd);
+    return KERNEL(sendmsg, fd, message, flags);
+  }
+  if (flags & MSG_MORE) return refuse("MSG_MORE on a UDP socket", EOPNOTSUPP);
+  struct sent sent = {.bytes = bytes_in(message)};
+  if (sent.bytes > REPORTED_BYTES_MAX) return -EMSGSIZE;
+  sent.report = (struct report){.tos = option_of(fd, IPPROTO_IP, IP_TOS),
+                                .address = ipv4_of(&to),
+                                .port = to.four.sin_port,
+                                .source_port = port_of(fd)};
+  if (sizeof sent + sent.bytes > sizeof server->outbox - server->outbox_bytes) call_init();
+  append_to_outbox(&sent, sizeof sent);
+  for (size_t i = 0; i < message->msg_iovlen; i++) {
+    append_to_outbox(message->msg_iov[i].iov_base, message->msg_iov[i].iov_len);
+  }
+  return sent.bytes;
+}
+
+static bool is_control(const struct cmsghdr *control, int level, int type, size_t bytes) {
+  return control->cmsg_level == level && control->cmsg_type == type &&
+         control->cmsg_len == CMSG_LEN(bytes);
+}
+
+/* Gives a datagram the same time of arrival and the same destination on every host. */
+static void restamp(struct cmsghdr *control) {
+  struct timespec fine = timespec_of(server->now);
+  struct timeval coarse = timeval_of(server->now);
+  void *value = CMSG_DATA(control);
+  if (is_control(control, SOL_SOCKET, SCM_TIMESTAMP, sizeof coarse)) {
+    memcpy(value, &coarse, sizeof coarse);
+  } else if (is_control(control, SOL_SOCKET, SCM_TIMESTAMPNS, sizeof fine)) {
+    memcpy(value, &fine, sizeof fine);
+  } else if (is_control(control, IPPROTO_IPV6, IPV6_PKTINFO, sizeof(struct in6_pktinfo))) {
+    show_service(&((struct in6_pktinfo *)value)->ipi6_addr.s6_addr32[3]);
+  } else if (is_control(control, IPPROTO_IP, IP_PKTINFO, sizeof(struct in_pktinfo))) {
+    show_service(&((struct in_pktinfo *)value)->ipi_addr);
+    show_service(&((struct in_pktinfo *)value)->ipi_spec_dst);
+  }
+}
+
+long receive_udp(int fd, struct msghdr *message, int flags) {
+  long got = KERNEL(recvmsg, fd, message, flags);
+  if (got < 0) return got;
+  for (struct cmsghdr *each = CMSG_FIRSTHDR(message); each; each = CMSG_NXTHDR(message, each)) {
+    restamp(each);
+  }
+  return got;
+}

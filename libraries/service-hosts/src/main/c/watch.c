@@ -1,0 +1,175 @@
+/* Init's care for the server's processes: those that end, hang, or run outside the order. */
+#include <stdlib.h>
+#include <sys/wait.h>
+
+#include "calls.h"
+#include "init.h"
+#include "scheduler.h"
+
+/* A thread that keeps the turn for so long, without another call, is named. */
+#define HANG (40 * SECOND)
+
+/* A program that the library has not entered after so long never will be. */
+#define LOADING_MAX (10 * SECOND)
+
+/* A step waits so long for a program that runs outside the order. */
+#define OUTSIDER_MAX (2 * SECOND)
+
+/* A refused call is a likely cause of an end that follows within so many calls. */
+enum { CALLS_AFTER_REFUSAL = 50 };
+
+/* The process that runs the user's command. */
+enum { FIRST_PROCESS = 2 };
+
+static int exit_status;
+
+/* Waits for at most a span of real time; true if all of the process's threads have ended. */
+static bool has_ended(const struct process *process, ns span) {
+  long fd = KERNEL(pidfd_open, process->id);
+  if (fd < 0) return fd == -ESRCH;
+  bool is_over = events_of(fd, POLLIN, span);
+  KERNEL(close, fd);
+  return is_over;
+}
+
+/* --------------------------------------------------------------------------------------- ends */
+
+/* Collects the first process, and those whose parents have ended. */
+static void collect_children(void) {
+  int status = 0;
+  for (long id; (id = KERNEL(wait4, -1, &status, WNOHANG | __WALL)) > 0;) {
+    if (id != FIRST_PROCESS) continue;
+    exit_status = WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
+  }
+}
+
+/* A daemon leaves its socket to a child. */
+static void find_next_binder(const struct process *ended) {
+  server->binder = NULL;
+  EACH_PROCESS (each) {
+    if (each->parent == ended && !each->is_outsider && !server->binder) server->binder = each;
+  }
+}
+
+static void bury(struct process *process) {
+  /* The kernel sends SIGCHLD a moment after the end, under a lock that this call takes too. */
+  collect_children();
+  leave_order(process);
+  process->is_used = false;
+  if (process == server->binder) find_next_binder(process);
+  EACH_PROCESS (each) {
+    if (each->parent == process) each->parent = NULL;
+    each->may_have_signals = true;
+  }
+  EACH_THREAD (each) {
+    if (each->wait.for_children) wake(each);
+  }
+  recheck_shared_futexes();
+  server->changes++;
+}
+
+void bury_processes(void) {
+  EACH_PROCESS (each) {
+    if (!each->is_ending) continue;
+    while (!has_ended(each, NEVER)) continue;
+    bury(each);
+  }
+}
+
+bool await_outsiders(void) {
+  EACH_PROCESS (each) {
+    if (!each->is_outsider) continue;
+    if (has_ended(each, each->is_overdue ? 0 : OUTSIDER_MAX)) {
+      bury(each);
+      return true;
+    }
+    if (each->is_overdue) continue;
+    each->is_overdue = true;
+    not_covered("a program outside the order that runs for more than two seconds");
+    server->changes++;
+    return true;
+  }
+  return false;
+}
+
+void end_if_empty(void) {
+  EACH_PROCESS (each) return;
+  if (exit_status != 0 && server->last_refusal.name[0] &&
+      server->calls - server->last_refusal.calls <= CALLS_AFTER_REFUSAL) {
+    give_up("it has ended with status %d after %s was refused", exit_status,
+            server->last_refusal.name);
+  }
+  end_process(exit_status);
+}
+
+void forward_signals(void) {
+  siginfo_t details;
+  for (long number; (number = take_signal(ALL_SIGNALS, &details)) > 0;) {
+    bool is_from_outside = details.si_pid == 0;
+    if (!is_from_outside || number == SIGCHLD || number == SIGCONT || number == SIGPIPE) continue;
+    KERNEL(kill, server->binder ? server->binder->id : -FIRST_PROCESS, number);
+  }
+}
+
+/* -------------------------------------------------------------- a thread that keeps the turn */
+
+/* The last field of /proc/PID/stat is the status that wait would give. */
+static bool was_killed(const struct process *process) {
+  char line[1024];
+  read_text(line, sizeof line, "/proc/%d/stat", process->id);
+  const char *status = strrchr(line, ' ');
+  return status && strcmp(status, " 9\n") == 0;
+}
+
+/* The library catches SIGSYS, and execve resets that. */
+static bool has_left_library(const struct process *process) {
+  static const char field[] = "SigCgt:\t";
+  char text[4096];
+  read_text(text, sizeof text, "/proc/%d/status", process->id);
+  const char *caught = strstr(text, field);
+  enum { DIGITS = 16, PLACE = DIGITS - 1 - (SIGSYS - 1) / 4 };
+  return caught && !strchr("4567cdef", caught[strlen(field) + PLACE]);
+}
+
+/* False if the thread has passed the turn on meanwhile. */
+static bool take_turn_from(struct thread *holder) {
+  return atomic_compare_exchange_strong(&server->turn, &holder, &server->init);
+}
+
+/* A crash happens on all hosts alike. After a kill from outside, this copy is no longer one. */
+static void notice_end(struct process *process, bool had_run) {
+  if ((!had_run || was_killed(process)) && !process->dies_with_parent && !process->is_ending) {
+    say("process %d of the server was killed from outside, so the server ends", process->id);
+    end_process(128 + SIGKILL);
+  }
+  process->is_ending = true;
+  server->needs_init = true;
+}
+
+static void name_hang(const struct thread *holder) {
+  const char *what = describe_thread(holder);
+  if (server->is_starting) give_up("%s, and has done so for %ld s", what, HANG / SECOND);
+  say("the server hangs: %s, and has done so for %ld s", what, HANG / SECOND);
+}
+
+void watch_turn(ns waited) {
+  static uint64_t changes;
+  static ns stuck;
+  struct thread *holder = server->turn;
+  struct process *process = holder->process;
+  if (!process) return;
+  forward_signals();
+  ns stuck_before = changes == server->changes ? stuck : 0;
+  stuck = stuck_before + waited;
+  changes = server->changes;
+  if (has_ended(process, 0)) {
+    if (take_turn_from(holder)) notice_end(process, server->is_turn_taken);
+  } else if (process->is_loading && (process->is_unreachable || stuck > LOADING_MAX)) {
+    if (!has_left_library(process) || !take_turn_from(holder)) return;
+    leave_order(process);
+    process->is_outsider = true;
+    server->changes++;
+  } else if (stuck_before < HANG && stuck >= HANG) {
+    name_hang(holder);
+  }
+}
