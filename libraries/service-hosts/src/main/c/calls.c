@@ -112,6 +112,7 @@ static const struct entry CALLS[LAST_CALL + 1] = {
     HANDLE(dup2, on_dup),
     HANDLE(dup3, on_dup),
     HANDLE(fcntl, on_fcntl),
+    HANDLE(ioctl, on_ioctl),
     HANDLE(read, on_read),
     HANDLE(readv, on_readv),
     HANDLE(pread64, on_pread64),
@@ -224,13 +225,13 @@ long answer_call(struct call *call) {
   signal_set own_mask = *mask_of(call->context) | ME->hidden_mask;
   call->mask = own_mask;
   ME->call = call;
-  ME->call_number = call->number;
   server->calls++;
   server->changes++;
   if (is_busy()) {
     pause_busy_thread();
     server->changes++;
   }
+  ME->call_number = call->number;
   long result = dispatch(call);
   ME->call_number = -1;
   if (call->is_interrupted && call->mask != own_mask) run_handlers(call->mask);
@@ -271,9 +272,10 @@ const char *describe_thread(const struct thread *thread) {
   char name[20];
   read_text(name, sizeof name, "/proc/%d/task/%d/comm", thread->process->id, thread->id);
   name[strcspn(name, "\n")] = '\0';
-  bool is_in_call = thread->call_number >= 0;
+  const char *deed = thread->effort.since ? "computes or polls without end"
+                                          : "computes or spins without a system call";
+  bool waits = thread->call_number >= 0;
   snprintf(text, sizeof text, "its thread %d (%s) %s%s", thread->id, name,
-           is_in_call ? "waits in " : "computes or spins without a system call",
-           is_in_call ? call_name(thread->call_number) : "");
+           waits ? "waits in " : deed, waits ? call_name(thread->call_number) : "");
   return text;
 }

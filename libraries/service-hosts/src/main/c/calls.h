@@ -4,6 +4,7 @@
  */
 #pragma once
 
+#include <net/if.h>
 #include <sys/epoll.h>
 #include <sys/resource.h>
 #include <sys/sem.h>
@@ -234,6 +235,7 @@ long on_close(int fd);
 long on_close_range(unsigned first, unsigned last, int flags);
 long on_dup(int fd);
 long on_fcntl(int fd, int command, void *argument);
+long on_ioctl(int fd, unsigned command, void *argument);
 
 /* -------------------------------------------------------------------------------- transfers.c */
 
@@ -342,6 +344,9 @@ void hide_processor_number(void);
 
 /* Opens a stand-in if the path is that of the process's own counters; otherwise -ENOENT. */
 long open_counters(const char *path, int flags);
+
+/* Answers SIOCGIFHWADDR. */
+long show_hardware_address(struct ifreq *interface);
 
 long on_sched_getaffinity(pid_t id, size_t bytes, void *set);
 long on_sched_setaffinity(pid_t id, size_t bytes, const uint8_t *set);

@@ -3,6 +3,8 @@
  * which the calls that close a descriptor keep right.
  */
 #include <linux/close_range.h>
+#include <linux/fs.h>
+#include <linux/sockios.h>
 #include <sys/sysmacros.h>
 
 #include "calls.h"
@@ -140,6 +142,25 @@ long on_fcntl(int fd, int command, void *argument) {
     case F_SETOWN:
     case F_SETOWN_EX:
     case F_NOTIFY:
+      ME->process->gets_io_signals = true;
+      return forward();
+    default:
+      return forward();
+  }
+}
+
+long on_ioctl(int fd, unsigned command, void *argument) {
+  switch (command) {
+    case FICLONE:
+    case FICLONERANGE:
+      return on_modify(fd);
+    case SIOCGIFHWADDR:
+      return show_hardware_address(argument);
+    case SIOCGSTAMP_OLD:
+    case SIOCGSTAMPNS_OLD:
+      return refuse("SIOCGSTAMP", ENOTTY);
+    case FIOSETOWN:
+    case SIOCSPGRP:
       ME->process->gets_io_signals = true;
       return forward();
     default:

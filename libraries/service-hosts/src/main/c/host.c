@@ -1,5 +1,6 @@
-/* What the server sees of its host: one processor, and no counters of its own processes. */
+/* What the server sees of its host: one processor, one hardware address, and no counters. */
 #include <dlfcn.h>
+#include <net/if_arp.h>
 #include <sys/mman.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
@@ -49,6 +50,19 @@ long on_sched_setaffinity(pid_t id, size_t bytes, const uint8_t *set) {
 long on_getcpu(unsigned *processor, unsigned *node) {
   if (processor) *processor = 0;
   if (node) *node = 0;
+  return 0;
+}
+
+/* --------------------------------------------------------------------------------- interfaces */
+
+/* UUIDs of version 1 contain it. It is a locally administered one, made of the service's address.
+ */
+long show_hardware_address(struct ifreq *interface) {
+  static const char local[] = {0x02, 'Q'};
+  long error = forward();
+  if (error || interface->ifr_hwaddr.sa_family != ARPHRD_ETHER) return error;
+  memcpy(interface->ifr_hwaddr.sa_data, local, sizeof local);
+  memcpy(interface->ifr_hwaddr.sa_data + sizeof local, &server->service, sizeof server->service);
   return 0;
 }
 

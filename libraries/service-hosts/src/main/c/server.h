@@ -34,7 +34,7 @@ struct wait {
 
 /* What a thread has done since it last waited; see busy.c. */
 struct effort {
-  unsigned reads, reads_max, polls;
+  unsigned reads, reads_max, polls, pauses;
   ns since; /* the time of its first pause, or 0 */
 };
 
@@ -149,6 +149,7 @@ struct inode {
 
 struct server {
   ns now, started;
+  ns cycles;             /* the latest value of RDTSC */
   struct step step;      /* the latest */
   uint32_t service;      /* the service's address */
   uint16_t service_port; /* big-endian, as are all addresses and ports */

@@ -140,7 +140,7 @@ static int time_stamp_bytes(const uint8_t *code) {
   return code[1] == 0x01 && code[2] == 0xf9 ? 3 : 0;
 }
 
-/* The processor's counter shows the log's time in nanoseconds. */
+/* The processor's counter shows the log's time in nanoseconds, and never the same value twice. */
 void on_fault(int number, siginfo_t *details, void *context) {
   greg_t *registers = ((ucontext_t *)context)->uc_mcontext.gregs;
   int bytes = details->si_code == SI_KERNEL ? time_stamp_bytes((uint8_t *)registers[REG_RIP]) : 0;
@@ -148,9 +148,10 @@ void on_fault(int number, siginfo_t *details, void *context) {
     run_hidden_action(number, details, context);
     return;
   }
-  uint64_t now = read_clock();
-  registers[REG_RAX] = (uint32_t)now;
-  registers[REG_RDX] = now >> 32;
+  ns now = read_clock();
+  server->cycles = MAX(now, server->cycles + 1);
+  registers[REG_RAX] = (uint32_t)server->cycles;
+  registers[REG_RDX] = server->cycles >> 32;
   if (bytes == 3) registers[REG_RCX] = 0;
   registers[REG_RIP] += bytes;
 }
