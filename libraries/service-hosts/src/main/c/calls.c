@@ -173,6 +173,8 @@ static const struct entry CALLS[LAST_CALL + 1] = {
     HANDLE(truncate, on_truncate),
     HANDLE(copy_file_range, on_copy_file_range),
     HANDLE(mmap, on_mmap),
+    HANDLE(msync, on_msync),
+    HANDLE(lchown, on_lchown),
     HANDLE(chmod, on_change),
     HANDLE(chown, on_change),
     HANDLE(fchmodat, on_change_at),
@@ -188,6 +190,7 @@ static const struct entry CALLS[LAST_CALL + 1] = {
     HANDLE(fstat, on_stat),
     HANDLE(newfstatat, on_newfstatat),
     HANDLE(statx, on_statx),
+    HANDLE(getdents64, on_getdents64),
 
     /* the host */
     HANDLE(getrandom, on_getrandom),

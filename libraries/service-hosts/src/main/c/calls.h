@@ -10,6 +10,7 @@
 #include <sys/sem.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/sysinfo.h>
 #include <sys/times.h>
 #include <sys/timex.h>
 #include <sys/uio.h>
@@ -179,7 +180,7 @@ long on_timer_settime(int id, int flags, const struct itimerspec *setting,
 long on_timer_gettime(int id, struct itimerspec *setting);
 long on_timer_getoverrun(int id);
 long on_timer_delete(int id);
-long on_timerfd_create(clockid_t clock, int flags);
+long on_timerfd_create(void);
 long on_timerfd_settime(int fd, int flags, const struct itimerspec *setting,
                         struct itimerspec *former);
 long on_timerfd_gettime(int fd, struct itimerspec *setting);
@@ -220,6 +221,8 @@ long on_mq_notify(void);
 struct descriptor *descriptor_of(int fd);
 enum kind kind_of(int fd);
 void forget_descriptor(int fd);
+
+bool is_blocking(int fd);
 
 /* Makes calls on a descriptor fail where they would block. Returns what end_haste needs. */
 int begin_haste(int fd);
@@ -287,6 +290,7 @@ void note_times(struct file_id file, const struct timespec *times);
 
 /* Puts the numbers and times into a file's status that are equal on all hosts. */
 void show_file(struct stat *file);
+uint64_t shown_number(struct file_id file);
 
 struct file_id id_of(const struct stat *file);
 
@@ -320,6 +324,9 @@ long on_mmap(void *address, size_t bytes, int protection, int flags, int fd);
 long on_change(const char *path);
 long on_change_at(int folder, const char *path);
 long on_change_open(int fd);
+long on_lchown(const char *path);
+long on_msync(uintptr_t address);
+long on_getdents64(int fd, char *entries);
 long on_utime(const char *path, const struct utimbuf *times);
 long on_utimes(const char *path, const struct timeval *times);
 long on_futimesat(int folder, const char *path, const struct timeval *times);
@@ -342,7 +349,8 @@ long on_getrandom(void *bytes, size_t count, unsigned flags);
 void show_one_processor(void);
 void hide_processor_number(void);
 
-/* Opens a stand-in if the path is that of the process's own counters; otherwise -ENOENT. */
+/* Opens a stand-in if the path is that of a file of /proc that differs between hosts; otherwise
+ * -ENOENT. */
 long open_counters(const char *path, int flags);
 
 /* Answers SIOCGIFHWADDR. */
@@ -351,4 +359,4 @@ long show_hardware_address(struct ifreq *interface);
 long on_sched_getaffinity(pid_t id, size_t bytes, void *set);
 long on_sched_setaffinity(pid_t id, size_t bytes, const uint8_t *set);
 long on_getcpu(unsigned *processor, unsigned *node);
-long on_sysinfo(void);
+long on_sysinfo(struct sysinfo *figures);

@@ -25,6 +25,8 @@ static enum kind kind_of_socket(int fd, ino_t inode, struct stream **stream) {
   if (option_of(fd, SOL_SOCKET, SO_DOMAIN) != AF_UNIX) return SOCKET;
   if (!option_of(fd, SOL_SOCKET, STREAM_MARK)) return SOCKET;
   *stream = find_stream(inode);
+  (*stream)->user = ME->process->id;
+  (*stream)->user_fd = fd;
   return (*stream)->is_listener ? LISTENER : STREAM;
 }
 
@@ -65,6 +67,10 @@ void forget_descriptor(int fd) {
 
 /* -------------------------------------------------------------------------------------- waits */
 
+bool is_blocking(int fd) {
+  return !(KERNEL(fcntl, fd, F_GETFL) & O_NONBLOCK);
+}
+
 /* No other thread runs meanwhile, so none sees the changed flag. */
 int begin_haste(int fd) {
   enum kind kind = kind_of(fd);
@@ -88,7 +94,7 @@ static ns end_of_timeout(int fd, short events) {
 
 long await_descriptor(int fd, short events, int message_flags, ns *until) {
   if (!*until) {
-    if (message_flags & (MSG_DONTWAIT | MSG_ERRQUEUE) || KERNEL(fcntl, fd, F_GETFL) & O_NONBLOCK) {
+    if (message_flags & (MSG_DONTWAIT | MSG_ERRQUEUE) || !is_blocking(fd)) {
       ME->effort.polls++;
       return -EAGAIN;
     }

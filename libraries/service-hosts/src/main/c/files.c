@@ -1,10 +1,12 @@
 /* The calls that open, change and show files. The kernel does the work; inodes.c keeps the times.
  */
+#include <dirent.h>
 #include <linux/fs.h>
 #include <sys/mman.h>
 #include <sys/sysmacros.h>
 
 #include "calls.h"
+#include "init.h"
 #include "scheduler.h"
 
 typedef void note(struct file_id file);
@@ -35,9 +37,21 @@ void note_written(int fd) {
   if (descriptor->kind == REGULAR_FILE) note_modified(descriptor->file);
 }
 
+static dev_t device_of(int folder, const char *path) {
+  struct stat file;
+  return find(folder, path, 0, &file) ? file.st_dev : 0;
+}
+
 void note_first_files(void) {
+  struct stat file;
+  int ends[2];
+  must(KERNEL(pipe, ends), "make a pipe");
+  server->pipe_device = device_of(ends[0], "");
+  server->socket_device = device_of(STEPS_FD, "");
+  server->proc_device = device_of(AT_FDCWD, "/proc");
+  server->sys_device = device_of(AT_FDCWD, "/sys/kernel");
+  for (size_t i = 0; i < COUNT(ends); i++) KERNEL(close, ends[i]);
   for (size_t i = 0; i < COUNT(server->outputs); i++) {
-    struct stat file;
     if (find(STDOUT_FILENO + i, "", 0, &file)) server->outputs[i] = id_of(&file);
   }
   note_path(note_created, AT_FDCWD, WORLD_FILES, 0);
@@ -45,6 +59,14 @@ void note_first_files(void) {
 }
 
 /* ------------------------------------------------------------------------------------ opening */
+
+/* A file without a name counts as removed from its beginning. Returns the descriptor or error. */
+static long note_nameless(long fd) {
+  if (fd < 0) return fd;
+  note_path(note_created, fd, "", 0);
+  note_path(note_removed, fd, "", 0);
+  return fd;
+}
 
 /* An empty FIFO reads as ended unless it has a writer. */
 static bool has_had_writer(int fd) {
@@ -75,17 +97,15 @@ static long open_fifo(int folder, const char *path, int flags) {
 long on_openat(int folder, const char *path, int flags, mode_t mode) {
   if (!path) return -EFAULT;
   long fd = open_counters(path, flags);
-  if (fd != -ENOENT) return fd;
+  if (fd != -ENOENT) return note_nameless(fd);
   struct stat file;
   bool existed = find(folder, path, flags & O_NOFOLLOW ? AT_SYMLINK_NOFOLLOW : 0, &file);
   bool may_wait = !(flags & (O_NONBLOCK | O_PATH)) && (flags & O_ACCMODE) != O_RDWR;
   if (existed && S_ISFIFO(file.st_mode) && may_wait) return open_fifo(folder, path, flags);
   fd = KERNEL(openat, folder, path, flags, mode);
   if (fd < 0) return fd;
-  if ((flags & O_TMPFILE) == O_TMPFILE) {
-    note_path(note_created, fd, "", 0);
-    note_path(note_removed, fd, "", 0);
-  } else if (!existed) {
+  if ((flags & O_TMPFILE) == O_TMPFILE) return note_nameless(fd);
+  if (!existed) {
     note_path(note_created, fd, "", 0);
     note_parent(folder, path);
   } else if (flags & O_TRUNC) {
@@ -103,11 +123,7 @@ long on_creat(const char *path, mode_t mode) {
 }
 
 long on_memfd_create(void) {
-  long fd = forward();
-  if (fd < 0) return fd;
-  note_path(note_created, fd, "", 0);
-  note_path(note_removed, fd, "", 0);
-  return fd;
+  return note_nameless(forward());
 }
 
 /* -------------------------------------------------------------------------------------- names */
@@ -200,12 +216,34 @@ long on_copy_file_range(int in, off_t *in_at, int out) {
   return on_modify(out);
 }
 
-/* No call shows a write to mapped memory, so mapping a file for that counts as one. */
+/* The latest mappings through which the process can write to a file. */
+static struct mapping {
+  uintptr_t address, bytes;
+  struct file_id file;
+} mappings[64];
+static unsigned mapping_count;
+
+/* No call shows a write to mapped memory, so mapping a file for that and msync count as writes. */
 long on_mmap(void *address, size_t bytes, int protection, int flags, int fd) {
   (void)address;
-  (void)bytes;
+  long result = forward();
   bool may_write = protection & PROT_WRITE && flags & MAP_SHARED && !(flags & MAP_ANONYMOUS);
-  return may_write ? on_modify(fd) : forward();
+  if (result < 0 || !may_write || kind_of(fd) != REGULAR_FILE) return result;
+  mappings[mapping_count++ % COUNT(mappings)] =
+      (struct mapping){result, bytes, descriptor_of(fd)->file};
+  note_written(fd);
+  return result;
+}
+
+long on_msync(uintptr_t address) {
+  long error = forward();
+  for (unsigned age = 1; !error && age <= COUNT(mappings); age++) {
+    const struct mapping *mapping = &mappings[(mapping_count - age) % COUNT(mappings)];
+    if (address - mapping->address >= mapping->bytes) continue;
+    note_modified(mapping->file);
+    break;
+  }
+  return error;
 }
 
 static long forward_and_note(note *what, int folder, const char *path) {
@@ -224,6 +262,12 @@ long on_change_at(int folder, const char *path) {
 
 long on_change(const char *path) {
   return on_change_at(AT_FDCWD, path);
+}
+
+long on_lchown(const char *path) {
+  long error = forward();
+  if (!error) note_path(note_changed, AT_FDCWD, path, AT_SYMLINK_NOFOLLOW);
+  return error;
 }
 
 long on_change_open(int fd) {
@@ -291,4 +335,15 @@ long on_statx(int folder, const char *path, int flags, unsigned mask, struct sta
   file->stx_dev_major = major(shown.st_dev);
   file->stx_dev_minor = minor(shown.st_dev);
   return 0;
+}
+
+long on_getdents64(int fd, char *entries) {
+  long bytes = forward();
+  dev_t device = descriptor_of(fd)->file.device;
+  for (long at = 0; at < bytes;) {
+    struct dirent64 *entry = (struct dirent64 *)(entries + at);
+    entry->d_ino = shown_number((struct file_id){device, entry->d_ino});
+    at += entry->d_reclen;
+  }
+  return bytes;
 }

@@ -3,6 +3,7 @@
  * server keeps those as they are. The waiters stand in the table of threads, not in the kernel.
  */
 #include <linux/futex.h>
+#include <pthread.h>
 
 #include "calls.h"
 #include "scheduler.h"
@@ -75,12 +76,40 @@ void recheck_shared_futexes(void) {
   }
 }
 
-/* The kernel checks the arguments and changes the second word. All waiters of both are woken. */
-static long wake_both(const uint32_t *word, const uint32_t *other, bool is_shared) {
-  long error = forward();
+/* Waiters in other processes are woken and not moved, since the address may differ there. */
+static long requeue(const uint32_t *word, int woken_max, int moved_max, const uint32_t *to,
+                    bool is_shared) {
+  long count = forward(); /* The kernel checks the arguments, and compares the word. */
+  if (count < 0) return count;
+  count = woken_max ? wake_futex(word, woken_max, FUTEX_BITSET_MATCH_ANY, is_shared) : 0;
+  for (int moved = 0; moved < moved_max && word != to; moved++) {
+    struct thread *waiter = first_waiter(word, FUTEX_BITSET_MATCH_ANY);
+    if (!waiter) break;
+    waiter->futex.word = to;
+    count++;
+  }
+  return count + (is_shared && moved_max ? wake_other_processes(word) : 0);
+}
+
+/* The comparison of FUTEX_WAKE_OP, whose operand is the lowest 12 bits, with a sign. */
+static bool meets(int value, uint32_t encoded) {
+  int operand = (int32_t)(encoded << 20) >> 20;
+  const bool outcomes[16] = {
+      [FUTEX_OP_CMP_EQ] = value == operand,  [FUTEX_OP_CMP_NE] = value != operand,
+      [FUTEX_OP_CMP_LT] = (value < operand), [FUTEX_OP_CMP_LE] = value <= operand,
+      [FUTEX_OP_CMP_GT] = (value > operand), [FUTEX_OP_CMP_GE] = value >= operand};
+  return outcomes[encoded >> 24 & 0xf];
+}
+
+static long wake_with_operation(const uint32_t *word, int most, const uint32_t *other,
+                                int other_most, uint32_t encoded, bool is_shared) {
+  if (!other) return -EFAULT;
+  bool wakes_other = meets(*other, encoded);
+  long error = forward(); /* The kernel changes the second word. */
   if (error < 0) return error;
-  long woken = wake_futex(word, INT_MAX, FUTEX_BITSET_MATCH_ANY, is_shared);
-  return woken + wake_futex(other, INT_MAX, FUTEX_BITSET_MATCH_ANY, is_shared);
+  long woken = wake_futex(word, most, FUTEX_BITSET_MATCH_ANY, is_shared);
+  return woken +
+         (wakes_other ? wake_futex(other, other_most, FUTEX_BITSET_MATCH_ANY, is_shared) : 0);
 }
 
 long on_futex(uint32_t *word, int operation, uint32_t value, const struct timespec *time,
@@ -101,10 +130,20 @@ long on_futex(uint32_t *word, int operation, uint32_t value, const struct timesp
       return bits ? wake_futex(word, value, bits, is_shared) : -EINVAL;
     case FUTEX_REQUEUE:
     case FUTEX_CMP_REQUEUE:
-      return wake_both(word, word, is_shared);
+      return requeue(word, value, (intptr_t)time, other, is_shared);
     case FUTEX_WAKE_OP:
-      return wake_both(word, other, is_shared);
-    default:
+      return wake_with_operation(word, value, other, (intptr_t)time, bits, is_shared);
+    case FUTEX_LOCK_PI:
+    case FUTEX_UNLOCK_PI:
+    case FUTEX_TRYLOCK_PI:
       return refuse("a futex with priority inheritance", ENOSYS);
+    default:
+      return refuse("an operation on a futex", ENOSYS);
   }
+}
+
+/* The C library's only lock without a futex. Its holder can go on only if this thread yields. */
+OVERRIDE(int, pthread_spin_lock, pthread_spinlock_t *lock) {
+  while (pthread_spin_trylock(lock) != 0) sched_yield();
+  return 0;
 }

@@ -74,9 +74,11 @@ static void note_counters(void) {
   if (!server->is_starting) server->signs |= COUNTERS;
 }
 
-long on_sysinfo(void) {
+long on_sysinfo(struct sysinfo *figures) {
+  long error = forward();
+  if (!error) figures->uptime = server->now / SECOND;
   note_counters();
-  return forward();
+  return error;
 }
 
 static const char *after_prefix(const char *text, const char *prefix) {
@@ -110,9 +112,19 @@ static long open_stat(int flags) {
   return open_text(line, flags);
 }
 
+static long open_uuid(int flags) {
+  uint16_t words[8];
+  char line[40];
+  draw(words, sizeof words);
+  snprintf(line, sizeof line, "%04x%04x-%04x-4%03x-%04x-%04x%04x%04x\n", words[0], words[1],
+           words[2], words[3] & 0xfff, (words[4] & 0x3fff) | 0x8000, words[5], words[6], words[7]);
+  return open_text(line, flags);
+}
+
 /* Servers show their size in memory to clients, as Redis does in INFO. It differs between hosts. */
 long open_counters(const char *path, int flags) {
   if (!after_prefix(path, "/proc/") && !after_prefix(path, "/sys/")) return -ENOENT;
+  if (strcmp(path, "/proc/sys/kernel/random/uuid") == 0) return open_uuid(flags);
   const char *name = own_file(path);
   if (name && strcmp(name, "stat") == 0) return open_stat(flags);
   if (name && strcmp(name, "statm") == 0) return open_text("0 0 0 0 0 0 0\n", flags);

@@ -77,9 +77,8 @@ static ns run_without_port(void) {
 }
 
 static void await_bind(void) {
-  ns waited = 0;
+  static ns waited;
   ns waited_without_timer = 0;
-  run_threads();
   while (!server->was_bound) {
     end_if_empty();
     bool has_hope = next_timer() != NEVER;
@@ -109,6 +108,7 @@ static _Noreturn void outlive_server(void) {
 
 static void run_server(void) {
   run_threads();
+  await_bind();
   if (!server->binder) outlive_server();
 }
 
@@ -203,7 +203,6 @@ void run_init(void) {
   must(set_option(RAW_FD, SOL_SOCKET, SO_MARK, REQUEST_MARK), "mark the requests");
   KERNEL(recvfrom, STEPS_FD, NULL, 0, MSG_DONTWAIT); /* The start is still in the socket. */
   begin_step();
-  await_bind();
   run_server();
   while (true) {
     finish_step();

@@ -19,7 +19,8 @@ static uint32_t *link_to(struct file_id file) {
   return link;
 }
 
-static struct inode *inode_of(struct file_id file) {
+/* Returns the file's entry, whose number is 0 if the entry is new. */
+static struct inode *entry_of(struct file_id file) {
   uint32_t *link = link_to(file);
   if (*link) return &server->inodes[*link];
   if (server->free_inode) {
@@ -29,15 +30,24 @@ static struct inode *inode_of(struct file_id file) {
     if (server->inodes_used == FILES_MAX - 1) give_up("it has more than %d files", FILES_MAX - 1);
     *link = ++server->inodes_used;
   }
-  server->inodes[*link] = (struct inode){.file = file, .number = ++server->inode_numbers};
+  server->inodes[*link] = (struct inode){.file = file};
   return &server->inodes[*link];
+}
+
+/*
+ * Files that the server finds get even numbers, and files that it makes get odd ones. So the order
+ * in which a host lists a folder changes no number of the server's own files.
+ */
+static struct inode *inode_of(struct file_id file) {
+  struct inode *inode = entry_of(file);
+  if (!inode->number) inode->number = 2 * ++server->found_files;
+  return inode;
 }
 
 /* A file system may give a new file the inode of a removed one, which is then another file here. */
 void note_created(struct file_id file) {
-  bool is_reused = *link_to(file);
-  struct inode *inode = inode_of(file);
-  if (is_reused) inode->number = ++server->inode_numbers;
+  struct inode *inode = entry_of(file);
+  inode->number = 2 * ++server->created_files + 1;
   inode->is_removed = false;
   inode->accessed = server->now;
   inode->modified = server->now;
@@ -94,15 +104,22 @@ static struct timespec shown_time(ns time, struct timespec otherwise) {
   return time ? timespec_of(MAX(time, 0)) : otherwise;
 }
 
+/* The kernel's own files come and go without a call that would remove their entries. */
+static bool is_of_kernel(dev_t device) {
+  return device == server->proc_device || device == server->sys_device;
+}
+
+uint64_t shown_number(struct file_id file) {
+  return is_of_kernel(file.device) ? file.inode : inode_of(file)->number;
+}
+
 void show_file(struct stat *file) {
-  /* Pipes and sockets come and go without a call that would remove their entries. */
-  if (!S_ISREG(file->st_mode) && !S_ISDIR(file->st_mode) && !S_ISLNK(file->st_mode)) {
-    file->st_mtim = timespec_of(server->started);
-    file->st_atim = file->st_mtim;
-    file->st_ctim = file->st_mtim;
-    return;
-  }
-  const struct inode *inode = inode_of(id_of(file));
+  bool is_nameless = file->st_dev == server->pipe_device || file->st_dev == server->socket_device;
+  if (is_nameless && !*link_to(id_of(file))) note_removed(id_of(file));
+  bool has_own_time = S_ISREG(file->st_mode) || S_ISDIR(file->st_mode) || S_ISLNK(file->st_mode);
+  if (!has_own_time || is_of_kernel(file->st_dev)) file->st_mtim = timespec_of(server->started);
+  const struct inode *inode =
+      is_of_kernel(file->st_dev) ? &(struct inode){.number = file->st_ino} : inode_of(id_of(file));
   file->st_mtim = shown_time(inode->modified, file->st_mtim);
   file->st_atim = shown_time(inode->accessed, file->st_mtim);
   file->st_ctim = shown_time(inode->changed, file->st_mtim);

@@ -23,7 +23,7 @@ static ns time_left(ns until) {
 }
 
 static long poll_until(struct pollfd *fds, nfds_t count, ns until) {
-  if (count == 1 && is_resolver(fds->fd)) {
+  if (fds && count == 1 && is_resolver(fds->fd)) {
     return real_poll(fds, count, until == NEVER ? NEVER : time_left(until));
   }
   struct wait wait = {.until = until, .fds = fds, .count = count};

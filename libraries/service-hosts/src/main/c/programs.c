@@ -92,15 +92,29 @@ static bool changes_user(const struct stat *file) {
   return user != KERNEL(getuid) || group != KERNEL(getgid);
 }
 
+/* A script is as reachable as its interpreter, which may be a script too. */
 const char *obstacle(int folder, const char *path) {
+  enum { INTERPRETERS_MAX = 4 };
   static char bytes[8192];
-  struct stat file;
-  if (KERNEL(newfstatat, folder, path, &file) < 0 || !S_ISREG(file.st_mode)) return NULL;
-  if (changes_user(&file)) return "runs with another user's rights";
-  long fd = KERNEL(openat, folder, path, O_RDONLY | O_CLOEXEC);
-  long length = KERNEL(read, fd, bytes, sizeof bytes);
-  KERNEL(close, fd);
-  return obstacle_in_elf(bytes, MAX(length, 0));
+  for (int depth = 0; depth <= INTERPRETERS_MAX; depth++) {
+    struct stat file;
+    if (KERNEL(newfstatat, folder, path, &file) < 0 || !S_ISREG(file.st_mode)) return NULL;
+    long fd = KERNEL(openat, folder, path, O_RDONLY | O_CLOEXEC);
+    long length = KERNEL(read, fd, bytes, sizeof bytes - 1);
+    bool gains_capabilities = KERNEL(getuid) && KERNEL(fgetxattr, fd, "security.capability") > 0;
+    KERNEL(close, fd);
+    bytes[MAX(length, 0)] = '\0';
+    if (strncmp(bytes, "#!", 2) != 0) {
+      if (changes_user(&file) || gains_capabilities)
+        return "runs with other rights than its caller";
+      return obstacle_in_elf(bytes, MAX(length, 0));
+    }
+    char *interpreter = bytes + 2 + strspn(bytes + 2, " \t");
+    interpreter[strcspn(interpreter, " \t\n")] = '\0';
+    folder = AT_FDCWD;
+    path = interpreter;
+  }
+  return NULL;
 }
 
 long on_execveat(int folder, const char *path, char *const arguments[], char *const environment[],

@@ -11,7 +11,12 @@
 #include "wire.h"
 
 enum { THREADS_MAX = 4096, PROCESSES_MAX = 2048, TIMERS_MAX = 4096, STREAMS_MAX = 8192 };
-enum { FILES_MAX = 1 << 22, FILE_BUCKETS = 1 << 18, UNLINKED_MAX = 1024, STREAM_OPTIONS_MAX = 32 };
+enum {
+  FILES_MAX = 1 << 22,
+  FILE_BUCKETS = 1 << 18,
+  UNLINKED_MAX = 1 << 16,
+  STREAM_OPTIONS_MAX = 32
+};
 
 /* A system call that the library is answering. It lies on its thread's stack. */
 struct call {
@@ -109,6 +114,7 @@ struct process {
   signal_set mask_after_loading;
   uint32_t *ending_thread;         /* a word that the kernel clears when that thread is gone */
   struct action hidden_actions[2]; /* what the server has set for SIGSYS and SIGSEGV */
+  bool asks_for_stops;             /* it has handled SIGCHLD without SA_NOCLDSTOP */
   int next_timer_id;
   struct descriptor descriptors[256]; /* a cache; see descriptors.c */
 };
@@ -131,7 +137,9 @@ struct stream {
   bool is_live; /* init has the other end, so the place is not free */
   bool is_listener, is_listening, is_accepted;
   bool has_input_ended, is_broken, has_error; /* the error is a reset that no call has returned */
-  bool has_output_ended, resets_on_close;
+  bool has_output_ended, has_written_after_end, resets_on_close;
+  pid_t user; /* the process that has last looked the socket up, and its descriptor */
+  int user_fd;
   uint16_t family, client_port;
   uint32_t address, client;
   size_t written; /* an upper bound of the memory that the server's unread writes take */
@@ -168,6 +176,7 @@ struct server {
   bool has_tcp_in_vain;  /* it has bound the port for TCP, which the fabric does not carry */
   bool watches_for_room; /* it has asked epoll for each moment at which a socket gets room */
   uint8_t udp_ports[65536 / 8];
+  dev_t proc_device, sys_device, pipe_device, socket_device;
   struct file_id outputs[2]; /* the standard output and error with which the server began */
 
   /* A new listener's other end, which init is to take from a process. */
@@ -200,7 +209,7 @@ struct server {
   struct stream streams[STREAMS_MAX];
 
   uint32_t inodes_used, free_inode, buckets[FILE_BUCKETS];
-  uint64_t inode_numbers, unlinks;
+  uint64_t created_files, found_files, unlinks;
   struct unlinked {
     struct file_id file;
     uint64_t number;

@@ -36,6 +36,18 @@ static void handle_faults(void) {
   must(change_action(SIGSEGV, &own, NULL), "handle SIGSEGV");
 }
 
+/* Only a pause of the host stops a child, and the server must not notice that. */
+static long change_action_of_children(struct action *wanted, struct action *former) {
+  bool asked_for_stops = ME->process->asks_for_stops;
+  if (wanted) {
+    ME->process->asks_for_stops = !(wanted->flags & SA_NOCLDSTOP);
+    wanted->flags |= SA_NOCLDSTOP;
+  }
+  long error = change_action(SIGCHLD, wanted, former);
+  if (!error && former && asked_for_stops) former->flags &= ~SA_NOCLDSTOP;
+  return error;
+}
+
 void take_library_signals(void) {
   struct action own = {on_system_call, SA_SIGINFO | HAS_RESTORER, return_from_signal, ALL_SIGNALS};
   struct action of_children = {0};
@@ -43,7 +55,7 @@ void take_library_signals(void) {
   must(change_action(SIGSYS, &own, NULL), "handle SIGSYS");
   handle_faults();
   change_action(SIGCHLD, NULL, &of_children);
-  on_rt_sigaction(SIGCHLD, &of_children, NULL, sizeof(signal_set));
+  change_action_of_children(&of_children, NULL);
 }
 
 void run_hidden_action(int number, siginfo_t *details, void *context) {
@@ -69,8 +81,7 @@ long on_rt_sigaction(int number, const struct action *wanted, struct action *for
     return 0;
   }
   action.mask &= ~LIBRARY_SIGNALS;
-  /* Only a pause of the host stops a child, and the server must not notice that. */
-  if (number == SIGCHLD) action.flags |= SA_NOCLDSTOP;
+  if (number == SIGCHLD) return change_action_of_children(wanted ? &action : NULL, former);
   return change_action(number, wanted ? &action : NULL, former);
 }
 

@@ -2,6 +2,7 @@
 #include "sockets.h"
 
 #include <netinet/tcp.h>
+#include <sys/un.h>
 
 #include "calls.h"
 #include "scheduler.h"
@@ -62,11 +63,20 @@ void become_binder(void) {
   server->was_bound = true;
 }
 
+/* A name that is not abstract makes a file. */
+static long bind_unix(const struct sockaddr_un *address, socklen_t length) {
+  char path[sizeof address->sun_path + 1] = "";
+  size_t begin = offsetof(struct sockaddr_un, sun_path);
+  if (length > begin) memcpy(path, address->sun_path, MIN(length - begin, sizeof path - 1));
+  return path[0] ? on_make(path) : forward();
+}
+
 long on_bind(int fd, const void *wanted, socklen_t length) {
   union address address;
   bool is_ip = copy_address(&address, wanted, length);
   if (descriptor_of(fd)->stream) return -EINVAL;
   if (address.any.sa_family == AF_PACKET) not_covered("a packet socket");
+  if (address.any.sa_family == AF_UNIX) return bind_unix(wanted, length);
   if (!is_ip) return forward();
   if (kind_of(fd) == UDP_SOCKET) return bind_udp(fd, &address, MIN(length, sizeof address));
   if (!is_for_service(fd, &address)) return forward();
@@ -115,8 +125,9 @@ long on_connect(int fd, const void *address, socklen_t length) {
   ns until = 0;
   long first = forward_in_haste(fd);
   long result = first;
+  server->changes++;
+  if (first == -EINPROGRESS && is_blocking(fd)) result = forward_in_haste(fd);
   while (result == -EINPROGRESS || result == -EALREADY || result == -EAGAIN) {
-    server->changes += !until;
     long error = await_descriptor(fd, POLLOUT, 0, &until);
     if (error) return error == -EAGAIN ? first : error;
     result = forward_in_haste(fd);

@@ -70,9 +70,14 @@ long name_stream(const struct stream *stream, bool is_peer, void *to, socklen_t 
 long send_stream(int fd, struct msghdr *message, int flags);
 long receive_stream(int fd, struct msghdr *message, int flags);
 
-/* What a read or a write of the kernel on a descriptor returns if that is a connection. */
+/* -ECONNRESET if the descriptor is a connection with a reset that no call has returned; else 0. */
+long take_reset(int fd);
+
+/* Turns the result of the kernel's read into TCP's, if the descriptor is a connection. */
 long as_read_of_stream(int fd, long result);
-long reset_before_write(int fd);
+
+/* Call after the server has written to a connection. */
+void note_output(struct stream *stream, size_t bytes);
 
 /* ------------------------------------------------------------------------------ tcp_options.c */
 

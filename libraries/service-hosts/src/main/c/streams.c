@@ -4,6 +4,7 @@
  * for a Java service.
  */
 #include <sys/mman.h>
+#include <sys/stat.h>
 
 #include "init.h"
 #include "sockets.h"
@@ -83,11 +84,31 @@ static struct connection *open_connection(uint16_t edge, uint64_t number) {
   return place;
 }
 
-/* For the server, the client has reset the connection. */
+/*
+ * A Unix socket shows POLLERR if its other end is closed with unread bytes. So init borrows the
+ * server's end, and writes a byte to itself.
+ */
+static void prepare_error(const struct stream *stream) {
+  struct stat file;
+  long process = KERNEL(pidfd_open, stream->user);
+  long fd = KERNEL(pidfd_getfd, process, stream->user_fd);
+  if (KERNEL(fstat, fd, &file) == 0 && S_ISSOCK(file.st_mode) && file.st_ino == stream->inode) {
+    KERNEL(sendto, fd, "", 1, MSG_DONTWAIT | MSG_NOSIGNAL);
+  }
+  KERNEL(close, fd);
+  KERNEL(close, process);
+}
+
+/*
+ * For the server, the client has reset the connection. As with TCP, a server that has written
+ * after the client's end gets EPIPE and its signal in the place of ECONNRESET.
+ */
 static void drop(struct connection *connection) {
   struct stream *stream = connection->stream;
   stream->is_broken = true;
-  stream->has_error = !stream->has_input_ended || !stream->has_output_ended;
+  stream->has_error =
+      !stream->has_input_ended || !(stream->has_output_ended || stream->has_written_after_end);
+  if (!(connection->ending & CLOSED)) prepare_error(stream);
   stream->is_live = false;
   KERNEL(close, connection->fd);
   KERNEL(munmap, connection->output, WINDOW_BYTES);

@@ -76,9 +76,6 @@ static void replace_socket(int fd, int replacement) {
     was_registered[i] = registrations[i].fd == fd &&
                         KERNEL(epoll_ctl, registrations[i].epoll, EPOLL_CTL_DEL, fd) == 0;
   }
-  copy_timeouts(fd, replacement);
-  long mode = KERNEL(fcntl, fd, F_GETFL);
-  KERNEL(fcntl, replacement, F_SETFL, mode);
   int flags = KERNEL(fcntl, fd, F_GETFD) & FD_CLOEXEC ? O_CLOEXEC : 0;
   must(KERNEL(dup3, replacement, fd, flags), "replace the listener");
   forget_descriptor(fd);
@@ -86,6 +83,20 @@ static void replace_socket(int fd, int replacement) {
     if (!was_registered[i]) continue;
     must(KERNEL(epoll_ctl, registrations[i].epoll, EPOLL_CTL_ADD, fd, &registrations[i].event),
          "give the listener to epoll");
+  }
+}
+
+/* The process may have made copies of the descriptor before its bind. */
+static void replace_copies(int fd, int replacement) {
+  struct file_id socket = descriptor_of(fd)->file;
+  long mode = KERNEL(fcntl, fd, F_GETFL);
+  KERNEL(fcntl, replacement, F_SETFL, mode);
+  copy_timeouts(fd, replacement);
+  for (int each = 0; each < fd + FD_SETSIZE; each++) {
+    struct stat file;
+    if (KERNEL(fstat, each, &file) < 0) continue;
+    if (file.st_dev == socket.device && file.st_ino == socket.inode)
+      replace_socket(each, replacement);
   }
 }
 
@@ -119,7 +130,7 @@ long bind_listener(int fd, const union address *address) {
   call_init();
   error = server->offer.result;
   if (!error) {
-    replace_socket(fd, ends[0]);
+    replace_copies(fd, ends[0]);
     become_binder();
   }
   KERNEL(close, ends[0]);
@@ -152,6 +163,8 @@ long accept_stream(int listener, void *peer, socklen_t *room, int flags) {
   copy_timeouts(listener, fd);
   struct stream *stream = &server->streams[index % STREAMS_MAX];
   stream->is_accepted = true;
+  stream->user = ME->process->id;
+  stream->user_fd = fd;
   /* Linux also names the peer of a connection that was reset in the queue. */
   struct stream shown = *stream;
   shown.is_broken = false;
@@ -163,21 +176,19 @@ long accept_stream(int listener, void *peer, socklen_t *room, int flags) {
 /* -------------------------------------------------------------------------------------- bytes */
 
 /* As with TCP, one call gets the error of a reset, and later ones find the connection ended. */
-static long take_error(struct stream *stream) {
+long take_reset(int fd) {
+  struct stream *stream = descriptor_of(fd)->stream;
+  if (!stream || !stream->is_broken) return 0;
   bool has_error = stream->has_error;
   stream->has_error = false;
+  option_of(fd, SOL_SOCKET, SO_ERROR); /* That clears the Unix socket's own error. */
   return has_error ? -ECONNRESET : 0;
 }
 
 long as_read_of_stream(int fd, long result) {
   struct stream *stream = descriptor_of(fd)->stream;
   if (!stream || (result != 0 && result != -ECONNRESET)) return result;
-  return stream->has_input_ended ? 0 : take_error(stream);
-}
-
-long reset_before_write(int fd) {
-  struct stream *stream = descriptor_of(fd)->stream;
-  return stream ? take_error(stream) : 0;
+  return stream->has_input_ended ? 0 : take_reset(fd);
 }
 
 long receive_stream(int fd, struct msghdr *message, int flags) {
@@ -189,12 +200,17 @@ long receive_stream(int fd, struct msghdr *message, int flags) {
   return got == 0 && !bytes_in(message) ? 0 : as_read_of_stream(fd, got);
 }
 
+void note_output(struct stream *stream, size_t bytes) {
+  stream->written += WRITE_BYTES + 2 * bytes;
+  stream->has_written_after_end = stream->has_input_ended;
+}
+
 long send_stream(int fd, struct msghdr *message, int flags) {
   if (flags & MSG_OOB) return refuse("urgent data", EOPNOTSUPP);
   struct stream *stream = descriptor_of(fd)->stream;
   struct msghdr bare = {.msg_iov = message->msg_iov, .msg_iovlen = message->msg_iovlen};
-  long result = take_error(stream);
+  long result = take_reset(fd);
   if (!result) result = KERNEL(sendmsg, fd, &bare, flags);
-  if (result > 0) stream->written += WRITE_BYTES + 2 * result;
+  if (result > 0) note_output(stream, result);
   return result;
 }

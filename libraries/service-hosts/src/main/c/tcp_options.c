@@ -12,38 +12,37 @@ enum { SEGMENT_BYTES = 1280 };
 
 static const struct option {
   int level, name;
-  bool is_flag;
 } TUNING[] = {
-    {SOL_SOCKET, SO_REUSEPORT, true},
-    {SOL_SOCKET, SO_REUSEADDR, true},
-    {SOL_SOCKET, SO_KEEPALIVE, true},
-    {SOL_SOCKET, SO_OOBINLINE, true},
-    {SOL_SOCKET, SO_BROADCAST, true},
-    {SOL_SOCKET, SO_DONTROUTE, true},
-    {SOL_SOCKET, SO_SNDBUF, false},
-    {SOL_SOCKET, SO_RCVBUF, false},
-    {SOL_SOCKET, SO_PRIORITY, false},
-    {SOL_SOCKET, SO_MARK, false},
-    {IPPROTO_IP, IP_TOS, false},
-    {IPPROTO_IP, IP_TTL, false},
-    {IPPROTO_IP, IP_MTU_DISCOVER, false},
-    {IPPROTO_IP, IP_FREEBIND, true},
-    {IPPROTO_IPV6, IPV6_TCLASS, false},
-    {IPPROTO_IPV6, IPV6_UNICAST_HOPS, false},
-    {IPPROTO_TCP, TCP_NODELAY, true},
-    {IPPROTO_TCP, TCP_CORK, true},
-    {IPPROTO_TCP, TCP_QUICKACK, true},
-    {IPPROTO_TCP, TCP_MAXSEG, false},
-    {IPPROTO_TCP, TCP_KEEPIDLE, false},
-    {IPPROTO_TCP, TCP_KEEPINTVL, false},
-    {IPPROTO_TCP, TCP_KEEPCNT, false},
-    {IPPROTO_TCP, TCP_SYNCNT, false},
-    {IPPROTO_TCP, TCP_LINGER2, false},
-    {IPPROTO_TCP, TCP_DEFER_ACCEPT, false},
-    {IPPROTO_TCP, TCP_WINDOW_CLAMP, false},
-    {IPPROTO_TCP, TCP_USER_TIMEOUT, false},
-    {IPPROTO_TCP, TCP_FASTOPEN, false},
-    {IPPROTO_TCP, TCP_NOTSENT_LOWAT, false},
+    {SOL_SOCKET, SO_REUSEPORT},
+    {SOL_SOCKET, SO_REUSEADDR},
+    {SOL_SOCKET, SO_KEEPALIVE},
+    {SOL_SOCKET, SO_OOBINLINE},
+    {SOL_SOCKET, SO_BROADCAST},
+    {SOL_SOCKET, SO_DONTROUTE},
+    {SOL_SOCKET, SO_SNDBUF},
+    {SOL_SOCKET, SO_RCVBUF},
+    {SOL_SOCKET, SO_PRIORITY},
+    {SOL_SOCKET, SO_MARK},
+    {IPPROTO_IP, IP_TOS},
+    {IPPROTO_IP, IP_TTL},
+    {IPPROTO_IP, IP_MTU_DISCOVER},
+    {IPPROTO_IP, IP_FREEBIND},
+    {IPPROTO_IPV6, IPV6_TCLASS},
+    {IPPROTO_IPV6, IPV6_UNICAST_HOPS},
+    {IPPROTO_TCP, TCP_NODELAY},
+    {IPPROTO_TCP, TCP_CORK},
+    {IPPROTO_TCP, TCP_QUICKACK},
+    {IPPROTO_TCP, TCP_MAXSEG},
+    {IPPROTO_TCP, TCP_KEEPIDLE},
+    {IPPROTO_TCP, TCP_KEEPINTVL},
+    {IPPROTO_TCP, TCP_KEEPCNT},
+    {IPPROTO_TCP, TCP_SYNCNT},
+    {IPPROTO_TCP, TCP_LINGER2},
+    {IPPROTO_TCP, TCP_DEFER_ACCEPT},
+    {IPPROTO_TCP, TCP_WINDOW_CLAMP},
+    {IPPROTO_TCP, TCP_USER_TIMEOUT},
+    {IPPROTO_TCP, TCP_FASTOPEN},
+    {IPPROTO_TCP, TCP_NOTSENT_LOWAT},
 };
 
 _Static_assert(COUNT(TUNING) <= STREAM_OPTIONS_MAX, "a stream has room for its options");
@@ -106,15 +105,13 @@ long set_stream_option(int fd, int level, int name, const void *value, socklen_t
   int index = index_of(level, name);
   if (level == IPPROTO_IPV6 && stream->family != AF_INET6) return -ENOPROTOOPT;
   if (index < 0) return refuse_option(level, name);
-  int number = 0;
-  if (length < sizeof number && level != IPPROTO_IP) return -EINVAL;
-  if (!value) return -EFAULT;
-  memcpy(&number, value, MIN(length, sizeof number));
-  /* Linux doubles the size of a buffer. */
-  bool is_buffer = level == SOL_SOCKET && (name == SO_SNDBUF || name == SO_RCVBUF);
-  if (is_buffer) number = 2 * MIN((unsigned)number, INT_MAX / 2);
-  stream->options[index] = TUNING[index].is_flag ? number != 0 : number;
-  return 0;
+  /* A TCP socket of the kernel checks the value, and says what becomes of it. */
+  long trial = KERNEL(socket, stream->family, SOCK_STREAM);
+  if (trial < 0) return -ENOBUFS;
+  long error = KERNEL(setsockopt, trial, level, name, value, length);
+  if (!error) stream->options[index] = option_of(trial, level, name);
+  KERNEL(close, trial);
+  return error;
 }
 
 static long show(const void *shown, size_t bytes, void *value, socklen_t *room) {
@@ -144,8 +141,7 @@ static long get_socket_option(int fd, int name, void *value, socklen_t *room) {
     case SO_ACCEPTCONN:
       return show_number(stream->is_listening, value, room);
     case SO_ERROR:
-      option_of(fd, SOL_SOCKET, SO_ERROR); /* That clears the Unix socket's own error. */
-      return show_number(-reset_before_write(fd), value, room);
+      return show_number(-take_reset(fd), value, room);
     case SO_PEERCRED:
       return show(&(struct ucred){0, -1, -1}, sizeof(struct ucred), value, room);
     case SO_TYPE:

@@ -12,8 +12,9 @@ struct process *new_process(struct process *parent) {
   struct process *process = FREE_PLACE(processes, is_used);
   if (!process) return NULL;
   *process = (struct process){.is_used = true, .parent = parent};
-  if (parent)
-    memcpy(process->hidden_actions, parent->hidden_actions, sizeof parent->hidden_actions);
+  if (!parent) return process;
+  memcpy(process->hidden_actions, parent->hidden_actions, sizeof parent->hidden_actions);
+  process->asks_for_stops = parent->asks_for_stops;
   return process;
 }
 
@@ -126,7 +127,8 @@ long on_thread_exit(int status) {
     if (!heir && each != self && each->process == self->process) heir = each;
   }
   if (!heir) return on_exit_group(status);
-  KERNEL(prctl, PR_GET_TID_ADDRESS, &self->process->ending_thread);
+  must(KERNEL(prctl, PR_GET_TID_ADDRESS, &self->process->ending_thread),
+       "end a thread, which needs a kernel with CONFIG_CHECKPOINT_RESTORE");
   self->process = NULL;
   recheck_shared_futexes();
   give_turn(heir);

@@ -1,8 +1,8 @@
 /*
  * Alarms, POSIX timers and timerfds. Init counts a timer's expirations, and the timer's process
- * delivers them before any thread runs. An eventfd stands in for a timerfd.
+ * delivers them before any thread runs. The kernel's own timer of a timerfd is never set.
  */
-#include <sys/eventfd.h>
+#include <sys/ioctl.h>
 #include <sys/timerfd.h>
 
 #include "calls.h"
@@ -93,18 +93,38 @@ static void signal_expiration(struct timer *timer) {
   notice_signal(timer->process, thread);
 }
 
+/* Only a process's first thread may send a signal in the kernel's name. */
+static void signal_alarm(struct process *process) {
+  siginfo_t details = {.si_signo = SIGALRM, .si_code = SI_KERNEL};
+  if (KERNEL(rt_sigqueueinfo, process->id, SIGALRM, &details) < 0)
+    KERNEL(kill, process->id, SIGALRM);
+  notice_signal(process, 0);
+}
+
+static uint64_t take_ticks(int fd) {
+  uint64_t ticks = 0;
+  if (events_of(fd, POLLIN, 0)) KERNEL(read, fd, &ticks, sizeof ticks);
+  return ticks;
+}
+
+static void add_ticks(int fd, uint64_t ticks) {
+  enum { SET_TICKS = _IOW('T', 0, uint64_t) };
+  ticks += take_ticks(fd);
+  must(KERNEL(ioctl, fd, SET_TICKS, &ticks),
+       "fire a timerfd, which needs a kernel with CONFIG_CHECKPOINT_RESTORE");
+}
+
 void deliver_expirations(void) {
   struct process *process = ME->process;
   process->has_expirations = false;
   EACH_TIMER (each) {
     if (each->process != process || !each->expirations) continue;
     if (each->kind == TIMER_FD) {
-      KERNEL(write, each->id, &each->expirations, sizeof each->expirations);
+      add_ticks(each->id, each->expirations);
     } else if (each->kind == POSIX_TIMER) {
       signal_expiration(each);
     } else {
-      KERNEL(kill, process->id, SIGALRM);
-      notice_signal(process, 0);
+      signal_alarm(process);
     }
     each->expirations = 0;
   }
@@ -193,12 +213,8 @@ long on_timer_delete(int id) {
 
 /* ----------------------------------------------------------------------------------- timerfds */
 
-long on_timerfd_create(clockid_t clock, int flags) {
-  (void)clock;
+long on_timerfd_create(void) {
   long fd = forward();
-  if (fd < 0) return fd;
-  KERNEL(close, fd);
-  fd = KERNEL(eventfd2, 0, flags);
   if (fd < 0 || new_timer(TIMER_FD, fd)) return fd;
   KERNEL(close, fd);
   return -ENOMEM;
@@ -207,10 +223,13 @@ long on_timerfd_create(clockid_t clock, int flags) {
 long on_timerfd_settime(int fd, int flags, const struct itimerspec *setting,
                         struct itimerspec *former) {
   struct timer *timer = find_timer(TIMER_FD, fd);
-  if (!timer) return forward();
-  long error = set_timer(timer, flags & TFD_TIMER_ABSTIME, setting, former);
-  uint64_t unread;
-  if (!error && events_of(fd, POLLIN, 0)) KERNEL(read, fd, &unread, sizeof unread);
+  struct itimerspec real;
+  long error = KERNEL(timerfd_gettime, fd, &real);
+  if (error) return error;
+  if (!timer) return refuse("a timerfd from a Unix socket", EINVAL);
+  if (flags & ~(TFD_TIMER_ABSTIME | TFD_TIMER_CANCEL_ON_SET)) return -EINVAL;
+  error = set_timer(timer, flags & TFD_TIMER_ABSTIME, setting, former);
+  if (!error) take_ticks(fd);
   return error;
 }
 

@@ -83,7 +83,7 @@ static long receive_once(int fd, struct msghdr *message, int flags) {
 static long peek_at_all(int fd, struct msghdr *message, int flags) {
   long got = receive_once(fd, message, flags);
   bool is_short = got > 0 && (size_t)got < bytes_in(message) && !events_of(fd, POLLRDHUP, 0);
-  bool blocks = is_short && !(flags & MSG_DONTWAIT) && !(KERNEL(fcntl, fd, F_GETFL) & O_NONBLOCK);
+  bool blocks = is_short && !(flags & MSG_DONTWAIT) && is_blocking(fd);
   return blocks ? -EAGAIN : got;
 }
 
@@ -230,17 +230,18 @@ long on_pwritev2(int fd, struct iovec *parts, int count, off_t at, long unused, 
 /* ------------------------------------------------------------------ between two descriptors */
 
 static long move_once(int in, int out) {
-  long result = reset_before_write(out);
+  long result = take_reset(out);
   if (result) return result;
   if (kind_of(out) == UDP_SOCKET) return refuse("sendfile or splice to UDP", EINVAL);
   if (kind_of(in) == RANDOM_DEVICE) return refuse("sendfile or splice of random bytes", EINVAL);
-  struct stream *stream = descriptor_of(out)->stream;
-  if (stream) stream->written += SOCKET_BYTES;
   int in_mode = begin_haste(in);
   int out_mode = begin_haste(out);
   result = forward();
   end_haste(out, out_mode);
   end_haste(in, in_mode);
+  struct stream *stream = descriptor_of(out)->stream;
+  if (stream && result > 0)
+    note_output(stream, SOCKET_BYTES); /* The kernel may hold whole pages. */
   return as_read_of_stream(in, result);
 }
 

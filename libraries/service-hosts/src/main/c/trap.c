@@ -15,7 +15,7 @@
 #error "revision 2 of the library is for x86-64"
 #endif
 
-enum { USER_DISPATCH = 2, SYSCALL_BYTES = 2, RED_ZONE = 128, PAGE = 4096 };
+enum { USER_DISPATCH = 2, SYSCALL_BYTES = 2, RED_ZONE = 128 };
 
 /*
  * start_clone is clone(2) with a sixth argument, which the child gives to begin_thread. The child's
@@ -156,6 +156,19 @@ void on_fault(int number, siginfo_t *details, void *context) {
   registers[REG_RIP] += bytes;
 }
 
+/* Some kernels seal the vDSO's protection, and others forbid writing through /proc. */
+static void write_to_vdso(uint8_t *code, const uint8_t *bytes, size_t count) {
+  long memory = KERNEL(open, "/proc/self/mem", O_WRONLY);
+  long written = KERNEL(pwrite64, memory, bytes, count, code);
+  KERNEL(close, memory);
+  if (written > 0) return;
+  const Elf64_Ehdr *image = (const Elf64_Ehdr *)getauxval(AT_SYSINFO_EHDR);
+  size_t size = image->e_shoff + image->e_shnum * sizeof(Elf64_Shdr);
+  must(KERNEL(mprotect, image, size, PROT_READ | PROT_WRITE), "change the vDSO");
+  memcpy(code, bytes, count);
+  must(KERNEL(mprotect, image, size, PROT_READ | PROT_EXEC), "change the vDSO");
+}
+
 /* Replaces a function of the vDSO by its system call, or by ENOSYS if it has none here. */
 static void replace_function(const char *name, uint8_t *code) {
   static const struct {
@@ -173,10 +186,7 @@ static void replace_function(const char *name, uint8_t *code) {
     /* mov $-ENOSYS, %rax; ret */
     uint8_t refusal[] = {0x48, 0xc7, 0xc0, (uint8_t)-ENOSYS, 0xff, 0xff, 0xff, 0xc3};
     memcpy(call + 1, &calls[i].number, sizeof calls[i].number);
-    long memory = must(KERNEL(open, "/proc/self/mem", O_WRONLY), "change the vDSO");
-    must(KERNEL(pwrite64, memory, calls[i].number ? call : refusal, sizeof call, code),
-         "change the vDSO");
-    KERNEL(close, memory);
+    write_to_vdso(code, calls[i].number ? call : refusal, sizeof call);
   }
 }
 

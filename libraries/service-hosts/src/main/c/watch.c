@@ -49,6 +49,8 @@ static void find_next_binder(const struct process *ended) {
   EACH_PROCESS (each) {
     if (each->parent == ended && !each->is_outsider && !server->binder) server->binder = each;
   }
+  /* A program of the start script may only try the port, as `nginx -t` does. */
+  if (!server->binder && server->is_starting) server->was_bound = false;
 }
 
 static void bury(struct process *process) {
@@ -166,6 +168,7 @@ void watch_turn(ns waited) {
     if (take_turn_from(holder)) notice_end(process, server->is_turn_taken);
   } else if (process->is_loading && (process->is_unreachable || stuck > LOADING_MAX)) {
     if (!has_left_library(process) || !take_turn_from(holder)) return;
+    if (!process->is_unreachable) not_covered("a program that does not load the library");
     leave_order(process);
     process->is_outsider = true;
     server->changes++;
