@@ -24,6 +24,9 @@ final class PreloadedEdge implements StreamEdge.Output {
 
   final List<StreamEdge.Trouble> troubles = new ArrayList<>();
 
+  /** What the servers have sent by UDP. */
+  final List<StepReport.Datagram> datagrams = new ArrayList<>();
+
   /** So many of 100 segments are lost, and so many come late or twice. */
   int harmPercent;
 
@@ -59,6 +62,11 @@ final class PreloadedEdge implements StreamEdge.Output {
     client.changed = edge.accept(client);
     client.send(first);
     return client;
+  }
+
+  /** Gives the servers a datagram from a client's port, and returns the step's last report. */
+  StepReport post(int from, int to, String text) throws IOException {
+    return run(server -> server.datagram(text.getBytes(ISO_8859_1), from, to, nowNs));
   }
 
   /** Runs until this holds, which it must within ten minutes of the log's time. */
@@ -104,7 +112,7 @@ final class PreloadedEdge implements StreamEdge.Output {
     List<StepReport> run(PreloadedServer server) throws IOException;
   }
 
-  private void run(StepOf step) throws IOException {
+  private StepReport run(StepOf step) throws IOException {
     List<StepReport> first = step.run(servers.getFirst());
     for (PreloadedServer other : servers.subList(1, servers.size())) {
       if (!Arrays.deepEquals(encoded(first), encoded(step.run(other)))) {
@@ -114,10 +122,13 @@ final class PreloadedEdge implements StreamEdge.Output {
     timerNs = first.getLast().timerNs() - PreloadedServer.START_NS;
     for (StepReport each : first) {
       StepReport.Datagram sent = each.datagram();
-      if (sent != null && !isHarmed()) {
+      if (sent != null && sent.sourcePort() != Segment.PORT) {
+        datagrams.add(sent);
+      } else if (sent != null && !isHarmed()) {
         edge.take(Objects.requireNonNull(Segment.decode(sent.payload())));
       }
     }
+    return first.getLast();
   }
 
   private static Object[] encoded(List<StepReport> reports) {
@@ -153,6 +164,7 @@ final class PreloadedEdge implements StreamEdge.Output {
     private ByteBuffer unread = ByteBuffer.allocate(0);
     private int afterUnread;
     private boolean isReading = true;
+    private boolean hasLeft;
 
     private Client(int port) {
       this.port = port;
@@ -168,6 +180,12 @@ final class PreloadedEdge implements StreamEdge.Output {
     void end(int how) {
       afterUnread = how;
       changed.run();
+    }
+
+    /** Closes the client's socket, whose kernel then answers any bytes with a reset. */
+    void leave() {
+      hasLeft = true;
+      end(END);
     }
 
     void setReading(boolean on) {
@@ -202,6 +220,10 @@ final class PreloadedEdge implements StreamEdge.Output {
 
     @Override
     public int write(byte[] bytes, int from) {
+      if (hasLeft && from < bytes.length) {
+        afterUnread = BROKEN;
+        return BROKEN;
+      }
       int count = isReading ? bytes.length - from : 0;
       got.append(new String(bytes, from, count, ISO_8859_1));
       return count;

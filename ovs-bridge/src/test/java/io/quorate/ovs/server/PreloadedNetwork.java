@@ -6,8 +6,8 @@ import io.quorate.ovs.port.NetworkNamespace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -20,7 +20,7 @@ final class PreloadedNetwork implements AutoCloseable {
   static final String SERVICE = "10.0.0.100";
 
   /** A second address on the switch's side. */
-  static final String STRANGER = "10.0.0.66";
+  static final String CLIENT = "10.0.0.1";
 
   /** The switch's namespace stays open as the descriptor 9 of a process in the host's namespace. */
   private static final String SCRIPT =
@@ -39,8 +39,7 @@ final class PreloadedNetwork implements AutoCloseable {
       END
         echo
         exec cat'
-      """
-          .formatted(HOST, SERVICE, STRANGER);
+      """;
 
   /** What a test does inside a namespace. */
   interface Action<T> {
@@ -50,8 +49,17 @@ final class PreloadedNetwork implements AutoCloseable {
   private final Process holder;
 
   PreloadedNetwork() throws IOException {
+    this(HOST, SERVICE);
+  }
+
+  /** For a server on plain Linux, whose host has the service's address itself. */
+  static PreloadedNetwork withoutSwitch() throws IOException {
+    return new PreloadedNetwork(SERVICE, HOST);
+  }
+
+  private PreloadedNetwork(String near, String far) throws IOException {
     holder =
-        Programs.builder(List.of("unshare", "--net", "sh", "-c", SCRIPT))
+        Programs.builder(List.of("unshare", "--net", "sh", "-c", SCRIPT.formatted(near, far, CLIENT)))
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     if (holder.getInputStream().read() < 0) {
@@ -67,21 +75,35 @@ final class PreloadedNetwork implements AutoCloseable {
     return in(Path.of("/proc/" + holder.pid() + "/fd/9"), action);
   }
 
-  /** A socket on the switch's side. */
+  /**
+   * A socket on the switch's side. A process that another thread is starting may still hold a
+   * closed socket of that port for a moment.
+   */
   DatagramSocket socket(String address, int port) {
-    return onSwitch(() -> new DatagramSocket(port, InetAddress.ofLiteral(address)));
+    return onSwitch(
+        () -> {
+          DatagramSocket socket = new DatagramSocket(null);
+          socket.setReuseAddress(true);
+          socket.bind(new InetSocketAddress(address, port));
+          return socket;
+        });
   }
 
-  /** Waits until no process of the host holds this UDP port. */
-  void awaitFree(int port) {
-    Patience.until("the port stays in use", () -> onHost(() -> isFree(port)));
+  /** Waits until no process of the host has a UDP port. */
+  void awaitNoPorts() {
+    Patience.until("a port stays in use", () -> udpSockets().lines().count() == 1);
   }
 
-  private static boolean isFree(int port) {
-    try (var _ = new DatagramSocket(new InetSocketAddress(port))) {
-      return true;
-    } catch (IOException inUse) {
-      return false;
+  boolean isBound(int port) {
+    return udpSockets().contains(":%04X ".formatted(port));
+  }
+
+  /** A heading, and a line for each socket. */
+  private String udpSockets() {
+    try {
+      return Files.readString(Path.of("/proc/" + holder.pid() + "/net/udp"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -1,8 +1,11 @@
 package io.quorate.ovs.server;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.Bundle;
+import io.quorate.fabric.hosts.Revision;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
 import io.quorate.fabric.stream.Segment;
@@ -21,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** A command under the preloaded library, in a network of its own. The test plays its switch. */
 final class PreloadedServer implements AutoCloseable {
@@ -34,8 +36,15 @@ final class PreloadedServer implements AutoCloseable {
   private static final InetSocketAddress ADDRESS =
       new InetSocketAddress(PreloadedNetwork.HOST, PORT);
 
-  /** The byte of a start that names the revision. */
-  private static final int REVISION_AT = 2;
+  static final Path ROOT = Path.of(System.getProperty("quorate.root", "..")).toAbsolutePath();
+
+  /** The tests' C and Python. */
+  static final Path SOURCES = ROOT.resolve("ovs-bridge/src/test/c");
+
+  /** Whoever hunts a hang can shorten the wait with {@code -DpatienceMs}. */
+  static final int PATIENCE_MS = Integer.getInteger("patienceMs", Patience.LIMIT_MS);
+
+  private static final int LOOK_MS = 50;
 
   final Process process;
   final PreloadedNetwork network;
@@ -47,8 +56,11 @@ final class PreloadedServer implements AutoCloseable {
   private final DatagramSocket socket;
   private final Step.Seed seed;
   private final ArrayDeque<byte[]> unread = new ArrayDeque<>();
+  private final List<StepReport> taken = new ArrayList<>();
+  private boolean isKeeping;
+  private boolean isListening;
   private long number;
-  private int revision = 1;
+  private int revision = Revision.NEWEST;
 
   /** The server's folder is made next to the file {@code output}. */
   PreloadedServer(String command, long seed, Path output) throws IOException {
@@ -73,7 +85,7 @@ final class PreloadedServer implements AutoCloseable {
         Programs.builder(List.of("sh", "-c", command))
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
-    builder.environment().put("LD_PRELOAD", ClockLibrary.find().toString());
+    builder.environment().put("LD_PRELOAD", library().toString());
     builder.environment().put("HOST_ADDRESS", PreloadedNetwork.HOST);
     builder.environment().put("SERVICE_ADDRESS", PreloadedNetwork.SERVICE);
     builder.environment().put("SERVICE_PORT", Integer.toString(PORT));
@@ -81,6 +93,13 @@ final class PreloadedServer implements AutoCloseable {
     socket = network.socket(PreloadedNetwork.SERVICE, PORT);
     socket.setReceiveBufferSize(1 << 20);
     process = network.onHost(builder::start);
+  }
+
+  /** The checkout's library, also when {@code ./test --only} has compiled classes elsewhere. */
+  static Path library() {
+    String machine = System.getProperty("os.arch").replace("amd64", "x86_64");
+    Path built = ClockLibrary.near(ROOT.resolve("ovs-bridge/target/classes"), machine);
+    return ClockLibrary.loadable(built, Path.of("/tmp"));
   }
 
   /** Chooses the revision that the start asks for. */
@@ -101,11 +120,12 @@ final class PreloadedServer implements AutoCloseable {
 
   /** Gives the server a segment of the client at this port, so long after the start. */
   List<StepReport> segment(Segment segment, int port, long afterNs) throws IOException {
+    return datagram(segment.encode(), port, Segment.PORT, afterNs);
+  }
+
+  List<StepReport> datagram(byte[] bytes, int from, int to, long afterNs) throws IOException {
     long timeNs = START_NS + afterNs;
-    byte[] bytes = segment.encode();
-    return take(
-        new Step(
-            Step.Kind.REQUEST, HOST, ++number, timeNs, seed, CLIENT, port, Segment.PORT, bytes));
+    return take(new Step(Step.Kind.REQUEST, HOST, ++number, timeNs, seed, CLIENT, from, to, bytes));
   }
 
   List<StepReport> tick(long afterNs) throws IOException {
@@ -154,67 +174,81 @@ final class PreloadedServer implements AutoCloseable {
       out.putShort((short) step.length).put(step);
     }
     socket.send(new DatagramPacket(out.array(), out.position(), ADDRESS));
-    DatagramPacket packet = new DatagramPacket(new byte[9_999], 9_999);
-    socket.setSoTimeout(Patience.LIMIT_MS);
-    socket.receive(packet);
+    DatagramPacket packet = await(socket, process);
     return Arrays.copyOf(packet.getData(), packet.getLength());
   }
 
   private List<StepReport> take(Step step) throws IOException {
     List<StepReport> reports = new ArrayList<>();
     for (StepReport report = exchange(step); ; report = receive()) {
-      if (report != null && report.number() == step.number() && report.index() == reports.size()) {
+      if (report.number() == step.number() && report.index() == reports.size()) {
         reports.add(report);
         if (report.state() == StepReport.State.AT_REST) {
+          taken.addAll(isKeeping ? reports : List.of());
           return reports;
         }
-      } else if (!process.isAlive()) {
-        throw new IOException("the server has ended");
       }
     }
   }
 
-  /** Sends a step until some report comes. */
+  /** Sends a step once the library has the service's port, and returns the next report. */
   StepReport exchange(Step step) throws IOException {
+    if (!Patience.comesTrue(() -> isListening || network.isBound(PORT) || !process.isAlive())) {
+      throw new IOException("the library does not take the service's port");
+    }
+    isListening = true;
     byte[] bytes = step.encode();
-    if (step.kind() == Step.Kind.START) {
-      bytes[REVISION_AT] = (byte) revision;
-    }
-    while (step.segment() == null && receive(1) != null) {
-      // Repeated steps have had repeated reports.
-    }
-    long beganNs = System.nanoTime();
-    while (process.isAlive() && System.nanoTime() - beganNs < Patience.LIMIT.toNanos()) {
-      socket.send(new DatagramPacket(bytes, bytes.length, ADDRESS));
-      StepReport report =
-          receive(step.kind() == Step.Kind.START || number == 0 ? 20 : Patience.LIMIT_MS);
-      if (report != null) {
-        return report;
-      }
-    }
-    throw new IOException("the server does not report");
+    socket.send(new DatagramPacket(bytes, bytes.length, ADDRESS));
+    return receive();
   }
 
   private StepReport receive() throws IOException {
-    StepReport report = receive(Patience.LIMIT_MS);
-    if (report == null) {
-      throw new IOException("the server does not come to rest");
+    if (unread.isEmpty()) {
+      DatagramPacket packet = await(socket, process);
+      unread.addAll(Bundle.split(Arrays.copyOf(packet.getData(), packet.getLength())));
     }
-    return report;
+    return Objects.requireNonNull(StepReport.decode(unread.remove()));
   }
 
-  private @Nullable StepReport receive(int ms) throws IOException {
-    try {
-      if (unread.isEmpty()) {
-        DatagramPacket packet = new DatagramPacket(new byte[20_000], 20_000);
-        socket.setSoTimeout(ms);
-        socket.receive(packet);
-        unread.addAll(Bundle.split(Arrays.copyOf(packet.getData(), packet.getLength())));
+  /** The next datagram from a server, unless the server ends or hangs. */
+  static DatagramPacket await(DatagramSocket at, Process server) throws IOException {
+    DatagramPacket packet = new DatagramPacket(new byte[1 << 16], 1 << 16);
+    at.setSoTimeout(LOOK_MS);
+    for (int waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += LOOK_MS) {
+      boolean hasEnded = !server.isAlive();
+      try {
+        at.receive(packet);
+        return packet;
+      } catch (SocketTimeoutException none) {
+        if (hasEnded) {
+          throw new IOException("the server has ended with " + server.exitValue(), none);
+        }
       }
-      return StepReport.decode(unread.remove());
-    } catch (SocketTimeoutException none) {
-      return null;
     }
+    throw new IOException("the server sends nothing");
+  }
+
+  /** From now on, {@link #reports} has what the server reports. */
+  void keepReports() {
+    isKeeping = true;
+  }
+
+  /** One line for each report. */
+  List<String> reports() {
+    return taken.stream().map(PreloadedServer::line).toList();
+  }
+
+  private static String line(StepReport report) {
+    return "step %d, signs %d, timer %d, hash %x"
+        .formatted(report.number(), report.signs(), report.timerNs(), Arrays.hashCode(report.encode()));
+  }
+
+  /** Runs a command on plain Linux, and returns its output. The command must succeed. */
+  static String shell(String command) throws IOException {
+    Process shell = Programs.builder(List.of("sh", "-c", command)).redirectErrorStream(true).start();
+    String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
+    assertThat(shell.onExit().join().exitValue()).as("%s%n%s", command, output).isZero();
+    return output;
   }
 
   @Override
@@ -225,7 +259,7 @@ final class PreloadedServer implements AutoCloseable {
     if (ownsNetwork) {
       network.close();
     } else {
-      network.awaitFree(PORT);
+      network.awaitNoPorts();
     }
   }
 }

@@ -1,0 +1,83 @@
+/* What a server learns of its machine. */
+
+#include <dirent.h>
+#include <sched.h>
+#include <sys/resource.h>
+#include <sys/utsname.h>
+
+#include "cases.h"
+
+CASE(host_name) {
+  struct utsname names;
+  SHOW(uname(&names));
+  TEXT(names.sysname);
+  TEXT(names.machine);
+  TEXT(names.nodename);
+  char name[99] = "";
+  HOLDS(gethostname(name, sizeof name) == 0 && strcmp(name, names.nodename) == 0);
+}
+
+CASE(processors) {
+  cpu_set_t usable;
+  SHOW(sched_getaffinity(0, sizeof usable, &usable));
+  SHOW(CPU_COUNT(&usable));
+  SHOW(sysconf(_SC_NPROCESSORS_ONLN));
+  SHOW(sysconf(_SC_NPROCESSORS_CONF));
+  HOLDS(CPU_ISSET(sched_getcpu(), &usable));
+  unsigned processor;
+  HOLDS(syscall(SYS_getcpu, &processor, NULL, NULL) == 0 && CPU_ISSET(processor, &usable));
+  SHOW(sched_setaffinity(0, sizeof usable, &usable));
+  RAW(sched_getcpu());
+}
+
+CASE(addresses) {
+  int local;
+  RAW(&local);
+  RAW(&program);
+  RAW(&printf);
+  RAW(malloc(1));
+  RAW(malloc(LARGE));
+  RAW(sbrk(0));
+  RAW(shared(1));
+  RAW(getenv("SERVER_DIR"));
+}
+
+CASE(open_descriptors) {
+  DIR *folder = opendir("/proc/self/fd");
+  for (struct dirent *entry; (entry = readdir(folder));) {
+    TEXT(entry->d_name);
+  }
+}
+
+CASE(limit_of_descriptors) {
+  struct rlimit limit = {20, 20};
+  SHOW(setrlimit(RLIMIT_NOFILE, &limit));
+  SHOW(syscall(SYS_getrlimit, RLIMIT_NOFILE, &limit));
+  SHOW(limit.rlim_cur);
+  SHOW(syscall(SYS_setrlimit, RLIMIT_NOFILE, &limit));
+  int listener = listening();
+  int last = 0;
+  for (int fd; (fd = dup(listener)) >= 0;) {
+    last = fd;
+  }
+  client("connect; send word");
+  SHOW(accept(listener, NULL, NULL));
+  WAITS(nap());
+  close(last);
+  show_read(SHOW(accept(listener, NULL, NULL)));
+}
+
+static void show_raw_file(const char *path) {
+  char text[4000] = "";
+  int fd = show_success(path, open(path, O_RDONLY));
+  MUST(read(fd, text, sizeof text - 1));
+  for (char *line = strtok(text, "\n"); line; line = strtok(NULL, "\n")) {
+    show("# line", "%s", line);
+  }
+}
+
+CASE(counters_of_the_process) {
+  show_raw_file("/proc/self/stat");
+  show_raw_file("/proc/self/statm");
+  show_raw_file("/proc/self/smaps");
+}

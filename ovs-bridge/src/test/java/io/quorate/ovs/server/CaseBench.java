@@ -1,0 +1,86 @@
+package io.quorate.ovs.server;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.quorate.fixture.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/** Runs one case after the other, on plain Linux or under the library. */
+final class CaseBench implements AutoCloseable {
+
+  /** What a case has printed, and what the library has reported. */
+  record Run(List<String> lines, List<String> reports) {
+
+    /** The lines that do not change from run to run on Linux. */
+    List<String> results() {
+      return lines.stream().filter(each -> !each.startsWith("# ")).toList();
+    }
+  }
+
+  private static final String STOPPED = "FAILED to finish: ";
+
+  private final Path program;
+  private final PreloadedNetwork plain = PreloadedNetwork.withoutSwitch();
+  private final PreloadedNetwork switched = new PreloadedNetwork();
+
+  CaseBench(Path program) throws IOException {
+    this.program = program;
+  }
+
+  /** The words of {@code tracer} come before the case's command. */
+  Run onLinux(String name, List<String> tracer) throws IOException {
+    Path output = Files.createTempFile(program.getParent(), name, ".txt");
+    List<String> command = new ArrayList<>(tracer);
+    command.addAll(List.of(program.toString(), name));
+    ProcessBuilder builder =
+        Programs.builder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
+    builder.environment().put("HOST_ADDRESS", PreloadedNetwork.SERVICE);
+    builder.environment().put("SERVER_DIR", Files.createTempDirectory(program.getParent(), "files").toString());
+    Process process = plain.onHost(builder::start);
+    LinuxClient client = new LinuxClient(plain, process);
+    try {
+      client.play();
+      client.post(CaseClient.SCRIPT_PORT, PreloadedServer.PORT, "=");
+      var _ = process.onExit().orTimeout(PreloadedServer.PATIENCE_MS, TimeUnit.MILLISECONDS).join();
+      return new Run(lines(output), List.of());
+    } catch (IOException | CompletionException e) {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      return new Run(lines(output, STOPPED + e.getMessage()), List.of());
+    } finally {
+      process.destroyForcibly();
+      client.closeAll();
+      plain.awaitNoPorts();
+    }
+  }
+
+  Run underLibrary(String name) throws IOException {
+    Path output = Files.createTempFile(program.getParent(), name, ".txt");
+    try (PreloadedServer server = new PreloadedServer(switched, "exec " + program + " " + name, 1, output)) {
+      server.keepReports();
+      new EdgeClient(server.startWithStreams()).play();
+      return new Run(lines(output), server.reports());
+    } catch (IOException | AssertionError e) {
+      return new Run(lines(output, STOPPED + e.getMessage()), List.of());
+    }
+  }
+
+  private static List<String> lines(Path output, String... more) throws IOException {
+    List<String> lines = new ArrayList<>(Files.readAllLines(output, ISO_8859_1));
+    lines.addAll(List.of(more));
+    return lines;
+  }
+
+  @Override
+  public void close() {
+    plain.close();
+    switched.close();
+  }
+}

@@ -1,0 +1,177 @@
+package io.quorate.ovs.server;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.ovs.Live;
+import io.quorate.ovs.server.CaseBench.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the cases of {@code src/test/c/cases} once on plain Linux and twice under the library. With
+ * {@code -Dcases=PATTERN} it runs only some cases, and prints their output.
+ */
+@Live(programs = {"cc", "unshare", "nsenter"})
+final class PreloadedCasesTest {
+
+  private static final Path SOURCES = PreloadedServer.SOURCES.resolve("cases");
+  private static final Path TABLE =
+      PreloadedServer.ROOT.resolve("libraries/service-hosts/src/main/c/calls.c");
+  private static final String CHOSEN = System.getProperty("cases", "");
+
+  /** Cases on plain Linux mostly sleep. */
+  private static final int BENCHES = 4;
+
+  @TempDir private static Path folder;
+
+  private static final BlockingQueue<CaseBench> benches = new LinkedBlockingQueue<>();
+  private static final ExecutorService threads = Executors.newFixedThreadPool(BENCHES);
+  private static List<String> names = List.of();
+
+  private interface Job<T> {
+    T run(CaseBench bench) throws IOException;
+  }
+
+  @BeforeAll
+  static void compile() throws IOException {
+    assumeTrue(System.getProperty("os.arch").equals("amd64"), "the cases need x86-64");
+    Path program = folder.resolve("cases");
+    String cc = "cc -D_GNU_SOURCE -U_FORTIFY_SOURCE -Wall -Wextra -Werror -pthread -Wl,-z,lazy -o " + program;
+    String generators = "-l:libcrypto.so.3 -l:libgnutls.so.30 -l:libstdc++.so.6";
+    var _ = PreloadedServer.shell("%s %s/*.c -lm".formatted(cc, SOURCES));
+    var _ = PreloadedServer.shell("%s.so -shared -fPIC %s/plugin/*.c %s".formatted(cc, SOURCES, generators));
+    names = PreloadedServer.shell(program.toString()).lines().toList();
+    for (int i = 0; i < BENCHES; i++) {
+      benches.add(new CaseBench(program));
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    threads.close();
+    benches.forEach(CaseBench::close);
+  }
+
+  private static <T> Future<T> submit(Job<T> job) {
+    return threads.submit(
+        () -> {
+          CaseBench bench = benches.take();
+          try {
+            return job.run(bench);
+          } finally {
+            benches.add(bench);
+          }
+        });
+  }
+
+  @TestFactory
+  List<DynamicTest> aCaseSeesWhatItSeesOnLinuxAndTheSameOnEveryHost() throws IOException {
+    Differences intended = new Differences(SOURCES.resolve("differences.txt"));
+    assertThat(names).containsAll(intended.cases());
+    List<DynamicTest> tests = new ArrayList<>();
+    for (String name : names.stream().filter(each -> CHOSEN.isEmpty() || each.matches(CHOSEN)).toList()) {
+      Future<List<String>> faults = submit(bench -> faults(bench, name, intended));
+      tests.add(DynamicTest.dynamicTest(name, () -> demandNone(name, faults.get())));
+    }
+    return tests;
+  }
+
+  private static List<String> faults(CaseBench bench, String name, Differences intended) throws IOException {
+    Run plain = bench.onLinux(name, List.of());
+    if (plain.lines().isEmpty() || plain.lines().stream().anyMatch(each -> each.contains("FAILED"))) {
+      return titled("The case is wrong on Linux:", plain.lines().isEmpty() ? List.of("no output") : plain.lines());
+    }
+    Run first = bench.underLibrary(name);
+    if (!CHOSEN.isEmpty()) {
+      System.out.println(String.join("\n", titled(name + " on Linux:", plain.lines())));
+      System.out.println(String.join("\n", titled(name + " under the library:", first.lines())));
+    }
+    List<String> faults =
+        titled("Linux (-) and the library (+) differ:", intended.unexpected(name, plain.results(), first.results()));
+    if (first.reports().isEmpty()) {
+      return faults;
+    }
+    Run second = bench.underLibrary(name);
+    faults.addAll(titled("Two hosts print other lines:", Differences.between(first.lines(), second.lines())));
+    if (first.lines().equals(second.lines())) {
+      faults.addAll(titled("Two hosts send other reports:", Differences.between(first.reports(), second.reports())));
+    }
+    return faults;
+  }
+
+  private static List<String> titled(String title, List<String> lines) {
+    List<String> all = new ArrayList<>(lines.stream().limit(60).toList());
+    if (!all.isEmpty()) {
+      all.addFirst(title);
+    }
+    return all;
+  }
+
+  private static void demandNone(String name, List<String> faults) {
+    if (!faults.isEmpty()) {
+      throw new AssertionError(
+          "./test --only PreloadedCasesTest -Dcases=%s%n%s".formatted(name, String.join("\n", faults)));
+    }
+  }
+
+  /** strace sees the system calls. The loader binds a function when a case first calls it. */
+  @Test
+  @Live(programs = {"strace", "nm"})
+  void someCaseMakesEachCallThatTheLibraryAnswers() throws Exception {
+    assumeTrue(CHOSEN.isEmpty(), "only some cases are chosen");
+    Set<String> made = new TreeSet<>();
+    for (Future<List<String>> each : names.stream().map(name -> submit(bench -> callsOf(bench, name))).toList()) {
+      made.addAll(each.get());
+    }
+    List<String> answered = matches("(?m)^\\s*(?:HANDLE|REFUSE)\\((\\w+),", Files.readString(TABLE));
+    List<String> exported =
+        matches("(?m) [TWi] (\\w+)", PreloadedServer.shell("nm -D --defined-only " + PreloadedServer.library()));
+
+    assertThat(answered).contains("futex", "io_uring_setup");
+    assertThat(exported).contains("clock_gettime");
+    assertThat(Stream.concat(answered.stream(), exported.stream().map(each -> each + "()")))
+        .filteredOn(each -> !made.contains(each))
+        .as("calls without a case")
+        .isEmpty();
+  }
+
+  /** The names of functions end with "()". Of the system calls, those before the case are left out. */
+  private static List<String> callsOf(CaseBench bench, String name) throws IOException {
+    Path traces = Files.createTempDirectory(folder, name);
+    String tracer = "strace -f -qq -e raw=all -o %1$s/calls -E LD_DEBUG=bindings -E LD_DEBUG_OUTPUT=%1$s/bindings";
+    var _ = bench.onLinux(name, List.of(tracer.formatted(traces).split(" ", -1)));
+    String calls = Files.readString(traces.resolve("calls"), ISO_8859_1);
+    List<String> made = new ArrayList<>(matches("(?m)^\\d+ +(\\w+)\\(", calls.substring(calls.indexOf(" chdir("))));
+    try (Stream<Path> files = Files.list(traces)) {
+      for (Path file : files.filter(each -> !each.endsWith("calls")).toList()) {
+        matches("binding file \\S+/cases(?:\\.so)? .*symbol `(\\w+)'", Files.readString(file))
+            .forEach(each -> made.add(each + "()"));
+      }
+    }
+    return made;
+  }
+
+  private static List<String> matches(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().map(each -> each.group(1)).toList();
+  }
+}
