@@ -4,6 +4,7 @@
 #include <arpa/inet.h>
 #include <fcntl.h>
 #include <linux/futex.h>
+#include <netpacket/packet.h>
 #include <poll.h>
 #include <pthread.h>
 #include <semaphore.h>
@@ -37,7 +38,9 @@ static void reply(const char *format, ...) {
   sendto(service, text, length, 0, (struct sockaddr *)&client, sizeof client);
 }
 
-static int is(const char *name) { return strcmp(verb, name) == 0; }
+static int is(const char *name) {
+  return strcmp(verb, name) == 0;
+}
 
 static long now_ms(clockid_t clock) {
   struct timespec time;
@@ -52,7 +55,9 @@ static struct timespec in_an_hour(clockid_t clock) {
   return time;
 }
 
-static void set_flag(int number) { flag = number; }
+static void set_flag(int number) {
+  flag = number;
+}
 
 static void *race(void *name) {
   pthread_barrier_wait(&barrier);
@@ -80,7 +85,8 @@ static void *take_alarm(void *signals) {
 
 /* Each takes an hour. */
 static int waits(void) {
-  struct timespec hour = {3600, 0}, real = in_an_hour(CLOCK_REALTIME), steady = in_an_hour(CLOCK_MONOTONIC);
+  struct timespec hour = {3600, 0}, real = in_an_hour(CLOCK_REALTIME),
+                  steady = in_an_hour(CLOCK_MONOTONIC);
   pthread_t self = pthread_self(), other;
   pthread_cond_t condition;
   pthread_condattr_t attributes;
@@ -96,12 +102,14 @@ static int waits(void) {
   if (is("epoll")) return !epoll_wait(epoll_create1(0), &(struct epoll_event){0}, 1, 3600000);
   if (is("futex")) return syscall(SYS_futex, &word, FUTEX_WAIT_PRIVATE, 0, &hour) < 0;
   if (is("semaphore")) return sem_init(&semaphore, 0, 0), sem_timedwait(&semaphore, &real) < 0;
-  if (is("sigtimedwait")) return sigaddset(&signals, SIGUSR1), sigtimedwait(&signals, NULL, &hour) < 0;
+  if (is("sigtimedwait"))
+    return sigaddset(&signals, SIGUSR1), sigtimedwait(&signals, NULL, &hour) < 0;
   if (is("alarm")) return alarm(3600), pause(), flag == SIGALRM;
   if (is("sigwait")) {
     sigaddset(&signals, SIGALRM);
     pthread_sigmask(SIG_BLOCK, &signals, NULL);
-    return pthread_create(&other, NULL, take_alarm, &signals), alarm(3600), !pthread_join(other, NULL);
+    return pthread_create(&other, NULL, take_alarm, &signals), alarm(3600),
+           !pthread_join(other, NULL);
   }
   if (is("sigchld")) {
     sigaction(SIGCHLD, &(struct sigaction){.sa_handler = set_flag}, NULL);
@@ -109,8 +117,10 @@ static int waits(void) {
     if (fork() == 0) sleep(getppid() == parent ? 3600 : 1), _exit(0);
     return poll(NULL, 0, -1) < 0 && flag == SIGCHLD && waitpid(-1, NULL, WNOHANG) > 0;
   }
-  if (is("join")) return pthread_create(&other, NULL, set_flag_in_an_hour, NULL), !pthread_join(other, NULL);
-  if (is("pthread_kill")) return pthread_create(&other, NULL, set_flag_in_an_hour, &self), sleep(9999) > 0;
+  if (is("join"))
+    return pthread_create(&other, NULL, set_flag_in_an_hour, NULL), !pthread_join(other, NULL);
+  if (is("pthread_kill"))
+    return pthread_create(&other, NULL, set_flag_in_an_hour, &self), sleep(9999) > 0;
   if (is("child")) return fork() == 0 ? (sleep(3600), _exit(0), 0) : wait(NULL) > 0;
   if (is("condition")) {
     pthread_condattr_init(&attributes);
@@ -149,7 +159,9 @@ static void draw(void) {
   int device = open("/dev/urandom", O_RDONLY);
   FILE *file = fopen("/dev/random", "r");
   arc4random_buf(words, 8);
-  if (getrandom(words + 1, 8, 0) + syscall(SYS_getrandom, words + 2, 8, 0) + read(device, words + 3, 8) + fread(words + 4, 1, 8, file) == 32) {
+  if (getrandom(words + 1, 8, 0) + syscall(SYS_getrandom, words + 2, 8, 0) +
+          read(device, words + 3, 8) + fread(words + 4, 1, 8, file) ==
+      32) {
     reply("%lx %lx %lx %lx %lx", words[0], words[1], words[2], words[3], words[4]);
   }
 }
@@ -170,18 +182,21 @@ static void answer(void) {
     fstat(fileno(tmpfile()), &file);
     gethostname(order, sizeof order);
     getsockname(service, (struct sockaddr *)&own, &(socklen_t){sizeof own});
-    reply("%d %s %lu %ld %d %d", getpid(), order, file.st_ino, file.st_mtime, ntohs(own.sin_port), kill(getpid(), 0));
+    reply("%d %s %lu %ld %d %d", getpid(), order, file.st_ino, file.st_mtime, ntohs(own.sin_port),
+          kill(getpid(), 0));
   } else if (is("race")) {
     pthread_t threads[4];
     order[0] = 0;
     pthread_barrier_init(&barrier, NULL, 4);
-    for (int i = 0; i < 4; i++) pthread_create(&threads[i], NULL, race, (char *[]){"a", "b", "c", "d"}[i]);
+    for (int i = 0; i < 4; i++)
+      pthread_create(&threads[i], NULL, race, (char *[]){"a", "b", "c", "d"}[i]);
     for (int i = 0; i < 4; i++) pthread_join(threads[i], NULL);
     reply("%s", order);
   } else if (is("aside") && fork() == 0) {
     closefrom(3);
     int own = socket(AF_INET, SOCK_DGRAM, 0);
-    if (connect(own, (struct sockaddr *)&client, sizeof client) == 0 && write(own, "hello", 5) == 5) {
+    if (connect(own, (struct sockaddr *)&client, sizeof client) == 0 &&
+        write(own, "hello", 5) == 5) {
       ssize_t length = read(own, order, sizeof order);
       send(own, order, length, 0);
     }
@@ -199,15 +214,20 @@ static void answer(void) {
     fclose(fopen("/proc/net/snmp", "r"));
   } else if (is("uncovered")) {
     timer_create(CLOCK_REALTIME, NULL, &(timer_t){0});
+    struct sockaddr_ll link = {.sll_family = AF_PACKET};
+    bind(socket(AF_PACKET, SOCK_DGRAM, 0), (struct sockaddr *)&link, sizeof link);
   }
 }
 
 int main(void) {
   struct sockaddr_in any = {.sin_family = AF_INET, .sin_port = htons(atoi(getenv("SERVICE_PORT")))};
   sigaction(SIGALRM, &(struct sigaction){.sa_handler = set_flag}, NULL);
+  fclose(fopen("/dev/null", "r")); /* The first malloc draws random bytes. */
   service = socket(AF_INET, SOCK_DGRAM, 0);
   if (bind(service, (struct sockaddr *)&any, sizeof any) < 0) return perror("bind"), 1;
-  for (ssize_t length; (length = recvfrom(service, verb, sizeof verb - 1, 0, (struct sockaddr *)&client, &(socklen_t){sizeof client})) >= 0;) {
+  for (ssize_t length;
+       (length = recvfrom(service, verb, sizeof verb - 1, 0, (struct sockaddr *)&client,
+                          &(socklen_t){sizeof client})) >= 0;) {
     verb[length] = 0;
     answer();
   }

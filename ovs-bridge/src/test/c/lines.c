@@ -13,6 +13,6 @@ int main(void) {
     for (char line[99], answer[120]; fgets(line, sizeof line, client);) {
       write(fileno(client), answer, sprintf(answer, "%d %s", ++number, line));
     }
-    write(fileno(client), "bye\n", 4);
+    if (!ferror(client)) write(fileno(client), "bye\n", 4);
   }
 }

@@ -120,7 +120,7 @@ CASE(ticks_and_uptime) {
   struct sysinfo machine;
   SHOW(sysinfo(&machine));
   HOLDS(machine.totalram > 0 && machine.freeram <= machine.totalram);
-  RAW(machine.uptime);
+  HOLDS(labs(machine.uptime - now_ns(CLOCK_BOOTTIME) / SECOND_NS) < HOUR_S);
 }
 
 static void read_time_stamps(void) {

@@ -143,7 +143,9 @@ CASE(least_bytes_of_a_read_from_before_the_bind) {
     MUST(bind(listener, address("0.0.0.0", PORT), ADDRESS_BYTES));
     MUST(listen(listener, 1));
     tell("connect; send ab; pause; send cd");
-    show_read(accept(listener, NULL, NULL));
+    int fd = MUST(accept(listener, NULL, NULL));
+    await_events(fd, POLLIN);
+    show_read(fd);
     hear();
   }
 }

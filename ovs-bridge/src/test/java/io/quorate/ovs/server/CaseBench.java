@@ -25,6 +25,19 @@ final class CaseBench implements AutoCloseable {
 
   private static final String STOPPED = "FAILED to finish: ";
 
+  /** Whatever a case leaves behind ends with its namespaces. The shell is their process 1. */
+  private static final List<String> ENCLOSURE =
+      List.of(
+          "unshare",
+          "--pid",
+          "--ipc",
+          "--mount-proc",
+          "--kill-child",
+          "sh",
+          "-c",
+          "\"$@\"; exit",
+          "sh");
+
   private final Path program;
   private final PreloadedNetwork plain = PreloadedNetwork.withoutSwitch();
   private final PreloadedNetwork switched = new PreloadedNetwork();
@@ -36,14 +49,17 @@ final class CaseBench implements AutoCloseable {
   /** The words of {@code tracer} come before the case's command. */
   Run onLinux(String name, List<String> tracer) throws IOException {
     Path output = Files.createTempFile(program.getParent(), name, ".txt");
-    List<String> command = new ArrayList<>(tracer);
+    List<String> command = new ArrayList<>(ENCLOSURE);
+    command.addAll(tracer);
     command.addAll(List.of(program.toString(), name));
     ProcessBuilder builder =
         Programs.builder(command)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
     builder.environment().put("HOST_ADDRESS", PreloadedNetwork.SERVICE);
-    builder.environment().put("SERVER_DIR", Files.createTempDirectory(program.getParent(), "files").toString());
+    builder
+        .environment()
+        .put("SERVER_DIR", Files.createTempDirectory(program.getParent(), "files").toString());
     Process process = plain.onHost(builder::start);
     LinuxClient client = new LinuxClient(plain, process);
     try {
@@ -52,7 +68,6 @@ final class CaseBench implements AutoCloseable {
       var _ = process.onExit().orTimeout(PreloadedServer.PATIENCE_MS, TimeUnit.MILLISECONDS).join();
       return new Run(lines(output), List.of());
     } catch (IOException | CompletionException e) {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
       return new Run(lines(output, STOPPED + e.getMessage()), List.of());
     } finally {
       process.destroyForcibly();
@@ -63,7 +78,8 @@ final class CaseBench implements AutoCloseable {
 
   Run underLibrary(String name) throws IOException {
     Path output = Files.createTempFile(program.getParent(), name, ".txt");
-    try (PreloadedServer server = new PreloadedServer(switched, "exec " + program + " " + name, 1, output)) {
+    try (PreloadedServer server =
+        new PreloadedServer(switched, "exec " + program + " " + name, 1, output)) {
       server.keepReports();
       new EdgeClient(server.startWithStreams()).play();
       return new Run(lines(output), server.reports());

@@ -19,7 +19,8 @@ final class Differences {
     String before = "";
     for (String line : Files.readAllLines(file)) {
       if (line.startsWith("[") && before.startsWith("#")) {
-        entry = byCase.computeIfAbsent(line.substring(1, line.length() - 1), _ -> new ArrayList<>());
+        entry =
+            byCase.computeIfAbsent(line.substring(1, line.length() - 1), _ -> new ArrayList<>());
       } else if (line.startsWith("- ") || line.startsWith("+ ")) {
         entry.add(line);
       } else if (!line.isEmpty() && !line.startsWith("#")) {
@@ -66,7 +67,8 @@ final class Differences {
     for (int l = left.size() - 1; l >= 0; l--) {
       for (int r = right.size() - 1; r >= 0; r--) {
         boolean isEqual = left.get(l).equals(right.get(r));
-        common[l][r] = isEqual ? common[l + 1][r + 1] + 1 : Math.max(common[l + 1][r], common[l][r + 1]);
+        common[l][r] =
+            isEqual ? common[l + 1][r + 1] + 1 : Math.max(common[l + 1][r], common[l][r + 1]);
       }
     }
     for (int l = 0, r = 0; l < left.size() || r < right.size(); ) {

@@ -22,7 +22,9 @@ final class EdgeClient implements CaseClient {
 
   @Override
   public void begin() throws IOException {
-    for (int tries = 0; edge.post(SCRIPT_PORT, PreloadedServer.PORT, "=").has(StepReport.NO_SOCKET); tries++) {
+    for (int tries = 0;
+        edge.post(SCRIPT_PORT, PreloadedServer.PORT, "=").has(StepReport.NO_SOCKET);
+        tries++) {
       if (tries == 100) {
         throw new AssertionError("the case binds no port");
       }

@@ -38,7 +38,8 @@ final class LinuxClient implements CaseClient {
 
   @Override
   public void begin() throws IOException {
-    Patience.until("the case binds no port", () -> network.isBound(PreloadedServer.PORT) || !server.isAlive());
+    Patience.until(
+        "the case binds no port", () -> network.isBound(PreloadedServer.PORT) || !server.isAlive());
     post(SCRIPT_PORT, PreloadedServer.PORT, "=");
   }
 
@@ -51,7 +52,8 @@ final class LinuxClient implements CaseClient {
   @Override
   public Datagram fetch(int port) throws IOException {
     DatagramPacket packet = PreloadedServer.await(ports.get(port), server);
-    return new Datagram(0, port, packet.getPort(), 0, Arrays.copyOf(packet.getData(), packet.getLength()));
+    return new Datagram(
+        0, port, packet.getPort(), 0, Arrays.copyOf(packet.getData(), packet.getLength()));
   }
 
   @Override
@@ -89,7 +91,11 @@ final class LinuxClient implements CaseClient {
     byte[] bytes = new byte[1 << 16];
     try {
       while (got.size() < count) {
-        int length = connections.getLast().getInputStream().read(bytes, 0, Math.min(bytes.length, count - got.size()));
+        int length =
+            connections
+                .getLast()
+                .getInputStream()
+                .read(bytes, 0, Math.min(bytes.length, count - got.size()));
         if (length < 0) {
           return new Input(got.toString(ISO_8859_1), "end");
         }

@@ -56,10 +56,14 @@ final class PreloadedCasesTest {
   static void compile() throws IOException {
     assumeTrue(System.getProperty("os.arch").equals("amd64"), "the cases need x86-64");
     Path program = folder.resolve("cases");
-    String cc = "cc -D_GNU_SOURCE -U_FORTIFY_SOURCE -Wall -Wextra -Werror -pthread -Wl,-z,lazy -o " + program;
+    String cc =
+        "cc -D_GNU_SOURCE -U_FORTIFY_SOURCE -Wall -Wextra -Werror -pthread -Wl,-z,lazy -o "
+            + program;
     String generators = "-l:libcrypto.so.3 -l:libgnutls.so.30 -l:libstdc++.so.6";
     var _ = PreloadedServer.shell("%s %s/*.c -lm".formatted(cc, SOURCES));
-    var _ = PreloadedServer.shell("%s.so -shared -fPIC %s/plugin/*.c %s".formatted(cc, SOURCES, generators));
+    var _ =
+        PreloadedServer.shell(
+            "%s.so -shared -fPIC %s/plugin/*.c %s".formatted(cc, SOURCES, generators));
     names = PreloadedServer.shell(program.toString()).lines().toList();
     for (int i = 0; i < BENCHES; i++) {
       benches.add(new CaseBench(program));
@@ -89,17 +93,22 @@ final class PreloadedCasesTest {
     Differences intended = new Differences(SOURCES.resolve("differences.txt"));
     assertThat(names).containsAll(intended.cases());
     List<DynamicTest> tests = new ArrayList<>();
-    for (String name : names.stream().filter(each -> CHOSEN.isEmpty() || each.matches(CHOSEN)).toList()) {
+    for (String name :
+        names.stream().filter(each -> CHOSEN.isEmpty() || each.matches(CHOSEN)).toList()) {
       Future<List<String>> faults = submit(bench -> faults(bench, name, intended));
       tests.add(DynamicTest.dynamicTest(name, () -> demandNone(name, faults.get())));
     }
     return tests;
   }
 
-  private static List<String> faults(CaseBench bench, String name, Differences intended) throws IOException {
+  private static List<String> faults(CaseBench bench, String name, Differences intended)
+      throws IOException {
     Run plain = bench.onLinux(name, List.of());
-    if (plain.lines().isEmpty() || plain.lines().stream().anyMatch(each -> each.contains("FAILED"))) {
-      return titled("The case is wrong on Linux:", plain.lines().isEmpty() ? List.of("no output") : plain.lines());
+    if (plain.lines().isEmpty()
+        || plain.lines().stream().anyMatch(each -> each.contains("FAILED"))) {
+      return titled(
+          "The case is wrong on Linux:",
+          plain.lines().isEmpty() ? List.of("no output") : plain.lines());
     }
     Run first = bench.underLibrary(name);
     if (!CHOSEN.isEmpty()) {
@@ -107,14 +116,20 @@ final class PreloadedCasesTest {
       System.out.println(String.join("\n", titled(name + " under the library:", first.lines())));
     }
     List<String> faults =
-        titled("Linux (-) and the library (+) differ:", intended.unexpected(name, plain.results(), first.results()));
+        titled(
+            "Linux (-) and the library (+) differ:",
+            intended.unexpected(name, plain.results(), first.results()));
     if (first.reports().isEmpty()) {
       return faults;
     }
     Run second = bench.underLibrary(name);
-    faults.addAll(titled("Two hosts print other lines:", Differences.between(first.lines(), second.lines())));
+    faults.addAll(
+        titled("Two hosts print other lines:", Differences.between(first.lines(), second.lines())));
     if (first.lines().equals(second.lines())) {
-      faults.addAll(titled("Two hosts send other reports:", Differences.between(first.reports(), second.reports())));
+      faults.addAll(
+          titled(
+              "Two hosts send other reports:",
+              Differences.between(first.reports(), second.reports())));
     }
     return faults;
   }
@@ -130,7 +145,8 @@ final class PreloadedCasesTest {
   private static void demandNone(String name, List<String> faults) {
     if (!faults.isEmpty()) {
       throw new AssertionError(
-          "./test --only PreloadedCasesTest -Dcases=%s%n%s".formatted(name, String.join("\n", faults)));
+          "./test --only PreloadedCasesTest -Dcases=%s%n%s"
+              .formatted(name, String.join("\n", faults)));
     }
   }
 
@@ -140,12 +156,16 @@ final class PreloadedCasesTest {
   void someCaseMakesEachCallThatTheLibraryAnswers() throws Exception {
     assumeTrue(CHOSEN.isEmpty(), "only some cases are chosen");
     Set<String> made = new TreeSet<>();
-    for (Future<List<String>> each : names.stream().map(name -> submit(bench -> callsOf(bench, name))).toList()) {
+    for (Future<List<String>> each :
+        names.stream().map(name -> submit(bench -> callsOf(bench, name))).toList()) {
       made.addAll(each.get());
     }
-    List<String> answered = matches("(?m)^\\s*(?:HANDLE|REFUSE)\\((\\w+),", Files.readString(TABLE));
+    List<String> answered =
+        matches("(?m)^\\s*(?:HANDLE|REFUSE)\\((\\w+),", Files.readString(TABLE));
     List<String> exported =
-        matches("(?m) [TWi] (\\w+)", PreloadedServer.shell("nm -D --defined-only " + PreloadedServer.library()));
+        matches(
+            "(?m) [TWi] (\\w+)",
+            PreloadedServer.shell("nm -D --defined-only " + PreloadedServer.library()));
 
     assertThat(answered).contains("futex", "io_uring_setup");
     assertThat(exported).contains("clock_gettime");
@@ -155,19 +175,19 @@ final class PreloadedCasesTest {
         .isEmpty();
   }
 
-  /** The names of functions end with "()". Of the system calls, those before the case are left out. */
+  /**
+   * The names of functions end with "()". Of the system calls, those before the case are left out.
+   */
   private static List<String> callsOf(CaseBench bench, String name) throws IOException {
-    Path traces = Files.createTempDirectory(folder, name);
-    String tracer = "strace -f -qq -e raw=all -o %1$s/calls -E LD_DEBUG=bindings -E LD_DEBUG_OUTPUT=%1$s/bindings";
-    var _ = bench.onLinux(name, List.of(tracer.formatted(traces).split(" ", -1)));
-    String calls = Files.readString(traces.resolve("calls"), ISO_8859_1);
-    List<String> made = new ArrayList<>(matches("(?m)^\\d+ +(\\w+)\\(", calls.substring(calls.indexOf(" chdir("))));
-    try (Stream<Path> files = Files.list(traces)) {
-      for (Path file : files.filter(each -> !each.endsWith("calls")).toList()) {
-        matches("binding file \\S+/cases(?:\\.so)? .*symbol `(\\w+)'", Files.readString(file))
-            .forEach(each -> made.add(each + "()"));
-      }
-    }
+    Path trace = Files.createTempFile(folder, name, ".trace");
+    Run run =
+        bench.onLinux(
+            name, List.of("strace", "-fqq", "--raw=all", "-ELD_DEBUG=bindings", "-o" + trace));
+    String calls = Files.readString(trace, ISO_8859_1);
+    List<String> made =
+        new ArrayList<>(matches("(?m)^\\d+ +(\\w+)\\(", calls.substring(calls.indexOf(" chdir("))));
+    matches("binding file \\S+/cases(?:\\.so)? .*symbol `(\\w+)'", String.join("\n", run.lines()))
+        .forEach(each -> made.add(each + "()"));
     return made;
   }
 

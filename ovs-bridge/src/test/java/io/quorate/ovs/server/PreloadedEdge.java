@@ -115,8 +115,10 @@ final class PreloadedEdge implements StreamEdge.Output {
   private StepReport run(StepOf step) throws IOException {
     List<StepReport> first = step.run(servers.getFirst());
     for (PreloadedServer other : servers.subList(1, servers.size())) {
-      if (!Arrays.deepEquals(encoded(first), encoded(step.run(other)))) {
-        throw new AssertionError("the servers differ at " + PreloadedServer.text(first));
+      List<StepReport> reports = step.run(other);
+      if (!Arrays.deepEquals(encoded(first), encoded(reports))) {
+        throw new AssertionError(
+            "the servers differ: " + Differences.between(lines(first), lines(reports)));
       }
     }
     timerNs = first.getLast().timerNs() - PreloadedServer.START_NS;
@@ -129,6 +131,10 @@ final class PreloadedEdge implements StreamEdge.Output {
       }
     }
     return first.getLast();
+  }
+
+  private static List<String> lines(List<StepReport> reports) {
+    return PreloadedServer.text(reports).lines().toList();
   }
 
   private static Object[] encoded(List<StepReport> reports) {

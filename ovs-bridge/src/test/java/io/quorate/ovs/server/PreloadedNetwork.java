@@ -59,7 +59,8 @@ final class PreloadedNetwork implements AutoCloseable {
 
   private PreloadedNetwork(String near, String far) throws IOException {
     holder =
-        Programs.builder(List.of("unshare", "--net", "sh", "-c", SCRIPT.formatted(near, far, CLIENT)))
+        Programs.builder(
+                List.of("unshare", "--net", "sh", "-c", SCRIPT.formatted(near, far, CLIENT)))
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     if (holder.getInputStream().read() < 0) {

@@ -30,7 +30,7 @@ final class PreloadedServer implements AutoCloseable {
 
   static final int PORT = 7000;
   static final long START_NS = 2_000_000_000_000_000_000L;
-  private static final int HOST = 0x0a000002;
+  static final int HOST = 0x0a000002;
   static final int CLIENT = 0x0a000001;
 
   private static final InetSocketAddress ADDRESS =
@@ -118,6 +118,11 @@ final class PreloadedServer implements AutoCloseable {
     return this;
   }
 
+  /** Sends a start, and does not wait for a report. */
+  void startUnanswered() throws IOException {
+    send(Step.start(HOST, 0, START_NS, seed, 0, revision), socket);
+  }
+
   /** Gives the server a segment of the client at this port, so long after the start. */
   List<StepReport> segment(Segment segment, int port, long afterNs) throws IOException {
     return datagram(segment.encode(), port, Segment.PORT, afterNs);
@@ -193,13 +198,17 @@ final class PreloadedServer implements AutoCloseable {
 
   /** Sends a step once the library has the service's port, and returns the next report. */
   StepReport exchange(Step step) throws IOException {
+    send(step, socket);
+    return receive();
+  }
+
+  void send(Step step, DatagramSocket from) throws IOException {
     if (!Patience.comesTrue(() -> isListening || network.isBound(PORT) || !process.isAlive())) {
       throw new IOException("the library does not take the service's port");
     }
     isListening = true;
     byte[] bytes = step.encode();
-    socket.send(new DatagramPacket(bytes, bytes.length, ADDRESS));
-    return receive();
+    from.send(new DatagramPacket(bytes, bytes.length, ADDRESS));
   }
 
   private StepReport receive() throws IOException {
@@ -240,12 +249,14 @@ final class PreloadedServer implements AutoCloseable {
 
   private static String line(StepReport report) {
     return "step %d, signs %d, timer %d, hash %x"
-        .formatted(report.number(), report.signs(), report.timerNs(), Arrays.hashCode(report.encode()));
+        .formatted(
+            report.number(), report.signs(), report.timerNs(), Arrays.hashCode(report.encode()));
   }
 
   /** Runs a command on plain Linux, and returns its output. The command must succeed. */
   static String shell(String command) throws IOException {
-    Process shell = Programs.builder(List.of("sh", "-c", command)).redirectErrorStream(true).start();
+    Process shell =
+        Programs.builder(List.of("sh", "-c", command)).redirectErrorStream(true).start();
     String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
     assertThat(shell.onExit().join().exitValue()).as("%s%n%s", command, output).isZero();
     return output;

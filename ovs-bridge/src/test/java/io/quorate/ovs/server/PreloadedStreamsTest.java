@@ -1,12 +1,13 @@
 package io.quorate.ovs.server;
 
 import static io.quorate.ovs.server.PreloadedEdge.SECOND_NS;
+import static io.quorate.ovs.server.PreloadedServer.SOURCES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.hosts.Revision;
 import io.quorate.fabric.stream.ClientSocket;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.stream.StreamEdge.Trouble;
-import io.quorate.fixture.Programs;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.server.PreloadedEdge.Client;
 import java.io.IOException;
@@ -23,11 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code streams.c} around {@code streams.py} and Redis. Two copies get each step. */
-@Live(programs = {"cc", "unshare", "redis-server"})
-final class PreloadedStreamsTest {
-
-  private static final Path SOURCES =
-      Path.of(System.getProperty("quorate.root", ".."), "ovs-bridge/src/test/c");
+@Live(programs = {"cc", "unshare", "nsenter", "redis-server"})
+class PreloadedStreamsTest {
 
   private static final String PYTHON = "/usr/bin/python3 -S " + SOURCES + "/streams.py";
 
@@ -41,9 +39,15 @@ final class PreloadedStreamsTest {
 
   private final List<PreloadedServer> started = new ArrayList<>();
 
+  int revision() {
+    return Revision.NEWEST;
+  }
+
   private PreloadedEdge edge(String command) throws IOException {
     for (String piece : List.of("PIECE=7; ", "PIECE=3000; ")) {
-      started.add(new PreloadedServer("export " + piece + command, 1, folder.resolve("output")));
+      started.add(
+          new PreloadedServer("export " + piece + command, 1, folder.resolve("output"))
+              .revision(revision()));
     }
     return new PreloadedEdge(started.get(0).startWithStreams(), started.get(1).startWithStreams());
   }
@@ -103,8 +107,7 @@ final class PreloadedStreamsTest {
   @Test
   void aPlainServerInCReadsThroughStdioAndLetsClientsWait() throws IOException {
     Path program = folder.resolve("lines");
-    List<String> command = List.of("cc", "-o", program.toString(), SOURCES + "/lines.c");
-    assertThat(Programs.builder(command).inheritIO().start().onExit().join().exitValue()).isZero();
+    var _ = PreloadedServer.shell("cc -o %s %s/lines.c".formatted(program, SOURCES));
     PreloadedEdge edge = edge("exec " + program);
     List<Client> clients = Stream.generate(() -> edge.connect("one\ntwo\n")).limit(9).toList();
     edge.pass(SECOND_NS);
