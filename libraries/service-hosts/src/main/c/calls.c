@@ -42,11 +42,13 @@ static const struct entry CALLS[LAST_CALL + 1] = {
     HANDLE(wait4, on_wait4),
     HANDLE(waitid, on_waitid),
     HANDLE(prctl, on_prctl),
+    HANDLE(unshare, on_unshare),
     HANDLE(futex, on_futex),
     HANDLE(sched_yield, on_sched_yield),
     HANDLE(pkey_alloc, on_optional_call),
     REFUSE(ptrace, EPERM),
     REFUSE(seccomp, ENOSYS),
+    REFUSE(setns, EPERM),
     REFUSE(userfaultfd, ENOSYS),
 
     /* signals */

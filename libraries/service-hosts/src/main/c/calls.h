@@ -106,6 +106,7 @@ long on_fork(void);
 long on_vfork(void);
 long on_thread_exit(int status);
 long on_exit_group(int status);
+long on_unshare(int flags);
 long on_prctl(int option, long value);
 long on_wait4(pid_t id, int *status, int options, struct rusage *used);
 long on_waitid(int kind, pid_t id, siginfo_t *details, int options, struct rusage *used);

@@ -18,8 +18,8 @@ enum { FIRINGS_MAX = 10000 };
 #define LOOK_MIN MS
 #define LOOK_MAX (100 * MS)
 
-/* A server is refused if it has not bound its port after waiting for so long. */
-#define UNBOUND_MAX (45 * SECOND)
+/* A server is refused if it has not bound its port after waiting or polling for so long. */
+#define UNBOUND_MAX (40 * SECOND)
 #define UNBOUND_WITHOUT_TIMER_MAX (10 * SECOND)
 
 /* Returns when no thread can go on. */
@@ -49,13 +49,28 @@ static bool look_outside(void) {
 
 /* ------------------------------------------------------------------- while no port is bound */
 
-static _Noreturn void refuse_unbound_server(void) {
+static _Noreturn void refuse_unbound_server(const struct thread *culprit) {
   unsigned port = ntohs(server->service_port);
   if (server->has_tcp_in_vain) give_up("it takes only TCP on port %u; add --tcp", port);
-  struct thread *newest = NULL;
-  EACH_THREAD (each) newest = each;
   give_up("it does not bind port %u for IPv4 on $HOST_ADDRESS or 0.0.0.0; %s", port,
-          newest ? describe_thread(newest) : "only a program outside the order runs");
+          culprit ? describe_thread(culprit) : "only a program outside the order runs");
+}
+
+/* A busy thread, or else the first thread of the last process; null if there is no thread. */
+static const struct thread *telling_thread(void) {
+  const struct thread *found = NULL;
+  EACH_THREAD (each) {
+    if (each->effort.since) return each;
+    if (!found || each->process > found->process) found = each;
+  }
+  return found;
+}
+
+static bool may_go_on(void) {
+  EACH_PROCESS (each) {
+    if (each->is_outsider) return true;
+  }
+  return next_timer() != NEVER;
 }
 
 /* No step moves the clock meanwhile, so the timers take real time. Returns the time waited. */
@@ -76,19 +91,21 @@ static ns run_without_port(void) {
   return span;
 }
 
+/* A start that is only slow, as on a busy machine, is not refused. */
 static void await_bind(void) {
-  static ns waited;
-  ns waited_without_timer = 0;
+  static ns slept;
+  ns slept_in_vain = 0;
+  ns busy_since = NEVER;
   while (!server->was_bound) {
     end_if_empty();
-    bool has_hope = next_timer() != NEVER;
-    EACH_PROCESS (each) has_hope |= each->is_outsider;
     ns span = run_without_port();
-    waited += span;
-    waited_without_timer = has_hope ? 0 : waited_without_timer + span;
-    if (waited > UNBOUND_MAX || waited_without_timer > UNBOUND_WITHOUT_TIMER_MAX) {
-      refuse_unbound_server();
-    }
+    const struct thread *thread = telling_thread();
+    slept += span;
+    slept_in_vain = may_go_on() ? 0 : slept_in_vain + span;
+    busy_since = thread && thread->effort.since ? MIN(busy_since, real_now()) : NEVER;
+    bool is_late = MAX(slept, real_now() - busy_since) > UNBOUND_MAX ||
+                   slept_in_vain > UNBOUND_WITHOUT_TIMER_MAX;
+    if (is_late && !server->was_bound) refuse_unbound_server(thread);
   }
 }
 

@@ -25,10 +25,26 @@ static void forget_closed_listeners(void) {
   count = kept;
 }
 
-static long adopt(const struct offer *offer) {
+static bool both_have(const struct stream *one, const struct stream *other, int option) {
+  return kept_option(one, SOL_SOCKET, option) && kept_option(other, SOL_SOCKET, option);
+}
+
+/* The rules of socket(7). */
+static bool is_port_free_for(const struct stream *stream) {
   forget_closed_listeners();
   for (size_t i = 0; i < count; i++) {
-    if (!shares_port(listeners[i]) || !shares_port(offer->stream)) return -EADDRINUSE;
+    const struct stream *other = listeners[i];
+    if (other == stream || both_have(stream, other, SO_REUSEPORT)) continue;
+    if (other->is_listening || !both_have(stream, other, SO_REUSEADDR)) return false;
+  }
+  return true;
+}
+
+static long adopt(const struct offer *offer) {
+  if (!is_port_free_for(offer->stream)) return -EADDRINUSE;
+  if (offer->fd < 0) {
+    offer->stream->is_listening = true;
+    return 0;
   }
   if (count == LISTENERS_MAX) return refuse("a further listener", ENOBUFS);
   long process = must(KERNEL(pidfd_open, offer->process), "find the server's process");

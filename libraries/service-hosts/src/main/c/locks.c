@@ -25,8 +25,32 @@ long on_flock(int fd, int operation) {
   return WHILE_BUSY(KERNEL(flock, fd, operation | LOCK_NB), EAGAIN, NEVER);
 }
 
+static pid_t awaited_by(pid_t id) {
+  EACH_PROCESS (each) {
+    if (each->id == id) return each->lock_holder;
+  }
+  return 0;
+}
+
+/* The kernel sees no waits, so the library finds the cycles among processes. */
+static long try_record_lock(int fd, int command, struct flock *range) {
+  long result = KERNEL(fcntl, fd, command, range);
+  if (result != -EAGAIN || command != F_SETLK) return result;
+  struct flock holder = *range;
+  KERNEL(fcntl, fd, F_GETLK, &holder);
+  pid_t id = holder.l_type == F_UNLCK ? 0 : holder.l_pid;
+  ME->process->lock_holder = id;
+  for (unsigned links = 0; id > 0 && links < server->processes_used; links++) {
+    id = awaited_by(id);
+    if (id == ME->process->id) return -EDEADLK;
+  }
+  return result;
+}
+
 long await_record_lock(int fd, int command, struct flock *range) {
-  return WHILE_BUSY(KERNEL(fcntl, fd, command, range), EAGAIN, NEVER);
+  long result = WHILE_BUSY(try_record_lock(fd, command, range), EAGAIN, NEVER);
+  ME->process->lock_holder = 0;
+  return result;
 }
 
 long on_semtimedop(int id, const struct sembuf *wanted, unsigned count,

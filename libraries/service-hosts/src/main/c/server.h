@@ -115,6 +115,7 @@ struct process {
   uint32_t *ending_thread;         /* a word that the kernel clears when that thread is gone */
   struct action hidden_actions[2]; /* what the server has set for SIGSYS and SIGSEGV */
   bool asks_for_stops;             /* it has handled SIGCHLD without SA_NOCLDSTOP */
+  pid_t lock_holder;               /* the process for whose record lock it waits, or 0 */
   int next_timer_id;
   struct descriptor descriptors[256]; /* a cache; see descriptors.c */
 };
@@ -179,7 +180,7 @@ struct server {
   dev_t proc_device, sys_device, pipe_device, socket_device;
   struct file_id outputs[2]; /* the standard output and error with which the server began */
 
-  /* A new listener's other end, which init is to take from a process. */
+  /* What a process asks of init for a listener; see offer_listener. */
   struct offer {
     struct stream *stream;
     pid_t process;

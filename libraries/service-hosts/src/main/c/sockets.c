@@ -90,8 +90,7 @@ long on_listen(int fd) {
   struct stream *stream = descriptor_of(fd)->stream;
   if (!stream) return forward();
   if (!stream->is_listener) return -EINVAL;
-  stream->is_listening = true;
-  return 0;
+  return stream->is_listening ? 0 : offer_listener(stream, -1);
 }
 
 /* -------------------------------------------------------------------------------- connections */
@@ -164,5 +163,7 @@ long on_setsockopt(int fd, int level, int name, const void *value, socklen_t len
 }
 
 long on_getsockopt(int fd, int level, int name, void *value, socklen_t *room) {
-  return descriptor_of(fd)->stream ? get_stream_option(fd, level, name, value, room) : forward();
+  if (descriptor_of(fd)->stream) return get_stream_option(fd, level, name, value, room);
+  if (kind_of(fd) == UDP_SOCKET) name = real_udp_option(level, name);
+  return KERNEL(getsockopt, fd, level, name, value, room);
 }

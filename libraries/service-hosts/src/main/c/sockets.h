@@ -43,6 +43,7 @@ uint16_t real_port(uint16_t shown);
 long bind_udp(int fd, union address *address, socklen_t length);
 long connect_udp(int fd, const void *address, socklen_t length);
 long name_udp(int fd, void *own, socklen_t *room);
+int real_udp_option(int level, int name);
 long set_udp_option(int fd, int level, int name, const void *value, socklen_t length);
 long send_udp(int fd, struct msghdr *message, int flags);
 long receive_udp(int fd, struct msghdr *message, int flags);
@@ -63,6 +64,9 @@ void remember_registration(int epoll, int fd, const struct epoll_event *event);
 
 /* True for a TCP socket that would take the service's connections at this address. */
 bool is_for_service(int fd, const union address *address);
+
+/* Gives init a new listener's other end or, without a descriptor, lets the listener listen. */
+long offer_listener(struct stream *stream, int fd);
 
 long bind_listener(int fd, const union address *address);
 long accept_stream(int listener, void *peer, socklen_t *room, int flags);
@@ -87,6 +91,6 @@ void keep_options(struct stream *stream, int fd);
 /* Copies the options that the kernel itself must know. */
 void copy_timeouts(int from, int to);
 
-bool shares_port(const struct stream *listener);
+int kept_option(const struct stream *stream, int level, int name);
 long set_stream_option(int fd, int level, int name, const void *value, socklen_t length);
 long get_stream_option(int fd, int level, int name, void *value, socklen_t *room);

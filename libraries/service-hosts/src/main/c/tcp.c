@@ -115,6 +115,12 @@ static void make_unwritable(int fd) {
   while (KERNEL(sendto, fd, "", 1, MSG_DONTWAIT) > 0) continue;
 }
 
+long offer_listener(struct stream *stream, int fd) {
+  server->offer = (struct offer){stream, ME->process->id, fd, 0};
+  call_init();
+  return server->offer.result;
+}
+
 long bind_listener(int fd, const union address *address) {
   int ends[2];
   long error = KERNEL(socketpair, AF_UNIX, SOCK_STREAM, 0, ends);
@@ -126,9 +132,7 @@ long bind_listener(int fd, const union address *address) {
   keep_options(stream, fd);
   attach_stream(stream, ends[0]);
   make_unwritable(ends[0]);
-  server->offer = (struct offer){stream, ME->process->id, ends[1], 0};
-  call_init();
-  error = server->offer.result;
+  error = offer_listener(stream, ends[1]);
   if (!error) {
     replace_copies(fd, ends[0]);
     become_binder();

@@ -55,8 +55,9 @@ static int index_of(int level, int name) {
   return -1;
 }
 
-bool shares_port(const struct stream *listener) {
-  return listener->options[index_of(SOL_SOCKET, SO_REUSEPORT)];
+int kept_option(const struct stream *stream, int level, int name) {
+  int index = index_of(level, name);
+  return index < 0 ? 0 : stream->options[index];
 }
 
 /* The Unix socket itself keeps these. */

@@ -8,6 +8,9 @@
 #include "calls.h"
 #include "scheduler.h"
 
+/* In these a process would have other ids, or would not find the shared state. */
+enum { HIDING_NAMESPACES = CLONE_NEWPID | CLONE_NEWIPC };
+
 struct process *new_process(struct process *parent) {
   struct process *process = FREE_PLACE(processes, is_used);
   if (!process) return NULL;
@@ -46,6 +49,14 @@ void leave_order(struct process *process) {
 
 /* ---------------------------------------------------------------------------------- beginning */
 
+static long refuse_namespaces(void) {
+  return refuse("a new PID or IPC namespace", EINVAL);
+}
+
+long on_unshare(int flags) {
+  return flags & HIDING_NAMESPACES ? refuse_namespaces() : forward();
+}
+
 void begin_thread(struct thread *self) {
   trap_calls_of_thread();
   await_first_turn(self);
@@ -78,7 +89,7 @@ static void forget_child(struct thread *child) {
  * A child without a stack of its own gets a copy of the memory, or it would overwrite this frame.
  */
 long on_clone(long flags, char *stack, int *parent_id, int *child_id, long tls) {
-  if (flags & CLONE_NEWPID) return refuse("clone with CLONE_NEWPID", EINVAL);
+  if (flags & HIDING_NAMESPACES) return refuse_namespaces();
   bool is_thread = flags & CLONE_THREAD;
   struct thread *child = new_child(is_thread);
   if (!child) return refuse("a further thread or process", EAGAIN);

@@ -125,6 +125,11 @@ bool is_resolver(int fd) {
   return kind_of(fd) == OUTSIDE && option_of(fd, SOL_SOCKET, SO_PROTOCOL) == IPPROTO_UDP;
 }
 
+/* Of sockets that share a port, each kernel would choose another. This way the last gets all. */
+int real_udp_option(int level, int name) {
+  return level == SOL_SOCKET && name == SO_REUSEPORT ? SO_REUSEADDR : name;
+}
+
 long set_udp_option(int fd, int level, int name, const void *value, socklen_t length) {
   if (level == SOL_UDP) return refuse("an option of UDP, such as UDP_GRO", ENOPROTOOPT);
   if (level != SOL_SOCKET) return forward();
@@ -132,8 +137,7 @@ long set_udp_option(int fd, int level, int name, const void *value, socklen_t le
   if (name == SO_ATTACH_FILTER || name == SO_ATTACH_BPF || name == SO_DETACH_FILTER) {
     return refuse("a filter on a UDP socket", ENOPROTOOPT);
   }
-  /* Of sockets that share a port, each kernel would choose another. This way the last gets all. */
-  return KERNEL(setsockopt, fd, level, name == SO_REUSEPORT ? SO_REUSEADDR : name, value, length);
+  return KERNEL(setsockopt, fd, level, real_udp_option(level, name), value, length);
 }
 
 /* ---------------------------------------------------------------------------------- datagrams */
