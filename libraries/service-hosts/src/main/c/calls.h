@@ -23,9 +23,10 @@
   __attribute__((visibility("default"))) type own_##name(__VA_ARGS__) __asm__(#name); \
   type own_##name(__VA_ARGS__)
 
-/* Where the server finds its folder and this library, on every host. */
+/* Where the server finds its folders and this library, on every host. */
 #define WORLD "/run/quorate-server"
 #define WORLD_FILES WORLD "/files"
+#define WORLD_TEMPORARY WORLD "/tmp"
 #define WORLD_LIBRARY WORLD "/libquorate-inside.so"
 
 /* This variable tells the library that its program runs inside a server. */
@@ -292,6 +293,9 @@ void note_times(struct file_id file, const struct timespec *times);
 /* Puts the numbers and times into a file's status that are equal on all hosts. */
 void show_file(struct stat *file);
 uint64_t shown_number(struct file_id file);
+
+/* True if the server has made the file. */
+bool is_own_file(struct file_id file);
 
 struct file_id id_of(const struct stat *file);
 

@@ -55,6 +55,7 @@ void note_first_files(void) {
     if (find(STDOUT_FILENO + i, "", 0, &file)) server->outputs[i] = id_of(&file);
   }
   note_path(note_created, AT_FDCWD, WORLD_FILES, 0);
+  note_path(note_created, AT_FDCWD, WORLD_TEMPORARY, 0);
   note_path(note_created, AT_FDCWD, "/dev/shm", 0);
 }
 
@@ -103,6 +104,10 @@ long on_openat(int folder, const char *path, int flags, mode_t mode) {
   bool may_wait = !(flags & (O_NONBLOCK | O_PATH)) && (flags & O_ACCMODE) != O_RDWR;
   if (existed && S_ISFIFO(file.st_mode) && may_wait) return open_fifo(folder, path, flags);
   fd = KERNEL(openat, folder, path, flags, mode);
+  if (fd == -EEXIST && existed && strncmp(path, "/tmp/", strlen("/tmp/")) == 0 &&
+      !is_own_file(id_of(&file))) {
+    not_covered("a name in /tmp, not in $TMPDIR, that another copy may have taken");
+  }
   if (fd < 0) return fd;
   if ((flags & O_TMPFILE) == O_TMPFILE) return note_nameless(fd);
   if (!existed) {

@@ -54,6 +54,11 @@ void note_created(struct file_id file) {
   inode->changed = server->now;
 }
 
+bool is_own_file(struct file_id file) {
+  uint32_t index = *link_to(file);
+  return index && server->inodes[index].number % 2 == 1;
+}
+
 void note_modified(struct file_id file) {
   struct inode *inode = inode_of(file);
   inode->modified = server->now;

@@ -140,6 +140,9 @@ static void build_world(void) {
   must(KERNEL(mount, "quorate", WORLD, "tmpfs", 0, "mode=755"), "mount " WORLD);
   bind_mount(program.library, WORLD_LIBRARY, false);
   if (folder) bind_mount(folder, WORLD_FILES, true);
+  /* The copies on one machine draw the same names for their temporary files. */
+  must(KERNEL(mkdir, WORLD_TEMPORARY), "make " WORLD_TEMPORARY);
+  must(KERNEL(chmod, WORLD_TEMPORARY, S_ISVTX | ACCESSPERMS), "make " WORLD_TEMPORARY);
   separate_shared_memory();
   show_one_processor();
 }

@@ -6,7 +6,7 @@
 #include "calls.h"
 #include "scheduler.h"
 
-enum { VARIABLES_MAX = 1 << 14, STACK_UNIT = 1024 };
+enum { VARIABLES_MAX = 1 << 14, ADDED_MAX = 4, STACK_UNIT = 1024 };
 
 /* Only the thread that has the turn uses these, and a child of vfork can free nothing. */
 static char *variables[VARIABLES_MAX];
@@ -40,7 +40,7 @@ char **preloading(const char *library, char *const environment[]) {
   size_t count = 0;
   name_preloads(library, variable(environment, "LD_PRELOAD"));
   for (char *const *each = environment; each && *each; each++) {
-    if (count == VARIABLES_MAX - 3) give_up("a program has more than %zu variables", count);
+    if (count == VARIABLES_MAX - ADDED_MAX) give_up("a program has more than %zu variables", count);
     if (has_name(*each, "LD_PRELOAD") || has_name(*each, INSIDE_VARIABLE)) continue;
     variables[count++] = *each;
   }
@@ -59,7 +59,10 @@ char **inside_environment(char *const arguments[], char *const environment[], bo
   char **end = preloading(WORLD_LIBRARY, environment);
   for (; *end; end++) {
     if (is_first && has_name(*end, "SERVER_DIR")) *end = "SERVER_DIR=" WORLD_FILES;
+    if (is_first && has_name(*end, "TMPDIR")) *end = "TMPDIR=" WORLD_TEMPORARY;
   }
+  if (is_first && !variable(variables, "TMPDIR")) *end++ = "TMPDIR=" WORLD_TEMPORARY;
+  *end = NULL;
   /* The hosts' names have different lengths. The padding gives the stack one address anyway. */
   int spare = STACK_UNIT - (stack_bytes(arguments) + stack_bytes(variables)) % STACK_UNIT;
   snprintf(padding, sizeof padding, INSIDE_VARIABLE "=%0*d", spare, REVISION);
