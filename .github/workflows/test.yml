@@ -22,3 +22,13 @@ jobs:
           java-version: 25
           cache: maven
       - run: ./test
+
+  lint:
+    runs-on: ubuntu-latest
+    container: debian:12 # Other versions of clang-format and of gcc's analyzer have other findings.
+    timeout-minutes: 15
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v5
+      - run: git config --global --add safe.directory "$PWD"
+      - run: build/lint

@@ -112,6 +112,26 @@ static long wake_with_operation(const uint32_t *word, int most, const uint32_t *
          (wakes_other ? wake_futex(other, other_most, FUTEX_BITSET_MATCH_ANY, is_shared) : 0);
 }
 
+/* A lock with priority inheritance holds its owner's id. Threads have no priorities here. */
+static long lock_with_owner(uint32_t *word, ns until, bool may_wait, bool is_shared) {
+  while (*word & FUTEX_TID_MASK) {
+    if ((pid_t)(*word & FUTEX_TID_MASK) == ME->id) return -EDEADLK;
+    if (!may_wait) return -EAGAIN;
+    *word |= FUTEX_WAITERS;
+    long result = await_futex(word, *word, until, FUTEX_BITSET_MATCH_ANY, is_shared);
+    if (result) return result == -EINTR ? -RESTART : result;
+  }
+  *word |= ME->id;
+  return 0;
+}
+
+static long unlock_with_owner(uint32_t *word, bool is_shared) {
+  if ((pid_t)(*word & FUTEX_TID_MASK) != ME->id) return -EPERM;
+  *word = 0;
+  wake_futex(word, INT_MAX, FUTEX_BITSET_MATCH_ANY, is_shared);
+  return 0;
+}
+
 long on_futex(uint32_t *word, int operation, uint32_t value, const struct timespec *time,
               uint32_t *other, uint32_t bits) {
   bool is_shared = !(operation & FUTEX_PRIVATE_FLAG);
@@ -134,9 +154,11 @@ long on_futex(uint32_t *word, int operation, uint32_t value, const struct timesp
     case FUTEX_WAKE_OP:
       return wake_with_operation(word, value, other, (intptr_t)time, bits, is_shared);
     case FUTEX_LOCK_PI:
-    case FUTEX_UNLOCK_PI:
+      return is_valid(time) ? lock_with_owner(word, ns_of(time), true, is_shared) : -EINVAL;
     case FUTEX_TRYLOCK_PI:
-      return refuse("a futex with priority inheritance", ENOSYS);
+      return lock_with_owner(word, NEVER, false, is_shared);
+    case FUTEX_UNLOCK_PI:
+      return unlock_with_owner(word, is_shared);
     default:
       return refuse("an operation on a futex", ENOSYS);
   }

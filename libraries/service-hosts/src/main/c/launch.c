@@ -100,16 +100,16 @@ static _Noreturn void hand_over_to_revision_1(void) {
 
 /* ------------------------------------------------------------------------- the server's world */
 
-static void bind_mount(const char *source, const char *target, bool is_folder) {
+static long bind_mount(const char *source, const char *target, bool is_folder) {
   if (is_folder) {
     KERNEL(mkdir, target, 0755);
   } else {
     KERNEL(mknod, target, S_IFREG | 0644);
   }
-  must(KERNEL(mount, source, target, NULL, MS_BIND | MS_REC), "mount the server's files");
+  return KERNEL(mount, source, target, NULL, MS_BIND | MS_REC);
 }
 
-/* The copies on one machine would choose the same names there. Folders stay visible. */
+/* The copies on one machine would choose the same names there. What is there stays visible. */
 static void separate_shared_memory(void) {
   _Alignas(struct dirent64) char entries[4096];
   long former = KERNEL(open, "/dev/shm", O_RDONLY | O_DIRECTORY);
@@ -119,12 +119,10 @@ static void separate_shared_memory(void) {
     for (long at = 0; at < bytes; at += ((struct dirent64 *)(entries + at))->d_reclen) {
       const struct dirent64 *entry = (struct dirent64 *)(entries + at);
       char source[NAME_MAX + 40], target[NAME_MAX + 40];
-      if (entry->d_type != DT_DIR || !strcmp(entry->d_name, ".")) continue;
-      if (!strcmp(entry->d_name, "..")) continue;
+      if (!strcmp(entry->d_name, ".") || !strcmp(entry->d_name, "..")) continue;
       snprintf(source, sizeof source, "/proc/self/fd/%ld/%s", former, entry->d_name);
       snprintf(target, sizeof target, "/dev/shm/%s", entry->d_name);
-      KERNEL(mkdir, target, 0755);
-      KERNEL(mount, source, target, NULL, MS_BIND | MS_REC); /* The folder may be gone by now. */
+      bind_mount(source, target, entry->d_type == DT_DIR); /* The entry may be gone by now. */
     }
   }
   KERNEL(close, former);
@@ -138,8 +136,8 @@ static void build_world(void) {
   must(KERNEL(sethostname, HOST_NAME, strlen(HOST_NAME)), "name the host");
   KERNEL(mkdir, WORLD, 0755);
   must(KERNEL(mount, "quorate", WORLD, "tmpfs", 0, "mode=755"), "mount " WORLD);
-  bind_mount(program.library, WORLD_LIBRARY, false);
-  if (folder) bind_mount(folder, WORLD_FILES, true);
+  must(bind_mount(program.library, WORLD_LIBRARY, false), "mount the library");
+  if (folder) must(bind_mount(folder, WORLD_FILES, true), "mount $SERVER_DIR");
   /* The copies on one machine draw the same names for their temporary files. */
   must(KERNEL(mkdir, WORLD_TEMPORARY), "make " WORLD_TEMPORARY);
   must(KERNEL(chmod, WORLD_TEMPORARY, S_ISVTX | ACCESSPERMS), "make " WORLD_TEMPORARY);

@@ -72,7 +72,30 @@ static bool has_zero_linger(int fd) {
   return linger.l_onoff && linger.l_linger == 0;
 }
 
+/* The listener lacks these, although the kernel has accepted them before the bind. */
+static void name_lost_options(int fd) {
+  static const struct {
+    int level, name, usual;
+    const char *what;
+  } lost[] = {
+      {SOL_SOCKET, SO_RCVLOWAT, 1, "SO_RCVLOWAT on its listener"},
+      {SOL_SOCKET, SO_TIMESTAMP, 0, "SO_TIMESTAMP on its listener"},
+      {SOL_SOCKET, SO_TIMESTAMPNS, 0, "SO_TIMESTAMPNS on its listener"},
+      {SOL_SOCKET, SO_TIMESTAMPING, 0, "SO_TIMESTAMPING on its listener"},
+      {SOL_SOCKET, SO_ZEROCOPY, 0, "SO_ZEROCOPY on its listener"},
+      {IPPROTO_TCP, TCP_INQ, 0, "TCP_INQ on its listener"},
+      {IPPROTO_TCP, TCP_SAVE_SYN, 0, "TCP_SAVE_SYN on its listener"},
+  };
+  for (size_t i = 0; i < COUNT(lost); i++) {
+    if (option_of(fd, lost[i].level, lost[i].name) > lost[i].usual) not_covered(lost[i].what);
+  }
+  socklen_t instructions = 0;
+  KERNEL(getsockopt, fd, SOL_SOCKET, SO_GET_FILTER, NULL, &instructions);
+  if (instructions) not_covered("a filter on its listener");
+}
+
 void keep_options(struct stream *stream, int fd) {
+  name_lost_options(fd);
   for (size_t i = 0; i < COUNT(TUNING); i++) {
     stream->options[i] = option_of(fd, TUNING[i].level, TUNING[i].name);
   }
@@ -96,6 +119,15 @@ static long refuse_option(int level, int name) {
   return refuse(what, ENOPROTOOPT);
 }
 
+/* True if a new socket has this value already. */
+static bool is_usual(int trial, int level, int name, const void *value, socklen_t length) {
+  int usual = 0;
+  socklen_t bytes = sizeof usual;
+  return KERNEL(getsockopt, trial, level, name, &usual, &bytes) == 0 && value &&
+         bytes == sizeof usual && length == bytes && memcmp(value, &usual, bytes) == 0;
+}
+
+/* A new TCP socket of the kernel checks the value, and says what becomes of it. */
 long set_stream_option(int fd, int level, int name, const void *value, socklen_t length) {
   struct stream *stream = descriptor_of(fd)->stream;
   if (is_kept_by_kernel(level, name)) {
@@ -103,14 +135,17 @@ long set_stream_option(int fd, int level, int name, const void *value, socklen_t
     stream->resets_on_close = has_zero_linger(fd);
     return error;
   }
-  int index = index_of(level, name);
   if (level == IPPROTO_IPV6 && stream->family != AF_INET6) return -ENOPROTOOPT;
-  if (index < 0) return refuse_option(level, name);
-  /* A TCP socket of the kernel checks the value, and says what becomes of it. */
   long trial = KERNEL(socket, stream->family, SOCK_STREAM);
   if (trial < 0) return -ENOBUFS;
-  long error = KERNEL(setsockopt, trial, level, name, value, length);
-  if (!error) stream->options[index] = option_of(trial, level, name);
+  int index = index_of(level, name);
+  long error = 0;
+  if (index >= 0) {
+    error = KERNEL(setsockopt, trial, level, name, value, length);
+    if (!error) stream->options[index] = option_of(trial, level, name);
+  } else if (!is_usual(trial, level, name, value, length)) {
+    error = refuse_option(level, name);
+  }
   KERNEL(close, trial);
   return error;
 }
@@ -123,6 +158,16 @@ static long show(const void *shown, size_t bytes, void *value, socklen_t *room) 
 
 static long show_number(int number, void *value, socklen_t *room) {
   return show(&number, sizeof number, value, room);
+}
+
+/* An option that cannot be set has the value of a new socket. */
+static long show_usual(const struct stream *stream, int level, int name, void *value,
+                       socklen_t *room) {
+  long trial = KERNEL(socket, stream->family, SOCK_STREAM);
+  if (trial < 0) return -ENOBUFS;
+  long error = KERNEL(getsockopt, trial, level, name, value, room);
+  KERNEL(close, trial);
+  return error;
 }
 
 static uint8_t state_of(const struct stream *stream) {
@@ -145,12 +190,10 @@ static long get_socket_option(int fd, int name, void *value, socklen_t *room) {
       return show_number(-take_reset(fd), value, room);
     case SO_PEERCRED:
       return show(&(struct ucred){0, -1, -1}, sizeof(struct ucred), value, room);
-    case SO_TYPE:
-    case SO_RCVLOWAT:
-    case SO_SNDLOWAT:
-      return forward();
+    case SO_COOKIE:
+      return refuse("SO_COOKIE", ENOPROTOOPT);
     default:
-      return refuse_option(SOL_SOCKET, name);
+      return show_usual(stream, SOL_SOCKET, name, value, room);
   }
 }
 
@@ -162,9 +205,8 @@ long get_stream_option(int fd, int level, int name, void *value, socklen_t *room
   if (is_kept_by_kernel(level, name)) return forward();
   if (index >= 0) return show_number(stream->options[index], value, room);
   if (level == SOL_SOCKET) return get_socket_option(fd, name, value, room);
-  if (level == IPPROTO_IP && name == IP_OPTIONS) return show("", 0, value, room);
   if (level == IPPROTO_IPV6 && name == IPV6_V6ONLY) return show_number(false, value, room);
-  if (level != IPPROTO_TCP || name != TCP_INFO) return refuse_option(level, name);
+  if (level != IPPROTO_TCP || name != TCP_INFO) return show_usual(stream, level, name, value, room);
   struct tcp_info shown = {
       .tcpi_state = state_of(stream), .tcpi_snd_mss = SEGMENT_BYTES, .tcpi_rcv_mss = SEGMENT_BYTES};
   return show(&shown, sizeof shown, value, room);

@@ -81,9 +81,8 @@ final class Servers {
         };
     if (!Wait.atMost(REST_TIMEOUT, haveStarted)) {
       throw new TopologyException(
-          ("the server on %s has not bound its port and come to rest within %d s: it may wait in a"
-                  + " call that --deterministic does not cover (docs/run/deterministic.md); see its"
-                  + " log in the run directory")
+          ("the server on %s has not finished its start within %d s; see its log in the run"
+                  + " directory, and docs/run/deterministic.md#what-it-does-not-cover")
               .formatted(
                   starting(switches).stream().map(HostStatus::name).collect(joining(", ")),
                   REST_TIMEOUT.toSeconds()));

@@ -9,7 +9,7 @@
  * <p>Start in {@code Segment}, which has the protocol. {@code StreamEdge} and its {@code
  * EdgeConnection}s send again what is missing. {@code ServerStreams} and its {@code
  * ServerConnection}s only answer; they are part of each host's replicated state, so a host that is
- * fed the log again has the open connections too. For real servers deterministic.c does the same.
+ * fed the log again has the open connections too. For real servers streams.c does the same.
  *
  * <p>These classes do no I/O, and know nothing of logs and votes.
  *
