@@ -167,6 +167,20 @@ CASE(rwlocks) {
   CODE(pthread_rwlock_rdlock(&rwlock));
 }
 
+static pthread_spinlock_t spinlock;
+
+static void add_under_spinlock(void) {
+  pthread_spin_lock(&spinlock);
+  add_slowly();
+  pthread_spin_unlock(&spinlock);
+}
+
+CASE(spinlock_whose_holder_sleeps) {
+  pthread_spin_init(&spinlock, PTHREAD_PROCESS_PRIVATE);
+  in_four_threads(add_under_spinlock);
+  SHOW(counter);
+}
+
 static void meet_at_barrier(void) {
   for (int round = 0; round < 3; round++) {
     if (pthread_barrier_wait(&barrier) == PTHREAD_BARRIER_SERIAL_THREAD) {

@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -38,6 +39,8 @@ final class PreloadedCasesTest {
   private static final Path TABLE =
       PreloadedServer.ROOT.resolve("libraries/service-hosts/src/main/c/calls.c");
   private static final String CHOSEN = System.getProperty("cases", "");
+
+  private static final Pattern BINDING = Pattern.compile("binding file \\S+/cases(?:\\.so)? .*symbol `(\\w+)'");
 
   /** Cases on plain Linux mostly sleep. */
   private static final int BENCHES = 4;
@@ -180,14 +183,15 @@ final class PreloadedCasesTest {
    */
   private static List<String> callsOf(CaseBench bench, String name) throws IOException {
     Path trace = Files.createTempFile(folder, name, ".trace");
-    Run run =
-        bench.onLinux(
-            name, List.of("strace", "-fqq", "--raw=all", "-ELD_DEBUG=bindings", "-o" + trace));
+    var _ = bench.onLinux(name, List.of("strace", "-fqq", "--raw=all", "-o" + trace));
     String calls = Files.readString(trace, ISO_8859_1);
-    List<String> made =
-        new ArrayList<>(matches("(?m)^\\d+ +(\\w+)\\(", calls.substring(calls.indexOf(" chdir("))));
-    matches("binding file \\S+/cases(?:\\.so)? .*symbol `(\\w+)'", String.join("\n", run.lines()))
-        .forEach(each -> made.add(each + "()"));
+    List<String> made = new ArrayList<>(matches("(?m)^\\d+ +(\\w+)\\(", calls.substring(calls.indexOf(" chdir("))));
+    for (String line : bench.onLinux(name, List.of("env", "LD_DEBUG=bindings")).lines()) {
+      Matcher binding = BINDING.matcher(line);
+      if (binding.find()) {
+        made.add(binding.group(1) + "()");
+      }
+    }
     return made;
   }
 
