@@ -210,6 +210,8 @@ static void answer(void) {
   } else if (is("forever")) {
     while (now_ms(CLOCK_REALTIME) < begun + 86400000L * 365) usleep(1000);
     reply("a year");
+  } else if (is("quit")) {
+    exit(7);
   } else if (is("counters")) {
     fclose(fopen("/proc/net/snmp", "r"));
   } else if (is("uncovered")) {
@@ -219,12 +221,14 @@ static void answer(void) {
   }
 }
 
-int main(void) {
+/* With the argument "check", it ends after its bind, as a server that checks its configuration. */
+int main(int count, char **arguments) {
   struct sockaddr_in any = {.sin_family = AF_INET, .sin_port = htons(atoi(getenv("SERVICE_PORT")))};
   sigaction(SIGALRM, &(struct sigaction){.sa_handler = set_flag}, NULL);
   fclose(fopen("/dev/null", "r")); /* The first malloc draws random bytes. */
   service = socket(AF_INET, SOCK_DGRAM, 0);
   if (bind(service, (struct sockaddr *)&any, sizeof any) < 0) return perror("bind"), 1;
+  if (count > 1 && strcmp(arguments[1], "check") == 0) return 0;
   for (ssize_t length;
        (length = recvfrom(service, verb, sizeof verb - 1, 0, (struct sockaddr *)&client,
                           &(socklen_t){sizeof client})) >= 0;) {

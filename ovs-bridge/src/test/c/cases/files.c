@@ -234,14 +234,11 @@ CASE(folder_is_listed) {
     close(file_with(name, ""));
   }
   DIR *folder = opendir(".");
-  char order[99] = "";
   int matching = 0;
   for (struct dirent *entry; (entry = readdir(folder));) {
-    strcat(order, entry->d_name);
     matching += entry->d_name[0] != '.' && entry->d_ino == state_of(entry->d_name).st_ino;
   }
   SHOW(matching);
-  show("# order", "%s", order);
   rewinddir(folder);
   char entries[4096];
   SHOW(syscall(SYS_getdents, dirfd(folder), entries, sizeof entries));
@@ -257,6 +254,16 @@ CASE(temporary_names) {
   show("# names", "%s %s %s", first, second, folder);
   char path[999];
   show("# folder", "%s %s", getcwd(path, sizeof path), getenv("SERVER_DIR"));
+}
+
+CASE(folder_for_temporary_files) {
+  const char *folder = getenv("TMPDIR") ? getenv("TMPDIR") : "/tmp";
+  char path[999];
+  sprintf(path, "%s/case-XXXXXX", folder);
+  SHOW(setuid(65534));
+  SHOW(mkstemp(path));
+  show("# path", "%s", path);
+  SHOW(unlink(path));
 }
 
 CASE(unnamed_file_gets_a_name) {

@@ -17,15 +17,18 @@ static long futex_pair(int operation, int wakes, long moves, int third) {
                  third);
 }
 
-/* Returns when so many threads wait for `word`. Moving waiters to their own word counts them. */
-static void await_waiters(int count) {
-  while (syscall(SYS_futex, &word, FUTEX_CMP_REQUEUE_PRIVATE, 0, INT_MAX, &word, word) < count) {
-    usleep(1000);
-  }
+static atomic_int gate;
+
+static void wait_at_gate(void) {
+  MUST(futex(&gate, FUTEX_WAIT_PRIVATE, 0, NULL));
 }
 
-static void wait_for_word(void) {
-  MUST(futex(&word, FUTEX_WAIT_PRIVATE, 0, NULL));
+/* Moves so many waiters from `gate` to `word`. */
+static void gather(int count) {
+  while (count > 0) {
+    usleep(1000);
+    count -= MUST(syscall(SYS_futex, &gate, FUTEX_CMP_REQUEUE_PRIVATE, 0, INT_MAX, &word, 0));
+  }
 }
 
 static void change_word(void) {
@@ -57,9 +60,9 @@ CASE(futex_errors) {
 CASE(futex_wakes_and_moves_so_many) {
   pthread_t threads[5];
   for (int i = 0; i < 5; i++) {
-    threads[i] = in_thread(wait_for_word);
+    threads[i] = in_thread(wait_at_gate);
   }
-  await_waiters(5);
+  gather(5);
   SHOW(futex(&word, FUTEX_WAKE_PRIVATE, 1, NULL));
   SHOW(futex_pair(FUTEX_CMP_REQUEUE, 1, 1, 0));
   SHOW(futex_pair(FUTEX_REQUEUE, 0, 1, 0));
@@ -118,4 +121,19 @@ CASE(futex_and_signals) {
   HOLDS(futex(&word, FUTEX_WAIT_PRIVATE, 0, NULL) == 0 || errno == EAGAIN);
   stop_interrupts();
   join(thread);
+}
+
+static void try_owned_word(void) {
+  SHOW(futex(&word, FUTEX_TRYLOCK_PI, 0, NULL));
+  SHOW(futex(&word, FUTEX_UNLOCK_PI, 0, NULL));
+  WAITS(SHOW(futex(&word, FUTEX_LOCK_PI, 0, after_nap(CLOCK_REALTIME))));
+}
+
+CASE(futex_with_an_owner) {
+  SHOW(futex(&word, FUTEX_TRYLOCK_PI, 0, NULL));
+  HOLDS(word == gettid());
+  SHOW(futex(&word, FUTEX_LOCK_PI, 0, NULL));
+  join(in_thread(try_owned_word));
+  SHOW(futex(&word, FUTEX_UNLOCK_PI, 0, NULL));
+  SHOW(word);
 }

@@ -191,6 +191,19 @@ CASE(options_of_a_connection) {
   SHOW(length);
 }
 
+CASE(options_that_were_never_set) {
+  int fd = connected();
+  SHOW(option(fd, SOL_SOCKET, SO_RCVLOWAT));
+  SHOW(option(fd, SOL_SOCKET, SO_TIMESTAMP));
+  SHOW(option(fd, IPPROTO_TCP, TCP_INQ));
+  SHOW(option(fd, IPPROTO_TCP, 999));
+  SHOW(option(fd, IPPROTO_IPV6, IPV6_V6ONLY));
+  SHOW(setsockopt(fd, SOL_SOCKET, SO_RCVLOWAT, &(int){1}, sizeof(int)));
+  char name[16] = "";
+  SHOW(getsockopt(fd, IPPROTO_TCP, TCP_CONGESTION, name, &(socklen_t){sizeof name}));
+  TEXT(name);
+}
+
 CASE(options_of_a_listener) {
   int listener = listening();
   SHOW(setsockopt(listener, IPPROTO_TCP, TCP_DEFER_ACCEPT, &(int){1}, sizeof(int)));

@@ -81,14 +81,28 @@ CASE(mutex_that_inherits_priority) {
   SHOW(counter);
 }
 
+static void try_inheriting_mutex(void) {
+  CODE(pthread_mutex_trylock(&mutex));
+  WAITS(CODE(pthread_mutex_timedlock(&mutex, after_nap(CLOCK_REALTIME))));
+  CODE(pthread_mutex_unlock(&mutex));
+}
+
+CASE(mutex_that_inherits_priority_and_is_held) {
+  make_mutex(&mutex, PTHREAD_MUTEX_ERRORCHECK, PTHREAD_MUTEX_STALLED, PTHREAD_PRIO_INHERIT);
+  CODE(pthread_mutex_lock(&mutex));
+  CODE(pthread_mutex_lock(&mutex));
+  join(in_thread(try_inheriting_mutex));
+  CODE(pthread_mutex_unlock(&mutex));
+}
+
 static void end_with_mutex(void) {
   pthread_mutex_lock(&mutex);
   sem_post(&semaphore);
   nap();
 }
 
-CASE(mutex_of_a_thread_that_ends) {
-  make_mutex(&mutex, PTHREAD_MUTEX_NORMAL, PTHREAD_MUTEX_ROBUST, PTHREAD_PRIO_NONE);
+static void outlive_owner(int protocol) {
+  make_mutex(&mutex, PTHREAD_MUTEX_NORMAL, PTHREAD_MUTEX_ROBUST, protocol);
   sem_init(&semaphore, 0, 0);
   pthread_t thread = in_thread(end_with_mutex);
   sem_wait(&semaphore);
@@ -96,6 +110,14 @@ CASE(mutex_of_a_thread_that_ends) {
   CODE(pthread_mutex_unlock(&mutex));
   CODE(pthread_mutex_lock(&mutex));
   join(thread);
+}
+
+CASE(mutex_of_a_thread_that_ends) {
+  outlive_owner(PTHREAD_PRIO_NONE);
+}
+
+CASE(inheriting_mutex_of_a_thread_that_ends) {
+  outlive_owner(PTHREAD_PRIO_INHERIT);
 }
 
 CASE(mutex_of_a_process_that_is_killed) {

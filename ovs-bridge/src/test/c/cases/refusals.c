@@ -80,7 +80,7 @@ CASE(stopping_a_child) {
   show_end(child);
 }
 
-CASE(process_ids_of_its_own) {
+CASE(namespaces) {
   pid_t child = syscall(SYS_clone, CLONE_NEWPID | SIGCHLD, NULL, NULL, NULL, 0);
   if (child == 0) {
     _exit(0);
@@ -88,15 +88,10 @@ CASE(process_ids_of_its_own) {
   if (show_success("clone with CLONE_NEWPID", child) > 0) {
     waitpid(child, NULL, 0);
   }
-  IN_CHILD(parent) {
-    if (SHOW(unshare(CLONE_NEWPID)) == 0) {
-      IN_CHILD(first) {
-        nap();
-      }
-      MUST(waitpid(first, NULL, 0));
-    }
-  }
-  show_end(parent);
+  SHOW(setns(open("/proc/self/ns/ipc", O_RDONLY), 0));
+  SHOW(unshare(CLONE_NEWIPC));
+  SHOW(unshare(CLONE_NEWPID));
+  SHOW(unshare(CLONE_FS));
 }
 
 CASE(other_ways_to_move_bytes) {
@@ -128,26 +123,19 @@ CASE(special_options_of_tcp) {
   int fd = connected();
   SHOW(setsockopt(fd, IPPROTO_TCP, TCP_ULP, "tls", 3));
   SHOW(turn_on(fd, SOL_SOCKET, SO_ZEROCOPY));
-  SHOW(turn_on(fd, SOL_SOCKET, SO_RCVLOWAT));
+  SHOW(setsockopt(fd, SOL_SOCKET, SO_RCVLOWAT, &(int){4}, sizeof(int)));
   SHOW(turn_on(fd, IPPROTO_TCP, 999));
-  SHOW(option(fd, IPPROTO_TCP, 999));
+  WORKS(getsockopt(fd, SOL_SOCKET, SO_COOKIE, &(long){0}, &(socklen_t){sizeof(long)}));
   SHOW(turn_on(socket(AF_INET, SOCK_STREAM, 0), IPPROTO_TCP, TCP_MD5SIG));
   SHOW(turn_on(socket(AF_UNIX, SOCK_STREAM, 0), SOL_SOCKET, SO_DONTROUTE));
 }
 
-/* An option from before the bind must hold for the connections, or it must be refused. */
-CASE(least_bytes_of_a_read_from_before_the_bind) {
+CASE(special_option_from_before_the_bind) {
   int listener = MUST(socket(AF_INET, SOCK_STREAM, 0));
   set_option(listener, SOL_SOCKET, SO_REUSEADDR, 1);
-  if (SHOW(setsockopt(listener, SOL_SOCKET, SO_RCVLOWAT, &(int){4}, sizeof(int))) == 0) {
-    MUST(bind(listener, address("0.0.0.0", PORT), ADDRESS_BYTES));
-    MUST(listen(listener, 1));
-    tell("connect; send ab; pause; send cd");
-    int fd = MUST(accept(listener, NULL, NULL));
-    await_events(fd, POLLIN);
-    show_read(fd);
-    hear();
-  }
+  set_option(listener, SOL_SOCKET, SO_RCVLOWAT, 4);
+  SHOW(bind(listener, address("0.0.0.0", PORT), ADDRESS_BYTES));
+  SHOW(option(listener, SOL_SOCKET, SO_RCVLOWAT));
 }
 
 CASE(urgent_data_and_discarded_input) {

@@ -13,6 +13,9 @@ final class EdgeClient implements CaseClient {
 
   private static final long MILLISECOND_NS = 1_000_000;
 
+  /** In the log's time, which does not depend on the speed of the machine. */
+  private static final long LIMIT_NS = 20 * PreloadedEdge.SECOND_NS;
+
   private final PreloadedEdge edge;
   private final List<PreloadedEdge.Client> connections = new ArrayList<>();
 
@@ -39,7 +42,7 @@ final class EdgeClient implements CaseClient {
 
   @Override
   public Datagram fetch(int port) throws IOException {
-    edge.until(() -> first(port).isPresent());
+    edge.until(() -> first(port).isPresent(), LIMIT_NS);
     Datagram found = first(port).orElseThrow();
     edge.datagrams.remove(found);
     return found;
@@ -69,7 +72,7 @@ final class EdgeClient implements CaseClient {
   public void send(String text) throws IOException {
     PreloadedEdge.Client client = connections.getLast();
     client.send(text);
-    edge.until(() -> client.unread() == 0);
+    edge.until(() -> client.unread() == 0, LIMIT_NS);
     settle();
   }
 
@@ -77,7 +80,7 @@ final class EdgeClient implements CaseClient {
   public Input read(int count) throws IOException {
     PreloadedEdge.Client client = connections.getLast();
     client.setReading(true);
-    edge.until(() -> client.got.length() >= count || !client.ending.isEmpty());
+    edge.until(() -> client.got.length() >= count || !client.ending.isEmpty(), LIMIT_NS);
     String text = client.got.substring(0, Math.min(count, client.got.length()));
     client.got.delete(0, text.length());
     if (text.length() == count) {

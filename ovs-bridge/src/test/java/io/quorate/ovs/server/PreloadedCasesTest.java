@@ -40,7 +40,8 @@ final class PreloadedCasesTest {
       PreloadedServer.ROOT.resolve("libraries/service-hosts/src/main/c/calls.c");
   private static final String CHOSEN = System.getProperty("cases", "");
 
-  private static final Pattern BINDING = Pattern.compile("binding file \\S+/cases(?:\\.so)? .*symbol `(\\w+)'");
+  private static final Pattern BINDING =
+      Pattern.compile("binding file \\S+/cases(?:\\.so)? .*symbol `(\\w+)'");
 
   /** Cases on plain Linux mostly sleep. */
   private static final int BENCHES = 4;
@@ -185,7 +186,8 @@ final class PreloadedCasesTest {
     Path trace = Files.createTempFile(folder, name, ".trace");
     var _ = bench.onLinux(name, List.of("strace", "-fqq", "--raw=all", "-o" + trace));
     String calls = Files.readString(trace, ISO_8859_1);
-    List<String> made = new ArrayList<>(matches("(?m)^\\d+ +(\\w+)\\(", calls.substring(calls.indexOf(" chdir("))));
+    List<String> made =
+        new ArrayList<>(matches("(?m)^\\d+ +(\\w+)\\(", calls.substring(calls.indexOf(" chdir("))));
     for (String line : bench.onLinux(name, List.of("env", "LD_DEBUG=bindings")).lines()) {
       Matcher binding = BINDING.matcher(line);
       if (binding.find()) {

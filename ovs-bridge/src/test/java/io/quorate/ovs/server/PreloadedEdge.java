@@ -71,7 +71,11 @@ final class PreloadedEdge implements StreamEdge.Output {
 
   /** Runs until this holds, which it must within ten minutes of the log's time. */
   void until(BooleanSupplier holds) throws IOException {
-    for (long endNs = nowNs + 600 * SECOND_NS; !holds.getAsBoolean(); ) {
+    until(holds, 600 * SECOND_NS);
+  }
+
+  void until(BooleanSupplier holds, long limitNs) throws IOException {
+    for (long endNs = nowNs + limitNs; !holds.getAsBoolean(); ) {
       if (nowNs >= endNs) {
         throw new AssertionError("it does not happen; the edge has counted " + troubles);
       }

@@ -3,9 +3,12 @@ package io.quorate.ovs.server;
 import static io.quorate.ovs.server.PreloadedServer.PORT;
 import static io.quorate.ovs.server.PreloadedServer.text;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.hosts.Revision;
+import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.util.List;
@@ -41,6 +44,31 @@ final class PreloadedLibraryTest extends PreloadedSteps {
         .isStrictlyBetween(PreloadedServer.START_NS, PreloadedServer.START_NS + HOUR_NS);
     assertThat(text(later)).isEqualTo("3600000 ms");
     assertThat(later.getLast().has(StepReport.BUSY)).isFalse();
+  }
+
+  @Test
+  void aScriptMayBindThePortInAnotherProgramFirst() throws IOException {
+    assertThat(launch("%1$s check; exec %1$s".formatted(calls()), 1).start().ask("time"))
+        .isEqualTo("2000000000 2000000000");
+  }
+
+  @Test
+  void aServerThatItsShellStartsAgainAnswersNothingFromItsEmptyState() throws IOException {
+    PreloadedServer server = launch("while :; do %s; done".formatted(calls()), 1).start();
+    Step quit = PreloadedServer.request(1, new Step.Seed(1, 0), "quit", PORT);
+
+    assertThat(server.repeat(quit).state()).isEqualTo(StepReport.State.NOT_STARTED);
+  }
+
+  @Test
+  void theFirstProcessPassesSignalsInAndTheStatusOut() throws IOException {
+    PreloadedServer quitting = server(1);
+    PreloadedServer signalled = server(1);
+
+    assertThatThrownBy(() -> quitting.ask("quit")).hasMessage("the server has ended with 7");
+    assertThat(signalled.process.toHandle().destroy()).isTrue();
+    Patience.until("the server ignores SIGTERM", () -> !signalled.process.isAlive());
+    assertThat(signalled.process.exitValue()).isEqualTo(128 + 15);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.quorate.ovs.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.hosts.Revision;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import java.io.IOException;
@@ -20,9 +21,13 @@ final class PreloadedRefusalsTest {
 
   /** The cause, as {@code live up} would print it. */
   private String refusalOf(String command) throws IOException {
+    return refusalOf(command, Revision.NEWEST);
+  }
+
+  private String refusalOf(String command, int revision) throws IOException {
     ServerOutput output = ServerOutput.next(folder.resolve("output"));
     try (PreloadedServer server = new PreloadedServer(command, 1, output.file())) {
-      server.startUnanswered();
+      server.revision(revision).startUnanswered();
       Patience.until("the server is not refused", () -> !server.process.isAlive());
       assertThat(server.process.exitValue()).as(Files.readString(output.file())).isOne();
     }
@@ -35,14 +40,24 @@ final class PreloadedRefusalsTest {
 
   @Test
   @Live(programs = "cc")
-  void aStaticServerIsNamed() throws IOException {
+  void aStaticServerOrInterpreterIsNamed() throws IOException {
     Path program = folder.resolve("static");
+    Path script = Files.writeString(folder.resolve("script"), "#!" + program + "\n");
+    Files.setAttribute(script, "unix:mode", 0b111_101_101);
     var _ =
         PreloadedServer.shell(
             "cc -static -pthread -w -o %s %s/calls.c".formatted(program, PreloadedServer.SOURCES));
 
     assertThat(refusalOf("exec " + program))
         .contains("cannot reach " + program, "linked statically");
+    assertThat(refusalOf("exec " + program, Revision.FIRST)).contains("linked statically");
+    assertThat(refusalOf("exec " + script)).contains("cannot reach " + script, "linked statically");
+  }
+
+  @Test
+  void aLogOfALaterRevisionAsksForAnUpgrade() throws IOException {
+    assertThat(refusalOf("true", Revision.NEWEST + 1))
+        .contains("revision " + (Revision.NEWEST + 1), "upgrade Quorate");
   }
 
   @Test

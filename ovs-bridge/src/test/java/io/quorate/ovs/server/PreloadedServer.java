@@ -202,6 +202,23 @@ final class PreloadedServer implements AutoCloseable {
     return receive();
   }
 
+  /** Sends a step until a report comes, as a switch does while a server restarts. */
+  StepReport repeat(Step step) throws IOException {
+    DatagramPacket packet = new DatagramPacket(new byte[1 << 16], 1 << 16);
+    socket.setSoTimeout(LOOK_MS);
+    for (int waitedMs = 0; waitedMs < PATIENCE_MS; waitedMs += LOOK_MS) {
+      send(step, socket);
+      try {
+        socket.receive(packet);
+        return Objects.requireNonNull(
+            StepReport.decode(Arrays.copyOf(packet.getData(), packet.getLength())));
+      } catch (SocketTimeoutException none) {
+        // The step was lost.
+      }
+    }
+    throw new IOException("the server sends nothing");
+  }
+
   void send(Step step, DatagramSocket from) throws IOException {
     if (!Patience.comesTrue(() -> isListening || network.isBound(PORT) || !process.isAlive())) {
       throw new IOException("the library does not take the service's port");

@@ -46,11 +46,11 @@ abstract class PreloadedSteps {
 
   abstract int revision();
 
-  private static String calls() {
+  static String calls() {
     return folder.resolve("calls").toString();
   }
 
-  private PreloadedServer launch(String command, long seed) throws IOException {
+  PreloadedServer launch(String command, long seed) throws IOException {
     started.add(new PreloadedServer(command, seed, folder.resolve("output")).revision(revision()));
     return started.getLast();
   }
