@@ -132,3 +132,14 @@ long open_counters(const char *path, int flags) {
   note_counters();
   return -ENOENT;
 }
+
+/* jemalloc's figures depend on the length of the host's name, and Redis shows them in INFO. */
+OVERRIDE(int, mallctl, const char *name, void *former, size_t *length, void *value,
+         size_t value_length) {
+  static int (*next)(const char *, void *, size_t *, void *, size_t);
+  if (!next) next = dlsym(RTLD_NEXT, "mallctl");
+  if (!next) return ENOENT;
+  int error = next(name, former, length, value, value_length);
+  if (!error && server && former && after_prefix(name, "stats.")) memset(former, 0, *length);
+  return error;
+}

@@ -234,7 +234,9 @@ __attribute__((constructor)) static void enter(int count, char **arguments, char
   (void)count;
   program.arguments = arguments;
   program.environment = environment;
-  if (variable(environment, INSIDE_VARIABLE)) {
+  char *padding = (char *)variable(environment, INSIDE_VARIABLE);
+  if (padding) {
+    *padding = '\0'; /* It has placed the stack. A copy of it would shift the heap. */
     if (attach_state(0)) rejoin_order();
     return;
   }

@@ -65,7 +65,7 @@ char **inside_environment(char *const arguments[], char *const environment[], bo
   *end = NULL;
   /* The hosts' names have different lengths. The padding gives the stack one address anyway. */
   int spare = STACK_UNIT - (stack_bytes(arguments) + stack_bytes(variables)) % STACK_UNIT;
-  snprintf(padding, sizeof padding, INSIDE_VARIABLE "=%0*d", spare, REVISION);
+  snprintf(padding, sizeof padding, INSIDE_VARIABLE "=%0*d", spare, 0);
   end[0] = padding;
   end[1] = NULL;
   return variables;
