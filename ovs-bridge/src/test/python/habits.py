@@ -2,6 +2,7 @@
 
 Arguments: `master` keeps the socket while it replaces its worker, `connected` gives each client a
 socket, `journal` starts from the file of that name, and `six` listens on IPv6 alone.
+If its working directory has a file named `tcp`, it listens on TCP alone.
 """
 
 import os
@@ -70,6 +71,8 @@ def serve(listening):
             ready.sendto(reply, client)
 
 
+if Path("tcp").exists():
+    socket.create_server(ADDRESS).accept()
 kept = bound()
 while "master" in HABITS and (worker := os.fork()):
     Path("worker").write_text(str(worker))

@@ -29,6 +29,9 @@ final class HostCommand implements Server {
 
   private static final String PRELOAD = "LD_PRELOAD";
 
+  /** The name of the library's process that gives a server its steps. */
+  private static final String INIT = "quorate-init";
+
   private final Deployment live;
   private final Path namespace;
   private final ServerOutput output;
@@ -137,9 +140,15 @@ final class HostCommand implements Server {
     return isPreloaded && hasGivenUp ? output.obstacle() : "";
   }
 
+  /**
+   * From revision 2 on, a server stands still without its init. Stopping the server's own processes
+   * would send their parents signals that the other copies do not get.
+   */
   @Override
   public void pause(boolean paused) {
-    signal(paused ? "STOP" : "CONT", members());
+    List<RunningProcess> all = members();
+    List<RunningProcess> init = all.stream().filter(each -> each.name().equals(INIT)).toList();
+    signal(paused ? "STOP" : "CONT", init.isEmpty() ? all : init);
   }
 
   /** A shell loop may start another server just before it dies itself. */

@@ -108,13 +108,26 @@ final class ServerWatch {
       OpenFiles open = OpenFiles.of(each.pid());
       if (inodes.stream().anyMatch(open::hasSocket)) {
         holders.put(each, before.getOrDefault(each, nowNs));
-        keptFiles.watch(open, HostCommand.output(live, port));
+        watchFiles(each, open);
       }
     }
     // A holder that has ended during the search must still be counted, by the next update.
     facts.holders().stream()
         .filter(each -> !each.isAlive() && before.containsKey(each) && changedNs != nowNs)
         .forEach(each -> holders.put(each, before.getOrDefault(each, nowNs)));
+  }
+
+  /**
+   * In deterministic mode the library holds the socket, and the server's processes descend from it.
+   */
+  private void watchFiles(RunningProcess holder, OpenFiles open) {
+    Path output = HostCommand.output(live, port);
+    keptFiles.watch(open, output);
+    if (!countsHolders) {
+      ProcessHandle.of(holder.pid()).stream()
+          .flatMap(ProcessHandle::descendants)
+          .forEach(each -> keptFiles.watch(OpenFiles.of(each.pid()), output));
+    }
   }
 
   /** The tables in /proc do not show the option IPV6_V6ONLY, but ss(8) does. */

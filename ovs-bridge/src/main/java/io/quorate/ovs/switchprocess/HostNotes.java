@@ -140,31 +140,14 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
   }
 
   /**
-   * One line for each host that is or was out of step, with the gravest of its events; then the
-   * first of each kind of event that is about several hosts.
+   * One line for each host that is or was out of step, with the gravest of its events, and one for
+   * a failure that keeps the host from coming back; then the first of each kind of event that is
+   * about several hosts.
    */
   public List<String> describe(List<HostStatus> hosts) {
     List<String> lines = new ArrayList<>();
     for (HostStatus host : hosts) {
-      Optional<Event> gravest =
-          troubles(host.name())
-              .filter(each -> each.kind() != HostEvent.Kind.KEPT_OUT)
-              .min(Comparator.comparing(Event::kind));
-      boolean counts = host.state() == HostStatus.State.IN_STEP;
-      if (gravest.isPresent() || !(counts || host.state() == HostStatus.State.NOT_SERVED)) {
-        String now = counts ? "in step again" : host.state().words();
-        String why = host.reason().isEmpty() ? "" : " (" + host.reason() + ")";
-        String before =
-            gravest
-                .map(Event::text)
-                .filter(text -> why.isEmpty() || !text.endsWith(host.reason()))
-                .map(text -> "; earlier: " + text)
-                .orElse("");
-        lines.add(host.name() + " is " + now + why + before);
-      }
-      if (host.state() == HostStatus.State.KEPT_OUT) {
-        latest(host.name(), HostEvent.Kind.KEPT_OUT).ifPresent(each -> add(each, lines));
-      }
+      describe(host, lines);
     }
     if (differing() > 0) {
       lines.add(differing() + " " + DIFFERING);
@@ -180,9 +163,46 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
     return lines;
   }
 
+  private void describe(HostStatus host, List<String> lines) {
+    Optional<Event> gravest =
+        troubles(host.name())
+            .filter(each -> each.kind() != HostEvent.Kind.KEPT_OUT)
+            .min(Comparator.comparing(Event::kind));
+    boolean counts = host.state() == HostStatus.State.IN_STEP;
+    if (gravest.isPresent() || !(counts || host.state() == HostStatus.State.NOT_SERVED)) {
+      String now = counts ? "in step again" : host.state().words();
+      String why = host.reason().isEmpty() ? "" : " (" + host.reason() + ")";
+      String before =
+          gravest
+              .map(Event::text)
+              .filter(text -> why.isEmpty() || !text.endsWith(host.reason()))
+              .map(text -> "; earlier: " + text)
+              .orElse("");
+      lines.add(host.name() + " is " + now + why + before);
+    }
+    if (!counts) {
+      openFailure(host.name())
+          .filter(each -> !gravest.equals(Optional.of(each)))
+          .ifPresent(each -> add(each, lines));
+    }
+    if (host.state() == HostStatus.State.KEPT_OUT) {
+      latest(host.name(), HostEvent.Kind.KEPT_OUT).ifPresent(each -> add(each, lines));
+    }
+  }
+
   private static void add(Event event, List<String> lines) {
     lines.add(event.text());
     event.dump().forEach(each -> lines.add("  " + each));
+  }
+
+  /** The latest failure of a command for the host, unless the host has come back since. */
+  private Optional<Event> openFailure(String host) {
+    return events.stream()
+        .filter(each -> each.host().equals(host))
+        .filter(
+            each -> each.kind() == HostEvent.Kind.NEEDS_HELP || each.kind() == HostEvent.Kind.BACK)
+        .reduce((_, later) -> later)
+        .filter(Event::isTrouble);
   }
 
   private Optional<Event> latest(String host, HostEvent.Kind kind) {

@@ -19,6 +19,7 @@ import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.RunningProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -60,6 +61,7 @@ final class OrdinaryServersLiveTest {
   private @Nullable TestFabric started;
   private final List<DatagramSocket> sockets = new ArrayList<>();
   private int requests;
+  private boolean isDeterministic;
 
   /** The command has several parts, and gives each host a working directory that outlasts it. */
   private TestFabric start(String habits) throws IOException {
@@ -67,7 +69,8 @@ final class OrdinaryServersLiveTest {
         "mkdir -p %s/$HOST_NAME; cd %1$s/$HOST_NAME && python3 %s %s"
             .formatted(folder, SERVER, habits);
     HostOptions hosts =
-        new HostOptions(null, HostSetup.LOG_BYTES_MIN, null, null, false, null, false, false);
+        new HostOptions(
+            null, HostSetup.LOG_BYTES_MIN, null, null, false, null, isDeterministic, false);
     LaunchOptions options = new LaunchOptions(PortKind.FFM, 1, false).withHosts(hosts);
     Path file = Files.writeString(folder.resolve("habits.yaml"), FABRIC);
     started =
@@ -217,6 +220,74 @@ final class OrdinaryServersLiveTest {
     Patience.until("h2 is not kept out", () -> status(fabric, "h2").state() == State.KEPT_OUT);
 
     assertThat(status(fabric, "h2").reason()).contains(folder.resolve("h2/journal").toString());
+  }
+
+  @Tag("long")
+  @Test
+  void aJournalIsFoundInDeterministicModeToo() throws IOException {
+    isDeterministic = true;
+    TestFabric fabric = start("journal");
+    DatagramSocket client = client(fabric);
+    ask(client, "slow 3"); // Meanwhile the server's processes are searched for their files.
+    ask(client, "add");
+    Patience.until("h2 keeps no journal", () -> folder.resolve("h2/journal").toFile().length() > 0);
+
+    crash(fabric, "h2");
+    Patience.until("h2 is not kept out", () -> status(fabric, "h2").state() == State.KEPT_OUT);
+
+    assertThat(status(fabric, "h2").reason()).contains(folder.resolve("h2/journal").toString());
+  }
+
+  @Tag("long")
+  @Test
+  void aForkedServerInDeterministicModeIsPausedAndKilledAsAWhole() throws IOException {
+    isDeterministic = true;
+    TestFabric fabric = start("master");
+    DatagramSocket client = client(fabric);
+    Path run = fabric.live.runDirectory();
+
+    assertThat(new ServerRequest.Faults("h2", false, true).send(run)).isEmpty();
+    assertThat(ask(client, "add")).isEqualTo("done");
+    Patience.until("h2 goes on", () -> status(fabric, "h2").state() == State.SILENT);
+    assertThat(new ServerRequest.Faults("h2", false, false).send(run)).isEmpty();
+    Patience.until("h2 is not back", () -> status(fabric, "h2").hasAll());
+    assertThat(count(fabric, Kind.RESTARTED)).isZero();
+
+    List<RunningProcess> former = RunningProcess.in(fabric.live.hostNamespace("h3"));
+    crash(fabric, "h3");
+    Patience.until("h3 is not back", () -> status(fabric, "h3").hasAll());
+    assertThat(former).hasSizeGreaterThan(3).noneMatch(RunningProcess::isAlive);
+    assertThat(ask(client, "get")).isEqualTo("1");
+    assertThat(count(fabric, Kind.CONTRADICTED) + count(fabric, Kind.UNPROVEN)).isZero();
+  }
+
+  private void listenOnTcpAlone(String host) throws IOException {
+    Files.createFile(Files.createDirectories(folder.resolve(host)).resolve("tcp"));
+  }
+
+  @Tag("long")
+  @Test
+  void aServerThatTheLibraryRefusesFailsTheStartWithTheReason() throws IOException {
+    isDeterministic = true;
+    listenOnTcpAlone("h2");
+
+    assertThatThrownBy(() -> start(""))
+        .hasMessageContainingAll("h2", "cannot run the server", "add --tcp");
+  }
+
+  @Tag("long")
+  @Test
+  void theStatusHasTheReasonWhyTheLibraryRefusesALaterServer() throws IOException {
+    isDeterministic = true;
+    TestFabric fabric = start("");
+    listenOnTcpAlone("h2");
+
+    crash(fabric, "h2");
+    Patience.until("h2 needs no help", () -> count(fabric, Kind.NEEDS_HELP) > 0);
+
+    assertThat(String.join("\n", fabric.processes.describe()))
+        .contains("cannot run the server", "add --tcp")
+        .doesNotContain("come to rest");
   }
 
   @Tag("long")

@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** Starts a new server at the step, and at the time, of the state with which it is to begin. */
 final class StepStart {
 
-  private static final long LATE_NS = 30_000 * Site.MS;
+  /** The preloaded library refuses a server sooner, and names a better reason. */
+  private static final long LATE_NS = 60_000 * Site.MS;
+
   private static final String LATE = "does not come to rest after its start";
 
   private final Site site;
