@@ -163,6 +163,10 @@ int file_with(const char *name, const char *text);
 void await_events(int fd, short events);
 void set_option(int fd, int level, int name, int value);
 
+/* Send and receive a descriptor through a Unix socket. */
+void pass_descriptor(int over, int fd);
+int take_descriptor(int over);
+
 /* The value of an option, or -1 with errno. */
 int option(int fd, int level, int name);
 

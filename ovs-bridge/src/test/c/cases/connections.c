@@ -284,24 +284,6 @@ CASE(closing_all_other_descriptors) {
   client("read");
 }
 
-static void pass_descriptor(int over, int fd) {
-  long control[CMSG_SPACE(sizeof fd) / sizeof(long)] = {0};
-  struct cmsghdr *part = (struct cmsghdr *)control;
-  *part = (struct cmsghdr){CMSG_LEN(sizeof fd), SOL_SOCKET, SCM_RIGHTS};
-  memcpy(CMSG_DATA(part), &fd, sizeof fd);
-  MUST(sendmsg(
-      over, &(struct msghdr){NULL, 0, &(struct iovec){"x", 1}, 1, control, sizeof control, 0}, 0));
-}
-
-static int take_descriptor(int over) {
-  int fd = -1;
-  long control[CMSG_SPACE(sizeof fd) / sizeof(long)] = {0};
-  struct iovec part = {&(char){0}, 1};
-  MUST(recvmsg(over, &(struct msghdr){NULL, 0, &part, 1, control, sizeof control, 0}, 0));
-  memcpy(&fd, CMSG_DATA((struct cmsghdr *)control), sizeof fd);
-  return fd;
-}
-
 CASE(connection_is_passed_to_another_process) {
   int ends[2];
   MUST(socketpair(AF_UNIX, SOCK_STREAM, 0, ends));
@@ -335,4 +317,9 @@ CASE(connection_on_loopback) {
   }
   show_read(accept(listener, NULL, NULL));
   show_end(child);
+}
+
+CASE(connection_to_its_own_port) {
+  listening();
+  SHOW(connect(socket(AF_INET, SOCK_STREAM, 0), address("127.0.0.1", PORT), ADDRESS_BYTES));
 }

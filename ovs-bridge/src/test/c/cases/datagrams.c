@@ -167,3 +167,13 @@ CASE(datagram_sockets_that_share_a_port) {
   RAW(ready);
   show_read(sockets[ready].fd);
 }
+
+/* The C library's resolver makes these calls. No name server listens in the case's network. */
+CASE(question_to_a_name_server) {
+  int fd = MUST(socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK, 0));
+  set_option(fd, IPPROTO_IP, IP_RECVERR, 1);
+  SHOW(connect(fd, address("127.0.0.1", 53), ADDRESS_BYTES));
+  SHOW(send(fd, "question", 8, 0));
+  SHOW(poll(&(struct pollfd){fd, POLLIN, 0}, 1, HOUR_S * 1000));
+  show_read(fd);
+}

@@ -81,3 +81,17 @@ CASE(counters_of_the_process) {
   show_raw_file("/proc/self/statm");
   show_raw_file("/proc/self/smaps");
 }
+
+CASE(another_root_folder) {
+  SHOW(chroot("."));
+  SHOW(setuid(65534));
+  join(later(nap));
+  IN_CHILD(child) {
+    WAITS(nap());
+  }
+  show_end(child);
+  int fd = connected();
+  client("send word; reset");
+  await_events(fd, POLLHUP);
+  show_read(fd);
+}

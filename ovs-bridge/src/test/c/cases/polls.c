@@ -2,6 +2,7 @@
 
 #include <sys/epoll.h>
 #include <sys/select.h>
+#include <sys/sendfile.h>
 
 #include "cases.h"
 
@@ -158,4 +159,24 @@ CASE(epoll_on_a_connection) {
   watch(EPOLL_CTL_ADD, other, EPOLLIN | EPOLLRDHUP | EPOLLET);
   client("reset");
   show_epoll(-1);
+}
+
+CASE(epoll_tells_of_room_on_a_connection) {
+  int fd = connected();
+  int file = file_with("large", "");
+  MUST(write(file, alphabet(), LARGE));
+  MUST(fcntl(fd, F_SETFL, O_NONBLOCK));
+  set_option(fd, SOL_SOCKET, SO_SNDBUF, 100000);
+  watcher = MUST(epoll_create1(0));
+  watch(EPOLL_CTL_ADD, fd, EPOLLOUT | EPOLLET);
+  tell("stall; pause; read");
+  off_t at = 0;
+  while (at < LARGE) {
+    if (sendfile(fd, file, &at, LARGE - at) < 0) {
+      MUST(epoll_wait(watcher, &(struct epoll_event){0}, 1, -1));
+    }
+    RAW(at);
+  }
+  close(fd);
+  hear();
 }

@@ -146,3 +146,11 @@ CASE(urgent_data_and_discarded_input) {
   client("send word");
   SHOW(recv(fd, &(char){0}, 1, MSG_TRUNC));
 }
+
+CASE(too_many_timers) {
+  int made = 0;
+  for (timer_t timer; made < 4200 && timer_create(CLOCK_MONOTONIC, NULL, &timer) == 0;) {
+    made++;
+  }
+  SHOW(made);
+}

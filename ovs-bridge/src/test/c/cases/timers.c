@@ -195,10 +195,39 @@ CASE(timerfd_that_is_duplicated_or_inherited) {
   SHOW(epoll_wait(watcher, &(struct epoll_event){0}, 1, -1));
 }
 
+ROLE(set_inherited_timer) {
+  WAITS({
+    if (SHOW(timerfd_settime(STDIN_FILENO, 0, ONCE(NAP), NULL)) == 0) {
+      MUST(expirations(STDIN_FILENO));
+    } else {
+      nap();
+    }
+  });
+}
+
+CASE(timerfd_outlasts_exec) {
+  IN_CHILD(child) {
+    MUST(dup2(timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC), STDIN_FILENO));
+    execl(program, program, "set_inherited_timer", NULL);
+  }
+  show_end(child);
+}
+
+CASE(timerfd_is_passed_to_another_process) {
+  int ends[2];
+  MUST(socketpair(AF_UNIX, SOCK_STREAM, 0, ends));
+  IN_CHILD(child) {
+    MUST(dup2(take_descriptor(ends[0]), STDIN_FILENO));
+    run_set_inherited_timer();
+  }
+  pass_descriptor(ends[1], timerfd_create(CLOCK_MONOTONIC, 0));
+  show_end(child);
+}
+
 /* A closed timer must neither fire into the next owner of its number nor use up a place. */
 CASE(timerfds_that_are_closed) {
   int made = 0;
-  for (int i = 0; i < 1500; i++) {
+  for (int i = 0; i < 4200; i++) {
     int timer = timerfd_create(CLOCK_MONOTONIC, 0);
     made += timerfd_settime(timer, 0, ONCE(NAP), NULL) == 0;
     close(timer);

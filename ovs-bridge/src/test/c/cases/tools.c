@@ -130,3 +130,21 @@ int option(int fd, int level, int name) {
   int value = 0;
   return getsockopt(fd, level, name, &value, &(socklen_t){sizeof value}) < 0 ? -1 : value;
 }
+
+void pass_descriptor(int over, int fd) {
+  long control[CMSG_SPACE(sizeof fd) / sizeof(long)] = {0};
+  struct cmsghdr *part = (struct cmsghdr *)control;
+  *part = (struct cmsghdr){CMSG_LEN(sizeof fd), SOL_SOCKET, SCM_RIGHTS};
+  memcpy(CMSG_DATA(part), &fd, sizeof fd);
+  MUST(sendmsg(
+      over, &(struct msghdr){NULL, 0, &(struct iovec){"x", 1}, 1, control, sizeof control, 0}, 0));
+}
+
+int take_descriptor(int over) {
+  int fd = -1;
+  long control[CMSG_SPACE(sizeof fd) / sizeof(long)] = {0};
+  struct iovec part = {&(char){0}, 1};
+  MUST(recvmsg(over, &(struct msghdr){NULL, 0, &part, 1, control, sizeof control, 0}, 0));
+  memcpy(&fd, CMSG_DATA((struct cmsghdr *)control), sizeof fd);
+  return fd;
+}

@@ -40,7 +40,10 @@ final class CaseBench implements AutoCloseable {
 
   private final Path program;
   private final PreloadedNetwork plain = PreloadedNetwork.withoutSwitch();
-  private final PreloadedNetwork switched = new PreloadedNetwork();
+
+  /** The addresses have different lengths, so the servers' environments have too. */
+  private final List<PreloadedNetwork> hosts =
+      List.of(new PreloadedNetwork("10.0.0.9"), new PreloadedNetwork("10.200.200.200"));
 
   CaseBench(Path program) throws IOException {
     this.program = program;
@@ -76,10 +79,11 @@ final class CaseBench implements AutoCloseable {
     }
   }
 
-  Run underLibrary(String name) throws IOException {
+  /** {@code host} is 0 or 1. */
+  Run underLibrary(String name, int host) throws IOException {
     Path output = Files.createTempFile(program.getParent(), name, ".txt");
     try (PreloadedServer server =
-        new PreloadedServer(switched, "exec " + program + " " + name, 1, output)) {
+        new PreloadedServer(hosts.get(host), "exec " + program + " " + name, 1, output)) {
       server.keepReports();
       new EdgeClient(server.startWithStreams()).play();
       return new Run(lines(output), server.reports());
@@ -97,6 +101,6 @@ final class CaseBench implements AutoCloseable {
   @Override
   public void close() {
     plain.close();
-    switched.close();
+    hosts.forEach(PreloadedNetwork::close);
   }
 }

@@ -114,7 +114,7 @@ final class PreloadedCasesTest {
           "The case is wrong on Linux:",
           plain.lines().isEmpty() ? List.of("no output") : plain.lines());
     }
-    Run first = bench.underLibrary(name);
+    Run first = bench.underLibrary(name, 0);
     if (!CHOSEN.isEmpty()) {
       System.out.println(String.join("\n", titled(name + " on Linux:", plain.lines())));
       System.out.println(String.join("\n", titled(name + " under the library:", first.lines())));
@@ -126,7 +126,7 @@ final class PreloadedCasesTest {
     if (first.reports().isEmpty()) {
       return faults;
     }
-    Run second = bench.underLibrary(name);
+    Run second = bench.underLibrary(name, 1);
     faults.addAll(
         titled("Two hosts print other lines:", Differences.between(first.lines(), second.lines())));
     if (first.lines().equals(second.lines())) {

@@ -11,6 +11,7 @@ import io.quorate.fabric.hosts.StepReport;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,34 @@ final class PreloadedLibraryTest extends PreloadedSteps {
     assertThat(signalled.process.toHandle().destroy()).isTrue();
     Patience.until("the server ignores SIGTERM", () -> !signalled.process.isAlive());
     assertThat(signalled.process.exitValue()).isEqualTo(128 + 15);
+  }
+
+  @Test
+  void aServerEndsIfOneOfItsProcessesIsKilledFromOutside() throws IOException {
+    PreloadedServer server = server(1);
+    assertThat(server.ask("aside")).isEqualTo("hello");
+
+    server
+        .process
+        .descendants()
+        .filter(each -> each.children().findAny().isEmpty())
+        .forEach(ProcessHandle::destroyForcibly);
+
+    Patience.until("the server goes on", () -> !server.process.isAlive());
+    assertThat(server.process.exitValue()).isEqualTo(128 + 9);
+  }
+
+  @Test
+  void ofTheServersFoldersOnlyItsOwnIsOnTheHost() throws IOException {
+    String name = "quorate-test-" + ProcessHandle.current().pid();
+    String command =
+        "echo $SERVER_DIR | tee /dev/shm/%1$s $TMPDIR/%1$s $SERVER_DIR/%1$s && exec %2$s";
+
+    PreloadedServer server = launch(command.formatted(name, calls()), 1).start();
+
+    assertThat(server.files.resolve(name)).hasContent("/run/quorate-server/files");
+    assertThat(Path.of("/dev/shm", name)).doesNotExist();
+    assertThat(Path.of("/tmp", name)).doesNotExist();
   }
 
   @Test

@@ -46,10 +46,17 @@ final class PreloadedNetwork implements AutoCloseable {
     T run() throws IOException;
   }
 
+  /** The address of the server's host. */
+  final String host;
+
   private final Process holder;
 
   PreloadedNetwork() throws IOException {
-    this(HOST, SERVICE);
+    this(HOST);
+  }
+
+  PreloadedNetwork(String host) throws IOException {
+    this(host, SERVICE);
   }
 
   /** For a server on plain Linux, whose host has the service's address itself. */
@@ -58,6 +65,7 @@ final class PreloadedNetwork implements AutoCloseable {
   }
 
   private PreloadedNetwork(String near, String far) throws IOException {
+    host = near;
     holder =
         Programs.builder(
                 List.of("unshare", "--net", "sh", "-c", SCRIPT.formatted(near, far, CLIENT)))

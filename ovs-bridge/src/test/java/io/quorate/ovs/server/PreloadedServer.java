@@ -33,9 +33,6 @@ final class PreloadedServer implements AutoCloseable {
   static final int HOST = 0x0a000002;
   static final int CLIENT = 0x0a000001;
 
-  private static final InetSocketAddress ADDRESS =
-      new InetSocketAddress(PreloadedNetwork.HOST, PORT);
-
   static final Path ROOT = Path.of(System.getProperty("quorate.root", "..")).toAbsolutePath();
 
   /** The tests' C and Python. */
@@ -52,6 +49,8 @@ final class PreloadedServer implements AutoCloseable {
   /** The real path of the server's {@code $SERVER_DIR}. */
   final Path files;
 
+  private final InetSocketAddress address;
+  private final int host;
   private final boolean ownsNetwork;
   private final DatagramSocket socket;
   private final Step.Seed seed;
@@ -77,6 +76,8 @@ final class PreloadedServer implements AutoCloseable {
       PreloadedNetwork network, boolean ownsNetwork, String command, long seed, Path output)
       throws IOException {
     this.network = network;
+    this.address = new InetSocketAddress(network.host, PORT);
+    this.host = ByteBuffer.wrap(address.getAddress().getAddress()).getInt();
     this.ownsNetwork = ownsNetwork;
     this.seed = new Step.Seed(seed, 0);
     files = Files.createTempDirectory(output.toAbsolutePath().getParent(), "files");
@@ -86,7 +87,7 @@ final class PreloadedServer implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
     builder.environment().put("LD_PRELOAD", library().toString());
-    builder.environment().put("HOST_ADDRESS", PreloadedNetwork.HOST);
+    builder.environment().put("HOST_ADDRESS", network.host);
     builder.environment().put("SERVICE_ADDRESS", PreloadedNetwork.SERVICE);
     builder.environment().put("SERVICE_PORT", Integer.toString(PORT));
     builder.environment().put("SERVER_DIR", files.toString());
@@ -109,18 +110,18 @@ final class PreloadedServer implements AutoCloseable {
   }
 
   PreloadedServer start() throws IOException {
-    var _ = take(Step.start(HOST, 0, START_NS, seed, 0, revision));
+    var _ = take(Step.start(host, 0, START_NS, seed, 0, revision));
     return this;
   }
 
   PreloadedServer startWithStreams() throws IOException {
-    var _ = take(Step.start(HOST, 0, START_NS, seed, PORT, revision));
+    var _ = take(Step.start(host, 0, START_NS, seed, PORT, revision));
     return this;
   }
 
   /** Sends a start, and does not wait for a report. */
   void startUnanswered() throws IOException {
-    send(Step.start(HOST, 0, START_NS, seed, 0, revision), socket);
+    send(Step.start(host, 0, START_NS, seed, 0, revision), socket);
   }
 
   /** Gives the server a segment of the client at this port, so long after the start. */
@@ -130,17 +131,18 @@ final class PreloadedServer implements AutoCloseable {
 
   List<StepReport> datagram(byte[] bytes, int from, int to, long afterNs) throws IOException {
     long timeNs = START_NS + afterNs;
-    return take(new Step(Step.Kind.REQUEST, HOST, ++number, timeNs, seed, CLIENT, from, to, bytes));
+    return take(new Step(Step.Kind.REQUEST, host, ++number, timeNs, seed, CLIENT, from, to, bytes));
   }
 
   List<StepReport> tick(long afterNs) throws IOException {
-    return take(Step.without(Step.Kind.TICK, HOST, ++number, START_NS + afterNs, seed));
+    return take(Step.without(Step.Kind.TICK, host, ++number, START_NS + afterNs, seed));
   }
 
   List<StepReport> request(String text, int port) throws IOException {
-    return take(request(++number, seed, text, port));
+    return datagram(text.getBytes(US_ASCII), 4000, port, 0);
   }
 
+  /** A request for the host {@link PreloadedNetwork#HOST}. */
   static Step request(long number, Step.Seed seed, String text, int port) {
     return new Step(
         Step.Kind.REQUEST,
@@ -178,7 +180,7 @@ final class PreloadedServer implements AutoCloseable {
       byte[] step = request(++number, seed, each, PORT).encode();
       out.putShort((short) step.length).put(step);
     }
-    socket.send(new DatagramPacket(out.array(), out.position(), ADDRESS));
+    socket.send(new DatagramPacket(out.array(), out.position(), address));
     DatagramPacket packet = await(socket, process);
     return Arrays.copyOf(packet.getData(), packet.getLength());
   }
@@ -225,7 +227,7 @@ final class PreloadedServer implements AutoCloseable {
     }
     isListening = true;
     byte[] bytes = step.encode();
-    from.send(new DatagramPacket(bytes, bytes.length, ADDRESS));
+    from.send(new DatagramPacket(bytes, bytes.length, address));
   }
 
   private StepReport receive() throws IOException {
