@@ -66,7 +66,8 @@ void pause_busy_thread(void) {
   while (!await_quietly(pause)) continue;
   if (step != server->step.number && !is_polling(ME)) adapt_slice(effort, server->now - began);
   ME->process->busy += server->now - began;
-  /* Slices differ in length, or the time might never move between two reads of one loop. */
+  /* Slices differ in length, or the time might never move between two reads of one loop.
+   * So the count begins at a number from 0 to 3, which is a hash of the number of pauses. */
   effort->reads = ++effort->pauses * 0x9e3779b9U >> 30;
   effort->polls = 0;
 }

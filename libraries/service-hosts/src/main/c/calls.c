@@ -253,10 +253,12 @@ void say_once(const char *format, ...) {
   va_end(values);
   uint32_t hash = 1;
   for (const char *each = line; *each; each++) hash = 31 * hash + *each;
-  uint32_t *place = server->named;
-  while (place < server->named + COUNT(server->named) - 1 && *place && *place != hash) place++;
-  if (*place != hash) say("%s", line);
-  *place = hash;
+  for (size_t i = 0; i < COUNT(server->named) && server->named[i] != hash; i++) {
+    if (server->named[i]) continue;
+    server->named[i] = hash;
+    say("%s%s", line, i + 1 == COUNT(server->named) ? "; no further such lines follow" : "");
+    return;
+  }
 }
 
 long refuse(const char *what, int error) {

@@ -99,6 +99,9 @@ void begin_thread(struct thread *self);
 /* Lets a parent that waits in vfork go on. */
 void release_parent(struct process *process);
 
+/* Call when a thread ends: the kernel then kills the children that have asked for that. */
+void orphan_children_of(const struct thread *parent);
+
 /* Forgets the process's threads and timers. */
 void leave_order(struct process *process);
 
@@ -125,6 +128,9 @@ long on_futex(uint32_t *word, int operation, uint32_t value, const struct timesp
 void take_library_signals(void);
 void run_hidden_action(int number, siginfo_t *details, void *context);
 signal_set pending_signals(void);
+
+/* A process that such a signal stops would keep the turn. */
+bool is_stop_signal(int number);
 
 /* Call after sending a signal. `thread` is 0 for a signal to the whole process. */
 void notice_signal(struct process *process, pid_t thread);

@@ -134,6 +134,16 @@ long on_dup(int fd) {
   return -EMFILE;
 }
 
+/* Makes a call after which the kernel may signal the descriptor's owner after any change. */
+static long name_owner(int fd) {
+  struct f_owner_ex owner = {0};
+  long result = forward();
+  KERNEL(fcntl, fd, F_GETOWN_EX, &owner);
+  bool is_own = owner.pid == 0 || (owner.type != F_OWNER_PGRP && owner.pid == ME->process->id);
+  EACH_PROCESS (each) each->gets_io_signals |= each == ME->process || !is_own;
+  return result;
+}
+
 long on_fcntl(int fd, int command, void *argument) {
   switch (command) {
     case F_DUPFD:
@@ -148,8 +158,7 @@ long on_fcntl(int fd, int command, void *argument) {
     case F_SETOWN:
     case F_SETOWN_EX:
     case F_NOTIFY:
-      ME->process->gets_io_signals = true;
-      return forward();
+      return name_owner(fd);
     default:
       return forward();
   }
@@ -167,8 +176,7 @@ long on_ioctl(int fd, unsigned command, void *argument) {
       return refuse("SIOCGSTAMP", ENOTTY);
     case FIOSETOWN:
     case SIOCSPGRP:
-      ME->process->gets_io_signals = true;
-      return forward();
+      return name_owner(fd);
     default:
       return forward();
   }

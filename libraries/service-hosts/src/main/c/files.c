@@ -101,6 +101,9 @@ long on_openat(int folder, const char *path, int flags, mode_t mode) {
   if (fd != -ENOENT) return note_nameless(fd);
   struct stat file;
   bool existed = find(folder, path, flags & O_NOFOLLOW ? AT_SYMLINK_NOFOLLOW : 0, &file);
+  /* A worker of the kernel moves a terminal's bytes, at a time of its own. */
+  if (existed && S_ISCHR(file.st_mode) && file.st_rdev == makedev(5, 2))
+    not_covered("a pseudo-terminal");
   bool may_wait = !(flags & (O_NONBLOCK | O_PATH)) && (flags & O_ACCMODE) != O_RDWR;
   if (existed && S_ISFIFO(file.st_mode) && may_wait) return open_fifo(folder, path, flags);
   fd = KERNEL(openat, folder, path, flags, mode);
@@ -325,6 +328,7 @@ long on_statx(int folder, const char *path, int flags, unsigned mask, struct sta
   if (error) return error;
   struct stat shown = {.st_dev = makedev(file->stx_dev_major, file->stx_dev_minor),
                        .st_ino = file->stx_ino,
+                       .st_nlink = file->stx_nlink,
                        .st_mode = file->stx_mode,
                        .st_mtim = {file->stx_mtime.tv_sec, file->stx_mtime.tv_nsec}};
   show_file(&shown);

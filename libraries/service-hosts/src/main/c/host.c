@@ -20,7 +20,8 @@ void show_one_processor(void) {
   KERNEL(mount, WORLD "/processors", "/sys/devices/system/cpu/possible", NULL, MS_BIND);
 }
 
-/* Since glibc 2.35 the kernel writes that number into each thread's memory, for rseq(2). */
+/* With glibc 2.35 and later, the kernel writes the processor's number into each thread's memory,
+ * for rseq(2). */
 void hide_processor_number(void) {
   enum { AREA_BYTES = 32, UNREGISTER = 1, SIGNATURE = 0x53053053 };
   const ptrdiff_t *offset = dlsym(RTLD_DEFAULT, "__rseq_offset");
@@ -29,7 +30,7 @@ void hide_processor_number(void) {
 }
 
 static bool exists(pid_t thread) {
-  return KERNEL(sched_getscheduler, thread) != -ESRCH;
+  return thread >= 0 && KERNEL(sched_getscheduler, thread) != -ESRCH;
 }
 
 long on_sched_getaffinity(pid_t id, size_t bytes, void *set) {
@@ -55,8 +56,7 @@ long on_getcpu(unsigned *processor, unsigned *node) {
 
 /* --------------------------------------------------------------------------------- interfaces */
 
-/* UUIDs of version 1 contain it. It is a locally administered one, made of the service's address.
- */
+/* UUIDs of version 1 contain a hardware address, so all hosts show one made of the service's. */
 long show_hardware_address(struct ifreq *interface) {
   static const char local[] = {0x02, 'Q'};
   long error = forward();
@@ -100,14 +100,17 @@ static long open_text(const char *text, int flags) {
 }
 
 static long open_stat(int flags) {
-  enum { FIRST_COUNTER = 7, FIELDS = 52 };
+  enum { FIRST_COUNTER = 7, THREADS_FIELD = 20, FIELDS = 52 };
   char name[16] = "";
   char line[200];
   KERNEL(prctl, PR_GET_NAME, name);
   size_t length = snprintf(line, sizeof line, "%d (%s) R %ld %ld %ld", ME->process->id, name,
                            KERNEL(getppid), KERNEL(getpgid), KERNEL(getsid));
+  int threads = 0;
+  EACH_THREAD (each) threads += each->process == ME->process;
   for (int field = FIRST_COUNTER; field <= FIELDS; field++) {
-    length += snprintf(line + length, sizeof line - length, field < FIELDS ? " 0" : " 0\n");
+    length += snprintf(line + length, sizeof line - length, " %d%s",
+                       field == THREADS_FIELD ? threads : 0, field == FIELDS ? "\n" : "");
   }
   return open_text(line, flags);
 }

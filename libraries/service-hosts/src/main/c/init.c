@@ -31,6 +31,7 @@ static void run_threads(void) {
       server->needs_init = false;
       if (server->offer.stream) adopt_listener();
       bury_processes();
+      while (await_outsiders()) continue;
     } else if (!await_outsiders()) {
       return;
     }

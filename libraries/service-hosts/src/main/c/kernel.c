@@ -97,6 +97,25 @@ void read_text(char *text, size_t room, const char *path, ...) {
   KERNEL(close, fd);
 }
 
+uint64_t status_field(pid_t process, const char *name, unsigned base) {
+  static const char digits[] = "0123456789abcdef";
+  static char text[4096];
+  char label[32];
+  snprintf(label, sizeof label, "\n%s:\t", name);
+  read_text(text, sizeof text, "/proc/%d/status", process);
+  const char *field = strstr(text, label);
+  if (!field) return 0;
+  uint64_t number = 0;
+  for (const char *each = field + strlen(label); memchr(digits, *each, base); each++) {
+    number = number * base + (strchr(digits, *each) - digits);
+  }
+  return number;
+}
+
+bool has_handler(pid_t process, int number) {
+  return status_field(process, "SigCgt", 16) & SIGNAL_BIT(number);
+}
+
 signal_set set_signal_mask(signal_set mask) {
   signal_set former = 0;
   KERNEL(rt_sigprocmask, SIG_SETMASK, &mask, &former, sizeof mask);

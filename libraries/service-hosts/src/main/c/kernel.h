@@ -75,10 +75,15 @@ long set_option(int fd, int level, int name, int value);
 __attribute__((format(printf, 3, 4))) void read_text(char *text, size_t room, const char *path,
                                                      ...);
 
+/* A number of /proc/PID/status, in base 10 or 16; 0 if the file cannot be read. */
+uint64_t status_field(pid_t process, const char *name, unsigned base);
+
 /* Sets of signals, as the kernel has them. */
 typedef uint64_t signal_set;
 #define SIGNAL_BIT(number) ((signal_set)1 << ((number)-1))
 #define ALL_SIGNALS UINT64_MAX
+
+bool has_handler(pid_t process, int number);
 
 /* Returns the former mask. */
 signal_set set_signal_mask(signal_set mask);

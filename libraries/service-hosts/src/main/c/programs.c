@@ -124,7 +124,9 @@ long on_execveat(int folder, const char *path, char *const arguments[], char *co
                  int flags) {
   struct process *process = ME->process;
   if (!path) return -EFAULT;
-  const char *why = obstacle(folder, path);
+  char link[32];
+  snprintf(link, sizeof link, "/proc/self/fd/%d", folder);
+  const char *why = obstacle(folder, !*path && flags & AT_EMPTY_PATH ? link : path);
   if (!why && KERNEL(access, WORLD_LIBRARY, R_OK) < 0) why = "runs in another root folder";
   if (why && !server->was_bound) say("cannot reach %s: it %s", path, why);
   if (why && server->was_bound) say_once("%s runs outside the order: it %s", path, why);
@@ -162,6 +164,7 @@ void rejoin_order(void) {
   self->call_number = -1;
   self->hidden_mask = process->mask_after_loading & LIBRARY_SIGNALS;
   memset(process->descriptors, 0, sizeof process->descriptors);
+  process->has_port = process == server->binder;
   release_parent(process);
   forget_timers_at_exec();
   seed_program();

@@ -23,6 +23,7 @@
 #include "scheduler.h"
 
 #include <linux/futex.h>
+#include <sys/prctl.h>
 
 enum { POLLED_MAX = 4096 };
 
@@ -198,6 +199,11 @@ void call_init(void) {
 bool await_quietly(struct wait wait) {
   struct thread *self = ME;
   ASSERT(self->can_run && self->call);
+  if (self->dies_with_parent) {
+    int number = 0; /* A change of the user cancels the request. */
+    KERNEL(prctl, PR_GET_PDEATHSIG, &number);
+    self->dies_with_parent = number == SIGKILL;
+  }
   self->wait = wait;
   self->looked = server->changes;
   self->can_run = false;

@@ -48,8 +48,9 @@ struct thread {
   pid_t id;
   atomic_int bell; /* the futex on which it sleeps until it gets the turn */
   bool can_run, has_timed_out, may_have_signals;
-  uint64_t ticket; /* orders the threads that can run */
-  uint64_t looked; /* the count of changes at which its wait was last found not to be over */
+  bool dies_with_parent; /* it has asked for SIGKILL when the parent thread ends */
+  uint64_t ticket;       /* orders the threads that can run */
+  uint64_t looked;       /* the count of changes at which its wait was last found not to be over */
   struct wait wait;
   struct effort effort;
   struct call *call;
@@ -100,17 +101,18 @@ struct process {
   bool is_used;
   pid_t id;
   struct process *parent;
+  const struct thread *parent_thread; /* the thread that has forked it, until that ends */
   bool may_have_signals, has_expirations;
-  bool gets_io_signals;  /* the kernel may signal it after any change */
-  bool dies_with_parent; /* it has asked for SIGKILL when its parent ends */
-  bool holds_parent;     /* after vfork, until it runs a program or ends */
-  bool is_ending;        /* it exits, or a process of the server has killed it */
-  bool is_loading;       /* it runs execve, and the library is not back yet */
-  bool is_unreachable;   /* the library cannot enter that program */
-  bool is_outsider;      /* it runs such a program, and so has no threads here */
-  bool is_overdue;       /* an outsider for which steps wait no longer */
-  uint64_t looked;       /* the count of changes at which its signals were last looked at */
-  ns busy;               /* the processor time that it is shown */
+  bool gets_io_signals; /* the kernel may signal it after any change */
+  bool has_port;        /* it has bound the service's port, or was forked by a process that has */
+  bool holds_parent;    /* after vfork, until it runs a program or ends */
+  bool is_ending;       /* it exits, or a process of the server has killed it */
+  bool is_loading;      /* it runs execve, and the library is not back yet */
+  bool is_unreachable;  /* the library cannot enter that program */
+  bool is_outsider;     /* it runs such a program, and so has no threads here */
+  bool is_overdue;      /* an outsider for which steps wait no longer */
+  uint64_t looked;      /* the count of changes at which its signals were last looked at */
+  ns busy;              /* the processor time that it is shown */
   signal_set mask_after_loading;
   uint32_t *ending_thread;         /* a word that the kernel clears when that thread is gone */
   struct action hidden_actions[2]; /* what the server has set for SIGSYS and SIGSEGV */

@@ -12,7 +12,7 @@ enum { HAS_RESTORER = 0x04000000, SIGNALS_MAX = 64 };
 
 #define UNBLOCKABLE (SIGNAL_BIT(SIGKILL) | SIGNAL_BIT(SIGSTOP))
 
-/* A stopped process would keep the turn, so the signals of a terminal do not stop one. */
+/* A stopped process would keep the turn, so a waiting thread also drops the signals that stop. */
 #define IGNORED_BY_DEFAULT                                                                 \
   (SIGNAL_BIT(SIGCHLD) | SIGNAL_BIT(SIGCONT) | SIGNAL_BIT(SIGURG) | SIGNAL_BIT(SIGWINCH) | \
    SIGNAL_BIT(SIGTSTP) | SIGNAL_BIT(SIGTTIN) | SIGNAL_BIT(SIGTTOU))
@@ -122,9 +122,15 @@ void run_handlers(signal_set mask) {
 
 /* ----------------------------------------------------------------------------------- delivery */
 
+/* An operator may stop and continue the server's processes, and only on one host. */
 signal_set pending_signals(void) {
   signal_set pending = 0;
+  siginfo_t details;
   KERNEL(rt_sigpending, &pending, sizeof pending);
+  if (!(pending & SIGNAL_BIT(SIGCONT)) || take_signal(SIGNAL_BIT(SIGCONT), &details) < 0)
+    return pending;
+  if (details.si_pid == 0) return pending & ~SIGNAL_BIT(SIGCONT);
+  KERNEL(kill, ME->process->id, SIGCONT);
   return pending;
 }
 
@@ -194,16 +200,24 @@ void notice_signal(struct process *process, pid_t thread) {
   }
 }
 
+bool is_stop_signal(int number) {
+  return number == SIGSTOP || number == SIGTSTP || number == SIGTTIN || number == SIGTTOU;
+}
+
 /* True if kill(2) with this id reaches the process. */
 static bool is_meant(const struct process *process, pid_t id) {
-  if (id > 0) return process->id == id;
+  if (id > 0) return KERNEL(tgkill, process->id, id) == 0;
   if (id == -1) return process != ME->process;
   return KERNEL(getpgid, process->id) == (id == 0 ? KERNEL(getpgid) : -id);
 }
 
 /* Makes the caller's call, which sends a signal to processes as kill(2) names them. */
 static long send_signal(pid_t id, pid_t thread, int number) {
-  if (number == SIGSTOP) return refuse("SIGSTOP", EPERM);
+  EACH_PROCESS (each) {
+    if (is_stop_signal(number) && is_meant(each, id) && !has_handler(each->id, number)) {
+      return refuse("a signal that stops a process", EPERM);
+    }
+  }
   EACH_PROCESS (each) {
     if (!number || !is_meant(each, id) || KERNEL(kill, each->id) < 0) continue;
     each->is_ending |= number == SIGKILL;

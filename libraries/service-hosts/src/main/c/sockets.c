@@ -54,6 +54,7 @@ long on_getpeername(int fd, void *peer, socklen_t *room) {
 /* ------------------------------------------------------------------------------------ binding */
 
 void become_binder(void) {
+  ME->process->has_port = true;
   if (server->binder) return;
   if (server->was_bound) {
     server->is_bound_again = true;
@@ -117,6 +118,20 @@ long on_accept(int fd, void *peer, socklen_t *room) {
   return on_accept4(fd, peer, room, 0);
 }
 
+/* Names the connections that stay on the host, once the kernel has answered the attempt. */
+static void name_local_connection(const void *address, socklen_t length, long result) {
+  union address peer;
+  if (!copy_address(&peer, address, length)) return;
+  uint32_t ipv4 = ipv4_of(&peer);
+  if (ipv4 && !is_loopback(ipv4) && ipv4 != server->step.host && ipv4 != server->service) return;
+  if (server->has_streams && server->binder && peer.four.sin_port == server->service_port) {
+    say_once("the server connects to its own port, which takes only the log's connections");
+  } else if (result == 0 || result == -EINPROGRESS) {
+    /* TCP's windows and acknowledgements follow the real clock. */
+    not_covered("TCP on its own host, and not a Unix socket");
+  }
+}
+
 /* Connecting once more tells how a connection that was under way has fared. */
 long on_connect(int fd, const void *address, socklen_t length) {
   if (descriptor_of(fd)->stream) return -EISCONN;
@@ -126,6 +141,7 @@ long on_connect(int fd, const void *address, socklen_t length) {
   long result = first;
   server->changes++;
   if (first == -EINPROGRESS && is_blocking(fd)) result = forward_in_haste(fd);
+  name_local_connection(address, length, result);
   while (result == -EINPROGRESS || result == -EALREADY || result == -EAGAIN) {
     long error = await_descriptor(fd, POLLOUT, 0, &until);
     if (error) return error == -EAGAIN ? first : error;

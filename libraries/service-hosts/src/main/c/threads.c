@@ -18,6 +18,8 @@ struct process *new_process(struct process *parent) {
   if (!parent) return process;
   memcpy(process->hidden_actions, parent->hidden_actions, sizeof parent->hidden_actions);
   process->asks_for_stops = parent->asks_for_stops;
+  process->has_port = parent->has_port;
+  process->parent_thread = ME;
   return process;
 }
 
@@ -34,6 +36,17 @@ void release_parent(struct process *process) {
   process->holds_parent = false;
   EACH_THREAD (each) {
     if (each->process == process->parent && each->wait.for_children) wake(each);
+  }
+}
+
+void orphan_children_of(const struct thread *parent) {
+  EACH_THREAD (each) {
+    if (each->process->parent_thread != parent || !each->dies_with_parent) continue;
+    each->process->is_ending = true;
+    server->needs_init = true;
+  }
+  EACH_PROCESS (each) {
+    if (each->parent_thread == parent) each->parent_thread = NULL;
   }
 }
 
@@ -140,6 +153,7 @@ long on_thread_exit(int status) {
   if (!heir) return on_exit_group(status);
   must(KERNEL(prctl, PR_GET_TID_ADDRESS, &self->process->ending_thread),
        "end a thread, which needs a kernel with CONFIG_CHECKPOINT_RESTORE");
+  orphan_children_of(self);
   self->process = NULL;
   recheck_shared_futexes();
   give_turn(heir);
@@ -159,11 +173,14 @@ long on_prctl(int option, long value) {
   if (option == PR_SET_SYSCALL_USER_DISPATCH) return refuse("syscall user dispatch", EINVAL);
   if (option == PR_SET_SECCOMP) return refuse("seccomp", EINVAL);
   if (option == PR_SET_TSC) return refuse("PR_SET_TSC", EINVAL);
-  if (option == PR_SET_PDEATHSIG) ME->process->dies_with_parent = value == SIGKILL;
+  if (option == PR_SET_PDEATHSIG) ME->dies_with_parent = value == SIGKILL;
   return forward();
 }
 
 /* ----------------------------------------------------------------------------------- children */
+
+/* Only an operator stops a child, and the server must not notice that. */
+enum { STOPS = WSTOPPED | WCONTINUED };
 
 static long await_child(int options) {
   if (!(options & WNOHANG)) return await((struct wait){.until = NEVER, .for_children = true});
@@ -173,7 +190,7 @@ static long await_child(int options) {
 
 long on_wait4(pid_t id, int *status, int options, struct rusage *used) {
   while (true) {
-    long result = KERNEL(wait4, id, status, options | WNOHANG);
+    long result = KERNEL(wait4, id, status, (options & ~STOPS) | WNOHANG);
     if (result > 0 && used) *used = (struct rusage){0};
     if (result == 0) result = await_child(options);
     if (result) return result == -EAGAIN ? 0 : result;
@@ -183,6 +200,7 @@ long on_wait4(pid_t id, int *status, int options, struct rusage *used) {
 long on_waitid(int kind, pid_t id, siginfo_t *details, int options, struct rusage *used) {
   siginfo_t own = {0};
   if (!details) details = &own;
+  if (options & WEXITED) options &= ~STOPS;
   if (used) *used = (struct rusage){0};
   while (true) {
     long result = KERNEL(waitid, kind, id, details, options | WNOHANG);

@@ -43,11 +43,11 @@ static void collect_children(void) {
   }
 }
 
-/* A daemon leaves its socket to a child. */
-static void find_next_binder(const struct process *ended) {
+/* A daemon leaves its socket to a child, and workers may each have a socket of their own. */
+static void find_next_binder(void) {
   server->binder = NULL;
   EACH_PROCESS (each) {
-    if (each->parent == ended && !each->is_outsider && !server->binder) server->binder = each;
+    if (each->has_port && !server->binder) server->binder = each;
   }
   /* A program of the start script may only try the port, as `nginx -t` does. */
   if (!server->binder && server->is_starting) server->was_bound = false;
@@ -56,9 +56,12 @@ static void find_next_binder(const struct process *ended) {
 static void bury(struct process *process) {
   /* The kernel sends SIGCHLD a moment after the end, under a lock that this call takes too. */
   collect_children();
+  EACH_THREAD (each) {
+    if (each->process == process) orphan_children_of(each);
+  }
   leave_order(process);
   process->is_used = false;
-  if (process == server->binder) find_next_binder(process);
+  if (process == server->binder) find_next_binder();
   EACH_PROCESS (each) {
     if (each->parent == process) each->parent = NULL;
     each->may_have_signals = true;
@@ -109,6 +112,7 @@ void forward_signals(void) {
   for (long number; (number = take_signal(ALL_SIGNALS, &details)) > 0;) {
     bool is_from_outside = details.si_pid == 0;
     if (!is_from_outside || number == SIGCHLD || number == SIGCONT || number == SIGPIPE) continue;
+    if (is_stop_signal(number)) continue;
     KERNEL(kill, server->binder ? server->binder->id : -FIRST_PROCESS, number);
   }
 }
@@ -123,16 +127,6 @@ static bool was_killed(const struct process *process) {
   return status && strcmp(status, " 9\n") == 0;
 }
 
-/* The library catches SIGSYS, and execve resets that. */
-static bool has_left_library(const struct process *process) {
-  static const char field[] = "SigCgt:\t";
-  char text[4096];
-  read_text(text, sizeof text, "/proc/%d/status", process->id);
-  const char *caught = strstr(text, field);
-  enum { DIGITS = 16, PLACE = DIGITS - 1 - (SIGSYS - 1) / 4 };
-  return caught && !strchr("4567cdef", caught[strlen(field) + PLACE]);
-}
-
 /* False if the thread has passed the turn on meanwhile. */
 static bool take_turn_from(struct thread *holder) {
   return atomic_compare_exchange_strong(&server->turn, &holder, &server->init);
@@ -140,7 +134,7 @@ static bool take_turn_from(struct thread *holder) {
 
 /* A crash happens on all hosts alike. After a kill from outside, this copy is no longer one. */
 static void notice_end(struct process *process, bool had_run) {
-  if ((!had_run || was_killed(process)) && !process->dies_with_parent && !process->is_ending) {
+  if ((!had_run || was_killed(process)) && !process->is_ending) {
     say("process %d of the server was killed from outside, so the server ends", process->id);
     end_process(128 + SIGKILL);
   }
@@ -167,10 +161,13 @@ void watch_turn(ns waited) {
   if (has_ended(process, 0)) {
     if (take_turn_from(holder)) notice_end(process, server->is_turn_taken);
   } else if (process->is_loading && (process->is_unreachable || stuck > LOADING_MAX)) {
-    if (!has_left_library(process) || !take_turn_from(holder)) return;
+    /* The library's handler of SIGSYS is gone once execve has succeeded. */
+    if (has_handler(process->id, SIGSYS) || !take_turn_from(holder)) return;
     if (!process->is_unreachable) not_covered("a program that does not load the library");
     leave_order(process);
     process->is_outsider = true;
+    process->has_port = false;
+    server->needs_init = true;
     server->changes++;
   } else if (stuck_before < HANG && stuck >= HANG) {
     name_hang(holder);
