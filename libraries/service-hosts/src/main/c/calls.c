@@ -41,6 +41,7 @@ static const struct entry CALLS[LAST_CALL + 1] = {
     HANDLE(exit_group, on_exit_group),
     HANDLE(wait4, on_wait4),
     HANDLE(waitid, on_waitid),
+    HANDLE(getppid, on_getppid),
     HANDLE(prctl, on_prctl),
     HANDLE(unshare, on_unshare),
     HANDLE(futex, on_futex),

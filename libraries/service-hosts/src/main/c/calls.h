@@ -27,6 +27,7 @@
 #define WORLD "/run/quorate-server"
 #define WORLD_FILES WORLD "/files"
 #define WORLD_TEMPORARY WORLD "/tmp"
+#define WORLD_SHARED WORLD "/shm" /* also mounted as /dev/shm */
 #define WORLD_LIBRARY WORLD "/libquorate-inside.so"
 
 /* This variable tells the library that its program runs inside a server. */
@@ -58,6 +59,7 @@ const char *describe_thread(const struct thread *thread);
 void begin_trapping(void);
 void trap_calls_of_thread(void);
 
+void trap_vdso(void);
 void trap_time_stamps(bool is_on);
 void on_system_call(int number, siginfo_t *details, void *context);
 void on_fault(int number, siginfo_t *details, void *context);
@@ -111,6 +113,7 @@ long on_vfork(void);
 long on_thread_exit(int status);
 long on_exit_group(int status);
 long on_unshare(int flags);
+long on_getppid(void);
 long on_prctl(int option, long value);
 long on_wait4(pid_t id, int *status, int options, struct rusage *used);
 long on_waitid(int kind, pid_t id, siginfo_t *details, int options, struct rusage *used);
@@ -303,11 +306,18 @@ uint64_t shown_number(struct file_id file);
 /* True if the server has made the file. */
 bool is_own_file(struct file_id file);
 
+/* For a restored copy, whose files have other inodes. The index is 0 for a file without an entry.
+ */
+uint32_t entry_index(struct file_id file);
+void forget_removed_files(void);
+void move_entry(uint32_t index, struct file_id file);
+
 struct file_id id_of(const struct stat *file);
 
 /* ------------------------------------------------------------------------------------ files.c */
 
-/* For init, before the server runs. */
+/* For init: the first also after a restore, and both before the server runs. */
+void note_devices(void);
 void note_first_files(void);
 
 /* Call after a write to a descriptor that may be a file's. */

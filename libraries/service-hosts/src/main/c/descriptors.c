@@ -20,11 +20,11 @@ static bool is_output(struct file_id file) {
   return false;
 }
 
-static enum kind kind_of_socket(int fd, ino_t inode, struct stream **stream) {
+static enum kind kind_of_socket(int fd, struct stream **stream) {
   if (option_of(fd, SOL_SOCKET, SO_PROTOCOL) == IPPROTO_UDP) return UDP_SOCKET;
   if (option_of(fd, SOL_SOCKET, SO_DOMAIN) != AF_UNIX) return SOCKET;
-  if (!option_of(fd, SOL_SOCKET, STREAM_MARK)) return SOCKET;
-  *stream = find_stream(inode);
+  *stream = find_stream(fd);
+  if (!*stream) return SOCKET;
   (*stream)->user = ME->process->id;
   (*stream)->user_fd = fd;
   return (*stream)->is_listener ? LISTENER : STREAM;
@@ -38,7 +38,7 @@ static enum kind kind_of_file(int fd, const struct stat *file, struct stream **s
                                                                              : PLAIN;
   }
   if (is_output(id_of(file))) return OUTSIDE;
-  return S_ISSOCK(file->st_mode) ? kind_of_socket(fd, file->st_ino, stream) : PIPE;
+  return S_ISSOCK(file->st_mode) ? kind_of_socket(fd, stream) : PIPE;
 }
 
 static struct descriptor *place_of(int fd) {
@@ -47,13 +47,14 @@ static struct descriptor *place_of(int fd) {
 
 struct descriptor *descriptor_of(int fd) {
   struct descriptor *known = place_of(fd);
-  bool has_lost_stream = known->stream && known->stream->inode != known->file.inode;
+  bool has_lost_stream = known->stream && known->stream->mark != known->mark;
   if (known->kind != UNKNOWN && known->fd == fd && !has_lost_stream) return known;
   struct stat file;
   *known = (struct descriptor){.fd = fd};
   if (KERNEL(fstat, fd, &file) < 0) return known;
   known->file = id_of(&file);
   known->kind = kind_of_file(fd, &file, &known->stream);
+  if (known->stream) known->mark = known->stream->mark;
   return known;
 }
 

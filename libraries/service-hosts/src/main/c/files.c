@@ -42,7 +42,7 @@ static dev_t device_of(int folder, const char *path) {
   return find(folder, path, 0, &file) ? file.st_dev : 0;
 }
 
-void note_first_files(void) {
+void note_devices(void) {
   struct stat file;
   int ends[2];
   must(KERNEL(pipe, ends), "make a pipe");
@@ -54,6 +54,9 @@ void note_first_files(void) {
   for (size_t i = 0; i < COUNT(server->outputs); i++) {
     if (find(STDOUT_FILENO + i, "", 0, &file)) server->outputs[i] = id_of(&file);
   }
+}
+
+void note_first_files(void) {
   note_path(note_created, AT_FDCWD, WORLD_FILES, 0);
   note_path(note_created, AT_FDCWD, WORLD_TEMPORARY, 0);
   note_path(note_created, AT_FDCWD, "/dev/shm", 0);

@@ -1,5 +1,5 @@
 /*
- * Init, the first process of the server's namespace. It takes one step at a time from the switch,
+ * Init, the parent of the server's processes. It takes one step at a time from the switch,
  * and has the turn whenever the server is at rest. SteppedServer.java does the same for a Java
  * service.
  */
@@ -195,6 +195,7 @@ static void await_step(void) {
   while (true) {
     ns now = real_now();
     if (now >= look_at) {
+      if (is_held()) stand_still();
       bool had_brief_waits = end_brief_waits();
       bool has_input = look_outside() || had_brief_waits;
       if (!server->binder) outlive_server();

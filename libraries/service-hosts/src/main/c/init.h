@@ -5,7 +5,10 @@
 
 #include "server.h"
 
-/* The descriptors of the stand-in and of init. Revision 1 expects them at these numbers. */
+/* The first ids in the server's namespace. The third process runs the user's command. */
+enum { WARDEN_PROCESS = 1, INIT_PROCESS, FIRST_PROCESS };
+
+/* The descriptors of the warden and of init. Revision 1 expects them at these numbers. */
 enum { STEPS_FD = 1020, RAW_FD, LOCKS_FD };
 
 /* Init's datagrams have this mark, which only a privileged process can set. */
@@ -78,3 +81,19 @@ void forward_signals(void);
 
 /* Ends init if the server has no process left. */
 void end_if_empty(void);
+
+/* What a shell would show for a status of wait. */
+int exit_status_of(int status);
+
+/* ------------------------------------------------------------------------------------ world.c */
+
+/* `folder` is the real $SERVER_DIR, or null. */
+void build_world(const char *library, const char *folder);
+
+/* ----------------------------------------------------------------------------------- images.c */
+
+/* True while the script server-image wants the server to stand still. */
+bool is_held(void);
+
+/* Call between steps. Returns when the script has let go, also in a copy that it has restored. */
+void stand_still(void);

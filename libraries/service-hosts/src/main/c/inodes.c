@@ -5,14 +5,21 @@
  */
 #include "calls.h"
 
+/* Pipes and sockets are counted apart, since a restored copy meets them anew. */
+#define NAMELESS_NUMBERS (1UL << 30)
+
 struct file_id id_of(const struct stat *file) {
   return (struct file_id){file->st_dev, file->st_ino};
 }
 
+static uint32_t *bucket_of(struct file_id file) {
+  uint64_t hash = (file.inode + (file.device << 32)) * 0x9e3779b97f4a7c15;
+  return &server->buckets[(hash >> 32) % FILE_BUCKETS];
+}
+
 /* The link that leads to the file's entry, or that is 0 at the end of its bucket. */
 static uint32_t *link_to(struct file_id file) {
-  uint64_t hash = (file.inode + (file.device << 32)) * 0x9e3779b97f4a7c15;
-  uint32_t *link = &server->buckets[(hash >> 32) % FILE_BUCKETS];
+  uint32_t *link = bucket_of(file);
   while (*link && memcmp(&server->inodes[*link].file, &file, sizeof file) != 0) {
     link = &server->inodes[*link].next;
   }
@@ -74,6 +81,11 @@ void note_linked(struct file_id file) {
   inode_of(file)->is_removed = false;
 }
 
+static void free_entry(uint32_t index) {
+  server->inodes[index] = (struct inode){.next = server->free_inode};
+  server->free_inode = index;
+}
+
 /* The server may still have the file open, so its entry goes only after many further removals. */
 void note_removed(struct file_id file) {
   struct unlinked *oldest = &server->unlinked[server->unlinks++ % UNLINKED_MAX];
@@ -82,8 +94,7 @@ void note_removed(struct file_id file) {
   const struct inode *inode = &server->inodes[index];
   if (index && inode->is_removed && inode->number == oldest->number) {
     *link = server->inodes[index].next;
-    server->inodes[index].next = server->free_inode;
-    server->free_inode = index;
+    free_entry(index);
   }
   inode_of(file)->is_removed = true;
   *oldest = (struct unlinked){file, inode_of(file)->number};
@@ -121,7 +132,10 @@ uint64_t shown_number(struct file_id file) {
 void show_file(struct stat *file) {
   bool is_nameless = file->st_dev == server->pipe_device || file->st_dev == server->socket_device ||
                      (file->st_nlink == 0 && !is_of_kernel(file->st_dev));
-  if (is_nameless && !*link_to(id_of(file))) note_removed(id_of(file));
+  if (is_nameless && !*link_to(id_of(file))) {
+    entry_of(id_of(file))->number = NAMELESS_NUMBERS + 2 * ++server->nameless_files;
+    note_removed(id_of(file));
+  }
   bool has_own_time = S_ISREG(file->st_mode) || S_ISDIR(file->st_mode) || S_ISLNK(file->st_mode);
   if (!has_own_time || is_nameless || is_of_kernel(file->st_dev))
     file->st_mtim = timespec_of(server->started);
@@ -132,4 +146,37 @@ void show_file(struct stat *file) {
   file->st_ctim = shown_time(inode->changed, file->st_mtim);
   file->st_ino = inode->number;
   file->st_dev = inode_of((struct file_id){file->st_dev, 0})->number;
+}
+
+/* ------------------------------------------------------------------------------------- images */
+
+uint32_t entry_index(struct file_id file) {
+  return *link_to(file);
+}
+
+/* Files that were removed have other inodes too, and no path by which to find those. */
+void forget_removed_files(void) {
+  for (size_t i = 0; i < FILE_BUCKETS; i++) {
+    for (uint32_t *link = &server->buckets[i]; *link;) {
+      uint32_t index = *link;
+      if (!server->inodes[index].is_removed) {
+        link = &server->inodes[index].next;
+        continue;
+      }
+      *link = server->inodes[index].next;
+      free_entry(index);
+    }
+  }
+}
+
+/* The entry goes to the head of its bucket, where it hides any stale entry of that inode. */
+void move_entry(uint32_t index, struct file_id file) {
+  struct inode *inode = &server->inodes[index];
+  uint32_t *link = bucket_of(inode->file);
+  while (*link && *link != index) link = &server->inodes[*link].next;
+  if (!*link) return;
+  *link = inode->next;
+  inode->file = file;
+  inode->next = *bucket_of(file);
+  *bucket_of(file) = index;
 }

@@ -2,21 +2,19 @@
  * The library's entry into a program. In the first program it waits for the start, and builds the
  * server's world:
  *
- *   the stand-in      is the process that was started; it passes signals in and the status out
- *     init            is process 1 of new namespaces, and talks to the switch
- *       process 2     runs the program again, now under the order
+ *   the stand-in        is the process that was started; it passes signals in and the status out
+ *     the warden        is process 1 of new namespaces, and keeps those and the service's port
+ *       init            talks to the switch; an image holds init and all below it
+ *         process 3     runs the program again, now under the order
  *
  * In a program that the server runs, the library only finds the shared state again.
  */
-#include <dirent.h>
 #include <dlfcn.h>
 #include <linux/sched.h>
 #include <netinet/in.h>
-#include <sys/mount.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/shm.h>
-#include <sys/stat.h>
 #include <sys/wait.h>
 
 #include "calls.h"
@@ -26,9 +24,6 @@
 /* The shared state: its key in the server's own IPC namespace, and its address. */
 enum { STATE_KEY = 0x51554f52 };
 #define STATE_ADDRESS 0x6f0000000000L
-
-/* Servers look their own name up, and this one needs no name server. */
-#define HOST_NAME "localhost"
 
 /* Revision 1 is loaded through this descriptor if LD_PRELOAD cannot take its path. */
 enum { FORMER_LIBRARY_FD = STEPS_FD - 1 };
@@ -98,52 +93,7 @@ static _Noreturn void hand_over_to_revision_1(void) {
   run_program(preloading(path, program.environment));
 }
 
-/* ------------------------------------------------------------------------- the server's world */
-
-static long bind_mount(const char *source, const char *target, bool is_folder) {
-  if (is_folder) {
-    KERNEL(mkdir, target, 0755);
-  } else {
-    KERNEL(mknod, target, S_IFREG | 0644);
-  }
-  return KERNEL(mount, source, target, NULL, MS_BIND | MS_REC);
-}
-
-/* The copies on one machine would choose the same names there. What is there stays visible. */
-static void separate_shared_memory(void) {
-  _Alignas(struct dirent64) char entries[4096];
-  long former = KERNEL(open, "/dev/shm", O_RDONLY | O_DIRECTORY);
-  if (former < 0) return;
-  must(KERNEL(mount, "shm", "/dev/shm", "tmpfs", MS_NOSUID | MS_NODEV), "mount /dev/shm");
-  for (long bytes; (bytes = KERNEL(getdents64, former, entries, sizeof entries)) > 0;) {
-    for (long at = 0; at < bytes; at += ((struct dirent64 *)(entries + at))->d_reclen) {
-      const struct dirent64 *entry = (struct dirent64 *)(entries + at);
-      char source[NAME_MAX + 40], target[NAME_MAX + 40];
-      if (!strcmp(entry->d_name, ".") || !strcmp(entry->d_name, "..")) continue;
-      snprintf(source, sizeof source, "/proc/self/fd/%ld/%s", former, entry->d_name);
-      snprintf(target, sizeof target, "/dev/shm/%s", entry->d_name);
-      bind_mount(source, target, entry->d_type == DT_DIR); /* The entry may be gone by now. */
-    }
-  }
-  KERNEL(close, former);
-}
-
-static void build_world(void) {
-  const char *folder = variable(program.environment, "SERVER_DIR");
-  must(KERNEL(unshare, CLONE_NEWNS | CLONE_NEWIPC | CLONE_NEWUTS), "make namespaces");
-  must(KERNEL(mount, NULL, "/", NULL, MS_REC | MS_SLAVE), "separate the server's mounts");
-  must(KERNEL(mount, "proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC), "mount /proc");
-  must(KERNEL(sethostname, HOST_NAME, strlen(HOST_NAME)), "name the host");
-  KERNEL(mkdir, WORLD, 0755);
-  must(KERNEL(mount, "quorate", WORLD, "tmpfs", 0, "mode=755"), "mount " WORLD);
-  must(bind_mount(program.library, WORLD_LIBRARY, false), "mount the library");
-  if (folder) must(bind_mount(folder, WORLD_FILES, true), "mount $SERVER_DIR");
-  /* The copies on one machine draw the same names for their temporary files. */
-  must(KERNEL(mkdir, WORLD_TEMPORARY), "make " WORLD_TEMPORARY);
-  must(KERNEL(chmod, WORLD_TEMPORARY, S_ISVTX | ACCESSPERMS), "make " WORLD_TEMPORARY);
-  separate_shared_memory();
-  show_one_processor();
-}
+/* ---------------------------------------------------------------------------------- processes */
 
 /* False if there is no state. */
 static bool attach_state(int flags) {
@@ -156,6 +106,8 @@ static bool attach_state(int flags) {
 static void create_state(const struct step *start, uint32_t service, uint16_t port) {
   if (!attach_state(IPC_CREAT | SHM_NORESERVE | 0666)) give_up("cannot make shared memory");
   server->step = *start;
+  server->first_host = start->host;
+  server->selector = SYSCALL_DISPATCH_FILTER_BLOCK;
   server->service = service;
   server->service_port = port;
   server->has_streams = start->port != 0;
@@ -164,6 +116,7 @@ static void create_state(const struct step *start, uint32_t service, uint16_t po
   server->started = be64toh(start->time) - SECOND;
   server->now = server->started;
   server->turn = &server->init;
+  note_devices();
   note_first_files();
 }
 
@@ -179,11 +132,18 @@ static _Noreturn void run_first_process(struct thread *thread) {
   run_program(inside_environment(program.arguments, program.environment, true));
 }
 
-static _Noreturn void become_init(const struct step *start, uint32_t service, uint16_t port) {
-  KERNEL(prctl, PR_SET_PDEATHSIG, SIGKILL);
+/* The start is still in the socket. */
+static _Noreturn void become_init(uint16_t port) {
+  struct step start;
+  uint32_t service;
+  program.mask = set_signal_mask(ALL_SIGNALS);
+  find_paths();
+  await_start(&start, &service);
   KERNEL(prctl, PR_SET_NAME, "quorate-init");
-  build_world();
-  create_state(start, service, port);
+  KERNEL(prctl, PR_SET_CHILD_SUBREAPER, true);
+  KERNEL(setsid);
+  must(KERNEL(unshare, CLONE_NEWIPC), "make namespaces");
+  create_state(&start, service, port);
   struct thread *first = new_thread(new_process(NULL));
   long id = must(KERNEL(fork), "start the server");
   if (id == 0) run_first_process(first);
@@ -192,23 +152,49 @@ static _Noreturn void become_init(const struct step *start, uint32_t service, ui
   run_init();
 }
 
-/* Returns init's status. */
-static int stand_in(pid_t init) {
-  KERNEL(close, STEPS_FD);
-  KERNEL(close, RAW_FD);
-  KERNEL(prctl, PR_SET_NAME, "quorate-server");
+/* Passes signals on to a child until that ends, and returns its exit status. */
+static int stand_in_for(pid_t child) {
   int status = 0;
   signal_set all = ALL_SIGNALS;
-  while (KERNEL(wait4, init, &status, WNOHANG | __WALL) == 0) {
+  while (KERNEL(wait4, child, &status, WNOHANG | __WALL) == 0) {
     long number = KERNEL(rt_sigtimedwait, &all, NULL, NULL, sizeof all);
-    if (number > 0 && number != SIGCHLD) KERNEL(kill, init, number);
+    if (number > 0 && number != SIGCHLD) KERNEL(kill, child, number);
   }
-  return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
+  return exit_status_of(status);
+}
+
+/* An image can hold only a program that was loaded through the server's own mounts. */
+static _Noreturn void run_program_as_init(void) {
+  set_signal_mask(program.mask);
+  run_program(preloading(WORLD_LIBRARY, program.environment));
+}
+
+static bool is_init(void) {
+  const char *libraries = variable(program.environment, "LD_PRELOAD");
+  return KERNEL(getpid) == INIT_PROCESS && libraries &&
+         strstr(libraries, WORLD_LIBRARY) == libraries;
+}
+
+/* While an image is loaded, one init ends and another takes its id. */
+static _Noreturn void become_warden(void) {
+  KERNEL(prctl, PR_SET_PDEATHSIG, SIGKILL);
+  KERNEL(prctl, PR_SET_NAME, "quorate-warden");
+  build_world(program.library, variable(program.environment, "SERVER_DIR"));
+  if (must(KERNEL(fork), "start init") == 0) run_program_as_init();
+  while (true) {
+    int status = stand_in_for(INIT_PROCESS);
+    if (!is_held()) end_process(status);
+    while (is_held()) {
+      if (KERNEL(wait4, -1, NULL, WNOHANG | __WALL) <= 0) real_poll(NULL, 0, MS);
+    }
+    if (KERNEL(kill, INIT_PROCESS) < 0) end_process(128 + SIGKILL);
+  }
 }
 
 static void launch(uint16_t port) {
   struct step start;
   uint32_t service;
+  if (is_init()) become_init(port);
   if (!take_port(port, service_address())) return;
   long locks = must(KERNEL(memfd_create, "quorate"), "make a file in memory");
   must(KERNEL(dup2, locks, LOCKS_FD), "use the descriptors 1020 to 1022");
@@ -220,9 +206,12 @@ static void launch(uint16_t port) {
   program.mask = set_signal_mask(ALL_SIGNALS);
   /* A process that ignores SIGCHLD cannot wait for its children. */
   KERNEL(rt_sigaction, SIGCHLD, &(struct action){0}, NULL, sizeof(signal_set));
-  long init = must(KERNEL(clone, CLONE_NEWPID | SIGCHLD), "make namespaces (start it as root)");
-  if (init == 0) become_init(&start, service, port);
-  int status = stand_in(init);
+  long warden = must(KERNEL(clone, CLONE_NEWPID | SIGCHLD), "make namespaces (start it as root)");
+  if (warden == 0) become_warden();
+  KERNEL(close, STEPS_FD);
+  KERNEL(close, RAW_FD);
+  KERNEL(prctl, PR_SET_NAME, "quorate-server");
+  int status = stand_in_for(warden);
   if (KERNEL(lseek, LOCKS_FD, 0, SEEK_END) == 0) end_process(status);
   KERNEL(close, LOCKS_FD);
   set_signal_mask(program.mask);

@@ -92,14 +92,13 @@ int connect_to_server(struct stream **made) {
   for (size_t i = 0; i < COUNT(pair); i++) {
     must(set_option(pair[i], SOL_SOCKET, SO_SNDBUF, SOCKET_BYTES), "size a socket's buffer");
   }
-  struct stream *stream = new_stream();
-  *stream = (struct stream){.resets_on_close = listeners[listener]->resets_on_close,
-                            .family = listeners[listener]->family,
-                            .client_port = server->step.client_port,
-                            .address = server->service,
-                            .client = server->step.client};
-  memcpy(stream->options, listeners[listener]->options, sizeof stream->options);
-  attach_stream(stream, pair[1]);
+  struct stream shown = {.resets_on_close = listeners[listener]->resets_on_close,
+                         .family = listeners[listener]->family,
+                         .client_port = server->step.client_port,
+                         .address = server->service,
+                         .client = server->step.client};
+  memcpy(shown.options, listeners[listener]->options, sizeof shown.options);
+  struct stream *stream = attach_stream(pair[1], shown);
   stream->is_live = pass(pair[1], stream, ends[listener].fd);
   KERNEL(close, pair[1]);
   if (!stream->is_live) KERNEL(close, pair[0]);

@@ -173,7 +173,9 @@ static void await_turn(struct thread *self) {
     }
   }
   server->is_turn_taken = true;
-  if (self->process && self->process->ending_thread) await_ended_thread();
+  if (!self->process) return;
+  if (self->process->ending_thread) await_ended_thread();
+  if (self->restores != server->restores) resume_after_restore();
 }
 
 void pass_turn(void) {

@@ -64,6 +64,7 @@ void watch_turn(ns waited);
 /* ------------------------------------------- what a process does when one of its threads wakes */
 
 void await_ended_thread(void);
+void resume_after_restore(void);
 void deliver_expirations(void);
 
 /* Wakes the calling process's threads if it has a pending signal. */

@@ -53,6 +53,7 @@ struct thread {
   uint64_t looked;       /* the count of changes at which its wait was last found not to be over */
   struct wait wait;
   struct effort effort;
+  unsigned restores; /* those that the thread has caught up with */
   struct call *call;
   long call_number;       /* -1 while it runs the server's own code */
   signal_set hidden_mask; /* the library's signals that the server believes it has blocked */
@@ -95,6 +96,7 @@ struct descriptor {
   enum kind kind;
   struct file_id file;
   struct stream *stream; /* of a LISTENER or a STREAM */
+  int mark;
 };
 
 struct process {
@@ -119,6 +121,7 @@ struct process {
   bool asks_for_stops;             /* it has handled SIGCHLD without SA_NOCLDSTOP */
   pid_t lock_holder;               /* the process for whose record lock it waits, or 0 */
   int next_timer_id;
+  unsigned restores;                  /* those that the process has caught up with */
   struct descriptor descriptors[256]; /* a cache; see descriptors.c */
 };
 
@@ -136,7 +139,7 @@ struct timer {
 
 /* What the server is shown of a listener or a connection; see tcp.c. */
 struct stream {
-  ino_t inode;  /* of the server's Unix socket */
+  int mark;     /* which the server's Unix socket has too; see sockets.h */
   bool is_live; /* init has the other end, so the place is not free */
   bool is_listener, is_listening, is_accepted;
   bool has_input_ended, is_broken, has_error; /* the error is a reset that no call has returned */
@@ -163,9 +166,13 @@ struct server {
   ns cycles;             /* the latest value of RDTSC */
   struct step step;      /* the latest */
   uint32_t service;      /* the service's address */
+  uint32_t first_host;   /* the server's $HOST_ADDRESS, which an image takes along */
   uint16_t service_port; /* big-endian, as are all addresses and ports */
   bool has_streams, is_starting, is_in_step;
   uint8_t signs; /* for the next report */
+
+  char selector;     /* the kernel traps system calls while this says so */
+  unsigned restores; /* how often the server was restored from an image */
 
   struct thread *_Atomic turn;
   atomic_bool is_turn_taken; /* the thread that has got the turn has woken up */
@@ -212,7 +219,7 @@ struct server {
   struct stream streams[STREAMS_MAX];
 
   uint32_t inodes_used, free_inode, buckets[FILE_BUCKETS];
-  uint64_t created_files, found_files, unlinks;
+  uint64_t created_files, found_files, nameless_files, unlinks;
   struct unlinked {
     struct file_id file;
     uint64_t number;

@@ -6,6 +6,7 @@
  * that it has set for these two, and its handlers get all that is not a trap.
  */
 #include "calls.h"
+#include "init.h"
 #include "scheduler.h"
 
 enum { HAS_RESTORER = 0x04000000, SIGNALS_MAX = 64 };
@@ -213,6 +214,8 @@ static bool is_meant(const struct process *process, pid_t id) {
 
 /* Makes the caller's call, which sends a signal to processes as kill(2) names them. */
 static long send_signal(pid_t id, pid_t thread, int number) {
+  if (number == SIGKILL && (id == -1 || id == INIT_PROCESS))
+    return refuse("SIGKILL to init", EPERM);
   EACH_PROCESS (each) {
     if (is_stop_signal(number) && is_meant(each, id) && !has_handler(each->id, number)) {
       return refuse("a signal that stops a process", EPERM);

@@ -172,9 +172,6 @@ long on_setsockopt(int fd, int level, int name, const void *value, socklen_t len
       (name == TCP_MD5SIG || name == TCP_MD5SIG_EXT)) {
     return refuse("TCP_MD5SIG", ENOPROTOOPT);
   }
-  if (level == SOL_SOCKET && name == STREAM_MARK && option_of(fd, level, SO_DOMAIN) == AF_UNIX) {
-    return refuse("SO_DONTROUTE on a Unix socket", ENOPROTOOPT);
-  }
   return forward();
 }
 

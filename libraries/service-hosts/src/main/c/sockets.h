@@ -10,8 +10,11 @@
 /* Set on both ends of a connection, or a host's own default would decide when a writer waits. */
 enum { SOCKET_BYTES = 1 << 16 };
 
-/* This option has no effect on a Unix socket, and marks those that stand in for TCP. */
-enum { STREAM_MARK = SO_DONTROUTE };
+/*
+ * A Unix socket that stands in for TCP has a mark, which names its struct stream. The mark is the
+ * value of an option that has no effect on the library's calls, and that an image keeps.
+ */
+enum { MARK_OPTION = SO_RCVLOWAT, MARK_MIN = 1 << 30 };
 
 union address {
   struct sockaddr any;
@@ -51,14 +54,11 @@ bool is_resolver(int fd);
 
 /* -------------------------------------------------------------------------------------- tcp.c */
 
-/* A free place in the table of streams, which keeps its content for as long as it can. */
-struct stream *new_stream(void);
+/* Gives the server's end of a new listener or connection its mark, and a copy of this stream. */
+struct stream *attach_stream(int fd, struct stream stream);
 
-/* The stream of a socket that has the mark. */
-struct stream *find_stream(ino_t inode);
-
-/* Gives the server's end of a new listener or connection the mark. */
-void attach_stream(struct stream *stream, int fd);
+/* Null unless the Unix socket has a mark. */
+struct stream *find_stream(int fd);
 
 void remember_registration(int epoll, int fd, const struct epoll_event *event);
 

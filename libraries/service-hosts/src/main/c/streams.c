@@ -4,7 +4,6 @@
  * for a Java service.
  */
 #include <sys/mman.h>
-#include <sys/stat.h>
 
 #include "init.h"
 #include "sockets.h"
@@ -89,10 +88,9 @@ static struct connection *open_connection(uint16_t edge, uint64_t number) {
  * server's end, and writes a byte to itself.
  */
 static void prepare_error(const struct stream *stream) {
-  struct stat file;
   long process = KERNEL(pidfd_open, stream->user);
   long fd = KERNEL(pidfd_getfd, process, stream->user_fd);
-  if (KERNEL(fstat, fd, &file) == 0 && S_ISSOCK(file.st_mode) && file.st_ino == stream->inode) {
+  if (option_of(fd, SOL_SOCKET, MARK_OPTION) == stream->mark) {
     KERNEL(sendto, fd, "", 1, MSG_DONTWAIT | MSG_NOSIGNAL);
   }
   KERNEL(close, fd);

@@ -22,29 +22,23 @@ static unsigned registration_count;
 
 /* ------------------------------------------------------------------------------------ streams */
 
-struct stream *new_stream(void) {
-  while (true) {
-    struct stream *stream = &server->streams[server->next_stream++ % STREAMS_MAX];
-    if (!stream->is_live) return stream;
-  }
+/* The place of a stream that has ended is taken as late as possible. */
+struct stream *attach_stream(int fd, struct stream stream) {
+  while (server->streams[server->next_stream % STREAMS_MAX].is_live) server->next_stream++;
+  stream.mark = MARK_MIN + server->next_stream++ % MARK_MIN;
+  must(set_option(fd, SOL_SOCKET, MARK_OPTION, stream.mark), "mark a socket");
+  server->streams[stream.mark % STREAMS_MAX] = stream;
+  return &server->streams[stream.mark % STREAMS_MAX];
 }
 
 /* A connection whose place was taken has long been broken. */
-struct stream *find_stream(ino_t inode) {
-  for (unsigned age = 1; age <= STREAMS_MAX; age++) {
-    struct stream *stream = &server->streams[(server->next_stream - age) % STREAMS_MAX];
-    if (stream->inode == inode) return stream;
-  }
-  struct stream *stream = new_stream();
-  *stream = (struct stream){inode, .is_broken = true, .has_error = true, .family = AF_INET};
-  return stream;
-}
-
-void attach_stream(struct stream *stream, int fd) {
-  struct stat file;
-  must(KERNEL(fstat, fd, &file), "look at a socket");
-  must(set_option(fd, SOL_SOCKET, STREAM_MARK, true), "mark a socket");
-  stream->inode = file.st_ino;
+struct stream *find_stream(int fd) {
+  int mark = option_of(fd, SOL_SOCKET, MARK_OPTION);
+  if (mark < MARK_MIN) return NULL;
+  struct stream *stream = &server->streams[mark % STREAMS_MAX];
+  if (stream->mark == mark) return stream;
+  return attach_stream(fd,
+                       (struct stream){.is_broken = true, .has_error = true, .family = AF_INET});
 }
 
 long name_stream(const struct stream *stream, bool is_peer, void *to, socklen_t *room) {
@@ -106,7 +100,7 @@ bool is_for_service(int fd, const union address *address) {
          option_of(fd, SOL_SOCKET, SO_PROTOCOL) == IPPROTO_TCP &&
          option_of(fd, SOL_SOCKET, SO_DOMAIN) == address->any.sa_family &&
          !option_of(fd, IPPROTO_IPV6, IPV6_V6ONLY) &&
-         (!ipv4 || ipv4 == server->step.host || ipv4 == server->service);
+         (!ipv4 || ipv4 == server->first_host || ipv4 == server->service);
 }
 
 /* A listener is never writable, so its buffer is filled with bytes that nobody reads. */
@@ -125,12 +119,11 @@ long bind_listener(int fd, const union address *address) {
   int ends[2];
   long error = KERNEL(socketpair, AF_UNIX, SOCK_STREAM, 0, ends);
   if (error) return error;
-  struct stream *stream = new_stream();
-  *stream = (struct stream){.is_listener = true,
+  struct stream listener = {.is_listener = true,
                             .family = address->any.sa_family,
                             .address = ipv4_of(address) ? server->service : 0};
-  keep_options(stream, fd);
-  attach_stream(stream, ends[0]);
+  keep_options(&listener, fd);
+  struct stream *stream = attach_stream(ends[0], listener);
   make_unwritable(ends[0]);
   error = offer_listener(stream, ends[1]);
   if (!error) {

@@ -6,6 +6,7 @@
 #include <sys/wait.h>
 
 #include "calls.h"
+#include "init.h"
 #include "scheduler.h"
 
 /* In these a process would have other ids, or would not find the shared state. */
@@ -14,7 +15,7 @@ enum { HIDING_NAMESPACES = CLONE_NEWPID | CLONE_NEWIPC };
 struct process *new_process(struct process *parent) {
   struct process *process = FREE_PLACE(processes, is_used);
   if (!process) return NULL;
-  *process = (struct process){.is_used = true, .parent = parent};
+  *process = (struct process){.is_used = true, .parent = parent, .restores = server->restores};
   if (!parent) return process;
   memcpy(process->hidden_actions, parent->hidden_actions, sizeof parent->hidden_actions);
   process->asks_for_stops = parent->asks_for_stops;
@@ -26,7 +27,7 @@ struct process *new_process(struct process *parent) {
 struct thread *new_thread(struct process *process) {
   struct thread *thread = FREE_PLACE(threads, process);
   if (!thread) return NULL;
-  *thread = (struct thread){.process = process, .call_number = -1};
+  *thread = (struct thread){.process = process, .call_number = -1, .restores = server->restores};
   wake(thread);
   return thread;
 }
@@ -167,6 +168,12 @@ void await_ended_thread(void) {
     KERNEL(futex, word, FUTEX_WAIT, id);
   }
   ME->process->ending_thread = NULL;
+}
+
+/* A daemon sees that its parent has ended by the parent 1, and init adopts such processes. */
+long on_getppid(void) {
+  long parent = forward();
+  return parent == INIT_PROCESS ? 1 : parent;
 }
 
 long on_prctl(int option, long value) {

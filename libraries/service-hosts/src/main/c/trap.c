@@ -88,7 +88,7 @@ void on_system_call(int number, siginfo_t *details, void *context) {
 
 void trap_calls_of_thread(void) {
   must(KERNEL(prctl, PR_SET_SYSCALL_USER_DISPATCH, PR_SYS_DISPATCH_ON, untrapped_begin,
-              untrapped_end - untrapped_begin),
+              untrapped_end - untrapped_begin, &server->selector),
        "trap system calls, which needs Linux 5.11");
 }
 
@@ -191,7 +191,7 @@ static void replace_function(const char *name, uint8_t *code) {
 }
 
 /* The vDSO reads the clock without a system call, also for the C library's own functions. */
-static void trap_vdso(void) {
+void trap_vdso(void) {
   uint8_t *image = (uint8_t *)getauxval(AT_SYSINFO_EHDR);
   if (!image) return;
   const Elf64_Ehdr *header = (const Elf64_Ehdr *)image;

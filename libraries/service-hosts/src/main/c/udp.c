@@ -60,6 +60,7 @@ static long bind_to_chosen_port(int fd, union address *address, socklen_t length
 
 long bind_udp(int fd, union address *address, socklen_t length) {
   replace_address(ipv4_place(address), server->service, server->step.host);
+  replace_address(ipv4_place(address), server->first_host, server->step.host);
   uint16_t port = address->four.sin_port;
   bool is_service = port == server->service_port;
   /* The server's further ports stay open to its own host, as for a command that saves it. */

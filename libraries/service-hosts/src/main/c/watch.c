@@ -18,10 +18,11 @@
 /* A refused call is a likely cause of an end that follows within so many calls. */
 enum { CALLS_AFTER_REFUSAL = 50 };
 
-/* The process that runs the user's command. */
-enum { FIRST_PROCESS = 2 };
-
 static int exit_status;
+
+int exit_status_of(int status) {
+  return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
+}
 
 /* Waits for at most a span of real time; true if all of the process's threads have ended. */
 static bool has_ended(const struct process *process, ns span) {
@@ -38,8 +39,7 @@ static bool has_ended(const struct process *process, ns span) {
 static void collect_children(void) {
   int status = 0;
   for (long id; (id = KERNEL(wait4, -1, &status, WNOHANG | __WALL)) > 0;) {
-    if (id != FIRST_PROCESS) continue;
-    exit_status = WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
+    if (id == FIRST_PROCESS) exit_status = exit_status_of(status);
   }
 }
 
@@ -110,7 +110,7 @@ void end_if_empty(void) {
 void forward_signals(void) {
   siginfo_t details;
   for (long number; (number = take_signal(ALL_SIGNALS, &details)) > 0;) {
-    bool is_from_outside = details.si_pid == 0;
+    bool is_from_outside = details.si_pid <= WARDEN_PROCESS;
     if (!is_from_outside || number == SIGCHLD || number == SIGCONT || number == SIGPIPE) continue;
     if (is_stop_signal(number)) continue;
     KERNEL(kill, server->binder ? server->binder->id : -FIRST_PROCESS, number);

@@ -1,0 +1,89 @@
+/* The server's own mounts and host name. */
+#include <dirent.h>
+#include <linux/sched.h>
+#include <sys/mount.h>
+
+#include "calls.h"
+#include "init.h"
+
+/* Servers look their own name up, and this one needs no name server. */
+#define HOST_NAME "localhost"
+
+static long bind_mount(const char *source, const char *target, bool is_folder) {
+  if (is_folder) {
+    KERNEL(mkdir, target, 0755);
+  } else {
+    KERNEL(mknod, target, S_IFREG | 0644);
+  }
+  return KERNEL(mount, source, target, NULL, MS_BIND | MS_REC);
+}
+
+static void make_open_folder(const char *path) {
+  must(KERNEL(mkdir, path), "make a folder in " WORLD);
+  must(KERNEL(chmod, path, S_ISVTX | ACCESSPERMS), "open a folder in " WORLD);
+}
+
+/* The copies on one machine would choose the same names there. What is there stays visible. */
+static void separate_shared_memory(void) {
+  _Alignas(struct dirent64) char entries[4096];
+  long former = KERNEL(open, "/dev/shm", O_RDONLY | O_DIRECTORY);
+  if (former < 0) return;
+  make_open_folder(WORLD_SHARED);
+  must(bind_mount(WORLD_SHARED, "/dev/shm", true), "mount /dev/shm");
+  for (long bytes; (bytes = KERNEL(getdents64, former, entries, sizeof entries)) > 0;) {
+    for (long at = 0; at < bytes; at += ((struct dirent64 *)(entries + at))->d_reclen) {
+      const struct dirent64 *entry = (struct dirent64 *)(entries + at);
+      char source[NAME_MAX + 40], target[NAME_MAX + 40];
+      if (!strcmp(entry->d_name, ".") || !strcmp(entry->d_name, "..")) continue;
+      snprintf(source, sizeof source, "/proc/self/fd/%ld/%s", former, entry->d_name);
+      snprintf(target, sizeof target, "/dev/shm/%s", entry->d_name);
+      bind_mount(source, target, entry->d_type == DT_DIR); /* The entry may be gone by now. */
+    }
+  }
+  KERNEL(close, former);
+}
+
+/* A copy stays as it is when Quorate is upgraded, and every user can read it. */
+static void copy_library(const char *path) {
+  long from = must(KERNEL(open, path, O_RDONLY), "read the library");
+  long to = must(KERNEL(creat, WORLD_LIBRARY), "copy the library");
+  while (must(KERNEL(sendfile, to, from, NULL, INT_MAX), "copy the library") > 0) continue;
+  KERNEL(fchmod, to, 0755);
+  KERNEL(close, to);
+  KERNEL(close, from);
+}
+
+/*
+ * An image can hold only files that were opened through the server's own mounts. A device, and a
+ * log that is appended to, behave the same when they are opened again.
+ */
+static void reopen_in_world(int fd) {
+  char link[32];
+  char path[PATH_MAX] = "";
+  struct stat file;
+  long flags = KERNEL(fcntl, fd, F_GETFL);
+  if (KERNEL(fstat, fd, &file) < 0) return;
+  if (!S_ISCHR(file.st_mode) && !(S_ISREG(file.st_mode) && flags & O_APPEND)) return;
+  snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+  KERNEL(readlink, link, path, sizeof path - 1);
+  long copy = KERNEL(open, path, flags | O_NOCTTY);
+  if (copy < 0) return;
+  KERNEL(dup2, copy, fd);
+  KERNEL(close, copy);
+}
+
+void build_world(const char *library, const char *folder) {
+  must(KERNEL(unshare, CLONE_NEWNS | CLONE_NEWUTS), "make namespaces");
+  must(KERNEL(mount, NULL, "/", NULL, MS_REC | MS_SLAVE), "separate the server's mounts");
+  must(KERNEL(mount, "proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC), "mount /proc");
+  must(KERNEL(sethostname, HOST_NAME, strlen(HOST_NAME)), "name the host");
+  KERNEL(mkdir, WORLD, 0755);
+  must(KERNEL(mount, "quorate", WORLD, "tmpfs", 0, "mode=755"), "mount " WORLD);
+  copy_library(library);
+  if (folder) must(bind_mount(folder, WORLD_FILES, true), "mount $SERVER_DIR");
+  /* The copies on one machine draw the same names for their temporary files. */
+  make_open_folder(WORLD_TEMPORARY);
+  separate_shared_memory();
+  show_one_processor();
+  for (int fd = STDIN_FILENO; fd <= STDERR_FILENO; fd++) reopen_in_world(fd);
+}
