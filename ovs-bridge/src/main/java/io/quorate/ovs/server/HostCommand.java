@@ -29,6 +29,9 @@ final class HostCommand implements Server {
 
   private static final String PRELOAD = "LD_PRELOAD";
 
+  /** The name of the library's process that gives a server its steps, from revision 2 on. */
+  private static final String INIT = "quorate-init";
+
   private final Deployment live;
   private final Path namespace;
   private final ServerOutput output;
@@ -137,19 +140,31 @@ final class HostCommand implements Server {
     return isPreloaded && hasGivenUp ? output.obstacle() : "";
   }
 
+  /** A server would notice that its own processes were stopped, but not that its init was. */
   @Override
   public void pause(boolean paused) {
-    signal(paused ? "STOP" : "CONT", members());
+    List<RunningProcess> inits =
+        descendants().stream().filter(each -> each.name().equals(INIT)).toList();
+    List<RunningProcess> all = Stream.concat(inits.stream(), members().stream()).toList();
+    // A server that was paused during its start may have had no init yet.
+    signal(paused ? "STOP" : "CONT", paused && !inits.isEmpty() ? inits : all);
   }
 
   /** A shell loop may start another server just before it dies itself. */
   @Override
   public void kill() {
+    List<RunningProcess> below = descendants();
     members().forEach(each -> each.end(false));
     process.toHandle().destroyForcibly(); // It may not have its session yet.
+    below.forEach(each -> each.end(false));
     for (List<RunningProcess> left = members(); !left.isEmpty(); left = members()) {
       left.forEach(each -> each.end(false));
     }
+  }
+
+  /** In deterministic mode the server has a session of its own below the command's. */
+  private List<RunningProcess> descendants() {
+    return process.isAlive() ? RunningProcess.below(process.toHandle()) : List.of();
   }
 
   private List<RunningProcess> members() {

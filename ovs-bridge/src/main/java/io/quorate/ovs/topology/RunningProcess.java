@@ -104,6 +104,14 @@ public record RunningProcess(String name, long pid, long startTicks) {
         .toList();
   }
 
+  /** All that a process has started, with their names. */
+  public static List<RunningProcess> below(ProcessHandle ancestor) {
+    return ancestor
+        .descendants()
+        .map(each -> of(read(each.pid(), "comm").strip(), each.pid()))
+        .toList();
+  }
+
   /** The processes in a network namespace. */
   public static List<RunningProcess> in(Path namespace) {
     try {
