@@ -29,7 +29,7 @@ final class HostCommand implements Server {
 
   private static final String PRELOAD = "LD_PRELOAD";
 
-  /** The name of the library's process that gives a server its steps. */
+  /** The name of the library's process that gives a server its steps, from revision 2 on. */
   private static final String INIT = "quorate-init";
 
   private final Deployment live;
@@ -140,25 +140,31 @@ final class HostCommand implements Server {
     return isPreloaded && hasGivenUp ? output.obstacle() : "";
   }
 
-  /**
-   * From revision 2 on, a server stands still without its init. Stopping the server's own processes
-   * would send their parents signals that the other copies do not get.
-   */
+  /** A server would notice that its own processes were stopped, but not that its init was. */
   @Override
   public void pause(boolean paused) {
-    List<RunningProcess> all = members();
-    List<RunningProcess> init = all.stream().filter(each -> each.name().equals(INIT)).toList();
-    signal(paused ? "STOP" : "CONT", init.isEmpty() ? all : init);
+    List<RunningProcess> inits =
+        descendants().stream().filter(each -> each.name().equals(INIT)).toList();
+    List<RunningProcess> all = Stream.concat(inits.stream(), members().stream()).toList();
+    // A server that was paused during its start may have had no init yet.
+    signal(paused ? "STOP" : "CONT", paused && !inits.isEmpty() ? inits : all);
   }
 
   /** A shell loop may start another server just before it dies itself. */
   @Override
   public void kill() {
+    List<RunningProcess> below = descendants();
     members().forEach(each -> each.end(false));
     process.toHandle().destroyForcibly(); // It may not have its session yet.
+    below.forEach(each -> each.end(false));
     for (List<RunningProcess> left = members(); !left.isEmpty(); left = members()) {
       left.forEach(each -> each.end(false));
     }
+  }
+
+  /** In deterministic mode the server has a session of its own below the command's. */
+  private List<RunningProcess> descendants() {
+    return process.isAlive() ? RunningProcess.below(process.toHandle()) : List.of();
   }
 
   private List<RunningProcess> members() {

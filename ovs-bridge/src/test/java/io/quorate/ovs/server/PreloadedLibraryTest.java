@@ -103,7 +103,7 @@ final class PreloadedLibraryTest extends PreloadedSteps {
   @Test
   void theServerSeesTheSameNamesOnEveryHost() throws IOException {
     assertThat(server(1).ask("names"))
-        .matches("2 localhost \\d+ 2000000000 7000 0")
+        .matches("3 localhost \\d+ 2000000000 7000 0")
         .isEqualTo(server(2).ask("names"));
   }
 }
