@@ -5,6 +5,7 @@ import io.quorate.check.knossos.KnossosAbsent;
 import io.quorate.check.model.ModelMismatch;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.OtherVersionsRun;
+import io.quorate.ovs.process.HeapKeeper;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
@@ -20,13 +21,15 @@ public final class Main {
   /** The commands that may run for days, and to which the launcher gives the serial collector. */
   private static final List<String> DAEMONS = List.of("control", "trunk", "collect");
 
+  private static final long UNCOLLECTED_BYTES = 512L << 20;
+
   private Main() {}
 
   public static void main(String[] args) {
     endOnFault(Thread.currentThread());
     Thread.setDefaultUncaughtExceptionHandler(Main::endOnLackOfMemory);
     if (args.length > 0 && DAEMONS.contains(args[0])) {
-      HeapKeeper.start();
+      HeapKeeper.start(UNCOLLECTED_BYTES);
     }
     System.exit(run(Console.ofProcess(), args));
   }

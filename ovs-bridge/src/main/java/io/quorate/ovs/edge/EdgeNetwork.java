@@ -35,6 +35,8 @@ final class EdgeNetwork {
           "ipv4/tcp_retries2=7",
           "ipv4/tcp_rmem=4096 65536 262144",
           "ipv4/tcp_wmem=4096 16384 262144",
+          // A client that does not read would have that whole buffer filled through the log.
+          "ipv4/tcp_notsent_lowat=16384",
           // The process lacks the capability for a port such as that of DNS.
           "ipv4/ip_unprivileged_port_start=0",
           // A router's ICMP errors do not get here.

@@ -1,5 +1,6 @@
 /**
- * Starts this program again as another process. It knows nothing of what those processes do.
+ * Starts this program again as another process, and keeps the heap of a process small. It knows
+ * nothing of what those processes do.
  *
  * <p>Internal: may change in any version.
  */

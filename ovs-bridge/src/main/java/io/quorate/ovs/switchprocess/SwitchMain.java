@@ -1,6 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.ovs.port.PortLoop;
+import io.quorate.ovs.process.HeapKeeper;
 import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.server.Placement;
 import io.quorate.ovs.server.ServicePort;
@@ -23,6 +24,9 @@ public final class SwitchMain {
 
   private static final long SHUTDOWN_TIMEOUT_S = 3;
 
+  /** Replies that are kept for a while grow old, so a stream leaves old garbage at its own rate. */
+  private static final long UNCOLLECTED_BYTES = 256L << 20;
+
   private final Deployment site;
   private final LaunchOptions options;
   private final List<SwitchProcess> running = new ArrayList<>();
@@ -44,6 +48,9 @@ public final class SwitchMain {
         names.stream().map(each -> SwitchAccess.open(site, each, options)).toList();
     Privileges.on(site, names, line -> logs.forEach(log -> tell(log, line)));
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(main::end));
+    if (options.hosts().hasStreams()) {
+      HeapKeeper.start(UNCOLLECTED_BYTES);
+    }
     List<PortLoop> loops =
         PortLoop.startFor(
             names.size(), "switches", () -> main.placeLoop(names.size(), logs.getFirst()));

@@ -18,6 +18,9 @@ final class EdgeConnection {
 
   private static final int PIECES_MAX = 32;
 
+  /** So many parcels make an answer long; full ones are a quarter of a window. */
+  private static final int LONG_PARCELS = Segment.WINDOW_BYTES / 4 / Segment.PARCEL_BYTES_MAX;
+
   /** Input that the servers are not known to have; without bytes, its end. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Piece(long offset, byte[] bytes) {
@@ -57,6 +60,11 @@ final class EdgeConnection {
   private long announced;
 
   private long delivered;
+
+  /** The highest parcel when the client last sent input, and when a segment was last answered. */
+  private long announcedAtInput;
+
+  private long announcedAtAnswer;
 
   /** The bytes of the next parcel that the client has got. */
   private int written;
@@ -99,6 +107,15 @@ final class EdgeConnection {
   /** True once its socket is gone, and only the servers have yet to forget it. */
   boolean isClosing() {
     return phase == Kind.CLOSE;
+  }
+
+  Turns.Demand demand() {
+    if (phase != Kind.DATA) {
+      return Turns.Demand.NOTHING;
+    } else if (announced - announcedAtInput >= LONG_PARCELS) {
+      return mustSend ? Turns.Demand.MUCH : Turns.Demand.UNKNOWN;
+    }
+    return announced == 0 ? Turns.Demand.UNKNOWN : Turns.Demand.LITTLE;
   }
 
   // ---------------------------------------------------------------- to the servers
@@ -146,6 +163,7 @@ final class EdgeConnection {
       hasInputEnded = count == ClientSocket.END;
       input.add(new Piece(inputBytes, Arrays.copyOf(buffer, Math.max(0, count))));
       inputBytes = input.getLast().end();
+      announcedAtInput = announced;
     }
   }
 
@@ -157,7 +175,7 @@ final class EdgeConnection {
   void timedOut() {
     wasLost = underWay > 0;
     if (wasLost) {
-      pace.timedOut();
+      pace.halve();
     }
     timeouts++;
     repair();
@@ -227,7 +245,8 @@ final class EdgeConnection {
   }
 
   private void answered(long answeredStamp, long nowNs) {
-    pace.answered(answeredStamp, nowNs);
+    pace.answered(answeredStamp, nowNs, announced - announcedAtAnswer >= LONG_PARCELS);
+    announcedAtAnswer = announced;
     if (underWay > 0) {
       setUnderWay(answeredStamp == stamp ? 0 : Math.max(1, underWay - 1));
       dueNs = nowNs + pace.timeoutNs(timeouts);

@@ -3,7 +3,8 @@ package io.quorate.fabric.stream;
 /**
  * How many segments one edge may have under way, and how long it waits for an answer. All its
  * connections share this, since they share the log: together they must not flood a leader or hosts
- * that are slow.
+ * that are slow. The number is halved by a loss, and also by a long answer that comes late, since
+ * all later answers queue behind long ones.
  */
 final class Pace {
 
@@ -19,6 +20,7 @@ final class Pace {
   private final long patienceNs;
   private long roundTripNs;
   private long answeredNs;
+  private long strainedUntilNs;
   private int underWay;
   private int allowed = UNDER_WAY_MAX;
 
@@ -36,18 +38,28 @@ final class Pace {
     underWay += segments;
   }
 
-  void answered(long sentNs, long nowNs) {
+  void answered(long sentNs, long nowNs, boolean isLong) {
     long afterNs = nowNs - sentNs;
     answeredNs = nowNs;
     roundTripNs += (Math.min(afterNs, longestNs()) - roundTripNs) / SMOOTHING;
-    allowed = Math.min(UNDER_WAY_MAX, allowed + 1);
+    if (isLong && afterNs > patienceNs / TIMEOUTS_PER_PATIENCE) {
+      strainedUntilNs = nowNs + longestNs();
+      halve();
+    } else {
+      allowed = Math.min(UNDER_WAY_MAX, allowed + 1);
+    }
+  }
+
+  /** True if a long answer has recently come late. */
+  boolean isStrained(long nowNs) {
+    return nowNs < strainedUntilNs;
   }
 
   boolean hasAnswerSince(long timeNs) {
     return answeredNs > timeNs;
   }
 
-  void timedOut() {
+  void halve() {
     allowed = Math.max(UNDER_WAY_MIN, allowed / 2);
   }
 

@@ -85,7 +85,7 @@ public final class StreamEdge {
   /** Those that may be able to write, and those that may have something to send, in turn. */
   private final SequencedSet<EdgeConnection> woken = new LinkedHashSet<>();
 
-  private final SequencedSet<EdgeConnection> senders = new LinkedHashSet<>();
+  private final Turns senders = new Turns();
 
   private long nextNumber;
 
@@ -222,13 +222,13 @@ public final class StreamEdge {
       senders.add(connection);
     }
     while (!senders.isEmpty() && pace.hasRoom()) {
-      EdgeConnection connection = senders.removeFirst();
+      EdgeConnection connection = senders.remove(pace.isStrained(nowNs));
       Segment segment = connection.next(nowNs, buffer);
       if (segment != null) {
         activeNs = segment.hasContent() ? nowNs : activeNs;
         output.order(connection.socket.address(), connection.socket.port(), segment);
         timerNs = Math.min(timerNs, connection.dueNs);
-        senders.add(connection);
+        senders.sent(connection);
       }
     }
   }

@@ -1,4 +1,4 @@
-package io.quorate.cli;
+package io.quorate.ovs.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +14,7 @@ final class HeapKeeperTest {
   private void growWith(long liveMiB) {
     HeapKeeper keeper =
         new HeapKeeper(
+            512L << 20,
             () -> usedMiB << 20,
             () -> {
               collectedAtMiB.add(usedMiB);
