@@ -323,3 +323,11 @@ CASE(connection_to_its_own_port) {
   listening();
   SHOW(connect(socket(AF_INET, SOCK_STREAM, 0), address("127.0.0.1", PORT), ADDRESS_BYTES));
 }
+
+CASE(bytes_come_after_the_server_has_ended_its_input) {
+  int fd = connected();
+  SHOW(shutdown(fd, SHUT_RD));
+  client("send word");
+  nap();
+  show_read(fd);
+}

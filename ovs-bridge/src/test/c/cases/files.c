@@ -161,6 +161,11 @@ CASE(times_that_are_set) {
   SHOW(utimensat(AT_FDCWD, "missing", NULL, 0));
 }
 
+CASE(time_before_1970) {
+  SHOW(futimens(file_with("file", ""), (struct timespec[]){{0, 0}, {-5, 0}}));
+  show_times();
+}
+
 static bool is_same(const struct stat *one, const struct stat *other) {
   return one->st_ino == other->st_ino && one->st_dev == other->st_dev &&
          ns_of(one->st_mtim) == ns_of(other->st_mtim) &&

@@ -318,3 +318,29 @@ CASE(sockets_that_bind_but_do_not_listen) {
   client("connect; read");
   SHOW(listen_at(reusable(AF_INET), "0.0.0.0"));
 }
+
+EARLY_CASE(first_of_two_workers_with_their_own_listeners_ends) {
+  int ready[2];
+  MUST(pipe(ready));
+  IN_CHILD(first) {
+    int listener = reusable(AF_INET);
+    set_option(listener, SOL_SOCKET, SO_REUSEPORT, 1);
+    MUST(listen_at(listener, "0.0.0.0"));
+    put(ready[1], "listening");
+    pause();
+  }
+  show_read(ready[0]);
+  IN_CHILD(second) {
+    int listener = reusable(AF_INET);
+    set_option(listener, SOL_SOCKET, SO_REUSEPORT, 1);
+    MUST(listen_at(listener, "0.0.0.0"));
+    put(ready[1], "listening");
+    put(accept(listener, NULL, NULL), "word");
+    pause();
+  }
+  show_read(ready[0]);
+  serve();
+  MUST(kill(first, SIGTERM));
+  show_end(first);
+  client("connect; read 4");
+}

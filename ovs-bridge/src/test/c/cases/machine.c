@@ -1,6 +1,7 @@
 /* What a server learns of its machine. */
 
 #include <dirent.h>
+#include <dlfcn.h>
 #include <sched.h>
 #include <sys/resource.h>
 #include <sys/utsname.h>
@@ -94,4 +95,23 @@ CASE(another_root_folder) {
   client("send word; reset");
   await_events(fd, POLLHUP);
   show_read(fd);
+}
+
+ROLE(ask_jemalloc) {
+  int (*control)(const char *, void *, size_t *, void *, size_t) = dlsym(RTLD_DEFAULT, "mallctl");
+  size_t value = 0;
+  size_t length = sizeof value;
+  CODE(control("arenas.page", &value, &length, NULL, 0));
+  SHOW(value);
+  CODE(control("missing", &value, &length, NULL, 0));
+  CODE(control("stats.mapped", &value, &length, NULL, 0));
+  SHOW(value > 0);
+}
+
+CASE(statistics_of_jemalloc) {
+  IN_CHILD(child) {
+    setenv("LD_PRELOAD", "libjemalloc.so.2", true);
+    execl(program, program, "ask_jemalloc", NULL);
+  }
+  show_end(child);
 }

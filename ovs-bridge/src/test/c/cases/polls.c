@@ -180,3 +180,14 @@ CASE(epoll_tells_of_room_on_a_connection) {
   close(fd);
   hear();
 }
+
+/* Linux looks only at as many bits as the process has room for descriptors. */
+CASE(select_with_the_limit_of_descriptors) {
+  static struct {
+    fd_set set;
+    char beyond[1 << 18];
+  } writable;
+  memset(writable.beyond, 0xff, sizeof writable.beyond);
+  FD_SET(SERVICE_FD, &writable.set);
+  SHOW(select(getdtablesize(), NULL, &writable.set, NULL, NULL));
+}

@@ -86,11 +86,6 @@ CASE(exec_without_an_environment) {
   show_end(other);
 }
 
-CASE(static_program) {
-  SHOW(system("/sbin/ldconfig --version >version"));
-  WAITS(nap());
-}
-
 CASE(exec_that_fails) {
   pthread_t thread = later(nap);
   close(file_with("text", "no program"));

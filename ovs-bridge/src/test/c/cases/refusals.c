@@ -10,6 +10,7 @@
 #include <linux/openat2.h>
 #include <linux/sched.h>
 #include <linux/seccomp.h>
+#include <linux/sockios.h>
 #include <netinet/tcp.h>
 #include <netinet/udp.h>
 #include <sys/prctl.h>
@@ -153,4 +154,12 @@ CASE(too_many_timers) {
     made++;
   }
   SHOW(made);
+}
+
+CASE(arrival_time_of_the_latest_datagram) {
+  WORKS(ioctl(SERVICE_FD, SIOCGSTAMP, &(struct timeval){0}));
+}
+
+CASE(pseudo_terminal) {
+  WORKS(posix_openpt(O_RDWR | O_NOCTTY));
 }

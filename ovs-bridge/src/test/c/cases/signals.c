@@ -72,6 +72,13 @@ CASE(actions_are_kept) {
   SHOW(syscall(SYS_rt_sigaction, SIGUSR1, NULL, &action, 4));
 }
 
+CASE(mask_of_an_action_has_sigsegv) {
+  struct sigaction action = {.sa_handler = SIG_IGN, .sa_mask = *only(SIGSEGV)};
+  MUST(sigaction(SIGUSR1, &action, NULL));
+  MUST(sigaction(SIGUSR1, NULL, &action));
+  SHOW(sigismember(&action.sa_mask, SIGSEGV));
+}
+
 CASE(masks_are_kept) {
   sigset_t set;
   sigfillset(&set);

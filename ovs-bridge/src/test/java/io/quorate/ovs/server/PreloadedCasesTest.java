@@ -30,9 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the cases of {@code src/test/c/cases} once on plain Linux and twice under the library. With
- * {@code -Dcases=PATTERN} it runs only some cases, and prints their output.
+ * {@code -Dcases=PATTERN} it runs only some cases, and prints their output. The cases load the
+ * libraries of OpenSSL and Redis.
  */
-@Live(programs = {"cc", "unshare", "nsenter"})
+@Live(programs = {"cc", "unshare", "nsenter", "openssl", "redis-server"})
 final class PreloadedCasesTest {
 
   private static final Path SOURCES = PreloadedServer.SOURCES.resolve("cases");

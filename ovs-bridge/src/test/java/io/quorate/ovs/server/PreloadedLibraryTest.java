@@ -2,6 +2,7 @@ package io.quorate.ovs.server;
 
 import static io.quorate.ovs.server.PreloadedServer.PORT;
 import static io.quorate.ovs.server.PreloadedServer.text;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -85,6 +86,29 @@ final class PreloadedLibraryTest extends PreloadedSteps {
 
     Patience.until("the server goes on", () -> !server.process.isAlive());
     assertThat(server.process.exitValue()).isEqualTo(128 + 9);
+  }
+
+  @Test
+  void aPauseOfTheHostChangesNothing() throws IOException {
+    PreloadedServer paused = server(1);
+    PreloadedServer other = server(1);
+    for (PreloadedServer each : List.of(paused, other)) {
+      each.keepReports();
+      var _ = each.request("sigchld", PORT);
+    }
+    String ids = paused.process.descendants().map(each -> " " + each.pid()).collect(joining());
+    String awaitStop =
+        "for id in%s; do until grep -q 'State:.T' /proc/$id/status; do :; done; done";
+
+    var _ =
+        PreloadedServer.shell(
+            "kill -STOP%1$s; %2$s; kill -CONT%1$s".formatted(ids, awaitStop.formatted(ids)));
+
+    for (PreloadedServer each : List.of(paused, other)) {
+      assertThat(text(each.tick(HOUR_NS))).isEqualTo("3600000 ms");
+      assertThat(each.ask("race")).hasSize(20);
+    }
+    assertThat(paused.reports()).isEqualTo(other.reports());
   }
 
   @Test
