@@ -148,8 +148,13 @@ final class TestMachines implements AutoCloseable {
     var _ = outer.onExit().join();
   }
 
+  /** Java does not show the arguments that follow a long class path. */
   private static boolean isAgent(ProcessHandle process) {
-    return process.info().arguments().map(List::of).orElse(List.of()).contains("join");
+    try {
+      return Files.readString(Path.of("/proc/" + process.pid(), "cmdline")).contains("\0join\0");
+    } catch (IOException ended) {
+      return false;
+    }
   }
 
   boolean hasEnded(String machine) {
