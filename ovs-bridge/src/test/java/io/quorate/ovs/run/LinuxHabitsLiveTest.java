@@ -32,7 +32,9 @@ final class LinuxHabitsLiveTest {
 
   @BeforeAll
   static void start() throws IOException {
-    service = new RecipeFabric("node", "exec python3 " + SERVER);
+    RecipeFabric.assumeNewestRevision();
+    // The library must follow a program whose environment has lost LD_PRELOAD.
+    service = new RecipeFabric("node", "exec env -u LD_PRELOAD python3 " + SERVER);
   }
 
   @AfterEach

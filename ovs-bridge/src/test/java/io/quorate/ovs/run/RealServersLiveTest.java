@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,11 @@ final class RealServersLiveTest {
   private static final int NODE_SECONDS = 20;
 
   @TempDir private Path folder;
+
+  @BeforeAll
+  static void needsTheNewestRevision() {
+    RecipeFabric.assumeNewestRevision();
+  }
 
   @Test
   void redisShowsItsFolderRewritesItsJournalAndEndsAnEndlessScript() throws IOException {

@@ -2,16 +2,19 @@ package io.quorate.ovs.run;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.hosts.HostEvent.Kind;
 import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.Revision;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.Programs;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortKind;
+import io.quorate.ovs.server.ClockLibrary;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.HostNotes;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -81,6 +84,12 @@ final class RecipeFabric implements AutoCloseable {
 
   static Path file(String recipe, String name) {
     return RECIPES.resolve(recipe).resolve(name);
+  }
+
+  static void assumeNewestRevision() {
+    assumeTrue(
+        ClockLibrary.newestRevision() == Revision.NEWEST,
+        "the library's newest revision needs x86-64 and Linux 5.11");
   }
 
   /** Runs a shell command on a client. */

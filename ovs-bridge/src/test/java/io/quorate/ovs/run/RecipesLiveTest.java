@@ -94,8 +94,10 @@ final class RecipesLiveTest {
   void noChangeByTcpIsLostUnderRandomFaults(String recipe, String program, String debian)
       throws IOException {
     var _ = Programs.require(program, debian);
-    if (recipe.equals("mosquitto")) {
-      var _ = Programs.require("mosquitto_pub", "mosquitto-clients");
+    switch (recipe) {
+      case "redis" -> {}
+      case "mosquitto" -> Programs.assumeOnPath("mosquitto_pub");
+      default -> RecipeFabric.assumeNewestRevision();
     }
     assertNoAcknowledgedChangeIsLost(recipe);
   }
@@ -170,15 +172,5 @@ final class RecipesLiveTest {
 
     assertThatThrownBy(() -> new RecipeFabric("memcached", etcd + " --version"))
         .hasMessageContainingAll("cannot reach", "written in Go");
-  }
-
-  @Tag("long")
-  @Test
-  void aServerThatHasLostTheLibraryIsNamedAtTheStart() {
-    String server =
-        "LD_PRELOAD= python3 -c 'import socket; socket.socket(2, 2).bind((\"\", 11211))'";
-
-    assertThatThrownBy(() -> new RecipeFabric("memcached", server))
-        .hasMessageContainingAll("already in use", "--deterministic does not reach it");
   }
 }
