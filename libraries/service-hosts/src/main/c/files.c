@@ -9,6 +9,9 @@
 #include "init.h"
 #include "scheduler.h"
 
+/* The device /dev/ptmx. */
+#define TERMINAL_MULTIPLEXER makedev(5, 2)
+
 typedef void note(struct file_id file);
 
 /* An empty path stands for the descriptor itself. */
@@ -102,8 +105,9 @@ long on_openat(int folder, const char *path, int flags, mode_t mode) {
   struct stat file;
   bool existed = find(folder, path, flags & O_NOFOLLOW ? AT_SYMLINK_NOFOLLOW : 0, &file);
   /* A worker of the kernel moves a terminal's bytes, at a time of its own. */
-  if (existed && S_ISCHR(file.st_mode) && file.st_rdev == makedev(5, 2))
+  if (existed && S_ISCHR(file.st_mode) && file.st_rdev == TERMINAL_MULTIPLEXER) {
     not_covered("a pseudo-terminal");
+  }
   bool may_wait = !(flags & (O_NONBLOCK | O_PATH)) && (flags & O_ACCMODE) != O_RDWR;
   if (existed && S_ISFIFO(file.st_mode) && may_wait) return open_fifo(folder, path, flags);
   fd = KERNEL(openat, folder, path, flags, mode);

@@ -123,8 +123,9 @@ void show_file(struct stat *file) {
                      (file->st_nlink == 0 && !is_of_kernel(file->st_dev));
   if (is_nameless && !*link_to(id_of(file))) note_removed(id_of(file));
   bool has_own_time = S_ISREG(file->st_mode) || S_ISDIR(file->st_mode) || S_ISLNK(file->st_mode);
-  if (!has_own_time || is_nameless || is_of_kernel(file->st_dev))
+  if (!has_own_time || is_nameless || is_of_kernel(file->st_dev)) {
     file->st_mtim = timespec_of(server->started);
+  }
   const struct inode *inode =
       is_of_kernel(file->st_dev) ? &(struct inode){.number = file->st_ino} : inode_of(id_of(file));
   file->st_mtim = shown_time(inode->modified, file->st_mtim);

@@ -75,8 +75,10 @@ static long count_ready(struct pollfd *fds, nfds_t count) {
 /* Linux reads no further than its table of descriptors goes, so callers may name any end. */
 static long select_until(int end, uint64_t *const sets[], ns until) {
   if (end < 0) return -EINVAL;
-  if (end > FD_SETSIZE)
-    end = MIN((uint64_t)end, status_field(ME->process->id, "FDSize", 10) ?: FD_SETSIZE);
+  if (end > FD_SETSIZE) {
+    int table = status_field(ME->process->id, "FDSize", 10);
+    end = MIN(end, MAX(table, FD_SETSIZE));
+  }
   nfds_t count = 0;
   for (int fd = 0; fd < end; fd++) count += asked_events(sets, fd) != 0;
   struct pollfd fds[count + 1];

@@ -108,8 +108,9 @@ const char *obstacle(int folder, const char *path) {
     KERNEL(close, fd);
     bytes[MAX(length, 0)] = '\0';
     if (strncmp(bytes, "#!", 2) != 0) {
-      if (changes_user(&file) || gains_capabilities)
+      if (changes_user(&file) || gains_capabilities) {
         return "runs with other rights than its caller";
+      }
       return obstacle_in_elf(bytes, MAX(length, 0));
     }
     char *interpreter = bytes + 2 + strspn(bytes + 2, " \t");

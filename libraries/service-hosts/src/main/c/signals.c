@@ -127,8 +127,9 @@ signal_set pending_signals(void) {
   signal_set pending = 0;
   siginfo_t details;
   KERNEL(rt_sigpending, &pending, sizeof pending);
-  if (!(pending & SIGNAL_BIT(SIGCONT)) || take_signal(SIGNAL_BIT(SIGCONT), &details) < 0)
+  if (!(pending & SIGNAL_BIT(SIGCONT)) || take_signal(SIGNAL_BIT(SIGCONT), &details) < 0) {
     return pending;
+  }
   if (details.si_pid == 0) return pending & ~SIGNAL_BIT(SIGCONT);
   KERNEL(kill, ME->process->id, SIGCONT);
   return pending;

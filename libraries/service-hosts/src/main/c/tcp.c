@@ -95,8 +95,9 @@ static void replace_copies(int fd, int replacement) {
   for (int each = 0; each < fd + FD_SETSIZE; each++) {
     struct stat file;
     if (KERNEL(fstat, each, &file) < 0) continue;
-    if (file.st_dev == socket.device && file.st_ino == socket.inode)
+    if (file.st_dev == socket.device && file.st_ino == socket.inode) {
       replace_socket(each, replacement);
+    }
   }
 }
 

@@ -96,8 +96,9 @@ static void signal_expiration(struct timer *timer) {
 /* Only a process's first thread may send a signal in the kernel's name. */
 static void signal_alarm(struct process *process) {
   siginfo_t details = {.si_signo = SIGALRM, .si_code = SI_KERNEL};
-  if (KERNEL(rt_sigqueueinfo, process->id, SIGALRM, &details) < 0)
+  if (KERNEL(rt_sigqueueinfo, process->id, SIGALRM, &details) < 0) {
     KERNEL(kill, process->id, SIGALRM);
+  }
   notice_signal(process, 0);
 }
 

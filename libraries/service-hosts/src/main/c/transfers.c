@@ -90,8 +90,9 @@ static long peek_at_all(int fd, struct msghdr *message, int flags) {
 long on_recvmsg(int fd, struct msghdr *message, int flags) {
   if (!is_socket(kind_of(fd)) || !message) return forward();
   bool wants_all = flags & MSG_WAITALL && option_of(fd, SOL_SOCKET, SO_TYPE) == SOCK_STREAM;
-  if (wants_all && flags & MSG_PEEK)
+  if (wants_all && flags & MSG_PEEK) {
     return transfer(peek_at_all, fd, message, flags, POLLIN, false);
+  }
   return transfer(receive_once, fd, message, flags, POLLIN, wants_all);
 }
 
@@ -240,8 +241,8 @@ static long move_once(int in, int out) {
   end_haste(out, out_mode);
   end_haste(in, in_mode);
   struct stream *stream = descriptor_of(out)->stream;
-  if (stream && result > 0)
-    note_output(stream, SOCKET_BYTES); /* The kernel may hold whole pages. */
+  /* The kernel may hold whole pages for a few bytes. */
+  if (stream && result > 0) note_output(stream, SOCKET_BYTES);
   return as_read_of_stream(in, result);
 }
 

@@ -71,8 +71,9 @@ long bind_udp(int fd, union address *address, socklen_t length) {
   address->four.sin_port = real_port(port);
   long error = port ? KERNEL(bind, fd, address, length) : bind_to_chosen_port(fd, address, length);
   if (error) return error;
-  if (!is_loopback(ipv4_of(address)))
+  if (!is_loopback(ipv4_of(address))) {
     setbit(server->udp_ports, port ? port : address->four.sin_port);
+  }
   if (is_service) become_binder();
   return 0;
 }
