@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -36,6 +37,10 @@ final class LinuxClient implements CaseClient {
             DATAGRAM_PORT, network.socket(PreloadedNetwork.CLIENT, DATAGRAM_PORT));
   }
 
+  private DatagramSocket socket(int port) {
+    return Objects.requireNonNull(ports.get(port));
+  }
+
   @Override
   public void begin() throws IOException {
     Patience.until(
@@ -46,12 +51,12 @@ final class LinuxClient implements CaseClient {
   @Override
   public void post(int from, int to, String text) throws IOException {
     InetSocketAddress address = new InetSocketAddress(PreloadedNetwork.SERVICE, to);
-    ports.get(from).send(new DatagramPacket(text.getBytes(ISO_8859_1), text.length(), address));
+    socket(from).send(new DatagramPacket(text.getBytes(ISO_8859_1), text.length(), address));
   }
 
   @Override
   public Datagram fetch(int port) throws IOException {
-    DatagramPacket packet = PreloadedServer.await(ports.get(port), server);
+    DatagramPacket packet = PreloadedServer.await(socket(port), server);
     return new Datagram(
         0, port, packet.getPort(), 0, Arrays.copyOf(packet.getData(), packet.getLength()));
   }

@@ -59,7 +59,7 @@ final class PreloadedCasesTest {
 
   @BeforeAll
   static void compile() throws IOException {
-    assumeTrue(System.getProperty("os.arch").equals("amd64"), "the cases need x86-64");
+    PreloadedServer.assumeNewestRevision();
     Path program = folder.resolve("cases");
     String cc =
         "cc -D_GNU_SOURCE -U_FORTIFY_SOURCE -Wall -Wextra -Werror -pthread -Wl,-z,lazy -o "

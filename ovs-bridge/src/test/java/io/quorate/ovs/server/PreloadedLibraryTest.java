@@ -14,6 +14,7 @@ import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the newest library reports. {@link PreloadedCasesTest} has what its server sees. */
 @Live(programs = {"cc", "unshare", "nsenter"})
 final class PreloadedLibraryTest extends PreloadedSteps {
+
+  @BeforeAll
+  static void needsItsMachine() {
+    PreloadedServer.assumeNewestRevision();
+  }
 
   @Override
   int revision() {
@@ -98,11 +104,10 @@ final class PreloadedLibraryTest extends PreloadedSteps {
     }
     String ids = paused.process.descendants().map(each -> " " + each.pid()).collect(joining());
     String awaitStop =
-        "for id in%s; do until grep -q 'State:.T' /proc/$id/status; do :; done; done";
+        "for id in%s; do until grep -q 'State:.T' /proc/$id/status; do :; done; done"
+            .formatted(ids);
 
-    var _ =
-        PreloadedServer.shell(
-            "kill -STOP%1$s; %2$s; kill -CONT%1$s".formatted(ids, awaitStop.formatted(ids)));
+    var _ = PreloadedServer.shell("kill -STOP%1$s; %2$s; kill -CONT%1$s".formatted(ids, awaitStop));
 
     for (PreloadedServer each : List.of(paused, other)) {
       assertThat(text(each.tick(HOUR_NS))).isEqualTo("3600000 ms");
@@ -115,9 +120,10 @@ final class PreloadedLibraryTest extends PreloadedSteps {
   void ofTheServersFoldersOnlyItsOwnIsOnTheHost() throws IOException {
     String name = "quorate-test-" + ProcessHandle.current().pid();
     String command =
-        "echo $SERVER_DIR | tee /dev/shm/%1$s $TMPDIR/%1$s $SERVER_DIR/%1$s && exec %2$s";
+        "echo $SERVER_DIR | tee /dev/shm/%1$s $TMPDIR/%1$s $SERVER_DIR/%1$s && exec %2$s"
+            .formatted(name, calls());
 
-    PreloadedServer server = launch(command.formatted(name, calls()), 1).start();
+    PreloadedServer server = launch(command, 1).start();
 
     assertThat(server.files.resolve(name)).hasContent("/run/quorate-server/files");
     assertThat(Path.of("/dev/shm", name)).doesNotExist();

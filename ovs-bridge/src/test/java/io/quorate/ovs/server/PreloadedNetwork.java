@@ -23,23 +23,25 @@ final class PreloadedNetwork implements AutoCloseable {
   static final String CLIENT = "10.0.0.1";
 
   /** The switch's namespace stays open as the descriptor 9 of a process in the host's namespace. */
-  private static final String SCRIPT =
-      """
-      exec 9</proc/self/ns/net unshare --net sh -ec '
-        ip -batch - <<END
-          link set lo up
-          link add host mtu 65535 type veth peer name switch mtu 65535 netns /proc/self/fd/9
-          address add %s/8 dev host
-          link set host up
-      END
-        nsenter --net=/proc/self/fd/9 ip -batch - <<END
-          address add %s/8 dev switch
-          address add %s/8 dev switch
-          link set switch up
-      END
-        echo
-        exec cat'
-      """;
+  private static String script(String near, String far) {
+    return """
+    exec 9</proc/self/ns/net unshare --net sh -ec '
+      ip -batch - <<END
+        link set lo up
+        link add host mtu 65535 type veth peer name switch mtu 65535 netns /proc/self/fd/9
+        address add %s/8 dev host
+        link set host up
+    END
+      nsenter --net=/proc/self/fd/9 ip -batch - <<END
+        address add %s/8 dev switch
+        address add %s/8 dev switch
+        link set switch up
+    END
+      echo
+      exec cat'
+    """
+        .formatted(near, far, CLIENT);
+  }
 
   /** What a test does inside a namespace. */
   interface Action<T> {
@@ -67,8 +69,7 @@ final class PreloadedNetwork implements AutoCloseable {
   private PreloadedNetwork(String near, String far) throws IOException {
     host = near;
     holder =
-        Programs.builder(
-                List.of("unshare", "--net", "sh", "-c", SCRIPT.formatted(near, far, CLIENT)))
+        Programs.builder(List.of("unshare", "--net", "sh", "-c", script(near, far)))
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     if (holder.getInputStream().read() < 0) {

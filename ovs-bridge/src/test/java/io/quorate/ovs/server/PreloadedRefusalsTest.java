@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class PreloadedRefusalsTest {
 
   @TempDir private Path folder;
+
+  @BeforeAll
+  static void needsItsMachine() {
+    PreloadedServer.assumeNewestRevision();
+  }
 
   /** The cause, as {@code live up} would print it. */
   private String refusalOf(String command) throws IOException {

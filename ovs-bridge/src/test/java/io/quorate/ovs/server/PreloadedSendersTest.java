@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,11 @@ final class PreloadedSendersTest {
   private static final Step.Seed SEED = new Step.Seed(1, 0);
 
   @TempDir private Path folder;
+
+  @BeforeAll
+  static void needsItsMachine() {
+    PreloadedServer.assumeNewestRevision();
+  }
 
   private PreloadedServer witness() throws IOException {
     return new PreloadedServer(PYTHON + "/witness.py", SEED.high(), folder.resolve("output"));

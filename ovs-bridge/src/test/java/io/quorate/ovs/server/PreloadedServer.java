@@ -3,6 +3,7 @@ package io.quorate.ovs.server;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.hosts.Bundle;
 import io.quorate.fabric.hosts.Revision;
@@ -101,6 +102,12 @@ final class PreloadedServer implements AutoCloseable {
     String machine = System.getProperty("os.arch").replace("amd64", "x86_64");
     Path built = ClockLibrary.near(ROOT.resolve("ovs-bridge/target/classes"), machine);
     return ClockLibrary.loadable(built, Path.of("/tmp"));
+  }
+
+  static void assumeNewestRevision() {
+    assumeTrue(
+        ClockLibrary.newestRevision() == Revision.NEWEST,
+        "the library's newest revision needs x86-64 and Linux 5.11");
   }
 
   /** Chooses the revision that the start asks for. */

@@ -4,7 +4,6 @@ import static io.quorate.ovs.server.PreloadedEdge.SECOND_NS;
 import static io.quorate.ovs.server.PreloadedServer.SOURCES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.Revision;
 import io.quorate.fabric.stream.ClientSocket;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.stream.StreamEdge.Trouble;
@@ -40,7 +39,7 @@ class PreloadedStreamsTest {
   private final List<PreloadedServer> started = new ArrayList<>();
 
   int revision() {
-    return Revision.NEWEST;
+    return ClockLibrary.newestRevision();
   }
 
   private PreloadedEdge edge(String command) throws IOException {
