@@ -37,15 +37,19 @@ static void handle_faults(void) {
 }
 
 /* Only a pause of the host stops a child, and the server must not notice that. */
-static long change_action_of_children(struct action *wanted, struct action *former) {
-  bool asked_for_stops = ME->process->asks_for_stops;
+static long change_action_of_children(const struct action *wanted, struct action *former) {
+  struct action real = {0};
+  change_action(SIGCHLD, NULL, &real);
+  struct action shown = real;
+  if (ME->process->asks_for_stops) shown.flags &= ~SA_NOCLDSTOP;
   if (wanted) {
     ME->process->asks_for_stops = !(wanted->flags & SA_NOCLDSTOP);
-    wanted->flags |= SA_NOCLDSTOP;
+    real = (struct action){wanted->handler, wanted->flags | SA_NOCLDSTOP, wanted->restorer,
+                           wanted->mask & ~LIBRARY_SIGNALS};
+    change_action(SIGCHLD, &real, NULL);
   }
-  long error = change_action(SIGCHLD, wanted, former);
-  if (!error && former && asked_for_stops) former->flags &= ~SA_NOCLDSTOP;
-  return error;
+  if (former) *former = shown;
+  return 0;
 }
 
 void take_library_signals(void) {
@@ -73,7 +77,9 @@ void run_hidden_action(int number, siginfo_t *details, void *context) {
 
 long on_rt_sigaction(int number, const struct action *wanted, struct action *former, size_t bytes) {
   if (bytes != sizeof(signal_set) || number < 1 || number > SIGNALS_MAX) return -EINVAL;
-  struct action action = wanted ? *wanted : (struct action){0};
+  if (number == SIGCHLD) return change_action_of_children(wanted, former);
+  struct action action = {0};
+  if (wanted) action = *wanted;
   if (SIGNAL_BIT(number) & LIBRARY_SIGNALS) {
     if (former) *former = *hidden_action(number);
     if (wanted) *hidden_action(number) = action;
@@ -81,7 +87,6 @@ long on_rt_sigaction(int number, const struct action *wanted, struct action *for
     return 0;
   }
   action.mask &= ~LIBRARY_SIGNALS;
-  if (number == SIGCHLD) return change_action_of_children(wanted ? &action : NULL, former);
   return change_action(number, wanted ? &action : NULL, former);
 }
 

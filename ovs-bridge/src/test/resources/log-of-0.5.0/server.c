@@ -1,6 +1,7 @@
 /* The server for which release 0.5.0 wrote the packet log in this folder. Do not change its calls.
  * For each request three threads race to sign a list, and sleep for random times in between.
- * A reply shows the list, the time, the process id, random bytes and a hash of all earlier replies. */
+ * A reply shows the list, the time, the process id, random bytes and a hash of all earlier replies.
+ */
 #include <arpa/inet.h>
 #include <fcntl.h>
 #include <pthread.h>
@@ -61,8 +62,9 @@ static int describe(char *reply, size_t room, int device) {
   if (read(device, &bytes, sizeof bytes) != sizeof bytes) abort();
   clock_gettime(CLOCK_REALTIME, &now);
   pthread_mutex_lock(&lock);
-  int length = snprintf(reply, room, "order %s beats %u time %lld.%09ld pid %d random %08x %08x history %08x",
-                        list, beats, (long long)now.tv_sec, now.tv_nsec, getpid(), draw(), bytes, history);
+  int length = snprintf(
+      reply, room, "order %s beats %u time %lld.%09ld pid %d random %08x %08x history %08x", list,
+      beats, (long long)now.tv_sec, now.tv_nsec, getpid(), draw(), bytes, history);
   pthread_mutex_unlock(&lock);
   for (int i = 0; i < length; i++) history = 31 * history + (uint8_t)reply[i];
   return length;
@@ -81,6 +83,7 @@ int main(void) {
     socklen_t size = sizeof client;
     if (recvfrom(port, text, sizeof text, 0, (struct sockaddr *)&client, &size) < 0) return 1;
     race();
-    sendto(port, text, (size_t)describe(text, sizeof text, device), 0, (struct sockaddr *)&client, size);
+    sendto(port, text, (size_t)describe(text, sizeof text, device), 0, (struct sockaddr *)&client,
+           size);
   }
 }
