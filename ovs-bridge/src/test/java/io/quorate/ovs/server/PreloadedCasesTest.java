@@ -30,9 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the cases of {@code src/test/c/cases} once on plain Linux and twice under the library. With
- * {@code -Dcases=PATTERN} it runs only some cases, and prints their output.
+ * {@code -Dcases=PATTERN} it runs only some cases, and prints their output. The cases load the
+ * libraries of OpenSSL and Redis.
  */
-@Live(programs = {"cc", "unshare", "nsenter"})
+@Live(programs = {"cc", "unshare", "nsenter", "openssl", "redis-server"})
 final class PreloadedCasesTest {
 
   private static final Path SOURCES = PreloadedServer.SOURCES.resolve("cases");
@@ -58,7 +59,7 @@ final class PreloadedCasesTest {
 
   @BeforeAll
   static void compile() throws IOException {
-    assumeTrue(System.getProperty("os.arch").equals("amd64"), "the cases need x86-64");
+    PreloadedServer.assumeNewestRevision();
     Path program = folder.resolve("cases");
     String cc =
         "cc -D_GNU_SOURCE -U_FORTIFY_SOURCE -Wall -Wextra -Werror -pthread -Wl,-z,lazy -o "

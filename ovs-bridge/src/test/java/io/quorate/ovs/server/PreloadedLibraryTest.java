@@ -2,6 +2,7 @@ package io.quorate.ovs.server;
 
 import static io.quorate.ovs.server.PreloadedServer.PORT;
 import static io.quorate.ovs.server.PreloadedServer.text;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +14,7 @@ import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +22,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the newest library reports. {@link PreloadedCasesTest} has what its server sees. */
 @Live(programs = {"cc", "unshare", "nsenter"})
 final class PreloadedLibraryTest extends PreloadedSteps {
+
+  @BeforeAll
+  static void needsItsMachine() {
+    PreloadedServer.assumeNewestRevision();
+  }
 
   @Override
   int revision() {
@@ -88,12 +95,35 @@ final class PreloadedLibraryTest extends PreloadedSteps {
   }
 
   @Test
+  void aPauseOfTheHostChangesNothing() throws IOException {
+    PreloadedServer paused = server(1);
+    PreloadedServer other = server(1);
+    for (PreloadedServer each : List.of(paused, other)) {
+      each.keepReports();
+      var _ = each.request("sigchld", PORT);
+    }
+    String ids = paused.process.descendants().map(each -> " " + each.pid()).collect(joining());
+    String awaitStop =
+        "for id in%s; do until grep -q 'State:.T' /proc/$id/status; do :; done; done"
+            .formatted(ids);
+
+    var _ = PreloadedServer.shell("kill -STOP%1$s; %2$s; kill -CONT%1$s".formatted(ids, awaitStop));
+
+    for (PreloadedServer each : List.of(paused, other)) {
+      assertThat(text(each.tick(HOUR_NS))).isEqualTo("3600000 ms");
+      assertThat(each.ask("race")).hasSize(20);
+    }
+    assertThat(paused.reports()).isEqualTo(other.reports());
+  }
+
+  @Test
   void ofTheServersFoldersOnlyItsOwnIsOnTheHost() throws IOException {
     String name = "quorate-test-" + ProcessHandle.current().pid();
     String command =
-        "echo $SERVER_DIR | tee /dev/shm/%1$s $TMPDIR/%1$s $SERVER_DIR/%1$s && exec %2$s";
+        "echo $SERVER_DIR | tee /dev/shm/%1$s $TMPDIR/%1$s $SERVER_DIR/%1$s && exec %2$s"
+            .formatted(name, calls());
 
-    PreloadedServer server = launch(command.formatted(name, calls()), 1).start();
+    PreloadedServer server = launch(command, 1).start();
 
     assertThat(server.files.resolve(name)).hasContent("/run/quorate-server/files");
     assertThat(Path.of("/dev/shm", name)).doesNotExist();
