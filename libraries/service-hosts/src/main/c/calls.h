@@ -303,8 +303,13 @@ void note_times(struct file_id file, const struct timespec *times);
 void show_file(struct stat *file);
 uint64_t shown_number(struct file_id file);
 
-/* True if the server has made the file. */
-bool is_own_file(struct file_id file);
+/* As note_created, for a file outside $SERVER_DIR, $TMPDIR and /dev/shm. */
+void note_created_outside(struct file_id file);
+
+bool was_created(struct file_id file);
+
+/* True for those three folders, and for the folders that the server has made in them. */
+bool is_own_folder(struct file_id file);
 
 /* For a restored copy, whose files have other inodes. The index is 0 for a file without an entry.
  */

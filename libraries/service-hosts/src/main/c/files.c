@@ -24,15 +24,28 @@ static void note_path(note *what, int folder, const char *path, int flags) {
   if (find(folder, path, flags, &file)) what(id_of(&file));
 }
 
-/* The folder that holds this name has got or lost an entry. */
-static void note_parent(int folder, const char *path) {
+/* Finds the folder that holds this name. */
+static bool find_parent(int folder, const char *path, struct stat *file) {
   static char parent[PATH_MAX];
   size_t length = strnlen(path, sizeof parent - 1);
   while (length > 1 && path[length - 1] == '/') length--;
   while (length > 0 && path[length - 1] != '/') length--;
   memcpy(parent, path, length);
   parent[length] = '\0';
-  note_path(note_modified, folder, parent, 0);
+  return find(folder, parent, 0, file);
+}
+
+/* The folder that holds this name has got or lost an entry. */
+static void note_parent(int folder, const char *path) {
+  struct stat parent;
+  if (find_parent(folder, path, &parent)) note_modified(id_of(&parent));
+}
+
+/* How to note a new file of this name. */
+static note *creation_of(int folder, const char *path) {
+  struct stat parent;
+  bool is_own = path && find_parent(folder, path, &parent) && is_own_folder(id_of(&parent));
+  return is_own ? note_created : note_created_outside;
 }
 
 void note_written(int fd) {
@@ -115,13 +128,13 @@ long on_openat(int folder, const char *path, int flags, mode_t mode) {
   if (existed && S_ISFIFO(file.st_mode) && may_wait) return open_fifo(folder, path, flags);
   fd = KERNEL(openat, folder, path, flags, mode);
   if (fd == -EEXIST && existed && strncmp(path, "/tmp/", strlen("/tmp/")) == 0 &&
-      !is_own_file(id_of(&file))) {
+      !was_created(id_of(&file))) {
     not_covered("a name in /tmp, not in $TMPDIR, that another copy may have taken");
   }
   if (fd < 0) return fd;
   if ((flags & O_TMPFILE) == O_TMPFILE) return note_nameless(fd);
   if (!existed) {
-    note_path(note_created, fd, "", 0);
+    note_path(creation_of(folder, path), fd, "", 0);
     note_parent(folder, path);
   } else if (flags & O_TRUNC) {
     note_written(fd);
@@ -152,7 +165,7 @@ static long add_name(note *what, int folder, const char *path) {
 }
 
 long on_make_at(int folder, const char *path) {
-  return add_name(note_created, folder, path);
+  return add_name(creation_of(folder, path), folder, path);
 }
 
 long on_make(const char *path) {

@@ -26,7 +26,7 @@ static uint32_t *link_to(struct file_id file) {
   return link;
 }
 
-/* Returns the file's entry, whose number is 0 if the entry is new. */
+/* Returns the file's entry, which may be a new one. */
 static struct inode *entry_of(struct file_id file) {
   uint32_t *link = link_to(file);
   if (*link) return &server->inodes[*link];
@@ -42,8 +42,10 @@ static struct inode *entry_of(struct file_id file) {
 }
 
 /*
- * Files that the server finds get even numbers, and files that it makes get odd ones. So the order
- * in which a host lists a folder changes no number of the server's own files.
+ * Files that the server makes in its own folders get odd numbers. Any other file gets an even
+ * number when the server first asks for one. So it changes no number whether a log outside those
+ * folders is left from an earlier start, and the order in which a host lists a folder changes no
+ * odd one.
  */
 static struct inode *inode_of(struct file_id file) {
   struct inode *inode = entry_of(file);
@@ -52,33 +54,43 @@ static struct inode *inode_of(struct file_id file) {
 }
 
 /* A file system may give a new file the inode of a removed one, which is then another file here. */
-void note_created(struct file_id file) {
+void note_created_outside(struct file_id file) {
   struct inode *inode = entry_of(file);
-  inode->number = 2 * ++server->created_files + 1;
-  inode->is_removed = false;
-  inode->accessed = server->now;
-  inode->modified = server->now;
-  inode->changed = server->now;
+  *inode = (struct inode){.file = file,
+                          .next = inode->next,
+                          .is_created = true,
+                          .accessed = server->now,
+                          .modified = server->now,
+                          .changed = server->now};
 }
 
-bool is_own_file(struct file_id file) {
-  uint32_t index = *link_to(file);
-  return index && server->inodes[index].number % 2 == 1;
+void note_created(struct file_id file) {
+  note_created_outside(file);
+  entry_of(file)->number = 2 * ++server->created_files + 1;
+}
+
+/* Entry 0 stands for no entry, and stays empty. */
+bool was_created(struct file_id file) {
+  return server->inodes[*link_to(file)].is_created;
+}
+
+bool is_own_folder(struct file_id file) {
+  return server->inodes[*link_to(file)].number % 2 == 1;
 }
 
 void note_modified(struct file_id file) {
-  struct inode *inode = inode_of(file);
+  struct inode *inode = entry_of(file);
   inode->modified = server->now;
   inode->changed = server->now;
 }
 
 void note_changed(struct file_id file) {
-  inode_of(file)->changed = server->now;
+  entry_of(file)->changed = server->now;
 }
 
 void note_linked(struct file_id file) {
   note_changed(file);
-  inode_of(file)->is_removed = false;
+  entry_of(file)->is_removed = false;
 }
 
 static void free_entry(uint32_t index) {
@@ -88,16 +100,18 @@ static void free_entry(uint32_t index) {
 
 /* The server may still have the file open, so its entry goes only after many further removals. */
 void note_removed(struct file_id file) {
-  struct unlinked *oldest = &server->unlinked[server->unlinks++ % UNLINKED_MAX];
-  uint32_t *link = link_to(oldest->file);
+  struct file_id *oldest = &server->unlinked[++server->unlinks % UNLINKED_MAX];
+  uint32_t *link = link_to(*oldest);
   uint32_t index = *link;
-  const struct inode *inode = &server->inodes[index];
-  if (index && inode->is_removed && inode->number == oldest->number) {
-    *link = server->inodes[index].next;
+  const struct inode *former = &server->inodes[index];
+  if (former->is_removed && former->removal + UNLINKED_MAX == server->unlinks) {
+    *link = former->next;
     free_entry(index);
   }
-  inode_of(file)->is_removed = true;
-  *oldest = (struct unlinked){file, inode_of(file)->number};
+  struct inode *inode = entry_of(file);
+  inode->is_removed = true;
+  inode->removal = server->unlinks;
+  *oldest = file;
 }
 
 /* A time of 0 in an entry stands for none, so the first instant of 1970 is kept as this. */
@@ -110,7 +124,7 @@ static void set_time(ns *time, const struct timespec *wanted) {
 }
 
 void note_times(struct file_id file, const struct timespec *times) {
-  struct inode *inode = inode_of(file);
+  struct inode *inode = entry_of(file);
   set_time(&inode->accessed, times ? &times[0] : NULL);
   set_time(&inode->modified, times ? &times[1] : NULL);
   inode->changed = server->now;

@@ -156,8 +156,9 @@ struct stream {
 struct inode {
   struct file_id file;
   uint32_t next; /* in its bucket, or among the free places; 0 for none */
-  bool is_removed;
-  uint64_t number;
+  bool is_created, is_removed;
+  uint64_t removal;               /* the count of removals when this file was removed */
+  uint64_t number;                /* 0 until the file needs one */
   ns accessed, modified, changed; /* each 0 until the server sets it */
 };
 
@@ -220,10 +221,7 @@ struct server {
 
   uint32_t inodes_used, free_inode, buckets[FILE_BUCKETS];
   uint64_t created_files, found_files, nameless_files, unlinks;
-  struct unlinked {
-    struct file_id file;
-    uint64_t number;
-  } unlinked[UNLINKED_MAX];
+  struct file_id unlinked[UNLINKED_MAX];
   struct inode inodes[FILES_MAX];
 };
 

@@ -131,6 +131,21 @@ final class PreloadedLibraryTest extends PreloadedSteps {
   }
 
   @Test
+  void aLogThatAnEarlierStartHasLeftChangesNoInodeNumber() throws IOException {
+    String command =
+        "echo >>%s/journal; cd $SERVER_DIR; stat -c %%i $(touch new; echo new) /etc/passwd >numbers;"
+                .formatted(folder)
+            + " exec "
+            + calls();
+
+    PreloadedServer first = launch(command, 1).start();
+    PreloadedServer later = launch(command, 1).start();
+
+    assertThat(first.files.resolve("numbers")).content().matches("\\d+\n\\d+\n");
+    assertThat(later.files.resolve("numbers")).hasSameTextualContentAs(first.files.resolve("numbers"));
+  }
+
+  @Test
   void theServerSeesTheSameNamesOnEveryHost() throws IOException {
     assertThat(server(1).ask("names"))
         .matches("3 localhost \\d+ 2000000000 7000 0")
