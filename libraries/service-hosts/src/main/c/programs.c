@@ -71,13 +71,25 @@ char **inside_environment(char *const arguments[], char *const environment[], bo
   return variables;
 }
 
-static const char *obstacle_in_elf(const char *bytes, size_t length) {
-  static const char go_note[] = "\4\0\0\0Go\0";
+/* Go's own sections may lie anywhere in the file, so the table of names is searched. */
+static bool has_sections_of_go(int fd, const Elf64_Ehdr *header) {
+  static const char *const of_go[] = {".note.go.", ".go.buildinfo", ".gopclntab"};
+  static char names[4096];
+  Elf64_Shdr table = {0};
+  KERNEL(pread64, fd, &table, sizeof table, header->e_shoff + header->e_shstrndx * sizeof table);
+  long length = KERNEL(pread64, fd, names, MIN(table.sh_size, sizeof names), table.sh_offset);
+  for (size_t i = 0; i < COUNT(of_go) && length > 0; i++) {
+    if (memmem(names, length, of_go[i], strlen(of_go[i]))) return true;
+  }
+  return false;
+}
+
+static const char *obstacle_in_elf(int fd, const char *bytes, size_t length) {
   Elf64_Ehdr header;
   if (length < sizeof header || memcmp(bytes, ELFMAG, SELFMAG) != 0) return NULL;
   memcpy(&header, bytes, sizeof header);
   if (header.e_ident[EI_CLASS] != ELFCLASS64) return "is no 64-bit program";
-  if (memmem(bytes, length, go_note, sizeof go_note)) return "is written in Go";
+  if (header.e_shoff && has_sections_of_go(fd, &header)) return "is written in Go";
   for (size_t i = 0; i < header.e_phnum; i++) {
     Elf64_Phdr part;
     size_t at = header.e_phoff + i * sizeof part;
@@ -105,13 +117,14 @@ const char *obstacle(int folder, const char *path) {
     long fd = KERNEL(openat, folder, path, O_RDONLY | O_CLOEXEC);
     long length = KERNEL(read, fd, bytes, sizeof bytes - 1);
     bool gains_capabilities = KERNEL(getuid) && KERNEL(fgetxattr, fd, "security.capability") > 0;
+    const char *in_elf = obstacle_in_elf(fd, bytes, MAX(length, 0));
     KERNEL(close, fd);
     bytes[MAX(length, 0)] = '\0';
     if (strncmp(bytes, "#!", 2) != 0) {
       if (changes_user(&file) || gains_capabilities) {
         return "runs with other rights than its caller";
       }
-      return obstacle_in_elf(bytes, MAX(length, 0));
+      return in_elf;
     }
     char *interpreter = bytes + 2 + strspn(bytes + 2, " \t");
     interpreter[strcspn(interpreter, " \t\n")] = '\0';

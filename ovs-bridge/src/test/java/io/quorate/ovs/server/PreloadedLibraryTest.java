@@ -142,7 +142,8 @@ final class PreloadedLibraryTest extends PreloadedSteps {
     PreloadedServer later = launch(command, 1).start();
 
     assertThat(first.files.resolve("numbers")).content().matches("\\d+\n\\d+\n");
-    assertThat(later.files.resolve("numbers")).hasSameTextualContentAs(first.files.resolve("numbers"));
+    assertThat(later.files.resolve("numbers"))
+        .hasSameTextualContentAs(first.files.resolve("numbers"));
   }
 
   @Test

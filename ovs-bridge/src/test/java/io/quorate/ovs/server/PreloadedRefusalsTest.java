@@ -61,6 +61,12 @@ final class PreloadedRefusalsTest {
   }
 
   @Test
+  @Live(programs = "etcd")
+  void aServerInGoIsNamedAlsoIfItIsLinkedDynamically() throws IOException {
+    assertThat(refusalOf("etcd --version && exit 1")).contains("is written in Go");
+  }
+
+  @Test
   void aLogOfALaterRevisionAsksForAnUpgrade() throws IOException {
     assertThat(refusalOf("true", Revision.NEWEST + 1))
         .contains("revision " + (Revision.NEWEST + 1), "upgrade Quorate");
