@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -131,10 +132,10 @@ final class PreloadedLibraryTest extends PreloadedSteps {
   }
 
   @Test
-  void aLogThatAnEarlierStartHasLeftChangesNoInodeNumber() throws IOException {
+  void aLogThatAnEarlierStartHasLeftChangesNoInodeNumber(@TempDir Path outside) throws IOException {
     String command =
         "echo >>%s/journal; cd $SERVER_DIR; stat -c %%i $(touch new; echo new) /etc/passwd >numbers;"
-                .formatted(folder)
+                .formatted(outside)
             + " exec "
             + calls();
 
