@@ -83,6 +83,9 @@ char **inside_environment(char *const arguments[], char *const environment[], bo
 /* Why the library cannot enter a program; null if the program's file shows no reason. */
 const char *obstacle(int folder, const char *path);
 
+/* The inode of the program that a process runs. */
+ino_t program_of(const struct process *process);
+
 /* For a program that has just been loaded, and that still has the turn. */
 void rejoin_order(void);
 

@@ -134,6 +134,14 @@ const char *obstacle(int folder, const char *path) {
   return NULL;
 }
 
+ino_t program_of(const struct process *process) {
+  char link[32];
+  struct stat file = {0};
+  snprintf(link, sizeof link, "/proc/%d/exe", process->id);
+  KERNEL(stat, link, &file);
+  return file.st_ino;
+}
+
 long on_execveat(int folder, const char *path, char *const arguments[], char *const environment[],
                  int flags) {
   struct process *process = ME->process;
@@ -147,6 +155,7 @@ long on_execveat(int folder, const char *path, char *const arguments[], char *co
   if (why && server->was_bound) say_once("%s runs outside the order: it %s", name, why);
   if (!why) environment = inside_environment(arguments, environment, false);
   process->mask_after_loading = ME->call->mask;
+  process->former_program = program_of(process);
   process->is_unreachable = why != NULL;
   process->is_loading = true;
   /* The loader reads the processor's counter, and nobody unblocks an outsider's signals. */
@@ -166,8 +175,9 @@ long on_execve(const char *path, char *const arguments[], char *const environmen
 void rejoin_order(void) {
   struct thread *self = ME;
   struct process *process = self->process;
-  /* An outsider may have started this program. */
-  if (!process || process->id != KERNEL(getpid) || !process->is_loading) {
+  /* This program may be an outsider, or an outsider may have started it. */
+  if (!process || process->id != KERNEL(getpid) || !process->is_loading ||
+      process->is_unreachable) {
     KERNEL(shmdt, server);
     server = NULL;
     return;

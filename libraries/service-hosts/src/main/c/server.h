@@ -116,6 +116,7 @@ struct process {
   uint64_t looked;      /* the count of changes at which its signals were last looked at */
   ns busy;              /* the processor time that it is shown */
   signal_set mask_after_loading;
+  ino_t former_program;            /* the one that has called execve */
   uint32_t *ending_thread;         /* a word that the kernel clears when that thread is gone */
   struct action hidden_actions[2]; /* what the server has set for SIGSYS and SIGSEGV */
   bool asks_for_stops;             /* it has handled SIGCHLD without SA_NOCLDSTOP */

@@ -161,8 +161,10 @@ void watch_turn(ns waited) {
   if (has_ended(process, 0)) {
     if (take_turn_from(holder)) notice_end(process, server->is_turn_taken);
   } else if (process->is_loading && (process->is_unreachable || stuck > LOADING_MAX)) {
-    /* The library's handler of SIGSYS is gone once execve has succeeded. */
-    if (has_handler(process->id, SIGSYS) || !take_turn_from(holder)) return;
+    /* execve removes the library's handler of SIGSYS, but Go sets one of its own. */
+    bool has_left =
+        !has_handler(process->id, SIGSYS) || program_of(process) != process->former_program;
+    if (!has_left || !take_turn_from(holder)) return;
     if (!process->is_unreachable) not_covered("a program that does not load the library");
     leave_order(process);
     process->is_outsider = true;
