@@ -52,6 +52,11 @@ static bool look_outside(void) {
 
 static _Noreturn void refuse_unbound_server(const struct thread *culprit) {
   unsigned port = ntohs(server->service_port);
+  EACH_PROCESS (each) {
+    if (!each->is_outsider || !server->unreached[0]) continue;
+    say("%s", server->unreached);
+    end_process(1);
+  }
   if (server->has_tcp_in_vain) give_up("it takes only TCP on port %u; add --tcp", port);
   give_up("it does not bind port %u for IPv4 on $HOST_ADDRESS or 0.0.0.0; %s", port,
           culprit ? describe_thread(culprit) : "only a program outside the order runs");

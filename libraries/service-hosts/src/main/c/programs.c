@@ -151,7 +151,10 @@ long on_execveat(int folder, const char *path, char *const arguments[], char *co
   const char *name = !*path && flags & AT_EMPTY_PATH ? link : path;
   const char *why = obstacle(folder, name);
   if (!why && KERNEL(access, WORLD_LIBRARY, R_OK) < 0) why = "runs in another root folder";
-  if (why && !server->was_bound) say("cannot reach %s: it %s", name, why);
+  if (why && !server->was_bound) {
+    snprintf(server->unreached, sizeof server->unreached, "cannot reach %.200s: it %s", name, why);
+    say("%s", server->unreached);
+  }
   if (why && server->was_bound) say_once("%s runs outside the order: it %s", name, why);
   if (!why) environment = inside_environment(arguments, environment, false);
   process->mask_after_loading = ME->call->mask;

@@ -203,7 +203,8 @@ struct server {
     char name[40];
     uint64_t calls; /* how many calls the server had made by then */
   } last_refusal;
-  uint32_t named[64]; /* hashes of the lines that are said only once */
+  char unreached[300]; /* the line on the latest program of the start that runs outside the order */
+  uint32_t named[64];  /* hashes of the lines that are said only once */
 
   struct {
     uint32_t blocks;
