@@ -343,4 +343,5 @@ EARLY_CASE(first_of_two_workers_with_their_own_listeners_ends) {
   MUST(kill(first, SIGTERM));
   show_end(first);
   client("connect; read 4");
+  MUST(kill(second, SIGKILL));
 }
