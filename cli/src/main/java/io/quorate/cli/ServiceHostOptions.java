@@ -4,6 +4,7 @@ import io.quorate.base.unit.SizeUnits;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.RequestId;
+import io.quorate.fabric.hosts.Upkeep;
 import io.quorate.ovs.server.HostOptions;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
@@ -21,9 +22,12 @@ final class ServiceHostOptions {
           "--load",
           "--may-differ",
           "--deterministic",
-          "--tcp");
+          "--tcp",
+          "--no-skip",
+          "--step-timeout");
 
   private static final long LOG_BYTES_MAX = 1L << 40;
+  private static final long STEP_TIMEOUT_MIN_NS = 1_000_000_000;
 
   @Option(
       names = "--request-id",
@@ -38,7 +42,7 @@ final class ServiceHostOptions {
       paramLabel = "SIZE",
       description =
           "Size of each member's log of packets, from which service hosts catch up. Default:"
-              + " 256MiB.")
+              + " 256MiB; on a disk, as much as is needed.")
   private @Nullable String logSize;
 
   @Option(
@@ -77,7 +81,28 @@ final class ServiceHostOptions {
           "As --deterministic, and serve TCP too, on the same address and port (docs/run/tcp.md).")
   private boolean tcp;
 
+  @Option(
+      names = "--no-skip",
+      description =
+          "Do not skip a request at which all servers end or hang, but stop and wait for `live"
+              + " skip` (docs/run/operate.md).")
+  private boolean neverSkips;
+
+  @Option(
+      names = "--step-timeout",
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description =
+          "In deterministic mode, a server that computes for longer without a pause counts as"
+              + " hung. Default: 60s.")
+  private long stepTimeoutNs = Upkeep.DEFAULT.stepTimeoutNs();
+
+  /** For a fabric whose files are in memory. */
   HostOptions read(boolean ownServers) {
+    return read(ownServers, false);
+  }
+
+  HostOptions read(boolean ownServers, boolean isOnDisk) {
     if ((save == null) != (load == null)) {
       throw BadFile.whole(
           save == null ? "--load" : "--save",
@@ -92,7 +117,16 @@ final class ServiceHostOptions {
         ownServers,
         mayDiffer == null ? null : pattern(mayDiffer),
         deterministic || tcp,
-        tcp);
+        tcp,
+        upkeep(isOnDisk));
+  }
+
+  private Upkeep upkeep(boolean isOnDisk) {
+    if (stepTimeoutNs < STEP_TIMEOUT_MIN_NS) {
+      throw BadFile.whole("--step-timeout", "is too short", "write at least 1s");
+    }
+    Upkeep.Storage disk = logSize == null ? Upkeep.Storage.DISK : Upkeep.Storage.LIMITED_DISK;
+    return new Upkeep(isOnDisk ? disk : Upkeep.Storage.MEMORY, !neverSkips, stepTimeoutNs);
   }
 
   static String pattern(String text) {

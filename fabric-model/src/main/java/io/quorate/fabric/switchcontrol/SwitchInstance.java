@@ -8,6 +8,7 @@ import io.quorate.fabric.fastpath.LoadedProgram;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
@@ -214,6 +215,7 @@ public final class SwitchInstance {
     if (found != null) {
       programs.startAgainFromDisk(
           setup.replicas().start(name, incarnation.applyAsInt(found), found));
+      paxos.repeatSuperseded(records -> setup.replicas().reader(name, records));
     }
     return found;
   }
@@ -264,7 +266,7 @@ public final class SwitchInstance {
   DiskChange checkDisk() {
     LogDisk disk = setup.disk();
     if (disk == null || !isFull()) {
-      return DiskChange.NONE;
+      return paxos != null && paxos.needsRestart() ? DiskChange.HAS_ROOM : DiskChange.NONE;
     }
     if (!reportedFull) {
       reportedFull = true;
@@ -416,6 +418,16 @@ public final class SwitchInstance {
   /** Lets a host count without a proof; false if it is not a service host of this switch. */
   public boolean trust(String host) {
     return programs.trust(host);
+  }
+
+  /** Null unless the switch is a member that keeps a packet log. */
+  public @Nullable LogStatus logStatus() {
+    return programs.logStatus();
+  }
+
+  /** Lets the request be skipped at which the servers fail; false if this switch knows of none. */
+  public boolean skip() {
+    return programs.skip();
   }
 
   // ---------------------------------------------------------------- ticks

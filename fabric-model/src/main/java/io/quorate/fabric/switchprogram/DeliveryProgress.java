@@ -87,6 +87,13 @@ final class DeliveryProgress {
     }
   }
 
+  /** Takes a delivery from before the last checkpoint, which was reported before the crash. */
+  void superseded(Effect.Deliver before) {
+    if (delivery != null && !isForeign()) {
+      delivery.delivered(before, false);
+    }
+  }
+
   void redelivered(Effect.Deliver before) {
     if (!reported.isPast(before) && !isForeign()) {
       deliver(before);

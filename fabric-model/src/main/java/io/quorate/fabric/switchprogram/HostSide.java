@@ -2,6 +2,7 @@ package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.stream.StreamEdge;
 import io.quorate.paxos.Effect;
@@ -37,6 +38,16 @@ public interface HostSide {
 
   /** The replica goes on at this slot; {@code hasSkipped} if it never delivered some before it. */
   default void reached(long slot, boolean hasSkipped) {}
+
+  /** Runs {@code done} once the journal need not repeat the deliveries so far after a power cut. */
+  default void secure(Runnable done) {
+    done.run();
+  }
+
+  /** True if the member should restart, so that its journal repeats deliveries that had no room. */
+  default boolean needsDeliveriesAgain() {
+    return false;
+  }
 
   /** Hosts get packets only while their switch is a learner. */
   default void serve(boolean on) {}
@@ -81,6 +92,14 @@ public interface HostSide {
   }
 
   default boolean trust(String host) {
+    return false;
+  }
+
+  default @Nullable LogStatus logStatus() {
+    return null;
+  }
+
+  default boolean skip() {
     return false;
   }
 }

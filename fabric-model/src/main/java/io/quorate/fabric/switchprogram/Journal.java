@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A replica that restarts from a checkpoint does not repeat the deliveries before it. If
  * deliveries have external consumers, a checkpoint and all later effects are therefore deferred
  * while a delivery is held. Otherwise a crash just after the checkpoint reached the disk would lose
- * that delivery.
+ * that delivery. A power cut can still take the delivery from its consumer, so the records before a
+ * checkpoint stay until the consumer is synced too.
  */
 public final class Journal {
 
@@ -59,6 +60,12 @@ public final class Journal {
 
   /** The number of records in the running sync. */
   private int covered;
+
+  /** Runs its argument once the consumer has made all deliveries so far durable. */
+  private Consumer<Runnable> secure = Runnable::run;
+
+  /** What the log had before its last checkpoint at the start. */
+  private List<LogReader.Superseded> superseded = List.of();
 
   private boolean full;
   private boolean syncsOnRequest;
@@ -94,6 +101,32 @@ public final class Journal {
   void deliverEarly() {
     assert !actedOn : "service hosts would get ahead of the log";
     deliversEarly = true;
+  }
+
+  void trimAfter(Consumer<Runnable> consumerIsSynced) {
+    secure = consumerIsSynced;
+  }
+
+  /**
+   * Hands out the records that {@link #read} has found before the last checkpoint, and then trims
+   * them.
+   */
+  void takeSuperseded(Consumer<Recovered> reader) {
+    superseded.forEach(each -> reader.accept(each.records()));
+    if (!superseded.isEmpty()) {
+      trim(superseded.getLast().end());
+    }
+    superseded = List.of();
+  }
+
+  private void trim(long below) {
+    int of = start;
+    secure.accept(
+        () -> {
+          if (of == start) {
+            disk.trim(below);
+          }
+        });
   }
 
   /** True if a crash can lose the record of a delivery that was already reported. */
@@ -225,7 +258,7 @@ public final class Journal {
 
   private void durable(StoreRecord record) {
     if (record instanceof StoreRecord.Checkpoint) {
-      disk.trim(front);
+      trim(front);
       checkpoints++;
     }
     front += RecordCodec.length(record);
@@ -269,7 +302,8 @@ public final class Journal {
    */
   public @Nullable Recovered read() {
     long durableBefore = disk.durable();
-    switch (LogReader.read(disk.start(), disk.read(), disk.salt())) {
+    byte[] bytes = disk.read();
+    switch (LogReader.read(disk.start(), bytes, disk.salt())) {
       case LogReader.Intact(Recovered _, long sound, int _) when sound < durableBefore -> {
         damage =
             "the log is intact up to byte %d, but was durable up to byte %d"
@@ -278,6 +312,7 @@ public final class Journal {
       }
       case LogReader.Intact(Recovered recovered, long sound, int torn) -> {
         damage = "";
+        superseded = actedOn ? LogReader.superseded(disk.start(), bytes, disk.salt()) : List.of();
         disk.cut(sound);
         tornBytes += torn;
         front = sound;

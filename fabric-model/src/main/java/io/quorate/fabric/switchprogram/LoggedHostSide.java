@@ -7,6 +7,7 @@ import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.hosts.HostOutput;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Addressing;
@@ -69,15 +70,17 @@ final class LoggedHostSide implements HostSide, HostOutput {
     this.paxos = paxos;
     this.tickSession = SessionId.ofTicks(setup.directory().fabric(), node);
     this.hosts = open();
-    if (registers.get(Registers.Places.GIVEN_UP) != 0) {
-      hosts.distrust();
-      registers.set(Registers.Places.GIVEN_UP, 0);
-    }
   }
 
   private ServiceHosts open() {
-    return new ServiceHosts(
-        setup.directory().fabric(), setup.at().name(), hostSetup, setup.valueBytesMax(), this);
+    ServiceHosts opened =
+        new ServiceHosts(
+            setup.directory().fabric(), setup.at().name(), hostSetup, setup.valueBytesMax(), this);
+    if (registers.get(Registers.Places.GIVEN_UP) != 0) {
+      opened.distrust();
+      registers.set(Registers.Places.GIVEN_UP, 0);
+    }
+    return opened;
   }
 
   /** Loses all that is not in a register or a file. */
@@ -106,6 +109,16 @@ final class LoggedHostSide implements HostSide, HostOutput {
   @Override
   public void reached(long slot, boolean hasSkipped) {
     hosts.reached(slot);
+  }
+
+  @Override
+  public void secure(Runnable done) {
+    hosts.secure(done);
+  }
+
+  @Override
+  public boolean needsDeliveriesAgain() {
+    return hosts.needsDeliveriesAgain();
   }
 
   @Override
@@ -182,6 +195,16 @@ final class LoggedHostSide implements HostSide, HostOutput {
   @Override
   public boolean trust(String name) {
     return hosts.trust(name);
+  }
+
+  @Override
+  public @Nullable LogStatus logStatus() {
+    return hosts.logStatus();
+  }
+
+  @Override
+  public boolean skip() {
+    return hosts.skip();
   }
 
   // ---------------------------------------------------------------- what the hosts' logic asks for

@@ -13,6 +13,7 @@ import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
+import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.Encoder;
 import io.quorate.paxos.wire.EtherType;
@@ -20,6 +21,7 @@ import io.quorate.paxos.wire.InPlace;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +88,35 @@ public final class PaxosProcess implements MemberProgram {
     journal = new Journal(disk, delivery != null, effect -> carryOut(effect, null, null));
     if (delivery == null && revision.isLean()) {
       journal.deliverEarly();
+    } else if (delivery != null) {
+      journal.trimAfter(delivery::secure);
     }
+  }
+
+  /**
+   * Gives the packet log the deliveries from before the journal's last checkpoint, which it may
+   * have lost in a power cut. Call before the boot.
+   *
+   * @param readers makes a replica from an older checkpoint and the records after it
+   */
+  public void repeatSuperseded(Function<Recovered, Replica> readers) {
+    if (journal != null && delivery != null) {
+      journal.takeSuperseded(
+          records -> {
+            Effects repeated = new Effects();
+            readers.apply(records).step(new Event.Booted(), repeated);
+            for (int i = 0; i < repeated.size(); i++) {
+              if (repeated.get(i) instanceof Effect.Redelivered(Effect.Deliver before)) {
+                progress.superseded(before);
+              }
+            }
+          });
+    }
+  }
+
+  /** True if the journal has deliveries that the packet log has dropped, and now has room for. */
+  public boolean needsRestart() {
+    return journal != null && delivery != null && delivery.needsDeliveriesAgain();
   }
 
   /** The replica's journal; null in a volatile group. */

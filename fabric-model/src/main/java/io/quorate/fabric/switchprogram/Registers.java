@@ -47,6 +47,7 @@ public interface Registers {
     for (int host = 0; host < hosts; host++) {
       registers.set(Places.HOSTS + ServiceHosts.epochRegister(host), epoch);
     }
+    giveHostsUp(registers); // Nothing tells what the lost hosts have answered.
   }
 
   /** True if the local service hosts have had the packets of another cluster than this one. */

@@ -108,6 +108,14 @@ public final class ReplicaFactory {
     return replica;
   }
 
+  /**
+   * A replica of a packet service that only repeats the deliveries in these records when it boots.
+   */
+  public Replica reader(String switchName, Recovered records) {
+    return new Replica(
+        config(switchName), records.incarnation() + 1, null, new SeededRandom(0), records);
+  }
+
   /** Longest value that a message of the group can carry. */
   public int valueBytesMax() {
     return limits().valueBytesMax();

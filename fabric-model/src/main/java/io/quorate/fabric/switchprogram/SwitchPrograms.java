@@ -6,6 +6,7 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.stream.StreamEdge;
@@ -197,6 +198,16 @@ public final class SwitchPrograms {
   /** Lets a host count without a proof; false if it is not a service host of this switch. */
   public boolean trust(String host) {
     return hosts.trust(host);
+  }
+
+  /** Null unless the switch is a member that keeps a packet log. */
+  public @Nullable LogStatus logStatus() {
+    return hosts.logStatus();
+  }
+
+  /** Lets the request be skipped at which the servers fail; false if this switch knows of none. */
+  public boolean skip() {
+    return hosts.skip();
   }
 
   /** The ordering program; null if the switch is not a member of the group. */

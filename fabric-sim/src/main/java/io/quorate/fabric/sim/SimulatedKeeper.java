@@ -9,6 +9,7 @@ import io.quorate.fabric.hosts.MemoryFiles;
 import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.hosts.Revision;
 import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.Upkeep;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.Collections;
 import java.util.List;
@@ -87,7 +88,13 @@ public final class SimulatedKeeper implements HostKeeper {
                 settings.hasStreams(),
                 Revision.NEWEST);
     return new HostSetup(
-        settings.logBytes(), settings.requestId(), null, keeper.files, keeper, sources);
+        settings.logBytes(),
+        settings.requestId(),
+        null,
+        keeper.files,
+        keeper,
+        sources,
+        Upkeep.DEFAULT);
   }
 
   private <T> void answer(long delayNs, Consumer<T> callback, Supplier<T> result) {

@@ -4,6 +4,8 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.RequestId;
+import io.quorate.fabric.hosts.Upkeep;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +28,25 @@ public record HostOptions(
     boolean ownServers,
     @Nullable String mayDiffer,
     @Nullable Boolean deterministic,
-    @Nullable Boolean tcp) {
+    @Nullable Boolean tcp,
+    Upkeep upkeep) {
+
+  public HostOptions {
+    upkeep = Objects.requireNonNullElse(upkeep, Upkeep.DEFAULT); // Older files lack it.
+  }
+
+  public HostOptions(
+      @Nullable String requestId,
+      long logBytes,
+      @Nullable String save,
+      @Nullable String load,
+      boolean ownServers,
+      @Nullable String mayDiffer,
+      @Nullable Boolean deterministic,
+      @Nullable Boolean tcp) {
+    this(
+        requestId, logBytes, save, load, ownServers, mayDiffer, deterministic, tcp, Upkeep.DEFAULT);
+  }
 
   public static final HostOptions DEFAULT =
       new HostOptions(null, HostSetup.LOG_BYTES_DEFAULT, null, null, false, null, false, false);
@@ -42,11 +62,13 @@ public record HostOptions(
   }
 
   public HostOptions withStreams() {
-    return new HostOptions(requestId, logBytes, save, load, ownServers, mayDiffer, true, true);
+    return new HostOptions(
+        requestId, logBytes, save, load, ownServers, mayDiffer, true, true, upkeep);
   }
 
   public HostOptions underTheLogsClock() {
-    return new HostOptions(requestId, logBytes, save, load, ownServers, mayDiffer, true, tcp);
+    return new HostOptions(
+        requestId, logBytes, save, load, ownServers, mayDiffer, true, tcp, upkeep);
   }
 
   /** Reads a pattern for requests, which are bytes and have no lines. */
@@ -64,6 +86,14 @@ public record HostOptions(
     return requestId != null || implied == null
         ? this
         : new HostOptions(
-            implied.toString(), logBytes, save, load, ownServers, mayDiffer, deterministic, tcp);
+            implied.toString(),
+            logBytes,
+            save,
+            load,
+            ownServers,
+            mayDiffer,
+            deterministic,
+            tcp,
+            upkeep);
   }
 }

@@ -7,17 +7,21 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
- * {@link HostFiles} in a directory. Nothing is synced, because a power failure takes the hosts down
- * too. For the loop's thread only.
+ * {@link HostFiles} in a directory. Syncs run on a thread of their own. For the loop's thread only.
  */
 final class DiskHostFiles implements HostFiles, AutoCloseable {
 
@@ -38,9 +42,24 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
   private final Path directory;
   private final Map<String, Open> open = new HashMap<>();
 
+  private final Executor loop;
+  private final Consumer<String> failed;
+
+  /** The files that were changed since the last sync began. */
+  private final Set<String> changed = new HashSet<>();
+
+  /** For a member that does not run. */
   DiskHostFiles(Path directory) {
+    this(directory, Runnable::run, System.err::println);
+  }
+
+  /** {@code failed} runs on the loop if a sync has failed, which is never retried. */
+  DiskHostFiles(Path directory, Executor loop, Consumer<String> failed) {
+    this.loop = loop;
+    this.failed = failed;
     this.directory = directory;
     attempt("", () -> Files.createDirectories(directory));
+    changed.addAll(names());
   }
 
   /** For another process that reads or replaces the file. */
@@ -93,6 +112,7 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
   @Override
   public boolean write(String name, long at, byte[] bytes) {
     long before = size(name);
+    changed.add(name);
     try {
       Open file = open(name);
       for (ByteBuffer rest = ByteBuffer.wrap(bytes); rest.hasRemaining(); ) {
@@ -127,6 +147,7 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
       Open file = attempt(name, () -> open(name));
       attempt(name, () -> file.channel.truncate(size));
       file.size = size;
+      changed.add(name);
     }
   }
 
@@ -139,6 +160,29 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
   @Override
   public void delete(String name) {
     attempt(name, () -> Files.deleteIfExists(release(name)));
+  }
+
+  @Override
+  public void sync(Runnable done) {
+    List<Path> paths = changed.stream().map(directory::resolve).toList();
+    changed.clear();
+    Thread.ofPlatform().daemon().name("packet log").start(() -> loop.execute(force(paths, done)));
+  }
+
+  private Runnable force(List<Path> paths, Runnable done) {
+    try {
+      for (Path each : paths) {
+        try {
+          FileTrees.sync(each);
+        } catch (NoSuchFileException deleted) {
+          // It has left the log meanwhile.
+        }
+      }
+      FileTrees.sync(directory);
+      return done;
+    } catch (IOException e) {
+      return () -> failed.accept("cannot sync " + directory + ": " + e.getMessage());
+    }
   }
 
   private <T> T attempt(String name, Work<T> work) {

@@ -63,6 +63,9 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
             NO_SOCKET,
             DROPPED_DATAGRAM,
             UNCOVERED_CALL,
+            FATAL,
+            SKIPPED,
+            DISK_FULL,
             SAVED,
             BACK ->
             false;

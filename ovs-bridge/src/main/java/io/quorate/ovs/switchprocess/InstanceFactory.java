@@ -59,7 +59,7 @@ record InstanceFactory(
     HostOptions wanted = options.hosts();
     String requestId = wanted.requestId();
     String mayDiffer = wanted.mayDiffer();
-    DiskHostFiles disk = new DiskHostFiles(files.hosts(serviceIndex));
+    DiskHostFiles disk = new DiskHostFiles(files.hosts(serviceIndex), loop, failed);
     LiveKeeper keeper = new LiveKeeper(files.runDirectory(), wanted, sockets, disk, loop);
     return new LiveInstance.Hosts(
         new HostSetup(
@@ -68,7 +68,8 @@ record InstanceFactory(
             mayDiffer == null ? null : HostOptions.pattern(mayDiffer),
             disk,
             keeper,
-            wanted.isDeterministic() ? ofThisMachine(wanted.hasStreams()) : null),
+            wanted.isDeterministic() ? ofThisMachine(wanted.hasStreams()) : null,
+            wanted.upkeep()),
         keeper,
         new HostNotebook(files.hostNotes(serviceIndex), logger));
   }

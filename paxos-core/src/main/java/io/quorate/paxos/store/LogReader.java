@@ -78,6 +78,35 @@ public final class LogReader {
   }
 
   /**
+   * Records that a later checkpoint has replaced.
+   *
+   * @param records from one checkpoint up to the next
+   * @param end the offset of that next checkpoint
+   */
+  public record Superseded(Recovered records, long end) {}
+
+  /**
+   * What an {@link Intact} log has before its last checkpoint, oldest first. This is for a host
+   * that trims the log only once it has stored the deliveries elsewhere. The arguments are those of
+   * {@link #read(long, byte[], long)}.
+   */
+  public static List<Superseded> superseded(long start, byte[] bytes, long salt) {
+    List<Superseded> parts = new ArrayList<>();
+    List<StoreRecord> records = new ArrayList<>();
+    int at = 0;
+    while (isWhole(start, bytes, at, salt)) {
+      StoreRecord record = record(bytes, at);
+      if (record instanceof Checkpoint && !records.isEmpty()) {
+        parts.add(new Superseded(new Recovered(records), start + at));
+        records.clear();
+      }
+      records.add(record);
+      at += RecordCodec.HEADER_BYTES + ByteBuffer.wrap(bytes).getInt(at);
+    }
+    return parts;
+  }
+
+  /**
    * The records of a part of a log without a salt, for observers.
    *
    * @param start offset of the first byte, where a record begins

@@ -3,23 +3,30 @@ package io.quorate.fabric.hosts;
 /** The pause before a host's next restart or save. It doubles with each setback. */
 final class Backoff {
 
-  private static final long PAUSE_MAX_NS = 30_000 * Site.MS;
+  static final long PAUSE_MAX_NS = 30_000 * Site.MS;
 
   private final Site site;
+  private final long pauseMaxNs;
   private long pauseNs;
   private long setbackNs;
   private long endNs = Long.MIN_VALUE;
 
-  Backoff(Site site) {
+  Backoff(Site site, long pauseMaxNs) {
+    this.pauseMaxNs = pauseMaxNs;
     this.site = site;
   }
 
   /** Call after a setback. */
   void extend() {
-    boolean isFirst = pauseNs == 0 || site.nowNs() - setbackNs > 4 * PAUSE_MAX_NS;
-    pauseNs = isFirst ? site.patienceNs : Math.min(PAUSE_MAX_NS, 2 * pauseNs);
+    boolean isFirst = pauseNs == 0 || site.nowNs() - setbackNs > 4 * pauseMaxNs;
+    pauseNs = isFirst ? site.patienceNs : Math.min(pauseMaxNs, 2 * pauseNs);
     setbackNs = site.nowNs();
     endNs = setbackNs + pauseNs;
+  }
+
+  /** The next setback counts as the first. */
+  void forget() {
+    pauseNs = 0;
   }
 
   void end() {

@@ -62,6 +62,11 @@ final class Electorate {
         .forEach(counting::clear);
   }
 
+  /** The host is not waited for until it votes in time again. */
+  void pause(int host) {
+    counting.clear(host);
+  }
+
   boolean isOriginal(int host) {
     return voter(host).isOriginal();
   }

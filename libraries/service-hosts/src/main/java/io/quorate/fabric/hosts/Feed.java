@@ -107,6 +107,16 @@ sealed interface Feed permits HostFeed, StepFeed {
   /** The number of the last request that the server is known to have read, with all before it. */
   long read();
 
+  /**
+   * The first request that was sent and that the server has not finished; null if there is none.
+   */
+  @Nullable Request unfinished();
+
+  /** How long the server has not come further in its present step. */
+  default long stalledNs() {
+    return 0;
+  }
+
   /** How many datagrams have come from the host, if looks are compared with that. */
   default long datagrams() {
     return 0;

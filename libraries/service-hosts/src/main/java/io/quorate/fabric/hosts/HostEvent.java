@@ -53,6 +53,12 @@ public record HostEvent(Kind kind, String host, String text, List<String> dump) 
     DROPPED_DATAGRAM,
     /** The first {@link StepReport#UNCOVERED_CALL}. */
     UNCOVERED_CALL,
+    /** A server has ended twice at the same request, or hangs in one. */
+    FATAL,
+    /** The members have agreed to go on without such a request. */
+    SKIPPED,
+    /** The packet log's disk has no room, so the member's hosts get no requests. */
+    DISK_FULL,
     /** A host's state was saved. */
     SAVED,
     /** A host counts again. */

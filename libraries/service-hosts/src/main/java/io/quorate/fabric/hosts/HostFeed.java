@@ -67,6 +67,13 @@ final class HostFeed implements Feed {
   private byte[] lastFrame = {};
 
   /**
+   * The offset and the number of the latest request with a reply, or else of the server's start.
+   */
+  private long answeredAt;
+
+  private long answered;
+
+  /**
    * The datagrams that have come from the host, and how many more it had sent at the last start.
    */
   private long datagrams;
@@ -121,6 +128,8 @@ final class HostFeed implements Feed {
     this.sentNs = site.nowNs();
     this.progressNs = sentNs;
     this.resentNs = sentNs;
+    this.answeredAt = registers.get(READ);
+    this.answered = registers.get(READ_NUMBER);
   }
 
   @Override
@@ -178,6 +187,8 @@ final class HostFeed implements Feed {
   private void goOnFrom(long offset, long number, HostKeeper.Look look, long countsFrom) {
     forget();
     moveTo(offset, number);
+    answeredAt = offset;
+    answered = number;
     registers.set(SURPLUS, look.received() - number);
     registers.set(UNANSWERED, Long.MAX_VALUE);
     registers.set(COUNTS_FROM, countsFrom);
@@ -231,6 +242,11 @@ final class HostFeed implements Feed {
   @Override
   public long read() {
     return registers.get(READ_NUMBER);
+  }
+
+  @Override
+  public @Nullable Request unfinished() {
+    return answered < registers.get(SENT_NUMBER) ? log.stepAfter(answeredAt, answered) : null;
   }
 
   @Override
@@ -297,7 +313,7 @@ final class HostFeed implements Feed {
           switch (entry.kind()) {
             case NOTHING, PIECE -> nowNs;
             case REQUEST -> send(offset, entry, nowNs);
-            case TICK -> throw new AssertionError("a log with ticks needs a StepFeed");
+            case TICK, RULING -> throw new AssertionError("a log with ticks needs a StepFeed");
             case RETRY -> repeatReply(offset, entry, nowNs);
           };
       if (untilNs > nowNs) {
@@ -411,6 +427,8 @@ final class HostFeed implements Feed {
       }
       return;
     }
+    answeredAt = Math.max(answeredAt, sent.request.offset());
+    answered = Math.max(answered, sent.request.number());
     proof.replied(sent, payload);
     held.add(sent, tos, payload);
     advance();

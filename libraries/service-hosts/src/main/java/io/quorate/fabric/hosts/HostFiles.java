@@ -4,8 +4,12 @@ import java.util.List;
 
 /**
  * The directory in which one member keeps its packet log, the digests of replies and saved states.
- * Files outlast the member's process, as its registers do, but need not outlast a power failure. A
- * process that is killed may leave the beginning of its last append.
+ * Files outlast the member's process, as its registers do. A process that is killed may leave the
+ * beginning of its last append.
+ *
+ * <p>A power cut may undo what was done since the last {@link #sync} began. It may lose any of the
+ * written sectors. Files that were created, renamed or deleted are taken back in order, the latest
+ * first.
  */
 public interface HostFiles {
 
@@ -39,4 +43,12 @@ public interface HostFiles {
 
   /** Does nothing if there is no such file. */
   void delete(String name);
+
+  /**
+   * Makes all changes so far durable, also those of earlier processes, without blocking the caller.
+   * One sync runs at a time.
+   *
+   * @param done runs on the switch's thread, during this call or later
+   */
+  void sync(Runnable done);
 }

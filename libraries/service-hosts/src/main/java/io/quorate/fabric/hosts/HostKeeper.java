@@ -51,12 +51,38 @@ public interface HostKeeper {
   /** Ends the host's server, if it runs, and starts an empty one, which need not listen yet. */
   void restart(Host host, Consumer<String> done);
 
-  /** True if the user has named commands for {@link #save} and {@link #load}. */
+  /** True if {@link #save} and {@link #load} work, by the user's commands or by images. */
   boolean canSave();
 
-  /** Writes the state of an idle server to one of the switch's {@link HostFiles}, replacing it. */
+  /** True if a saved state is an image: an exact copy of a server, with its open connections. */
+  default boolean hasImages() {
+    return false;
+  }
+
+  /**
+   * Takes the state of an idle server for one of the switch's {@link HostFiles}, replacing that
+   * file. The server gets no request until the callback, so slow work belongs in {@link
+   * #finishSave}.
+   */
   void save(Host host, String file, Consumer<String> done);
 
-  /** Gives an empty server the state in that file, which may come from another host. */
+  /**
+   * Completes the file of the host's last save while its server goes on, and checks that the file
+   * can be loaded. A save may be given up without this call. The host's next save waits for this
+   * call's end, but restarts and loads need not.
+   */
+  default void finishSave(Host host, String file, Consumer<String> done) {
+    done.accept("");
+  }
+
+  /**
+   * Gives an empty server the state in that file, which may come from another host. Fails if an
+   * image is damaged.
+   */
   void load(Host host, String file, Consumer<String> done);
+
+  /** The file to which the host's server prints; empty if it is not known. */
+  default String outputOf(Host host) {
+    return "";
+  }
 }

@@ -38,6 +38,11 @@ final class HostRegisters {
   /** A {@link StepFeed} has no use for this one, and keeps its server's next timer there. */
   static final Field TIMER = Field.UNANSWERED;
 
+  /** Nor has it a use for these; see {@link FinishedSteps}. */
+  static final Field FINISHED = Field.SURPLUS;
+
+  static final Field PERHAPS_FINISHED = Field.REPLIES;
+
   static final int COUNT = Field.values().length;
 
   private final HostOutput output;

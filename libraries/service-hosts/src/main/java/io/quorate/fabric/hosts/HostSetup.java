@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a switch needs for one service's hosts.
  *
- * @param logBytes the size of the packet log; the same at all switches
+ * @param logBytes the size of the packet log, unless {@link Retention} keeps more; the same at all
+ *     switches
  * @param requestId null if every datagram is a new request; the same at all switches
  * @param mayDiffer finds the requests whose replies may differ between hosts; null for none
  * @param files used only by members
@@ -20,7 +21,8 @@ public record HostSetup(
     @Nullable Pattern mayDiffer,
     HostFiles files,
     HostKeeper keeper,
-    @Nullable Deterministic deterministic) {
+    @Nullable Deterministic deterministic,
+    Upkeep upkeep) {
 
   /**
    * Where the log's time and randomness come from.
@@ -46,6 +48,6 @@ public record HostSetup(
       @Nullable Pattern mayDiffer,
       HostFiles files,
       HostKeeper keeper) {
-    this(logBytes, requestId, mayDiffer, files, keeper, null);
+    this(logBytes, requestId, mayDiffer, files, keeper, null, Upkeep.DEFAULT);
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.hosts;
 
+import static io.quorate.fabric.hosts.HostRegisters.Field.SENT_NUMBER;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SOCKET;
 
 import io.quorate.fabric.Host;
@@ -7,7 +8,9 @@ import io.quorate.fabric.hosts.Feed.Asked;
 import io.quorate.fabric.hosts.HostEvent.Kind;
 import io.quorate.fabric.hosts.HostKeeper.Look;
 import io.quorate.fabric.hosts.HostStatus.State;
+import io.quorate.fabric.hosts.SaveTurns.Health;
 import io.quorate.fabric.hosts.Standing.Phase;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks after one local host: feeds it, looks at it and saves it. What it finds changes the host's
@@ -17,17 +20,24 @@ final class HostSupervisor {
 
   final Host host;
   final Feed feed;
+  final Breakdowns breakdowns;
+  final HostRegisters registers;
+  final ReplayPace pace = new ReplayPace();
   private final Site site;
   private final HostKeeper keeper;
-  private final HostRegisters registers;
+
   private final PacketLog log;
   private final SavedStates states;
+  private final StateCopy copy;
   private final LookTimes looks = new LookTimes();
   private final KeeperCalls calls;
   private final Standing standing;
   private final Disagreements disagreements;
   private final Replacement replacement;
-  private boolean isSaving;
+  private final HostSaves saves;
+
+  /** The step whose hang was reported last. */
+  private long namedHang;
 
   /** The latest look. */
   private Look seen = new Look(-1, false, -1, 0, 0, false, false, "");
@@ -38,7 +48,8 @@ final class HostSupervisor {
       Feed feed,
       HostRegisters registers,
       PacketLog log,
-      SavedStates states,
+      Breakdowns breakdowns,
+      Shelf shelf,
       Runnable wake) {
     this.site = site;
     this.host = host;
@@ -46,11 +57,14 @@ final class HostSupervisor {
     this.keeper = site.setup.keeper();
     this.registers = registers;
     this.log = log;
-    this.states = states;
+    this.breakdowns = breakdowns;
+    this.states = shelf.states();
+    this.copy = shelf.copy();
     this.calls = new KeeperCalls(site, host, wake);
     this.standing = new Standing(site, host, feed, registers, this::cancelSave);
     this.disagreements = standing.disagreements;
     this.replacement = new Replacement(site, standing, calls, states);
+    this.saves = new HostSaves(site, standing, calls, shelf);
   }
 
   boolean isFed() {
@@ -64,21 +78,31 @@ final class HostSupervisor {
 
   /** True while it reads or writes one of the saved states. */
   boolean usesStates() {
-    return isSaving || replacement.isLoading();
+    return saves.isUnderWay() || replacement.isLoading();
   }
 
-  /** Does what is due, and returns when to call again. */
-  long pump(boolean maySave) {
+  /** True if it needs a new server, or has one that is not fed yet. */
+  boolean awaitsState() {
+    return !isFed() && standing.phase() != Phase.KEPT;
+  }
+
+  /** True if its server takes requests. */
+  boolean isWorking() {
+    return isFed() && !standing.isSilent();
+  }
+
+  Health health() {
+    boolean isFine = isVoting() && isWorking() && !saves.isUnderWay();
+    return saves.isPaused() ? Health.PAUSED : isFine ? Health.FINE : Health.WEAK;
+  }
+
+  /** Does what is due, and returns when to call again. The arguments are for {@link HostSaves}. */
+  long pump(boolean maySave, Health local) {
     calls.runAnswers();
     // A new server takes no step, so only requests must wait for a look.
     boolean isSafe = site.isStepped || looks.isFresh(site.nowNs());
-    long dueNs = standing.phase() == Phase.FED && isSafe ? feed(maySave) : Long.MAX_VALUE;
-    if (standing.phase() != Phase.FED
-        && standing.phase() != Phase.KEPT
-        && keeper.canSave()
-        && states.origin() == null) {
-      dueNs = states.search();
-    }
+    long dueNs = standing.phase() == Phase.FED && isSafe ? feed(maySave, local) : Long.MAX_VALUE;
+    pace.follow(feed.read(), isWorking() && !feed.isIdle(), site.nowNs());
     if (!calls.isBusy() && site.nowNs() >= lookNs()) {
       Asked asked = new Asked(site.nowNs(), feed.read(), feed.datagrams());
       calls.look(look -> looked(look, asked));
@@ -96,7 +120,7 @@ final class HostSupervisor {
 
   // ---------------------------------------------------------------- while it is fed
 
-  private long feed(boolean maySave) {
+  private long feed(boolean maySave, Health local) {
     if (feed.sent() < log.start()) {
       standing.spoil(Kind.MISSED, "fell behind by more than the packet log holds");
       return Long.MAX_VALUE;
@@ -104,43 +128,16 @@ final class HostSupervisor {
     if (site.nowNs() < replacement.readyNs()) {
       return replacement.readyNs();
     }
-    if (site.hasStreams) {
-      saveAtCuts(maySave);
-    } else {
-      isSaving |= maySave && canSave() && states.isDue(feed.sent());
-    }
-    if (isSaving && feed.isIdle() && !calls.isBusy()) {
-      save();
-    }
-    long dueNs = isSaving && !feed.mustGoOn() ? Long.MAX_VALUE : feed.send();
+    saves.pump(maySave, local);
+    long dueNs = saves.isPaused() && !feed.mustGoOn() ? Long.MAX_VALUE : feed.send();
     if (standing.follow()) {
       calls.forgetFailure();
     }
     return dueNs;
   }
 
-  private boolean canSave() {
-    return keeper.canSave() && !standing.isSilent() && calls.backoff.isOver();
-  }
-
-  /**
-   * A saved state cannot hold connections, so the log resets them all first. Every member saves at
-   * such a cut, whoever has proposed it, so that clients need not bear one for each.
-   */
-  private void saveAtCuts(boolean maySave) {
-    if (feed.isAtCut() && states.reachedCut(feed.sent())) {
-      isSaving |= maySave && canSave();
-    } else {
-      cancelSave();
-    }
-    if (maySave && !isSaving && canSave() && states.isDue(feed.sent()) && isVoting()) {
-      states.proposeCut();
-    }
-  }
-
-  /** A save that has not begun is given up when the host falls silent or stops counting. */
   private void cancelSave() {
-    isSaving &= calls.isBusy();
+    saves.cancel();
   }
 
   /** An edge has found the host's reply to this request wrong. */
@@ -150,6 +147,7 @@ final class HostSupervisor {
       return;
     }
     disagreements.add(verdict.request(), verdict.replies());
+    saves.distrust();
     String replies = verdict.replies().text(verdict.isMajority() ? "a majority" : "other hosts");
     standing.spoilOrKeep(
         Kind.CONTRADICTED,
@@ -165,6 +163,7 @@ final class HostSupervisor {
     Note.Voter voter = feed.voter();
     boolean hasCounted = feed.hasCounted();
     disagreements.add(voter, failure);
+    saves.distrust();
     String cause =
         site.isStepped ? site.signs.likelyCause(host) : ", as if its server were not deterministic";
     standing.spoilOrKeep(Kind.UNPROVEN, failure.describe() + cause, !voter.isOriginal());
@@ -172,7 +171,7 @@ final class HostSupervisor {
       calls.backoff.extend();
     }
     if (!hasCounted) {
-      states.setAside();
+      states.setAside(states.newest());
     }
   }
 
@@ -190,6 +189,7 @@ final class HostSupervisor {
       feed.serverEnded();
     }
     if (!isSame) {
+      serverEnded();
       standing.discard(
           Kind.RESTARTED, look.socket() == 0 ? "has lost its server" : "has restarted its server");
     }
@@ -225,46 +225,93 @@ final class HostSupervisor {
       switch (finding.kind()) {
         case SILENT -> standing.fallSilent(finding.why());
         case GAP -> standing.spoilOrKeep(Kind.MISSED, finding.why(), true);
-        case RESTARTED -> standing.spoil(Kind.RESTARTED, finding.why());
+        case RESTARTED -> {
+          serverEnded();
+          standing.spoil(Kind.RESTARTED, finding.why());
+        }
       }
     }
+    followUnfinished();
     Proof.Failure failure = standing.phase() == Phase.FED ? feed.prove(look, asked) : null;
     if (failure != null) {
       failed(failure);
     }
   }
 
-  // ---------------------------------------------------------------- commands
+  // ---------------------------------------------------------------- fatal requests
 
-  private void save() {
-    SavedStates.State state = new SavedStates.State(feed.sent(), feed.read());
-    site.setup.files().delete(SavedStates.draft(host));
-    keeper.save(
-        host,
-        SavedStates.draft(host),
-        calls.answer(
-            failure -> {
-              isSaving = failure.isEmpty();
-              calls.after("saved", failure, () -> calls.look(look -> saved(state, look)));
-            }));
-  }
-
-  /** The state is good only if it is still the same server's. */
-  private void saved(SavedStates.State state, Look look) {
-    isSaving = false;
-    if (standing.phase() == Phase.FED && look.socket() == registers.get(SOCKET)) {
-      feed.ignoreTrafficSoFar(look);
-      states.saved(host, state);
-      site.note(
-          Kind.SAVED, host.name(), host.name() + " was saved after request " + state.requests());
+  private void serverEnded() {
+    Request first = isFed() ? feed.unfinished() : null;
+    if (first != null) {
+      breakdowns.add(first, lastSent(), false);
     }
   }
+
+  private void followUnfinished() {
+    Request hung = hangsAt();
+    if (hung != null && hung.number() != namedHang) {
+      namedHang = hung.number();
+      site.note(Kind.FATAL, "", describeHang(hung));
+    }
+    if (!site.isStepped && isFed() && breakdowns.hasSuspects()) {
+      Request first = feed.unfinished();
+      breakdowns.passed(first == null ? feed.read() : first.number() - 1);
+    }
+  }
+
+  /** The reports on the steps before the one that hangs may wait in the server. */
+  String describeHang(Request first) {
+    return breakdowns.describe(first, true)
+        + (lastSent() > first.number() ? ", or at a request soon after it" : "");
+  }
+
+  long lastSent() {
+    return registers.get(SENT_NUMBER);
+  }
+
+  /** The first unfinished step of a server that has exceeded the timeout; otherwise null. */
+  @Nullable Request hangsAt() {
+    return isFed() && feed.stalledNs() >= site.setup.upkeep().stepTimeoutNs()
+        ? feed.unfinished()
+        : null;
+  }
+
+  boolean hangs() {
+    return breakdowns.hasHung() || hangsAt() != null;
+  }
+
+  /** Gives up a server that hangs, if a new one can be had. */
+  void endHang(Request first) {
+    if (states.origin() != null) {
+      breakdowns.add(first, lastSent(), true);
+      standing.spoil(Kind.SILENT, "hangs at " + first.describe());
+    }
+  }
+
+  boolean mayYetFinish(long step) {
+    return isWorking() && breakdowns.fatalStep() != step;
+  }
+
+  /** The log has ruled that no server gets this step's request. */
+  void skipped(long step) {
+    breakdowns.tryAgain();
+    if (lastSent() >= step) {
+      saves.distrust();
+      standing.discard(Kind.MISSED, "may have had request " + step + ", which is skipped");
+    }
+    if (registers.get(HostRegisters.FINISHED) >= step) {
+      states.discard(); // The operator has skipped the step while this member was away.
+    }
+  }
+
+  // ---------------------------------------------------------------- commands
 
   /**
    * The operator's command: restarts the server or, if that is the user's job, takes it for empty.
    */
   void resync() {
     standing.discard(Kind.MISSED, "is fed anew on request");
+    breakdowns.tryAgain();
     disagreements.forgive();
     calls.backoff.end();
     if (!keeper.canRestart() && !replacement.isLoading()) {
@@ -315,7 +362,7 @@ final class HostSupervisor {
     if (seen.socket() == 0) {
       return State.DOWN;
     }
-    if (states.origin() == null && (!keeper.canSave() || states.isSearchLong())) {
+    if (states.origin() == null && (!states.canSave() || copy.isSearchLong())) {
       return State.GIVEN_UP;
     }
     // The next look may keep the host out, so the user must not be asked for a restart before it.

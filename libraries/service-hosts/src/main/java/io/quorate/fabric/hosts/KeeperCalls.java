@@ -24,7 +24,7 @@ final class KeeperCalls {
     this.site = site;
     this.host = host;
     this.wake = wake;
-    this.backoff = new Backoff(site);
+    this.backoff = new Backoff(site, Backoff.PAUSE_MAX_NS);
   }
 
   /** True from a call until its answer has been handled. */
@@ -34,7 +34,6 @@ final class KeeperCalls {
 
   void runAnswers() {
     for (Runnable answer = answers.poll(); answer != null; answer = answers.poll()) {
-      isBusy = false;
       answer.run();
     }
   }
@@ -42,6 +41,15 @@ final class KeeperCalls {
   /** The callback for a call that is being made. */
   <T> Consumer<T> answer(Consumer<T> handler) {
     isBusy = true;
+    return answerBeside(
+        result -> {
+          isBusy = false;
+          handler.accept(result);
+        });
+  }
+
+  /** The callback for a call that runs beside the others. */
+  <T> Consumer<T> answerBeside(Consumer<T> handler) {
     return result -> {
       answers.add(() -> handler.accept(result));
       wake.run();
@@ -59,6 +67,11 @@ final class KeeperCalls {
       return;
     }
     backoff.extend();
+    report(done, failure);
+  }
+
+  /** Says that the host cannot be {@code done}, unless this failure was the last one too. */
+  void report(String done, String failure) {
     if (!failure.equals(lastFailure)) {
       lastFailure = failure;
       site.note(

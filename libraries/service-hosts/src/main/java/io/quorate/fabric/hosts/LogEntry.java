@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param number how many entries up to and including this one are requests or ticks
  * @param original for a {@link Kind#RETRY}, the offset of the request that it repeats; for a step
  *     with a clock, the time of the step before
- * @param packet a whole UDP packet from its IPv4 header on, a {@link RequestPiece}, or nothing
+ * @param packet a whole UDP packet from its IPv4 header on, a {@link RequestPiece}, a {@link
+ *     Ruling}, or nothing
  * @param clock null unless the log began with a tick
  */
 @SuppressWarnings({"ArrayRecordComponent", "EnumOrdinal"}) // Never compared; kinds are only added.
@@ -49,7 +50,9 @@ record LogEntry(
     /** A client's repetition of a request, which the hosts do not get. */
     RETRY,
     /** Moves the clock of hosts that get {@link Step}s. */
-    TICK
+    TICK,
+    /** A {@link Ruling} on an earlier step. */
+    RULING
   }
 
   /**
@@ -83,12 +86,19 @@ record LogEntry(
   }
 
   /** A slot, and an index in that slot's batch. */
-  record Position(long slot, int index) {
+  record Position(long slot, int index) implements Comparable<Position> {
 
     static final Position FIRST = new Position(0, 0);
 
     boolean isBefore(Position other) {
-      return slot < other.slot || (slot == other.slot && index < other.index);
+      return compareTo(other) < 0;
+    }
+
+    @Override
+    public int compareTo(Position other) {
+      return slot == other.slot
+          ? Integer.compare(index, other.index)
+          : Long.compare(slot, other.slot);
     }
   }
 
@@ -202,6 +212,7 @@ record LogEntry(
       case NOTHING, PIECE -> true;
       case REQUEST, RETRY -> Request.isDatagram(packet) && !Stamps.isTick(packet);
       case TICK -> clock != null;
+      case RULING -> clock != null && Ruling.decode(packet) != null;
     };
   }
 

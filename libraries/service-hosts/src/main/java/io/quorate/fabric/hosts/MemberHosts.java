@@ -1,6 +1,7 @@
 package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.hosts.SaveTurns.Health;
 import io.quorate.fabric.packet.Ipv4;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,8 @@ final class MemberHosts {
   final OrderedPackets packets;
   private final Site site;
   private final LogRepair repair;
-  private final SavedStates states;
+  private final Shelf shelf;
+  private final Retention retention;
   private final ReplyDigests digests;
   private final LocalVotes votes;
   private final List<HostSupervisor> local = new ArrayList<>();
@@ -22,8 +24,10 @@ final class MemberHosts {
   /** By the index of a service host; null unless it is local. */
   private final @Nullable HostSupervisor[] byIndex;
 
-  /** Null unless the servers run under the log's clock. */
+  /** Both are null unless the servers run under the log's clock. */
   private final @Nullable Ticker ticker;
+
+  private final @Nullable FatalSteps fatal;
 
   private boolean isServing = true;
   private boolean hasNamedPort;
@@ -32,15 +36,14 @@ final class MemberHosts {
   private long keepNs = Long.MIN_VALUE;
 
   private boolean hasNamedOption;
-  private boolean hasWarnedOfFullLog;
-  private boolean hasWarnedOfOverflow;
 
   /** {@code wake} is called when the keeper has answered. */
   MemberHosts(Site site, int firstRegister, Runnable wake) {
     this.site = site;
-    this.packets = new OrderedPackets(site.setup, site.output);
+    this.packets = new OrderedPackets(site.setup, site.output, wake);
     this.repair = new LogRepair(site, packets);
-    this.states = new SavedStates(site, packets.log);
+    this.shelf = Shelf.of(site, packets);
+    this.retention = new Retention(site, packets, shelf.states());
     this.digests = new ReplyDigests(site, packets.log);
     this.byIndex = new HostSupervisor[site.hosts.size()];
     HostSetup.Deterministic sources = site.setup.deterministic();
@@ -53,14 +56,28 @@ final class MemberHosts {
     for (int index : indexes) {
       HostRegisters registers =
           new HostRegisters(site.output, firstRegister + index * HostRegisters.COUNT);
+      Breakdowns breakdowns = new Breakdowns(site, site.hosts.get(index));
       Feed feed =
           site.isStepped
-              ? new StepFeed(site, index, packets, registers, votes, digests)
+              ? new StepFeed(site, index, packets, registers, votes, digests, breakdowns)
               : new HostFeed(site, index, packets, registers, votes, digests);
       byIndex[index] =
           new HostSupervisor(
-              site, site.hosts.get(index), feed, registers, packets.log, states, wake);
+              site, site.hosts.get(index), feed, registers, packets.log, breakdowns, shelf, wake);
       local.add(byIndex[index]);
+    }
+    List<HostRegisters> all = local.stream().map(each -> each.registers).toList();
+    this.fatal =
+        sources == null
+            ? null
+            : new FatalSteps(
+                site, packets, new FinishedSteps(site, sources, packets.log, all), digests, local);
+  }
+
+  void delivered(LogEntry.Position position, boolean isLast, byte[] value) {
+    packets.delivered(position, isLast, value);
+    if (fatal != null) {
+      fatal.finished.delivered(position, value);
     }
   }
 
@@ -76,6 +93,9 @@ final class MemberHosts {
   /** Returns when to call again. */
   long pump() {
     long dueNs = packets.merge() ? site.nowNs() : repair.pump();
+    if (fatal != null) {
+      dueNs = Math.min(dueNs, fatal.pump(isServing));
+    }
     if (isServing && conflict().isEmpty()) {
       dueNs = Math.min(dueNs, feed());
     }
@@ -89,24 +109,24 @@ final class MemberHosts {
           what + "; start all machines alike, and with new logs to change the option");
     }
     if (!usesStates()) {
-      states.deleteOlder();
+      shelf.states().deleteUnused();
     }
     // Each step adds a digest, and a write for each would slow the switch down.
     if (!site.isStepped || site.nowNs() >= keepNs) {
       keepNs = site.nowNs() + LookTimes.LOOK_NS / 2;
       digests.keep();
     }
-    if (!hasWarnedOfOverflow && !local.isEmpty() && !site.setup.keeper().canSave()) {
-      warnOfFullLog();
-    }
-    return Math.min(dueNs, votes.pump());
+    retention.pump(!local.isEmpty());
+    dueNs = Math.min(dueNs, Math.min(copyStates(), votes.pump()));
+    return packets.sync.hasWork() ? site.nowNs() : dueNs;
   }
 
   private long feed() {
     long dueNs = Long.MAX_VALUE;
     long tickNs = Long.MAX_VALUE;
+    Health health = shelf.states().areImages() ? health() : Health.FINE;
     for (HostSupervisor each : local) {
-      dueNs = Math.min(dueNs, each.pump(!usesStates()));
+      dueNs = Math.min(dueNs, each.pump(!usesStates(), health));
       if (each.feed instanceof StepFeed steps && each.isVoting()) {
         tickNs = Math.min(tickNs, steps.tickNs());
       }
@@ -130,20 +150,23 @@ final class MemberHosts {
         : "it lacks --deterministic, with which the packet log was begun";
   }
 
-  private void warnOfFullLog() {
-    boolean hasOverflowed = packets.log.start() > 0;
-    if (hasOverflowed
-        || (!hasWarnedOfFullLog && packets.log.end() > site.setup.logBytes() / 3 * 2)) {
-      hasWarnedOfFullLog = true;
-      hasWarnedOfOverflow = hasOverflowed;
-      site.note(
-          HostEvent.Kind.LOG_FULL,
-          "",
-          (hasOverflowed
-                  ? "the packet log has overflowed, so"
-                  : "the packet log is two thirds full; once it overflows,")
-              + " a host that fails cannot come back without --save and --load (docs/run/services.md)");
+  private long copyStates() {
+    boolean isAwaited = false;
+    boolean savesItself = false;
+    for (HostSupervisor each : local) {
+      isAwaited |= isServing && each.awaitsState();
+      savesItself |= isServing && each.isWorking();
     }
+    return shelf.copy().pump(isAwaited, savesItself);
+  }
+
+  private Health health() {
+    Health worst = Health.FINE;
+    for (HostSupervisor each : local) {
+      Health own = each.health();
+      worst = isServing && own.compareTo(worst) > 0 ? own : worst;
+    }
+    return worst;
   }
 
   private boolean usesStates() {
@@ -193,7 +216,7 @@ final class MemberHosts {
 
   /** False if the note is not one for a member, or its sender cannot have sent it. */
   boolean take(int node, Note note) {
-    boolean isPeer = node >= 1 && node <= site.fabric.group().members().size() && node != site.node;
+    boolean isPeer = node >= 1 && node <= site.members && node != site.node;
     switch (note) {
       case Note.Outvoted outvoted -> {
         HostSupervisor host = byIndex[outvoted.voter().host()];
@@ -207,8 +230,11 @@ final class MemberHosts {
       case Note.RefeedFails _ -> site.refeedFailsUntilNs = site.nowNs() + site.lateNs;
       case Note.LogWanted wanted when isPeer -> repair.serve(node, wanted);
       case Note.LogPart part when isPeer -> repair.take(node, part);
-      case Note.StateWanted wanted when isPeer -> states.serve(node, wanted);
-      case Note.StatePart part when isPeer -> states.take(node, part);
+      case Note.StateWanted wanted when isPeer -> shelf.copy().serve(node, wanted);
+      case Note.StatePart part when isPeer -> shelf.copy().take(node, part);
+      case Note.TurnWanted wanted when isPeer -> shelf.turns().answer(node, wanted, health());
+      case Note.Turn turn when isPeer -> shelf.turns().take(node, turn);
+      case Note.Trouble trouble when isPeer && fatal != null -> fatal.troubles.take(node, trouble);
       case Note.DigestsWanted wanted when isPeer -> digests.serve(node, wanted);
       case Note.DigestsPart part when isPeer -> {
         digests.add(part);
@@ -264,6 +290,49 @@ final class MemberHosts {
         of.host.name(), HostStatus.State.KEPT_OUT, 0, packets.log.requests(), why);
   }
 
+  LogStatus logStatus() {
+    PacketLog log = packets.log;
+    SavedStates.State origin = shelf.states().origin();
+    long steps = origin == null ? 0 : Math.max(0, log.requests() - origin.requests());
+    long stepNs = local.stream().mapToLong(each -> each.pace.requestNs()).max().orElse(0);
+    String halt =
+        local.stream()
+            .map(this::halt)
+            .filter(each -> isServing && !each.isEmpty())
+            .findFirst()
+            .orElse("");
+    return new LogStatus(
+        log.end() - log.start(),
+        shelf.states().bytes(),
+        origin != null,
+        steps,
+        steps * stepNs,
+        packets.isDiskFull(),
+        packets.rulings.skipped(),
+        halt);
+  }
+
+  private String halt(HostSupervisor host) {
+    Request ended = host.breakdowns.fatal();
+    Request step = ended == null ? host.hangsAt() : ended;
+    if (step == null) {
+      return "";
+    }
+    return "%s. %s; see %s"
+        .formatted(
+            ended == null
+                ? host.describeHang(step)
+                : host.breakdowns.describe(step, host.breakdowns.hasHung()),
+            fatal == null
+                ? "Only a fabric with --deterministic can skip a request"
+                : fatal.advice(step.number(), ended != null),
+            FatalSteps.HELP);
+  }
+
+  boolean skip() {
+    return fatal != null && fatal.force();
+  }
+
   boolean resync(String name) {
     return command(name, HostSupervisor::resync);
   }
@@ -280,5 +349,8 @@ final class MemberHosts {
 
   void distrust() {
     local.forEach(HostSupervisor::distrust);
+    if (fatal != null) {
+      fatal.finished.distrust();
+    }
   }
 }

@@ -70,4 +70,9 @@ public final class MemoryFiles implements HostFiles {
   public void delete(String name) {
     files.remove(name);
   }
+
+  @Override
+  public void sync(Runnable done) {
+    done.run();
+  }
 }

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  * What switches tell each other about service hosts, as the value of a REPLY message. Any note may
  * be lost, repeated or late. docs/internals/wire-format.md has the layouts.
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
+@SuppressWarnings({
+  "ArrayRecordComponent",
+  "EnumOrdinal"
+}) // Never compared; constants are only added.
 sealed interface Note {
 
   /** The most that a note needs beside its voters and its bytes. */
@@ -118,6 +121,32 @@ sealed interface Note {
   record StatePart(long state, long requests, long length, long from, boolean isLast, byte[] bytes)
       implements Note {}
 
+  /** To every other member: may the sender, whose newest image has this offset, pause a host? */
+  record TurnWanted(long round, long newest) implements Note {}
+
+  /** The answer to that. */
+  record Turn(long round, SaveTurns.Health health) implements Note {}
+
+  /** To every edge: the host is paused for an image, so do not wait for its votes. */
+  record Paused(Voter voter) implements Note {}
+
+  /**
+   * To every other member, repeatedly while some host fails at a step; see {@link FatalSteps}.
+   *
+   * @param hosts how many hosts the sender feeds
+   * @param hanging how many of them hang, or were restarted for that
+   * @param failing how many of them have failed twice at the step {@code fatal}
+   * @param finished the last step that one of them is known to have finished
+   * @param candidate the step at which most hosts of the service fail; 0 for none
+   * @param stance whether the sender lets the candidate be skipped
+   */
+  record Trouble(
+      int hosts, int hanging, int failing, long fatal, long finished, long candidate, Stance stance)
+      implements Note {}
+
+  /** To a client's edge: a request of this connection is skipped. */
+  record Skipped(long connection) implements Note {}
+
   default byte[] encode() {
     ByteBuffer out =
         switch (this) {
@@ -133,6 +162,11 @@ sealed interface Note {
               begin(13, bytes.length).putLong(from).put(bytes);
           case VotesWanted(long request, long socket) ->
               begin(15, 0).putLong(request).putLong(socket);
+          case TurnWanted(long round, long newest) -> begin(16, 0).putLong(round).putLong(newest);
+          case Turn turn -> begin(17, 0).putLong(turn.round()).put((byte) turn.health().ordinal());
+          case Paused(Voter voter) -> put(begin(18, 0), voter);
+          case Trouble trouble -> encode(trouble);
+          case Skipped(long connection) -> begin(20, 0).putLong(connection);
           case LogWanted(long from) -> begin(4, 0).putLong(from);
           case LogPart(long from, boolean isOldest, boolean isLast, byte[] bytes) ->
               begin(5, bytes.length).putLong(from).put(flag(isOldest)).put(flag(isLast)).put(bytes);
@@ -170,6 +204,13 @@ sealed interface Note {
     return out.put(replies.own()).put(replies.other());
   }
 
+  private static ByteBuffer encode(Trouble note) {
+    ByteBuffer out = begin(19, 0).putChar((char) note.hosts());
+    out.putChar((char) note.hanging()).putChar((char) note.failing());
+    out.putLong(note.fatal()).putLong(note.finished()).putLong(note.candidate());
+    return out.put((byte) note.stance().ordinal());
+  }
+
   private static ByteBuffer begin(int kind, int moreBytes) {
     return ByteBuffer.allocate(HEADER_BYTES + moreBytes).put((byte) kind);
   }
@@ -204,6 +245,19 @@ sealed interface Note {
         case 13 -> new DigestsPart(offset(in), rest(in));
         case 14 -> vote(in, hosts, true);
         case 15 -> new VotesWanted(offset(in), offset(in));
+        case 16 -> new TurnWanted(in.getLong(), offset(in));
+        case 17 -> new Turn(in.getLong(), constant(in, SaveTurns.Health.values()));
+        case 18 -> new Paused(voter(in, hosts));
+        case 19 ->
+            new Trouble(
+                in.getChar(),
+                in.getChar(),
+                in.getChar(),
+                offset(in),
+                offset(in),
+                offset(in),
+                constant(in, Stance.values()));
+        case 20 -> new Skipped(in.getLong());
         default -> null;
       };
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
@@ -243,6 +297,12 @@ sealed interface Note {
     Voter voter = new Voter(Short.toUnsignedInt(in.getShort()), in.getInt());
     require(voter.host() < hosts);
     return voter;
+  }
+
+  private static <T> T constant(ByteBuffer in, T[] all) {
+    int index = Byte.toUnsignedInt(in.get());
+    require(index < all.length);
+    return all[index];
   }
 
   private static long offset(ByteBuffer in) {

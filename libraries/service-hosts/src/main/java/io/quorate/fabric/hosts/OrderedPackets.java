@@ -4,6 +4,10 @@ import io.quorate.fabric.hosts.HostOutput.Count;
 import io.quorate.fabric.hosts.LogEntry.Kind;
 import io.quorate.fabric.hosts.LogEntry.Position;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Makes a member's deliveries a log without gaps.
@@ -12,6 +16,9 @@ import java.util.ArrayDeque;
  * log, until {@link LogRepair} has filled the gap. That log is on disk too, because this member may
  * be the only one that ever delivers those slots. Say S2 skips from slot 10 to 50, and S1 skips
  * from 60 to 90: S2 copies 10 to 49 from S1 and adds its own 50 to 89, which S1 then copies.
+ *
+ * <p>No request waits for a sync of these logs. Instead the replica's journal keeps each delivery
+ * until {@link #secure} says that they have it, and repeats the deliveries after a power cut.
  */
 final class OrderedPackets {
 
@@ -21,6 +28,9 @@ final class OrderedPackets {
   private static final int UNWRITTEN_BYTES_MAX = 16 << 20;
 
   final PacketLog log;
+  final Rulings rulings;
+  final FileSync sync;
+  final Pledges pledges;
   private final PacketLog ahead;
   private final HostSetup setup;
   private final HostOutput output;
@@ -30,6 +40,21 @@ final class OrderedPackets {
   private final ArrayDeque<LogEntry> unwritten = new ArrayDeque<>();
 
   private int unwrittenBytes;
+
+  /** True if a delivery had no room even there, so that the journal must repeat it. */
+  private boolean hasDropped;
+
+  /** The callers of {@link #secure} who wait until all deliveries are written. */
+  private final List<Runnable> securing = new ArrayList<>();
+
+  /** Where each unbroken run of the entries ahead begins, and the position that follows it. */
+  private final TreeMap<Position, Position> runsAhead = new TreeMap<>();
+
+  /** Counts the changes after which the log may lack an entry that is ahead. */
+  private long changesAhead;
+
+  private boolean isClearingAhead;
+  private boolean isRefused;
   private boolean wereBothWritten = true;
   private boolean hasOtherOption;
 
@@ -39,7 +64,8 @@ final class OrderedPackets {
   /** Everything before this position is known to be chosen. */
   private Position chosen;
 
-  OrderedPackets(HostSetup setup, HostOutput output) {
+  /** {@code wake} is called when a sync has ended. */
+  OrderedPackets(HostSetup setup, HostOutput output, Runnable wake) {
     this.setup = setup;
     this.output = output;
     this.log = new PacketLog(setup.files(), PacketLog.MAIN, setup.logBytes());
@@ -47,6 +73,16 @@ final class OrderedPackets {
     this.ahead = new PacketLog(setup.files(), PacketLog.AHEAD, aheadBytes);
     this.recent = new RecentRequests(log, setup);
     this.chosen = ahead.next();
+    this.rulings = new Rulings(setup.files(), log);
+    this.sync = new FileSync(setup.files(), wake);
+    this.pledges = new Pledges(setup.files(), sync);
+    ahead.keepFrom(setup.upkeep().isOnDisk() ? 0 : Long.MAX_VALUE);
+    ahead.scan(
+        0,
+        (_, entry) -> {
+          addToRuns(entry);
+          return true;
+        });
   }
 
   /** How far back in the log the original of a retry may lie. */
@@ -60,23 +96,58 @@ final class OrderedPackets {
   void delivered(Position position, boolean isLast, byte[] value) {
     LogEntry entry = new LogEntry(position, isLast, Kind.PIECE, 0, 0, value);
     reached(entry.next());
-    if (!unwritten.isEmpty() || !write(entry)) {
+    if (unwritten.isEmpty() && write(entry)) {
+      return;
+    }
+    if (isRefused) {
       output.count(Count.NOT_LOGGED);
-      if (unwrittenBytes < UNWRITTEN_BYTES_MAX) {
-        unwritten.add(entry);
-        unwrittenBytes += entry.length();
-      }
+    }
+    if (unwrittenBytes < UNWRITTEN_BYTES_MAX) {
+      unwritten.add(entry);
+      unwrittenBytes += entry.length();
+    } else {
+      hasDropped = true;
     }
   }
 
-  /** False if the disk has no room. */
+  /** False if the disk has no room, or if the entry fits the end of neither log. */
   private boolean write(LogEntry entry) {
     Position position = entry.position();
-    boolean isKnown = position.isBefore(log.next()) || position.isBefore(ahead.next());
-    if (!isKnown && !follow(entry) && !ahead.append(entry)) {
-      return false;
+    isRefused = false;
+    if (position.isBefore(log.next()) || follow(entry)) {
+      return true;
     }
-    return true;
+    if (position.isBefore(ahead.next())) {
+      // A power cut may have kept later entries ahead, and lost this one from the log.
+      Map.Entry<Position, Position> run = runsAhead.floorEntry(position);
+      return run != null && position.isBefore(run.getValue());
+    }
+    isRefused = !ahead.append(entry);
+    if (!isRefused) {
+      addToRuns(entry);
+    }
+    return !isRefused;
+  }
+
+  private void addToRuns(LogEntry entry) {
+    Map.Entry<Position, Position> last = runsAhead.lastEntry();
+    boolean continues = last != null && last.getValue().equals(entry.position());
+    runsAhead.put(continues ? runsAhead.lastKey() : entry.position(), entry.next());
+    changesAhead++;
+  }
+
+  /** Runs {@code done} once the files hold all deliveries so far, and are synced. */
+  void secure(Runnable done) {
+    securing.add(done);
+  }
+
+  /** True if deliveries were dropped for lack of room, and there is room for them now. */
+  boolean needsDeliveriesAgain() {
+    return hasDropped && unwritten.isEmpty() && wereBothWritten;
+  }
+
+  boolean isDiskFull() {
+    return isRefused || !wereBothWritten;
   }
 
   void reached(Position position) {
@@ -115,6 +186,7 @@ final class OrderedPackets {
     boolean hasRoom = log.append(entry);
     if (hasRoom) {
       recent.remember(offset, entry);
+      rulings.add(entry);
     }
     return hasRoom;
   }
@@ -125,6 +197,7 @@ final class OrderedPackets {
     log.clear(offset);
     recent = new RecentRequests(log, setup);
     merged = 0;
+    changesAhead++;
   }
 
   /** Moves entries whose turn has come to the log, and writes both logs; true if more are ready. */
@@ -136,6 +209,15 @@ final class OrderedPackets {
       output.count(Count.NOT_LOGGED);
     }
     wereBothWritten = areBothWritten;
+    hasDropped &= hasGap();
+    if (!securing.isEmpty() && areBothWritten && unwritten.isEmpty() && !hasDropped) {
+      securing.forEach(sync::then);
+      securing.clear();
+    }
+    if (rulings.flush()) {
+      log.syncFinishedFiles(sync);
+    }
+    sync.pump();
     return hasMore;
   }
 
@@ -157,14 +239,7 @@ final class OrderedPackets {
     for (int moved = 0; moved < MERGED_MAX; moved++) {
       LogEntry entry = ahead.entryAt(merged);
       if (entry == null) {
-        if (!log.flush()) {
-          return false; // Only the second log has those entries on disk.
-        }
-        if (ahead.isDamaged()) {
-          output.count(Count.LOG_DAMAGED);
-        }
-        ahead.clear(0);
-        merged = 0;
+        clearAheadLater();
         return false;
       }
       if (!entry.position().isBefore(log.next()) && !follow(entry)) {
@@ -173,5 +248,30 @@ final class OrderedPackets {
       merged += entry.length();
     }
     return true;
+  }
+
+  /** The entries ahead may be the only durable ones until the log is synced. */
+  private void clearAheadLater() {
+    if (isClearingAhead || !log.flush()) {
+      return;
+    }
+    long changesBefore = changesAhead;
+    isClearingAhead = true;
+    sync.then(
+        () -> {
+          isClearingAhead = false;
+          if (changesAhead == changesBefore || ahead.isDamaged()) {
+            clearAhead();
+          }
+        });
+  }
+
+  private void clearAhead() {
+    if (ahead.isDamaged()) {
+      output.count(Count.LOG_DAMAGED);
+    }
+    ahead.clear(0);
+    runsAhead.clear();
+    merged = 0;
   }
 }

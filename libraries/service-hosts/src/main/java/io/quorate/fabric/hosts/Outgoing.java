@@ -63,7 +63,7 @@ record Outgoing(
   }
 
   /** What the server has written. */
-  private byte[] content() {
+  byte[] content() {
     Segment segment = segment();
     return segment == null ? payload : segment.bytes();
   }

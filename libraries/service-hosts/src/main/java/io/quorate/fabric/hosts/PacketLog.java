@@ -4,18 +4,17 @@ import io.quorate.fabric.hosts.LogEntry.Position;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Entries in a row of files, each named after the offset of its first entry. Offsets count from the
- * first entry that the group has ever had. The oldest file is deleted when the log is full. Entries
- * gather until {@link #flush}, since a write costs more than all else that is done for one.
+ * first entry that the group has ever had. The oldest file is deleted when the log is full, unless
+ * {@link #keepFrom} forbids that. Entries gather until {@link #flush}, since a write costs more
+ * than all else that is done for one.
  */
 final class PacketLog {
 
@@ -31,7 +30,11 @@ final class PacketLog {
   private static final int CACHED = 128;
 
   private final HostFiles files;
-  private final String prefix;
+  private final NumberedFiles parts;
+
+  /** An empty file is named after {@link #synced}. */
+  private final NumberedFiles marks;
+
   private final long bytesMax;
   private final long fileBytes;
 
@@ -51,19 +54,39 @@ final class PacketLog {
   private long end;
   private @Nullable LogEntry last;
   private boolean isDamaged;
+  private long keptFrom = Long.MAX_VALUE;
 
-  /** Opens the log, and cuts off what a killed process has left of its last entry. */
+  /** The files below this offset are durable, and a sync is under way for those below the other. */
+  private long synced;
+
+  private long syncing;
+
+  /** Counts the times that the log was cut, which voids a sync that is under way. */
+  private int cuts;
+
+  /** Opens the log, and cuts off what a killed process or a power cut has torn. */
   PacketLog(HostFiles files, String prefix, long bytesMax) {
     this.files = files;
-    this.prefix = prefix;
+    this.parts = new NumberedFiles(files, prefix);
+    this.marks = new NumberedFiles(files, "synced-" + prefix);
     this.bytesMax = bytesMax;
     this.fileBytes = Math.min(FILE_BYTES_MAX, bytesMax / FILES_LEAST);
-    Pattern own = Pattern.compile(Pattern.quote(prefix) + "[0-7][0-9a-f]{15}");
-    files.names().stream()
-        .filter(own.asMatchPredicate())
-        .forEach(
-            name -> starts.add(HexFormat.fromHexDigitsToLong(name.substring(prefix.length()))));
+    starts.addAll(parts.list());
+    synced = marks.list().stream().max(Long::compare).orElse(0L);
+    dropAfterTornFile();
     dropFrom(Long.MAX_VALUE);
+  }
+
+  /** A power cut can tear any file that was not synced, and yet keep the next one. */
+  private void dropAfterTornFile() {
+    for (long start : List.copyOf(starts.tailSet(synced))) {
+      Long next = starts.higher(start);
+      if (next != null && scanFile(start, (_, _) -> true) != next) {
+        while (starts.last() > start) {
+          parts.delete(starts.removeLast());
+        }
+      }
+    }
   }
 
   /** Keeps the whole entries of the slots below this one. */
@@ -91,10 +114,52 @@ final class PacketLog {
         end = kept;
       }
     }
+    cuts++;
+    mark(Math.min(synced, starts.isEmpty() ? 0 : starts.last()));
+    syncing = synced;
+  }
+
+  /** Has the finished files synced, so that a restart need not check them. */
+  void syncFinishedFiles(FileSync sync) {
+    if (!starts.isEmpty() && starts.last() > syncing) {
+      long below = starts.last();
+      int cutsBefore = cuts;
+      syncing = below;
+      sync.then(() -> mark(cuts == cutsBefore ? below : synced));
+    }
+  }
+
+  /** Without room for the mark, a restart checks all files. */
+  private void mark(long offset) {
+    if (offset != synced) {
+      marks.delete(synced);
+      var _ = offset > 0 && marks.create(offset);
+      synced = offset;
+    }
+  }
+
+  /** The entries below this offset outlast a power cut. */
+  long synced() {
+    return synced;
+  }
+
+  /** The entries from this offset on stay, even if the log then exceeds its size. */
+  void keepFrom(long offset) {
+    boolean freesMore = offset > keptFrom;
+    keptFrom = offset;
+    if (freesMore && !starts.isEmpty()) {
+      trim();
+    }
+  }
+
+  private void trim() {
+    while (starts.last() + fileBytes - start() > bytesMax && canSpareTheOldest()) {
+      parts.delete(starts.removeFirst());
+    }
   }
 
   private String name(long start) {
-    return prefix + HexFormat.of().toHexDigits(start);
+    return parts.name(start);
   }
 
   /** The offset of the oldest entry. */
@@ -164,9 +229,7 @@ final class PacketLog {
     if (begins) {
       lastFile = file;
       starts.add(end);
-      while (end + fileBytes - start() > bytesMax && holdsHalfWithoutTheOldest()) {
-        files.delete(name(starts.removeFirst()));
-      }
+      trim();
     }
     end += entry.length();
     last = entry;
@@ -187,9 +250,9 @@ final class PacketLog {
     return isFull;
   }
 
-  private boolean holdsHalfWithoutTheOldest() {
+  private boolean canSpareTheOldest() {
     Long second = starts.higher(start());
-    return second != null && end - second >= bytesMax / 2;
+    return second != null && second <= keptFrom && end - second >= bytesMax / 2;
   }
 
   /** Deletes all entries; the next one gets this offset. */
@@ -228,6 +291,20 @@ final class PacketLog {
     }
     int length = LogEntry.statedLength(bytes(offset, Integer.BYTES), 0);
     return LogEntry.decode(bytes(offset, Math.clamp(length, 0, LogEntry.BYTES_MAX)), 0);
+  }
+
+  /**
+   * The first request or tick from this offset on whose number is higher; null if there is none.
+   */
+  @Nullable Request stepAfter(long offset, long number) {
+    long at = offset;
+    for (LogEntry entry = peek(at); entry != null; entry = peek(at)) {
+      if (entry.isStep() && entry.number() > number) {
+        return Request.of(at, entry);
+      }
+      at += entry.length();
+    }
+    return null;
   }
 
   /** Encoded entries from any offset in the log on, at most to the end of one file. */

@@ -49,6 +49,11 @@ final class Peers {
     triesLeft = TRIES;
   }
 
+  /** The next request goes to another member. */
+  void moveOn() {
+    triesLeft = 0;
+  }
+
   /** Asks a member that has just been of use for more. */
   void ask(int node, Note request) {
     peer = node;

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a delivered value is: a request, a retry of one, a piece of one, or a tick. The
- * decision depends only on the last {@link #reachBytes} of the log, so every member makes the same
- * one, also after a restart.
+ * Decides what a delivered value is: a request, a retry of one, a piece of one, a tick or a ruling.
+ * The decision depends only on the last {@link #reachBytes} of the log, so every member makes the
+ * same one, also after a restart.
  */
 final class RecentRequests {
 
@@ -69,6 +69,9 @@ final class RecentRequests {
    * @param dropped is told why a value that is not empty becomes nothing
    */
   LogEntry decide(LogEntry value, Consumer<Count> dropped) {
+    if (log.clock() != null && Ruling.decode(value.packet()) != null) {
+      return entry(value, Kind.RULING, 0, value.packet(), log.clock());
+    }
     RequestPiece piece = RequestPiece.read(value.packet());
     byte[] packet = piece == null ? value.packet() : completedBy(piece);
     if (packet == null) {

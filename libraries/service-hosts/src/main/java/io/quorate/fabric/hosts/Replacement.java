@@ -118,13 +118,16 @@ final class Replacement {
     }
     standing.enter(Phase.WRONG); // Until the load has succeeded.
     isLoading = true;
-    keeper.load(host, origin.file(), calls.answer(failure -> loaded(origin, failure)));
+    keeper.load(host, states.file(origin), calls.answer(failure -> loaded(origin, failure)));
   }
 
   private void loaded(SavedStates.State origin, String failure) {
     // Until the next look the status must not ask the user for a restart, which that look might
     // miss.
     isLoading = failure.isEmpty();
+    if (!failure.isEmpty() && states.holdLog()) {
+      states.setAside(origin);
+    }
     calls.after("loaded", failure, () -> calls.look(look -> beginIfUnchanged(origin, look)));
   }
 

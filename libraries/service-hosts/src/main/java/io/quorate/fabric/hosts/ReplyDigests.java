@@ -3,10 +3,6 @@ package io.quorate.fabric.hosts;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.HexFormat;
-import java.util.List;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * A member's {@link ReplyDigest}s for the requests in its packet log, in files that have a place
@@ -15,13 +11,13 @@ import java.util.regex.Pattern;
 final class ReplyDigests {
 
   private static final String PREFIX = "replies1-";
-  private static final Predicate<String> IS_OURS =
-      Pattern.compile(PREFIX + "[0-7][0-9a-f]{15}").asMatchPredicate();
+  private static final int SECTOR_BYTES = 512;
   private static final int PER_FILE = 1 << 16;
   private static final int PER_PAGE = 1 << 8;
 
   private final Site site;
   private final HostFiles files;
+  private final NumberedFiles parts;
   private final PacketLog log;
 
   /** The digests from the request {@link #pageFrom} on, and which of their bytes are unwritten. */
@@ -39,25 +35,19 @@ final class ReplyDigests {
   ReplyDigests(Site site, PacketLog log) {
     this.site = site;
     this.files = site.setup.files();
+    this.parts = new NumberedFiles(files, PREFIX);
     this.log = log;
   }
 
-  private static String file(long number) {
-    return PREFIX + HexFormat.of().toHexDigits(number - number % PER_FILE);
-  }
-
-  private static long firstOf(String file) {
-    return HexFormat.fromHexDigitsToLong(file.substring(PREFIX.length()));
-  }
-
-  private static List<String> ours(HostFiles files) {
-    return files.names().stream().filter(IS_OURS).toList();
+  private String file(long number) {
+    return parts.name(number - number % PER_FILE);
   }
 
   /** Deletes the digests of the requests after this one. */
   static void dropAfter(HostFiles files, long number) {
-    for (String file : ours(files)) {
-      files.truncate(file, Math.max(0, number + 1 - firstOf(file)) * ReplyDigest.BYTES);
+    NumberedFiles parts = new NumberedFiles(files, PREFIX);
+    for (long first : parts.list()) {
+      files.truncate(parts.name(first), Math.max(0, number + 1 - first) * ReplyDigest.BYTES);
     }
   }
 
@@ -69,8 +59,19 @@ final class ReplyDigests {
       pageFrom = from;
       byte[] stored = files.read(file(from), from % PER_FILE * ReplyDigest.BYTES, page.capacity());
       page.clear().put(Arrays.copyOf(stored, page.capacity()));
+      dropTornDigests();
     }
     return page.position((int) (number - from) * ReplyDigest.BYTES);
+  }
+
+  /** A power cut may keep only the first part of a digest that lies in two sectors. */
+  private void dropTornDigests() {
+    for (int border = SECTOR_BYTES; border < page.capacity(); border += SECTOR_BYTES) {
+      int at = border - border % ReplyDigest.BYTES;
+      if (at < border && ReplyDigest.get(page.position(at)).sum() == 0) {
+        ReplyDigest.NONE.put(page.position(at));
+      }
+    }
   }
 
   ReplyDigest of(long number) {
@@ -115,9 +116,7 @@ final class ReplyDigests {
     if (first != null) {
       logStart = log.start();
       oldest = first.number();
-      ours(files).stream()
-          .filter(each -> firstOf(each) + PER_FILE <= oldest)
-          .forEach(files::delete);
+      parts.list().headSet(oldest - PER_FILE, true).forEach(parts::delete);
     }
   }
 

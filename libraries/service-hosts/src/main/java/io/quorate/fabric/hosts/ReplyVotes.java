@@ -168,6 +168,13 @@ final class ReplyVotes {
     }
   }
 
+  void take(Note.Paused note) {
+    if (electorate.admits(note.voter())) {
+      electorate.pause(note.voter().host());
+      List.copyOf(timed).forEach(this::decide);
+    }
+  }
+
   void take(Note.Unproven note) {
     Poll poll = polls.get(note.request());
     if (poll != null) {

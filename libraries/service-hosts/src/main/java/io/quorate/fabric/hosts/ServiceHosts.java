@@ -71,6 +71,9 @@ public final class ServiceHosts {
     PacketLog log = new PacketLog(files, PacketLog.MAIN, HostSetup.LOG_BYTES_DEFAULT);
     log.dropFrom(slot);
     new PacketLog(files, PacketLog.AHEAD, HostSetup.LOG_BYTES_DEFAULT).dropFrom(slot);
+    new PacketLog(files, Rulings.PREFIX, Long.MAX_VALUE).dropFrom(slot);
+    NumberedFiles pledges = new NumberedFiles(files, Pledges.PREFIX);
+    pledges.list().forEach(pledges::delete);
     SavedStates.dropAfter(files, log.end());
     ReplyDigests.dropAfter(files, log.requests());
   }
@@ -108,7 +111,7 @@ public final class ServiceHosts {
    */
   public void delivered(long slot, int index, boolean isLast, byte[] value) {
     if (member != null) {
-      member.packets.delivered(new LogEntry.Position(slot, index), isLast, value);
+      member.delivered(new LogEntry.Position(slot, index), isLast, value);
       wake();
     }
   }
@@ -119,6 +122,23 @@ public final class ServiceHosts {
       member.packets.reached(new LogEntry.Position(slot, 0));
       wake();
     }
+  }
+
+  /**
+   * A later {@link #pump} runs {@code done}, once all deliveries so far would outlast a power cut.
+   */
+  public void secure(Runnable done) {
+    if (member != null) {
+      member.packets.secure(done);
+      wake();
+    }
+  }
+
+  /**
+   * True if a full disk has cost deliveries, which the replica should now repeat from its journal.
+   */
+  public boolean needsDeliveriesAgain() {
+    return member != null && member.packets.needsDeliveriesAgain();
   }
 
   /** Hosts are fed only while their switch is a learner. */
@@ -190,6 +210,15 @@ public final class ServiceHosts {
     } else if (note instanceof Note.Withdrawn withdrawn) {
       votes.take(withdrawn);
       return;
+    } else if (note instanceof Note.Paused paused) {
+      votes.take(paused);
+      return;
+    } else if (note instanceof Note.Skipped(long connection)
+        && votes.streams != null
+        && client != null
+        && client.attachedTo().equals(site.switchName)) {
+      votes.streams.abort(connection);
+      return;
     } else if (note instanceof Note.Unproven unproven) {
       votes.take(unproven);
       return;
@@ -217,6 +246,20 @@ public final class ServiceHosts {
   /** The local hosts, in the fabric's order. */
   public List<HostStatus> status() {
     return member == null ? List.of() : member.status();
+  }
+
+  /** Null at a switch that is no member. */
+  public @Nullable LogStatus logStatus() {
+    return member == null ? null : member.logStatus();
+  }
+
+  /**
+   * The operator's command, for all members: skip the request at which the servers fail. False if
+   * this switch knows of none.
+   */
+  public boolean skip() {
+    wake();
+    return member != null && member.skip();
   }
 
   /** Feeds a local host anew from an empty server; false if there is no such host. */

@@ -41,6 +41,8 @@ final class Site {
   /** 0 if the switch is no member. */
   final int node;
 
+  final int members;
+
   /** How long a packet or a vote may be under way before it counts as lost. */
   final long patienceNs;
 
@@ -50,6 +52,7 @@ final class Site {
   /** Until then some host is known to be kept out, because feeding it again does not work. */
   long refeedFailsUntilNs = Long.MIN_VALUE;
 
+  private final int[] hostsByNode;
   private final LongMap<Host> clients = new LongMap<>();
 
   /** A client of each edge switch, whose address leads a note there. */
@@ -67,6 +70,9 @@ final class Site {
     this.hasStreams = sources != null && sources.hasStreams();
     this.signs = new Signs(this);
     this.node = fabric.group().node(switchName);
+    this.members = fabric.group().members().size();
+    this.hostsByNode = new int[members + 1];
+    hosts.forEach(each -> hostsByNode[fabric.group().node(each.attachedTo())]++);
     this.patienceNs = ServiceHosts.patienceNs(fabric.group());
     this.lateNs = LATE_PATIENCES * patienceNs;
     for (Host host : fabric.hosts()) {
@@ -97,9 +103,23 @@ final class Site {
 
   void toAllMembers(Note note) {
     byte[] bytes = note.encode();
-    for (int member = 1; member <= fabric.group().members().size(); member++) {
+    for (int member = 1; member <= members; member++) {
       output.toMember(member, bytes);
     }
+  }
+
+  void toOtherMembers(Note note) {
+    byte[] bytes = note.encode();
+    for (int member = 1; member <= members; member++) {
+      if (member != node) {
+        output.toMember(member, bytes);
+      }
+    }
+  }
+
+  /** How many of the service's hosts the member with this node id has. */
+  int hostsAt(int member) {
+    return hostsByNode[member];
   }
 
   /** True if the user has named the request as one whose replies may differ. */

@@ -1,5 +1,6 @@
 package io.quorate.fabric.hosts;
 
+import static io.quorate.fabric.hosts.HostRegisters.FINISHED;
 import static io.quorate.fabric.hosts.HostRegisters.Field.COUNTS_FROM;
 import static io.quorate.fabric.hosts.HostRegisters.Field.EPOCH;
 import static io.quorate.fabric.hosts.HostRegisters.Field.READ;
@@ -42,6 +43,7 @@ final class StepFeed implements Feed {
   private final StepPort port;
   private final StepProof proof;
   private final StepStart start;
+  private final Breakdowns breakdowns;
 
   /** The steps that are not known to be done, oldest first. */
   private final ArrayDeque<Sent> open = new ArrayDeque<>();
@@ -78,7 +80,9 @@ final class StepFeed implements Feed {
       OrderedPackets packets,
       HostRegisters registers,
       LocalVotes votes,
-      ReplyDigests digests) {
+      ReplyDigests digests,
+      Breakdowns breakdowns) {
+    this.breakdowns = breakdowns;
     this.site = site;
     this.host = site.hosts.get(index);
     this.index = index;
@@ -126,6 +130,7 @@ final class StepFeed implements Feed {
     registers.set(READ_NUMBER, state.requests());
     registers.set(SENT_NUMBER, state.requests());
     registers.set(COUNTS_FROM, isFirst ? 0 : log.end());
+    breakdowns.begin(state.requests());
     forget();
     return registers.get(COUNTS_FROM) > 0;
   }
@@ -210,19 +215,30 @@ final class StepFeed implements Feed {
       }
       votes.repeat(voter(), next, entry);
     } else if (entry.isStep() && entry.number() > read()) {
-      boolean isFull =
-          open.size() >= HostFeed.WINDOW
-              || (!open.isEmpty() && openBytes + entry.length() > HostFeed.WINDOW_BYTES);
-      long untilNs = isFull ? Long.MAX_VALUE : proof.allowsNs(entry.number(), !counts(next));
+      long untilNs = allowsNs(entry);
       if (untilNs > site.nowNs()) {
         return untilNs;
       }
       registers.set(SENT_NUMBER, Math.max(registers.get(SENT_NUMBER), entry.number()));
-      open.add(new Sent(next, entry));
-      openBytes += entry.length();
-      port.add(entry.step(host.ipv4()));
+      LogEntry given = packets.rulings.skips(entry) ? Rulings.substitute(site, entry) : entry;
+      open.add(new Sent(next, given));
+      openBytes += given.length();
+      port.add(given.step(host.ipv4()));
     }
     return site.nowNs();
+  }
+
+  /** Returns the present time if this step may be sent, and otherwise when to ask again. */
+  private long allowsNs(LogEntry step) {
+    long number = step.number();
+    boolean goesAlone = breakdowns.isSuspect(number) || breakdowns.isSuspect(number - 1);
+    boolean isFull =
+        open.size() >= HostFeed.WINDOW
+            || (!open.isEmpty()
+                && (goesAlone || openBytes + step.length() > HostFeed.WINDOW_BYTES));
+    return isFull
+        ? Long.MAX_VALUE
+        : Math.max(proof.allowsNs(number, !counts(next)), breakdowns.allowsNs(number));
   }
 
   private boolean counts(long offset) {
@@ -257,7 +273,7 @@ final class StepFeed implements Feed {
       found(Finding.Kind.GAP, "has a server that another fabric has started");
     } else if (report.number() > registers.get(SENT_NUMBER)) {
       found(Finding.Kind.GAP, "has had steps that its switch has not sent");
-    } else if (report.number() > read()) {
+    } else if (report.number() > read() && !packets.pledges.holdsBack(report)) {
       take(report);
     }
   }
@@ -291,9 +307,10 @@ final class StepFeed implements Feed {
     openBytes -= entry.length();
     progressNs = site.nowNs();
     StepVotes.Outcome outcome = votes.close(step.offset(), entry);
-    if (outcome.isActivity()) {
-      activeNs = Objects.requireNonNull(entry.clock()).timeNs();
-    }
+    long timeNs = Objects.requireNonNull(entry.clock()).timeNs();
+    activeNs = outcome.isActivity() ? timeNs : activeNs;
+    breakdowns.finished(outcome, packets.rulings.on(entry.number()), timeNs);
+    registers.set(FINISHED, Math.max(registers.get(FINISHED), entry.number()));
     registers.set(READ_NUMBER, entry.number());
     failure = proof.check(outcome);
     if (failure == null) {
@@ -373,6 +390,16 @@ final class StepFeed implements Feed {
   }
 
   @Override
+  public @Nullable Request unfinished() {
+    return read() < registers.get(SENT_NUMBER) ? log.stepAfter(registers.get(READ), read()) : null;
+  }
+
+  @Override
+  public long stalledNs() {
+    return isIdle() || isPortFull() ? 0 : site.nowNs() - progressNs;
+  }
+
+  @Override
   public boolean isIdle() {
     return read() >= registers.get(SENT_NUMBER) && foundNs == Long.MAX_VALUE;
   }
@@ -385,6 +412,7 @@ final class StepFeed implements Feed {
   @Override
   public boolean isInStep() {
     return hasCounted()
+        && breakdowns.fatalStep() == 0
         && foundNs == Long.MAX_VALUE
         && log.requests() - read() <= HostFeed.BEHIND_MAX;
   }

@@ -38,6 +38,14 @@ final class StepVotes {
           || ((!request.isTick() || hasDatagram()) && !request.is(Segment.Kind.BEAT));
     }
 
+    /** True if the server has sent a client something, which a mere acknowledgement is not. */
+    boolean servesClient() {
+      return !request.isTick()
+          && replies.stream()
+              .map(each -> Outgoing.decode(each.payload()))
+              .anyMatch(sent -> sent != null && sent.content().length > 0);
+    }
+
     /** Only for a whole one. */
     ReplyDigest digest() {
       int first = ReplyDigest.hash(replies.getFirst().payload());

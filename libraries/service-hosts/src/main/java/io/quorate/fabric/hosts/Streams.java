@@ -56,9 +56,14 @@ final class Streams implements StreamEdge.Output {
 
   /** Proposes to reset all connections. It has the log's time, and so does not move the clock. */
   static void proposeCut(Site site, LogEntry.Clock clock, long logEnd) {
-    byte[] frame = frame(site, site.fabric.service().ipv4(), site.node, Segment.cut(logEnd));
-    byte[] packet = Arrays.copyOfRange(frame, Ethernet.HEADER_BYTES, frame.length);
+    byte[] packet = packet(site, site.fabric.service().ipv4(), site.node, Segment.cut(logEnd));
     var _ = site.output.propose(Stamps.stamped(packet, clock.timeNs()));
+  }
+
+  /** A segment from this address and port, as the log has it. */
+  static byte[] packet(Site site, int address, int port, Segment segment) {
+    byte[] frame = frame(site, address, port, segment);
+    return Arrays.copyOfRange(frame, Ethernet.HEADER_BYTES, frame.length);
   }
 
   private static byte[] frame(Site site, int address, int port, Segment segment) {

@@ -12,6 +12,9 @@
  * Step}, and {@code StepVotes} makes votes of their reports; the {@code Ticker} moves the clock.
  * Clients' TCP connections travel as such requests and replies; see {@code fabric.stream}.
  *
+ * <p>{@code HostSaves} saves a server now and then, and {@code Retention} lets the log forget what
+ * the saved states hold. {@code FatalSteps} skips a request that ends all servers.
+ *
  * <p>These classes do no I/O: a driver gives them the time, files and a look at the hosts.
  *
  * <p>Internal: may change in any version.

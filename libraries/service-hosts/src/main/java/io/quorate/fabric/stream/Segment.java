@@ -115,6 +115,11 @@ public record Segment(
     return of(Kind.CUT, 0, 0, stamp, 0, 0);
   }
 
+  /** What the servers get in place of a skipped segment: the end of its connection. */
+  public Segment asClose() {
+    return of(Kind.CLOSE, 0, edge, stamp, connection, 0);
+  }
+
   public boolean has(int flag) {
     return (flags & flag) != 0;
   }

@@ -202,6 +202,15 @@ public final class StreamEdge {
     }
   }
 
+  /** Resets a connection of which a request is skipped. */
+  public void abort(long number) {
+    EdgeConnection connection = connections.get(number);
+    if (connection != null) {
+      connection.reset();
+      woken.add(connection);
+    }
+  }
+
   // ---------------------------------------------------------------- turns
 
   /**

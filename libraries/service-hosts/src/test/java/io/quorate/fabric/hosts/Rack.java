@@ -72,6 +72,7 @@ final class Rack {
   long logBytes = HostSetup.LOG_BYTES_DEFAULT;
   @Nullable RequestId requestId;
   @Nullable Pattern mayDiffer;
+  Upkeep upkeep = Upkeep.DEFAULT;
   boolean canRestart = true;
   boolean canSave;
   String saveFailure = "";
@@ -272,7 +273,7 @@ final class Rack {
               revisionAt.applyAsInt(name));
       HostSetup setup =
           new HostSetup(
-              logBytes, requestId, mayDiffer, disk, this, hasOption(name) ? sources : null);
+              logBytes, requestId, mayDiffer, disk, this, hasOption(name) ? sources : null, upkeep);
       return new ServiceHosts(fabric, name, setup, VALUE_BYTES_MAX, this);
     }
 

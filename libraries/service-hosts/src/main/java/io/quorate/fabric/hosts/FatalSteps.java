@@ -1,0 +1,232 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.stream.Segment;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a service in deterministic mode go on without a request at which its servers end or hang.
+ *
+ * <ol>
+ *   <li>{@link Breakdowns} finds the fatal step of each host, and the members tell each other.
+ *   <li>When most hosts fail at one step, each member gives a {@linkplain Pledges pledge}, unless
+ *       one of its servers has ever finished that step.
+ *   <li>With the pledges of all members, no client can have the step's reply. A {@link Ruling} then
+ *       goes through the log.
+ *   <li>If a server finishes a pledged step after all, its member proposes the opposite ruling. The
+ *       reply waits to see which ruling comes first.
+ * </ol>
+ */
+final class FatalSteps {
+
+  static final String HELP = "docs/run/operate.md#a-request-that-ends-the-server";
+
+  final FinishedSteps finished;
+  final Troubles troubles;
+
+  private final Site site;
+  private final PacketLog log;
+  private final Rulings rulings;
+  private final Pledges pledges;
+  private final ReplyDigests digests;
+  private final List<HostSupervisor> local;
+
+  private boolean hasSettled;
+  private long roundNs = Long.MIN_VALUE;
+
+  /** True from the operator's command until the next ruling, or the end of the trouble. */
+  private boolean isForced;
+
+  FatalSteps(
+      Site site,
+      OrderedPackets packets,
+      FinishedSteps finished,
+      ReplyDigests digests,
+      List<HostSupervisor> local) {
+    this.site = site;
+    this.log = packets.log;
+    this.rulings = packets.rulings;
+    this.pledges = packets.pledges;
+    this.finished = finished;
+    this.digests = digests;
+    this.local = local;
+    this.troubles = new Troubles(site, log);
+  }
+
+  /** Call before the hosts are fed. Returns when to call again. */
+  long pump(boolean isServing) {
+    applyRulings();
+    long dueNs = finished.pump();
+    if (!(isServing && hasFailingHost()) && !troubles.isOpen() && pledges.survived() == 0) {
+      isForced = false;
+      return dueNs;
+    }
+    if (site.nowNs() >= roundNs) {
+      roundNs = site.nowNs() + site.patienceNs / 2;
+      List<HostSupervisor> fed = isServing ? local : List.of();
+      tellOthers(fed);
+      fed.forEach(this::endHang);
+      proposeRuling(fed);
+    }
+    return Math.min(dueNs, roundNs);
+  }
+
+  private boolean hasFailingHost() {
+    for (HostSupervisor each : local) {
+      if (each.breakdowns.fatalStep() > 0 || each.hangs()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  // ---------------------------------------------------------------- before a ruling
+
+  private void tellOthers(List<HostSupervisor> fed) {
+    long fatal = fed.stream().mapToLong(each -> each.breakdowns.fatalStep()).max().orElse(0);
+    long candidate = troubles.candidate(isForced);
+    Note.Trouble own =
+        new Note.Trouble(
+            fed.size(),
+            (int) fed.stream().filter(HostSupervisor::hangs).count(),
+            (int)
+                fed.stream()
+                    .filter(each -> fatal > 0 && each.breakdowns.fatalStep() == fatal)
+                    .count(),
+            fatal,
+            finished.surely(),
+            candidate,
+            candidate == 0 ? Stance.UNDECIDED : stance(candidate, fed));
+    troubles.take(site.node, own);
+    site.toOtherMembers(own);
+  }
+
+  private Stance stance(long step, List<HostSupervisor> fed) {
+    Ruling ruling = rulings.on(step);
+    if (isFinished(step) || (ruling != null && !ruling.isSkip())) {
+      return Stance.FINISHED;
+    }
+    List<Breakdowns> failed =
+        fed.stream().map(each -> each.breakdowns).filter(each -> each.fatalStep() == step).toList();
+    if (ruling != null || !failed.stream().allMatch(each -> canSkip(each.fatal()))) {
+      return failed.isEmpty() ? Stance.UNDECIDED : Stance.USELESS;
+    }
+    if (!isForced && !pledges.has(step)) {
+      if (failed.stream().anyMatch(Breakdowns::followsManySkips)) {
+        return Stance.TOO_MANY;
+      } else if (step <= finished.perhaps()) {
+        return Stance.UNSURE;
+      } else if (!site.setup.upkeep().skips()) {
+        return Stance.TURNED_OFF;
+      } else if (fed.stream().anyMatch(each -> each.mayYetFinish(step))) {
+        return Stance.UNDECIDED;
+      }
+    }
+    return pledges.give(step) ? Stance.PLEDGED : Stance.UNDECIDED;
+  }
+
+  private boolean isFinished(long step) {
+    return finished.surely() >= step || digests.of(step).source() != ReplyDigest.Source.NOBODY;
+  }
+
+  /** The log would bring any other step again, in the next tick or heartbeat. */
+  private static boolean canSkip(@Nullable Request step) {
+    return step != null
+        && !step.isTick()
+        && (step.segment() == null || step.is(Segment.Kind.OPEN) || step.is(Segment.Kind.DATA));
+  }
+
+  /** A step that some server has finished is only slow, and gets all the time that it needs. */
+  private void endHang(HostSupervisor host) {
+    Request step = host.hangsAt();
+    boolean isAgreed =
+        site.setup.upkeep().skips() && troubles.doMostHang() && !troubles.isAnyAbsent();
+    if (step != null
+        && troubles.finished() < host.lastSent()
+        && (isForced || (isAgreed && host.lastSent() > finished.perhaps()))) {
+      host.endHang(step);
+    }
+  }
+
+  private void proposeRuling(List<HostSupervisor> fed) {
+    if (pledges.survived() > 0) {
+      var _ = site.output.propose(Ruling.keep(pledges.survived()).encode());
+      return;
+    }
+    for (HostSupervisor each : fed) {
+      Request fatal = each.breakdowns.fatal();
+      if (fatal != null && stanceOfAll(fatal.number()) == Stance.PLEDGED) {
+        var _ =
+            site.output.propose(
+                Ruling.skip(fatal, Math.max(fatal.number(), log.requests())).encode());
+        return;
+      }
+    }
+  }
+
+  private Stance stanceOfAll(long step) {
+    Stance gravest = troubles.stanceOn(step);
+    boolean lacksMember = !isForced && troubles.isAnyAbsent();
+    return lacksMember && gravest.compareTo(Stance.ABSENT) < 0 ? Stance.ABSENT : gravest;
+  }
+
+  // ---------------------------------------------------------------- after a ruling
+
+  private void applyRulings() {
+    for (Ruling ruling = rulings.pollNew(); ruling != null; ruling = rulings.pollNew()) {
+      apply(ruling);
+    }
+    if (!hasSettled) { // The former process may have died between a ruling and its effects.
+      hasSettled = true;
+      pledges.all().stream().map(rulings::on).filter(Objects::nonNull).forEach(this::apply);
+    }
+  }
+
+  private void apply(Ruling ruling) {
+    isForced = false;
+    if (ruling.isSkip()) {
+      local.stream()
+          .map(each -> each.breakdowns.fatal())
+          .filter(fatal -> fatal != null && fatal.number() == ruling.step())
+          .findFirst()
+          .ifPresent(this::announce);
+      local.forEach(each -> each.skipped(ruling.step()));
+    }
+    pledges.release(ruling.step());
+  }
+
+  private void announce(Request skipped) {
+    site.note(HostEvent.Kind.SKIPPED, "", "the service goes on without " + skipped.describe());
+    Segment segment = skipped.segment();
+    Host client = site.client(Request.address(skipped.socket()));
+    if (segment != null && client != null) {
+      site.output.toEdge(
+          client, skipped.socket(), 0, new Note.Skipped(segment.connection()).encode());
+    }
+  }
+
+  // ---------------------------------------------------------------- for the operator
+
+  /**
+   * Lets the present fatal request be skipped unless it is known to be finished; false if there is
+   * none.
+   */
+  boolean force() {
+    isForced = troubles.isOpen();
+    return isForced;
+  }
+
+  /** What will happen, or what to do, about a host that fails at this step. */
+  String advice(long step, boolean isFatal) {
+    Stance stance = stanceOfAll(step);
+    if (!isFatal && stance == Stance.UNDECIDED) {
+      stance =
+          !site.setup.upkeep().skips()
+              ? Stance.TURNED_OFF
+              : step <= finished.perhaps() ? Stance.UNSURE : stance;
+    }
+    return stance.advice;
+  }
+}

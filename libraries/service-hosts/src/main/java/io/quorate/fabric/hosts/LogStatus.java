@@ -1,0 +1,25 @@
+package io.quorate.fabric.hosts;
+
+/**
+ * What one member keeps for its service hosts.
+ *
+ * @param bytes the size of the packet log
+ * @param stateBytes the size of the saved states
+ * @param canReplay false if the member alone could not rebuild a server
+ * @param replaySteps the requests and ticks that a new server would get after its saved state
+ * @param replayNs the time for those steps at the pace that the local servers have had; 0 if that
+ *     is unknown
+ * @param isDiskFull true while entries wait for room
+ * @param skipped how many fatal requests the member knows to be skipped
+ * @param halt names the request at which the local servers fail, and says what to do; empty if
+ *     there is none
+ */
+public record LogStatus(
+    long bytes,
+    long stateBytes,
+    boolean canReplay,
+    long replaySteps,
+    long replayNs,
+    boolean isDiskFull,
+    long skipped,
+    String halt) {}

@@ -1,0 +1,78 @@
+package io.quorate.fabric.hosts;
+
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/**
+ * The steps that a member has agreed to skip, and on which its log has no {@link Ruling} yet. No
+ * reply to such a step, or to a later one, may vote. A pledge is an empty file, and is synced
+ * before other members hear of it.
+ */
+final class Pledges {
+
+  static final String PREFIX = "pledge1-";
+
+  private final NumberedFiles files;
+  private final FileSync sync;
+  private final NavigableSet<Long> steps;
+  private final NavigableSet<Long> durable = new TreeSet<>();
+
+  /** The pledged step that a local server has got past; 0 for none. */
+  private long survived;
+
+  Pledges(HostFiles files, FileSync sync) {
+    this.files = new NumberedFiles(files, PREFIX);
+    this.sync = sync;
+    this.steps = this.files.list();
+    steps.forEach(this::sync);
+  }
+
+  private void sync(long step) {
+    sync.then(
+        () -> {
+          durable.add(step);
+          durable.retainAll(steps);
+        });
+  }
+
+  /** Makes the pledge if the disk has room; true once it is durable. */
+  boolean give(long step) {
+    if (!steps.contains(step) && files.create(step)) {
+      steps.add(step);
+      sync(step);
+    }
+    return durable.contains(step);
+  }
+
+  boolean has(long step) {
+    return steps.contains(step);
+  }
+
+  List<Long> all() {
+    return List.copyOf(steps);
+  }
+
+  /** True if a server's report must be ignored until there is a ruling. */
+  boolean holdsBack(StepReport report) {
+    if (steps.isEmpty() || report.number() < steps.first()) {
+      return false;
+    }
+    if (report.state() == StepReport.State.AT_REST) {
+      survived = steps.first();
+    }
+    return true;
+  }
+
+  /** The step that should be kept; 0 for none. */
+  long survived() {
+    return survived;
+  }
+
+  void release(long step) {
+    files.delete(step);
+    steps.remove(step);
+    durable.remove(step);
+    survived = survived == step ? 0 : survived;
+  }
+}

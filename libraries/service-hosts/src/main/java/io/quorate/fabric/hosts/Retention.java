@@ -1,0 +1,71 @@
+package io.quorate.fabric.hosts;
+
+/**
+ * Decides which entries must stay in a member's packet log although it is full, and warns when the
+ * log or its disk has no more room.
+ *
+ * <p>With images, and on a disk, the log reaches back to the second newest saved state. So the
+ * member can rebuild a server by itself, even if the newest state is damaged.
+ */
+final class Retention {
+
+  private final Site site;
+  private final OrderedPackets packets;
+  private final PacketLog log;
+  private final SavedStates states;
+  private final Upkeep upkeep;
+
+  private boolean hasWarnedOfFullLog;
+  private boolean hasWarnedOfOverflow;
+  private boolean wasDiskFull;
+
+  Retention(Site site, OrderedPackets packets, SavedStates states) {
+    this.site = site;
+    this.packets = packets;
+    this.log = packets.log;
+    this.states = states;
+    this.upkeep = site.setup.upkeep();
+    log.keepFrom(neededFrom());
+  }
+
+  void pump(boolean hasHosts) {
+    long neededFrom = neededFrom();
+    log.keepFrom(neededFrom);
+    if (hasHosts && !hasWarnedOfOverflow && !states.canSave() && neededFrom > 0) {
+      warnOfFullLog();
+    }
+    if (packets.isDiskFull() && !wasDiskFull) {
+      site.note(
+          HostEvent.Kind.DISK_FULL,
+          "",
+          "the disk of %s is full, so its hosts get no requests until it has room; no data is lost"
+              .formatted(site.switchName));
+    }
+    wasDiskFull = packets.isDiskFull();
+  }
+
+  private long neededFrom() {
+    if (!states.holdLog()) {
+      return upkeep.storage() == Upkeep.Storage.DISK ? 0 : Long.MAX_VALUE;
+    }
+    // After a power cut, the entries that are left must be enough to derive the next one.
+    long needed = Math.min(states.fallback().offset(), log.synced() - packets.retryReachBytes());
+    long memoryBytes = Math.max(site.setup.logBytes(), HostSetup.LOG_BYTES_DEFAULT);
+    return upkeep.isOnDisk() ? needed : Math.max(needed, log.end() - memoryBytes);
+  }
+
+  private void warnOfFullLog() {
+    boolean hasOverflowed = log.start() > 0;
+    if (hasOverflowed || (!hasWarnedOfFullLog && log.end() > site.setup.logBytes() / 3 * 2)) {
+      hasWarnedOfFullLog = true;
+      hasWarnedOfOverflow = hasOverflowed;
+      site.note(
+          HostEvent.Kind.LOG_FULL,
+          "",
+          (hasOverflowed
+                  ? "the packet log has overflowed, so"
+                  : "the packet log is two thirds full; once it overflows,")
+              + " a host that fails cannot come back without --save and --load (docs/run/services.md)");
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.stream.Segment;
+import java.util.ArrayDeque;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link Ruling}s that a member knows. A ruling follows its step in the log, but a replay needs
+ * it before that step. So the member keeps the entries of all rulings in a short log of their own.
+ */
+final class Rulings {
+
+  static final String PREFIX = "rulings1-";
+
+  private final PacketLog copies;
+  private final ArrayDeque<LogEntry> unwritten = new ArrayDeque<>();
+  private final TreeMap<Long, Ruling> byStep = new TreeMap<>();
+  private final ArrayDeque<Ruling> news = new ArrayDeque<>();
+
+  /** No ruling reaches further than so many steps beyond its own, nor beyond the last step. */
+  private long reach;
+
+  private long last;
+
+  Rulings(HostFiles files, PacketLog log) {
+    this.copies = new PacketLog(files, PREFIX, Long.MAX_VALUE);
+    addAll(copies, 0);
+    unwritten.clear();
+    addAll(log, log.synced());
+    news.clear();
+  }
+
+  private void addAll(PacketLog log, long from) {
+    log.scan(
+        from,
+        (_, entry) -> {
+          add(entry);
+          return true;
+        });
+  }
+
+  /** Takes each entry of the log. */
+  void add(LogEntry entry) {
+    Ruling ruling = entry.kind() == LogEntry.Kind.RULING ? Ruling.decode(entry.packet()) : null;
+    if (ruling != null && byStep.putIfAbsent(ruling.step(), ruling) == null) {
+      reach = Math.max(reach, ruling.copiesUpTo() - ruling.step());
+      last = Math.max(last, ruling.copiesUpTo());
+      news.add(ruling);
+      unwritten.add(entry);
+    }
+  }
+
+  /** False while the disk has no room for a ruling. */
+  boolean flush() {
+    while (!unwritten.isEmpty() && copies.append(unwritten.element())) {
+      unwritten.remove();
+    }
+    return unwritten.isEmpty() && copies.flush();
+  }
+
+  /** Null if the log has no ruling on the step. */
+  @Nullable Ruling on(long step) {
+    return byStep.get(step);
+  }
+
+  /** Removes the oldest ruling that has come since the process began; null if there is none. */
+  @Nullable Ruling pollNew() {
+    return news.poll();
+  }
+
+  long skipped() {
+    return byStep.values().stream().filter(Ruling::isSkip).count();
+  }
+
+  boolean skips(LogEntry step) {
+    if (step.number() > last || step.kind() != LogEntry.Kind.REQUEST) {
+      return false;
+    }
+    return byStep.subMap(step.number() - reach, true, step.number(), true).values().stream()
+        .anyMatch(each -> each.skips(step.number(), Request.of(0, step).payload()));
+  }
+
+  /**
+   * What the servers get in place of a skipped request: a tick, or the end of its connection. They
+   * then refuse the connection's later segments, among them the edge's repetitions.
+   */
+  static LogEntry substitute(Site site, LogEntry skipped) {
+    Request request = Request.of(0, skipped);
+    Segment segment = request.segment();
+    byte[] packet =
+        segment == null
+            ? new byte[0]
+            : Streams.packet(
+                site,
+                Request.address(request.socket()),
+                Request.port(request.socket()),
+                segment.asClose());
+    LogEntry.Kind kind = segment == null ? LogEntry.Kind.TICK : LogEntry.Kind.REQUEST;
+    return new LogEntry(
+        skipped.position(),
+        skipped.isLast(),
+        kind,
+        skipped.number(),
+        skipped.original(),
+        packet,
+        skipped.clock());
+  }
+}

@@ -1,0 +1,114 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.hosts.SavedStates.State;
+
+/** Decides when a member needs a new saved state. */
+final class SaveTimes {
+
+  /** So much log is replayed in a few seconds. */
+  private static final long IMAGE_INTERVAL_BYTES_MIN = 16 << 20;
+
+  /**
+   * Images are at most so many times as large as the log between them, unless the user limits that.
+   */
+  private static final int IMAGE_BYTES_PER_LOG_BYTE = 4;
+
+  /** An idle server's log hardly grows, but a replay must fire all its timers again. */
+  private static final long IMAGE_INTERVAL_NS = 3_600_000 * Site.MS;
+
+  /** A cut that has led to no state after so long is proposed again. */
+  private static final int CUT_PATIENCES = 5;
+
+  private final Site site;
+  private final PacketLog log;
+  private final SavedStates states;
+
+  /** Some host, here or elsewhere, waits for a state at this offset or later. */
+  private long least;
+
+  /**
+   * The offset behind the latest cut. One whose save has failed counts too: clients pay for each.
+   */
+  private long cut;
+
+  /** No further cut is proposed before this time. */
+  private long cutNs = Long.MIN_VALUE;
+
+  /** The newest image, its size, and the log's time at it or 0. */
+  private State image = State.EMPTY;
+
+  private long imageBytes;
+  private long imageNs;
+
+  SaveTimes(Site site, PacketLog log, SavedStates states) {
+    this.site = site;
+    this.log = log;
+    this.states = states;
+  }
+
+  void want(long offset) {
+    least = Math.max(least, offset);
+  }
+
+  /** True if a host that has got the log up to this offset should be saved. */
+  boolean isDue(long offset) {
+    return intervals(offset) >= 1 || isWanted(offset);
+  }
+
+  /** True if it should be saved even though other hosts are not healthy. */
+  boolean isOverdue(long offset) {
+    return intervals(offset) >= 2 || isWanted(offset);
+  }
+
+  /** True if the log exceeds its size for lack of a newer state. */
+  boolean isFarOverdue(long offset) {
+    return offset - states.newest().offset() >= site.setup.logBytes() && intervals(offset) >= 2;
+  }
+
+  private boolean isWanted(long offset) {
+    return states.newest().offset() < least && offset >= least;
+  }
+
+  /** How many intervals between saves have passed since the newest state. */
+  private long intervals(long offset) {
+    long bytes = offset - Math.max(states.newest().offset(), cut);
+    if (!states.areImages()) {
+      // Members differ in how full they let the log get, so that they do not all pause a host at
+      // once.
+      return bytes / (site.setup.logBytes() / 16 * (5 + site.node % 4));
+    }
+    measureNewestImage();
+    long intervalBytes = Math.max(IMAGE_INTERVAL_BYTES_MIN, imageBytes / IMAGE_BYTES_PER_LOG_BYTE);
+    if (site.setup.upkeep().storage() != Upkeep.Storage.DISK) {
+      intervalBytes = Math.min(intervalBytes, site.setup.logBytes() / 3);
+    }
+    LogEntry.Clock now = log.clock();
+    long ageNs = now == null || imageNs == 0 || bytes <= 0 ? 0 : now.timeNs() - imageNs;
+    return Math.max(bytes / intervalBytes, ageNs / IMAGE_INTERVAL_NS);
+  }
+
+  private void measureNewestImage() {
+    if (image.offset() != states.newest().offset()) {
+      image = states.newest();
+      imageBytes = site.setup.files().size(states.file(image));
+      imageNs = 0;
+    }
+    LogEntry.Clock then = imageNs == 0 ? log.clockAt(image.offset()) : null;
+    imageNs = then == null ? imageNs : then.timeNs();
+  }
+
+  /** Asks for a place in the log at which no connection is open, unless it has just done so. */
+  void proposeCut() {
+    LogEntry.Clock clock = log.clock();
+    if (clock != null && site.nowNs() >= cutNs) {
+      cutNs = site.nowNs() + CUT_PATIENCES * site.patienceNs;
+      Streams.proposeCut(site, clock, log.end());
+    }
+  }
+
+  /** A host has come to a cut before this offset; true if its state there would be the newest. */
+  boolean reachedCut(long offset) {
+    cut = Math.max(cut, offset);
+    return offset > states.newest().offset();
+  }
+}

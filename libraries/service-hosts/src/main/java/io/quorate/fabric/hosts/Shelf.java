@@ -1,0 +1,15 @@
+package io.quorate.fabric.hosts;
+
+/** The saved states that a member's hosts share, and what keeps those states new. */
+record Shelf(SavedStates states, SaveTimes times, SaveTurns turns, StateCopy copy) {
+
+  static Shelf of(Site site, OrderedPackets packets) {
+    SavedStates states = new SavedStates(site, packets);
+    SaveTimes times = new SaveTimes(site, packets.log, states);
+    return new Shelf(
+        states,
+        times,
+        new SaveTurns(site, states),
+        new StateCopy(site, packets.log, states, times));
+  }
+}

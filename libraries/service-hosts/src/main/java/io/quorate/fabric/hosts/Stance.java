@@ -1,0 +1,26 @@
+package io.quorate.fabric.hosts;
+
+/** Whether a member lets a fatal step be skipped, and why not. A later constant weighs more. */
+enum Stance {
+  PLEDGED("The members are about to skip the request"),
+  UNDECIDED("Other hosts have not failed there, so the request is tried again"),
+  ABSENT(
+      "Not all members answer, so a client may have got a reply. Bring them back, or run `quorate live skip`"),
+  TURNED_OFF("Skipping is turned off. Run `quorate live skip` to go on without the request"),
+  UNSURE(
+      "A client may have got a reply before a machine restarted. Run `quorate live skip` to go on without the request"),
+  TOO_MANY(
+      "Skipping %s requests in a row has not helped. Run `quorate live skip` to skip one more, or take the data out"
+          .formatted(Breakdowns.SKIPS_IN_A_ROW_MAX)),
+  USELESS(
+      "The cause is a timer or a closed connection, which cannot be skipped. Remove the cause, or take the data out"),
+  FINISHED(
+      "A server has finished this step before, so it is never skipped. Look for a change on the host, such as too little memory");
+
+  /** For the operator. */
+  final String advice;
+
+  Stance(String advice) {
+    this.advice = advice;
+  }
+}

@@ -1,0 +1,151 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.hosts.SavedStates.State;
+
+/** Copies a saved state from another member, and serves the copies of others. */
+final class StateCopy {
+
+  private static final int SEARCH_PATIENCES = 5;
+  private static final String COPYING = "copying";
+
+  private final Site site;
+  private final HostFiles files;
+  private final PacketLog log;
+  private final SavedStates states;
+  private final SaveTimes times;
+  private final Peers peers;
+
+  /** The state that is being copied here, from whom, how many bytes have come, and when. */
+  private State copying = State.EMPTY;
+
+  private int copyingFrom;
+  private long copied;
+  private long copiedNs;
+  private boolean isSyncing;
+
+  /** A state is wanted from this offset on; the longest if none is. */
+  private long least = Long.MAX_VALUE;
+
+  /** Since when a local host has waited for a state, without any of one arriving. */
+  private long searchNs = Long.MAX_VALUE;
+
+  /** The copies that were made while other states were set aside. */
+  private int tries;
+
+  StateCopy(Site site, PacketLog log, SavedStates states, SaveTimes times) {
+    this.site = site;
+    this.files = site.setup.files();
+    this.log = log;
+    this.states = states;
+    this.times = times;
+    this.peers = new Peers(site);
+  }
+
+  /**
+   * Returns when to call again.
+   *
+   * @param isAwaited true if a local host needs a new server
+   * @param savesItself true if a local host is fit to be saved
+   */
+  long pump(boolean isAwaited, boolean savesItself) {
+    if (isAwaited && states.canSave() && states.origin() == null) {
+      search();
+    } else {
+      // Without a newer state the log would grow for ever.
+      boolean isOld = !savesItself && states.holdLog() && times.isFarOverdue(log.end());
+      least = isOld ? Math.max(log.start(), states.newest().offset() + 1) : Long.MAX_VALUE;
+      searchNs = Long.MAX_VALUE;
+    }
+    return least == Long.MAX_VALUE || isSyncing ? Long.MAX_VALUE : peers.insist(request());
+  }
+
+  private void search() {
+    long failed = states.newestAside().offset();
+    boolean haveAllFailed = tries >= site.members;
+    least = haveAllFailed ? Math.max(log.start(), failed + 1) : log.start();
+    times.want(log.start());
+    searchNs = isSyncing ? Long.MAX_VALUE : Math.min(searchNs, site.nowNs());
+    if (isSearchLong() && failed > 0) {
+      states.takeBack();
+      tries = 0;
+      searchNs = Long.MAX_VALUE;
+    }
+  }
+
+  /** True if no member has sent any of a state for so long that none may ever do. */
+  boolean isSearchLong() {
+    return searchNs <= site.nowNs() - SEARCH_PATIENCES * site.patienceNs;
+  }
+
+  private Note request() {
+    return new Note.StateWanted(least, copying.offset(), copied);
+  }
+
+  void serve(int node, Note.StateWanted wanted) {
+    if (states.newest().offset() < Math.max(1, wanted.least())) {
+      times.want(wanted.least());
+      return;
+    }
+    State state = states.lend(wanted.state() < wanted.least() ? 0 : wanted.state());
+    String file = states.file(state);
+    long length = files.size(file);
+    long from = wanted.state() == state.offset() ? Math.min(length, wanted.from()) : 0;
+    boolean isLast = false;
+    for (int sent = 1; !isLast; sent++) {
+      byte[] bytes = files.read(file, from, site.noteBytesMax - Note.HEADER_BYTES);
+      isLast = sent == Peers.BURST || from + bytes.length == length;
+      Note part = new Note.StatePart(state.offset(), state.requests(), length, from, isLast, bytes);
+      site.output.toMember(node, part.encode());
+      from += bytes.length;
+    }
+  }
+
+  void take(int node, Note.StatePart part) {
+    if (isSyncing
+        || part.state() < least
+        || !follows(node, part)
+        || !files.append(COPYING, part.bytes())) {
+      return;
+    }
+    copied += part.bytes().length;
+    copiedNs = site.nowNs();
+    searchNs = Long.MAX_VALUE;
+    peers.stayWith(node);
+    if (copied == part.length()) {
+      isSyncing = true;
+      states.sync(COPYING, this::finish);
+    } else if (part.isLast()) {
+      peers.ask(node, request());
+    }
+  }
+
+  /** True if the part is the copy's next one; it may begin a new copy. */
+  private boolean follows(int node, Note.StatePart part) {
+    // Two hosts may write the same state in different bytes, so a copy has one source.
+    if (part.state() == copying.offset() && node == copyingFrom) {
+      return part.from() == copied;
+    }
+    if (node != copyingFrom && copying.offset() > 0 && site.nowNs() - copiedNs < site.patienceNs) {
+      return false; // A late answer: two sources would each undo the other's copy.
+    }
+    if (part.from() > 0) {
+      if (part.isLast()) { // Once for a burst, since each request brings a whole one.
+        peers.ask(node, new Note.StateWanted(least, 0, 0));
+      }
+      return false;
+    }
+    files.delete(COPYING);
+    copying = new State(part.state(), part.requests());
+    copyingFrom = node;
+    copied = 0;
+    return true;
+  }
+
+  private void finish() {
+    tries = states.newestAside().offset() == 0 ? 0 : tries + 1;
+    states.adopt(COPYING, copying);
+    copying = State.EMPTY;
+    isSyncing = false;
+    peers.moveOn(); // If this state fails, another member's is tried next.
+  }
+}

@@ -1,0 +1,102 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.hosts.Note.Trouble;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the members have lately said about hosts that fail at a step, this member among them. */
+final class Troubles {
+
+  private static final int FRESH_PATIENCES = 5;
+
+  private final Site site;
+  private final PacketLog log;
+
+  /** By node, the latest note and when it came. */
+  private final @Nullable Trouble[] notes;
+
+  private final long[] heardNs;
+
+  /** Until then some member is known to have a failing host. */
+  private long openUntilNs = Long.MIN_VALUE;
+
+  Troubles(Site site, PacketLog log) {
+    this.site = site;
+    this.log = log;
+    this.notes = new Trouble[site.members + 1];
+    this.heardNs = new long[site.members + 1];
+  }
+
+  void take(int node, Trouble note) {
+    notes[node] = note;
+    heardNs[node] = site.nowNs();
+    if (note.failing() + note.hanging() > 0) {
+      openUntilNs = site.nowNs() + FRESH_PATIENCES * site.patienceNs;
+    }
+  }
+
+  boolean isOpen() {
+    return site.nowNs() < openUntilNs;
+  }
+
+  private @Nullable Trouble of(int node) {
+    return site.nowNs() - heardNs[node] < FRESH_PATIENCES * site.patienceNs ? notes[node] : null;
+  }
+
+  private Stream<Trouble> fresh() {
+    return IntStream.rangeClosed(1, site.members).mapToObj(this::of).filter(Objects::nonNull);
+  }
+
+  /** True if the counts add up to more than half of the hosts that are fed. */
+  private boolean areMost(ToIntFunction<Trouble> count) {
+    int hosts = 0;
+    for (int node = 1; node <= site.members; node++) {
+      Trouble note = of(node);
+      hosts += note == null ? site.hostsAt(node) : note.hosts();
+    }
+    return 2 * fresh().mapToInt(count).sum() > hosts;
+  }
+
+  /**
+   * The step at which most hosts fail or, if {@code isAnyEnough}, the last at which any does; else
+   * 0.
+   */
+  long candidate(boolean isAnyEnough) {
+    return fresh()
+        .mapToLong(Trouble::fatal)
+        .filter(step -> isAnyEnough || areMost(each -> each.fatal() == step ? each.failing() : 0))
+        .max()
+        .orElse(0);
+  }
+
+  boolean doMostHang() {
+    return areMost(Trouble::hanging);
+  }
+
+  /** The last step that any member knows to be finished. */
+  long finished() {
+    return fresh().mapToLong(Trouble::finished).max().orElse(0);
+  }
+
+  /** Members without hosts matter only if they may be of release 0.5.0, which knows no rulings. */
+  boolean isAnyAbsent() {
+    LogEntry.Clock clock = log.clock();
+    boolean needsAll = clock != null && clock.revision() == Revision.FIRST;
+    return IntStream.rangeClosed(1, site.members)
+        .anyMatch(node -> of(node) == null && (needsAll || site.hostsAt(node) > 0));
+  }
+
+  /** The gravest stance that a member who answers has on this step. */
+  Stance stanceOn(long step) {
+    return finished() >= step
+        ? Stance.FINISHED
+        : fresh()
+            .map(each -> each.candidate() == step ? each.stance() : Stance.UNDECIDED)
+            .max(Comparator.naturalOrder())
+            .orElse(Stance.UNDECIDED);
+  }
+}
