@@ -78,10 +78,7 @@ final class HostCommand implements Server {
 
   /** The file to which the host's commands print. */
   static Path output(Deployment live, ServicePort of) {
-    return RunFile.LOGS
-        .in(live.runDirectory())
-        .resolve("server-" + of.host().name() + ".log")
-        .toAbsolutePath();
+    return ServerOutput.fileOf(live.runDirectory(), of.host().name());
   }
 
   private static Path folder(Deployment live, ServicePort of) {

@@ -1,5 +1,6 @@
 package io.quorate.ovs.server;
 
+import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** What one command has printed, which is a host's log from an offset on. */
-record ServerOutput(Path file, long from) {
+public record ServerOutput(Path file, long from) {
 
   private static final int READ_BYTES = 1 << 14;
   private static final int LINE_CHARS_MAX = 300;
@@ -22,6 +23,11 @@ record ServerOutput(Path file, long from) {
   private static final String REFUSED = LIBRARY + "cannot run the server: ";
 
   private static final String HELP = "docs/run/deterministic.md#what-it-does-not-cover";
+
+  /** The file to which a host's commands print. */
+  public static Path fileOf(Path runDirectory, String host) {
+    return RunFile.LOGS.in(runDirectory).resolve("server-" + host + ".log").toAbsolutePath();
+  }
 
   /** Of a command that is about to start. */
   static ServerOutput next(Path file) {

@@ -4,7 +4,9 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostKeeper;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.PortSockets;
+import io.quorate.ovs.server.ServerOutput;
 import io.quorate.ovs.server.ServerRequest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -76,6 +78,12 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
   @Override
   public void load(Host host, String file, Consumer<String> done) {
     send(new ServerRequest.Load(host.name(), files.release(file)), done);
+  }
+
+  @Override
+  public String outputOf(Host host) {
+    Path file = ServerOutput.fileOf(runDirectory, host.name());
+    return canRestart() && Files.exists(file) ? file.toString() : "";
   }
 
   private void send(ServerRequest request, Consumer<String> done) {
