@@ -153,16 +153,30 @@ final class LiveBuildOptions {
   }
 
   LaunchOptions launch() {
+    return launch(!silent, false);
+  }
+
+  /** For a machine's part, whose files are on its disk. */
+  LaunchOptions launchOfPart(Fabric fabric) {
+    return launch(!silent, LiveFabrics.hasServiceHosts(fabric));
+  }
+
+  /** Only {@code live run} reads recordings, and it refuses a fabric with {@code --data}. */
+  LaunchOptions launchWithData(Fabric fabric) {
+    return launch(false, LiveFabrics.hasServiceHosts(fabric));
+  }
+
+  private LaunchOptions launch(boolean records, boolean isOnDisk) {
     PortKind kind =
         switch (rawPort.toLowerCase(Locale.ROOT)) {
           case "ffm" -> PortKind.FFM;
           case "pcap4j" -> PortKind.PCAP4J;
           default -> throw wrong("--raw-port " + rawPort, "write ffm or pcap4j");
         };
-    return new LaunchOptions(kind, seed, !silent, key, LogOptions.DEFAULT)
+    return new LaunchOptions(kind, seed, records, key, LogOptions.DEFAULT)
         .withFastPath(!noFastPath)
         .withServers(server, "")
-        .withHosts(hosts.read(false));
+        .withHosts(hosts.read(false, isOnDisk));
   }
 
   private static BadFile wrong(String what, String remedy) {

@@ -8,9 +8,8 @@ import io.quorate.ovs.agent.Agent;
 import io.quorate.ovs.agent.AgentOptions;
 import io.quorate.ovs.machine.MachineKeys;
 import io.quorate.ovs.run.LiveFabrics;
+import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AgentFiles;
-import io.quorate.trunk.config.Address;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -57,11 +56,7 @@ final class LiveJoinVerb implements Callable<Integer> {
               + " erase the fabric.")
   private boolean insecure;
 
-  @Option(
-      names = "--metrics",
-      paramLabel = "HOST:PORT",
-      description = "Serve /metrics, /health, /readyz and /livez there, by plain HTTP.")
-  private @Nullable String metrics;
+  @Mixin private MetricsOption metrics = new MetricsOption();
 
   @Mixin private LiveBuildOptions building = new LiveBuildOptions();
 
@@ -105,26 +100,18 @@ final class LiveJoinVerb implements Callable<Integer> {
           "give this machine's directory from `live keys`, and run as root");
     }
     Fabric fabric = KeptTables.fabric(console, fabricName);
-    LiveFabrics.requireSupported(fabric, building.launch());
+    LaunchOptions launch = building.launchOfPart(fabric);
+    LiveFabrics.requireSupported(fabric, launch);
     AgentOptions options =
         new AgentOptions(
             fabric,
             AgentOptions.partOfThisMachine(machines, fabricName),
             building.options().withRoot(AgentFiles.root()),
-            building.launch(),
+            launch,
             keys == null ? null : new MachineKeys(keys.toAbsolutePath()),
-            metrics == null ? null : address(metrics),
+            metrics.address(),
             ProgramVersion.ofJarWith(Agent.class));
     return LiveVerb.told(console, () -> keep(new Agent(options, console::complain), fabric.name()));
-  }
-
-  private static InetSocketAddress address(String text) {
-    try {
-      return Address.parseUrl(text, false).resolve();
-    } catch (IllegalArgumentException e) {
-      throw BadFile.whole(
-          "--metrics", String.valueOf(e.getMessage()), "write it like 127.0.0.1:9740");
-    }
   }
 
   private int keep(Agent agent, String name) {

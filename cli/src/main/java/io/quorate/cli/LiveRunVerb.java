@@ -16,6 +16,7 @@ import io.quorate.ovs.run.MachineRun;
 import io.quorate.ovs.run.PlayableFaults;
 import io.quorate.ovs.run.RandomFaults;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.UpOptions;
@@ -160,6 +161,12 @@ final class LiveRunVerb implements Callable<Integer> {
 
   private Integer run(LiveScenario scenario) {
     Path place = UpOptions.defaults().runDirectory(scenario.fabric().name());
+    if (DataFolder.of(place).isPresent()) {
+      throw BadFile.whole(
+          scenario.fabric().name(),
+          "was started with --data, and a run would erase that data",
+          "run `live stop` first, or give the fabric of the run another name");
+    }
     boolean running = LiveFabric.isOne(place);
     if (running) {
       LiveBuildOptions.requireNone(console, spec.commandLine().getParseResult());

@@ -1,27 +1,20 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.Fabric;
-import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.port.PortException;
 import io.quorate.ovs.run.LiveFabrics;
-import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.NamespaceGroup;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code quorate live}: the fabric on real Open vSwitch. */
@@ -45,14 +38,16 @@ final class LiveVerb implements Runnable {
 
   static CommandLine commandLine(Console console) {
     CommandLine line = new CommandLine(new LiveVerb());
-    line.addSubcommand(new Up(console));
+    line.addSubcommand(new LiveUpVerb(console));
     line.addSubcommand(new LiveRunVerb(console));
     line.addSubcommand(new LiveReloadVerb(console));
     line.addSubcommand(new Status(console));
     line.addSubcommand(new LiveResyncVerb(console));
     line.addSubcommand(new LiveTrustVerb(console));
+    line.addSubcommand(new LiveSkipVerb(console));
     line.addSubcommand(new LiveRebuildVerb(console));
-    line.addSubcommand(new Down(console));
+    line.addSubcommand(new LiveStopVerb(console));
+    line.addSubcommand(new LiveDownVerb(console));
     line.addSubcommand(new LiveKeysVerb(console));
     line.addSubcommand(LiveJoinVerb.commandLine(console));
     line.addSubcommand(new LiveReplaceVerb(console));
@@ -63,8 +58,8 @@ final class LiveVerb implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "no command given; the commands are up, run, reload, status, resync, trust, rebuild, down, keys,"
-            + " join");
+        "no command given; the commands are up, run, reload, status, resync, trust, skip, rebuild,"
+            + " stop, down, keys, join, replace");
   }
 
   /** Turns failures into one-line errors; the remedy follows a semicolon in the message. */
@@ -91,109 +86,11 @@ final class LiveVerb implements Runnable {
   }
 
   @Command(
-      name = "up",
-      header = "Builds a fabric on real Open vSwitch and starts everything in it.",
-      description = {
-        "Creates bridges, namespaces, links, flows, replicas and servers, which stay until `live"
-            + " down`."
-      },
-      footer = {
-        "  sudo ./quorate live up fabrics/wan-three.yaml",
-        "  sudo ip netns exec q-wan-three-c1 ping -c 3 10.0.0.100"
-      })
-  static final class Up implements Callable<Integer> {
-    private final Console console;
-
-    @Parameters(index = "0", paramLabel = "FABRIC", description = "Fabric file.")
-    private String fabricName = "";
-
-    @Mixin private LiveBuildOptions building = new LiveBuildOptions();
-
-    Up(Console console) {
-      this.console = console;
-    }
-
-    @Override
-    public Integer call() {
-      Fabric fabric = KeptTables.fabric(console, fabricName);
-      LiveFabric live;
-      try (LiveFabricHold hold = new LiveFabricHold(console, fabric.name())) {
-        live =
-            told(
-                console,
-                () ->
-                    building.up(
-                        fabric, Path.of(fabricName), FaultSchedule.NONE, building.launch(), hold));
-      }
-      console.complain(LiveFabrics.describeDatapath(live));
-      console
-          .out()
-          .print(
-              "live: %s is running in %s; %s%n"
-                  .formatted(
-                      fabric.name(),
-                      live.runDirectory(),
-                      ShellText.asCalled(console, "quorate live down removes it")));
-      return ExitCode.FINE;
-    }
-  }
-
-  @Command(
-      name = "down",
-      header = "Removes live fabrics.",
-      description = {
-        "Ends their processes and removes their bridges, namespaces and files, including the"
-            + " leftovers of a killed run. A fabric that this machine has joined is removed from"
-            + " all its machines, with its data. An unknown name is an error."
-      },
-      footer = {"  sudo ./quorate live down", "  sudo ./quorate live down wan-three"})
-  static final class Down implements Callable<Integer> {
-    private final Console console;
-
-    @Parameters(
-        arity = "0..*",
-        paramLabel = "NAME",
-        description = "Names of fabrics. Default: all.")
-    private List<String> names = List.of();
-
-    Down(Console console) {
-      this.console = console;
-    }
-
-    @Override
-    public Integer call() {
-      List<String> all =
-          Stream.concat(LiveFabrics.running().stream(), JoinedFabric.names().stream())
-              .distinct()
-              .toList();
-      for (String name : names.isEmpty() ? all : names) {
-        boolean wasHere =
-            told(console, () -> LiveFabric.down(UpOptions.defaults().runDirectory(name)));
-        Optional<List<String>> left =
-            told(console, () -> JoinedFabric.named(name).map(JoinedFabric::down));
-        if (!wasHere && left.isEmpty()) {
-          throw LiveFabrics.notRunning(name);
-        }
-        if (left.isPresent() && !left.get().isEmpty()) {
-          throw BadFile.whole(
-              name,
-              "is gone from this machine, but not from "
-                  + String.join(", ", left.get())
-                  + ", which could not be reached",
-              "run `live down` there");
-        }
-        console.out().print("live: %s is gone%n".formatted(name));
-      }
-      return ExitCode.FINE;
-    }
-  }
-
-  @Command(
       name = "status",
       header = "Lists the running fabrics and the state of their switches.",
       description = {
         "Prints one line for each switch of each live or attached fabric, for each service host"
-            + " that is or was out of step, and for each host of a plain network. On several"
+            + " that is or was out of step, for the packet log, and for each host of a plain network. On several"
             + " machines, also for each machine and each problem of the set-up."
       },
       footer = {"  sudo ./quorate live status"})

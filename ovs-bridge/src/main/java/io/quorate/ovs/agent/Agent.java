@@ -338,6 +338,7 @@ public final class Agent {
         switch (request) {
           case SwitchRequest.Status _ -> ProcessStatus.class;
           case SwitchRequest.HighestSequence _ -> SwitchRequest.HighestSequence.Answer.class;
+          case SwitchRequest.Skip _ -> SwitchRequest.Skip.Answer.class;
           case SwitchRequest.Notes _ -> HostNotes.class;
           case SwitchRequest.Objection _ -> SwitchRequest.Objection.Answer.class;
           default -> ControlSocket.Done.class;

@@ -8,7 +8,6 @@ import io.quorate.ovs.run.PartRun;
 import io.quorate.ovs.switchprocess.MachineSwitches;
 import io.quorate.ovs.switchprocess.PowerFailure;
 import io.quorate.ovs.topology.AgentFiles;
-import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunUser;
@@ -116,6 +115,7 @@ final class KeptPart {
       repair(now);
     }
     PowerFailure.prepare(now.live());
+    ProcessLogs.trim(files.runDirectory());
   }
 
   private void repair(Built now) throws IOException {
@@ -135,12 +135,7 @@ final class KeptPart {
     logger.accept(
         "starting again what has ended: %s (see %s)"
             .formatted(String.join(", ", ended), RunFile.LOGS.in(files.runDirectory())));
-    if (ended.stream().allMatch(each -> each.startsWith(Deployment.SWITCH_PROCESS_PREFIX))) {
-      ended.forEach(
-          each ->
-              now.processes()
-                  .startSwitch(each.substring(Deployment.SWITCH_PROCESS_PREFIX.length())));
-    } else {
+    if (!now.processes().restart(ended)) {
       tearDown();
       build();
     }

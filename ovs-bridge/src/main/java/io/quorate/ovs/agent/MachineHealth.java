@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import java.util.ArrayList;
@@ -38,6 +39,14 @@ record MachineHealth(
     MEMBER_LACKS_VOTE("gauge", "1 if the member lacks the vote that the fabric file gives it."),
     MEMBER_NEXT_SLOT("gauge", "The slot that the member delivers next."),
     MEMBER_NEEDS_HELP("gauge", "1 if the member reports that an operator is needed."),
+    MEMBER_DISK_FULL("gauge", "1 while the member waits for room on its disk."),
+    LOG_BYTES("gauge", "The size of the member's packet log."),
+    SAVED_STATE_BYTES("gauge", "The size of the member's images or other saved states."),
+    REPLAY_POSSIBLE("gauge", "1 if the member alone can rebuild a server."),
+    REPLAY_STEPS("gauge", "The steps that a new server would replay."),
+    REPLAY_SECONDS("gauge", "The estimated time for those steps; 0 if it is unknown."),
+    SKIPPED_REQUESTS("gauge", "Fatal requests that the member knows to be skipped."),
+    HALTED("gauge", "1 while a server of the member ends or hangs at a request."),
     HOST_IN_STEP("gauge", "1 if the service host's replies count."),
     HOST_REQUESTS_BEHIND("gauge", "Ordered requests that the service host has yet to handle.");
 
@@ -76,8 +85,12 @@ record MachineHealth(
   }
 
   private String faultOfMember(InstanceStatus member) {
-    if (!member.refused().isEmpty() || member.diskFull()) {
+    if (!member.refused().isEmpty() || member.lacksRoom()) {
       return "cannot use its log";
+    }
+    LogStatus log = member.packetLog();
+    if (log != null && !log.halt().isEmpty()) {
+      return "is halted at a fatal request";
     }
     if (member.recovering()) {
       return "is without its state";
@@ -135,6 +148,17 @@ record MachineHealth(
       add(samples, Meter.MEMBER_LACKS_VOTE, labels, lacksItsVote(status) ? 1 : 0);
       add(samples, Meter.MEMBER_NEXT_SLOT, labels, status.nextSlot());
       add(samples, Meter.MEMBER_NEEDS_HELP, labels, status.needsHelp().isEmpty() ? 0 : 1);
+      add(samples, Meter.MEMBER_DISK_FULL, labels, status.lacksRoom() ? 1 : 0);
+    }
+    LogStatus log = status.packetLog();
+    if (log != null) {
+      add(samples, Meter.LOG_BYTES, labels, log.bytes());
+      add(samples, Meter.SAVED_STATE_BYTES, labels, log.stateBytes());
+      add(samples, Meter.REPLAY_POSSIBLE, labels, log.canReplay() ? 1 : 0);
+      add(samples, Meter.REPLAY_STEPS, labels, log.replaySteps());
+      add(samples, Meter.REPLAY_SECONDS, labels, log.replayNs() / 1e9);
+      add(samples, Meter.SKIPPED_REQUESTS, labels, log.skipped());
+      add(samples, Meter.HALTED, labels, log.halt().isEmpty() ? 0 : 1);
     }
     for (HostStatus host : status.hosts()) {
       String ofHost = labels + "," + label("host", host.name());
@@ -144,7 +168,7 @@ record MachineHealth(
   }
 
   private static void add(
-      Map<Meter, List<String>> samples, Meter meter, String labels, long value) {
+      Map<Meter, List<String>> samples, Meter meter, String labels, Number value) {
     samples
         .computeIfAbsent(meter, _ -> new ArrayList<>())
         .add((labels.isEmpty() ? "" : "{" + labels + "}") + " " + value);

@@ -1,6 +1,7 @@
 package io.quorate.ovs.doctor;
 
 import io.quorate.ovs.topology.AttachedRoot;
+import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningFabric;
 import io.quorate.ovs.topology.RunningProcess;
@@ -63,6 +64,7 @@ record RunCheck(Path root, List<RunningFabric> runs, Checkup checkup) {
     Path root = directory.getParent();
     String variable =
         root == null || root.equals(Path.of("/run/quorate")) ? "" : "QUORATE_RUN=" + root + " ";
-    return variable + "quorate live down " + directory.getFileName();
+    String verb = DataFolder.of(directory).isPresent() ? "stop " : "down ";
+    return variable + "quorate live " + verb + directory.getFileName();
   }
 }

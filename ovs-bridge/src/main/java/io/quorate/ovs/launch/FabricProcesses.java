@@ -1,6 +1,7 @@
 package io.quorate.ovs.launch;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
@@ -9,10 +10,12 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.switchprocess.PowerFailure;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.switchprocess.SwitchRequest;
+import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
@@ -99,9 +102,52 @@ public final class FabricProcesses implements SwitchProcesses {
     controller.awaitSynced();
     startServers();
     startNewSwitches();
+    awaitFirstStart();
+    options.write(live.runDirectory());
+  }
+
+  /**
+   * Starts all processes from a folder, which gets its initial logs if it is new. Waits for no
+   * leader.
+   */
+  public void startFrom(DataFolder data) {
+    boolean isNew = !data.hasData();
+    if (isNew) {
+      writeLogs(Bootstrap.newClusterId(new SecureRandom()));
+    } else {
+      UncheckedIo.run(() -> PowerFailure.recover(live));
+    }
+    ControllerProcess controller = new ControllerProcess(live);
+    controller.start();
+    controller.awaitSynced();
+    startServers();
+    if (isNew) {
+      data.finish();
+    }
+    startAllSwitches();
+    options.write(live.runDirectory());
+  }
+
+  /** Waits until every group has a leader, and throws if a new server ends. */
+  public void awaitFirstStart() {
     awaitLeaders();
     Servers.awaitStarted(live, options, this);
-    options.write(live.runDirectory());
+  }
+
+  /** Starts these processes again. Does nothing and returns false if one needs a new fabric. */
+  public boolean restart(List<String> ended) {
+    if (!ended.stream().allMatch(each -> each.startsWith(SWITCH) || each.equals(Servers.PROCESS))) {
+      return false;
+    }
+    if (ended.contains(Servers.PROCESS)) {
+      Servers.restart(live, options);
+    }
+    startAsBefore(
+        ended.stream()
+            .filter(each -> each.startsWith(SWITCH))
+            .map(each -> each.substring(SWITCH.length()))
+            .toList());
+    return true;
   }
 
   /** Writes the initial logs, then starts the switch processes. */
@@ -203,6 +249,7 @@ public final class FabricProcesses implements SwitchProcesses {
   /** Kills them, and deletes their state. */
   public void erase() {
     Path directory = live.runDirectory();
+    assert DataFolder.of(directory).isEmpty() : "only live down deletes a folder's data";
     try {
       Files.deleteIfExists(RunFile.LAUNCH_OPTIONS.in(directory));
       killAll();

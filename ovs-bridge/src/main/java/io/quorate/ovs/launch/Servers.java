@@ -2,6 +2,7 @@ package io.quorate.ovs.launch;
 
 import static java.util.stream.Collectors.joining;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.hosts.HostStatus.State;
 import io.quorate.ovs.server.ServerRequest;
@@ -10,6 +11,7 @@ import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunUser;
+import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
@@ -58,6 +60,16 @@ final class Servers {
     if (!live.isShared()) {
       RunUser.of(directory).ownSockets(List.of(socket));
     }
+  }
+
+  /** The servers of a process that has died still hold their ports. */
+  static void restart(Deployment live, LaunchOptions options) {
+    for (ServicePort port : ServicePort.here(live)) {
+      RunningProcess.in(live.hostNamespace(port.host().name()))
+          .forEach(RunningProcess::killWithChildren);
+    }
+    UncheckedIo.run(() -> Files.deleteIfExists(ServerRequest.socket(live.runDirectory())));
+    start(live, options);
   }
 
   /**

@@ -61,16 +61,19 @@ public interface SwitchProcesses {
   }
 
   /**
-   * One line for each switch, then for each host that is or was out of step, for losses, and for
-   * the fast path.
+   * One line for each switch, then for each host that is or was out of step, for losses, for the
+   * packet logs, and for the fast path.
    */
   default List<String> describe() {
     Map<String, ProcessStatus> statuses = answering();
     List<String> lines = new ArrayList<>(describeSwitches(statuses));
     for (int serviceIndex = 0; serviceIndex < fabric().services().size(); serviceIndex++) {
-      HostNotes notes = notes(serviceIndex);
+      PacketLogs logs = PacketLogs.of(statuses, serviceIndex);
+      HostNotes notes =
+          logs.halt().isPresent() ? notes(serviceIndex).withoutFatal() : notes(serviceIndex);
       lines.addAll(notes.describe(FabricProcesses.hosts(statuses.values(), serviceIndex)));
       notes.describeLosses().forEach(each -> lines.add("dropped: " + each));
+      lines.addAll(logs.describe());
     }
     lines.add("fast path: " + FastPathStatus.of(statuses.values()).describe());
     return lines;

@@ -1,5 +1,6 @@
 package io.quorate.ovs.run;
 
+import io.quorate.base.unit.SizeUnits;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Host;
@@ -23,6 +24,7 @@ import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.AttachedFabric;
 import io.quorate.ovs.topology.AttachedRoot;
+import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
@@ -30,6 +32,7 @@ import io.quorate.ovs.topology.NamespaceGroup;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
+import io.quorate.ovs.topology.WatchdogProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,13 +128,7 @@ public final class LiveFabrics {
   private static String tellSwitchOf(
       String host, @Nullable String fabricName, SwitchRequest request) {
     List<SwitchProcesses> found =
-        Stream.concat(
-                deployments(fabricName),
-                JoinedFabric.names().stream()
-                    .filter(each -> fabricName == null || each.equals(fabricName))
-                    .flatMap(each -> JoinedFabric.named(each).stream()))
-            .filter(each -> serviceHost(each.fabric(), host).isPresent())
-            .toList();
+        reachable(fabricName).filter(each -> serviceHost(each.fabric(), host).isPresent()).toList();
     List<String> names = found.stream().map(each -> each.fabric().name()).toList();
     if (found.isEmpty()) {
       throw BadFile.whole(
@@ -149,6 +146,15 @@ public final class LiveFabrics {
     return names.getFirst();
   }
 
+  /** The running, attached and joined fabrics of that name; all of them for null. */
+  static Stream<SwitchProcesses> reachable(@Nullable String fabricName) {
+    return Stream.concat(
+        deployments(fabricName),
+        JoinedFabric.names().stream()
+            .filter(each -> fabricName == null || each.equals(fabricName))
+            .flatMap(each -> JoinedFabric.named(each).stream()));
+  }
+
   private static Stream<SwitchProcesses> deployments(@Nullable String fabricName) {
     return Stream.concat(
             running().stream()
@@ -157,6 +163,7 @@ public final class LiveFabrics {
             attached().stream())
         .filter(each -> fabricName == null || String.valueOf(each.getFileName()).equals(fabricName))
         .map(Deployment::open)
+        .filter(each -> each.fabric().hasPaxos())
         .map(LiveFabrics::processes);
   }
 
@@ -191,9 +198,7 @@ public final class LiveFabrics {
     if (launch.key() != null) {
       var _ = GroupKey.read(launch.key());
     }
-    boolean served =
-        fabric.perService().stream()
-            .anyMatch(each -> each.service().delivery() == Service.Delivery.PACKETS);
+    boolean served = hasServiceHosts(fabric);
     if (launch.server() != null && !served) {
       throw BadFile.whole(
           "--server " + launch.server(),
@@ -214,6 +219,11 @@ public final class LiveFabrics {
       KernelSupport.require();
     }
     UserFlowCheck.requireSayable(fabric);
+  }
+
+  public static boolean hasServiceHosts(Fabric fabric) {
+    return fabric.perService().stream()
+        .anyMatch(each -> each.service().delivery() == Service.Delivery.PACKETS);
   }
 
   /** Checks that the running fabric is the one that a file describes. */
@@ -240,6 +250,19 @@ public final class LiveFabrics {
     }
     // Frames reach the apps only once the switch processes have installed admission.
     if (live.fabric().hasNetwork()) {
+      new LiveNetwork(live, logger).start();
+    }
+  }
+
+  /** As {@link #start} for a fabric on disk, but waits neither for a leader nor for the replay. */
+  public static void startFrom(
+      DataFolder data, LiveFabric live, LaunchOptions launch, Consumer<String> logger) {
+    Stream.concat(live.warnings().stream(), new RoundTrips(live.fabric()).warnings().stream())
+        .forEach(each -> logger.accept("warning: " + each));
+    FabricProcesses processes = FabricProcesses.sharing(live, launch, FaultSchedule.NONE);
+    processes.startFrom(data);
+    if (live.fabric().hasNetwork()) {
+      processes.awaitLeaders();
       new LiveNetwork(live, logger).start();
     }
   }
@@ -274,6 +297,20 @@ public final class LiveFabrics {
     if (live.fabric().hasNetwork()) {
       lines.addAll(new LiveNetwork(live, _ -> {}).describeHosts());
     }
+    DataFolder.of(live.runDirectory())
+        .ifPresent(
+            data -> {
+              lines.add(
+                  "data: %s, on a disk with %s free"
+                      .formatted(
+                          data.path(),
+                          SizeUnits.format(
+                              RunFile.SWITCHES.in(live.runDirectory()).toFile().getUsableSpace())));
+              if (!new WatchdogProcess(live.runDirectory()).isRunning()) {
+                lines.add(
+                    "warning: the watchdog has ended, so no process is restarted; run the same `live up` again");
+              }
+            });
     lines.replaceAll(each -> "  " + each);
     lines.addFirst(
         live.fabric().name() + ", " + live.links() + " links, " + live.datapath().description());

@@ -33,6 +33,13 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
   private static final int TEXT_CHARS_MAX = 240;
   private static final int DUMPS_MAX = 8;
 
+  /** These events end with the path of a log, so they may be longer, and fewer are kept. */
+  private static final Set<HostEvent.Kind> NAME_REQUESTS =
+      EnumSet.of(HostEvent.Kind.FATAL, HostEvent.Kind.SKIPPED);
+
+  private static final int REQUEST_CHARS_MAX = 1_000;
+  private static final int REQUESTS_MAX = 4;
+
   private static final String DIFFERING = ProgramCounters.Reason.DIFFERING_REPLIES.meaning();
 
   /** A {@link HostEvent} at a time of the machine's monotonic clock. */
@@ -72,6 +79,10 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
       };
     }
 
+    private boolean isFailedSave() {
+      return kind == HostEvent.Kind.NEEDS_HELP && text.startsWith(host + " cannot be saved");
+    }
+
     public boolean isTrouble() {
       return kind != HostEvent.Kind.SAVED && kind != HostEvent.Kind.BACK;
     }
@@ -88,7 +99,8 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
 
   HostNotes with(long timeNs, HostEvent event) {
     String text = event.text();
-    text = text.length() > TEXT_CHARS_MAX ? text.substring(0, TEXT_CHARS_MAX) + "..." : text;
+    int charsMax = NAME_REQUESTS.contains(event.kind()) ? REQUEST_CHARS_MAX : TEXT_CHARS_MAX;
+    text = text.length() > charsMax ? text.substring(0, charsMax) + "..." : text;
     List<Event> all = new ArrayList<>(events);
     all.add(new Event(timeNs, event.kind(), event.host(), text, event.dump()));
     List<Event> dumps = all.stream().filter(each -> !each.dump().isEmpty()).toList();
@@ -97,6 +109,10 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
       all.set(
           all.indexOf(oldest),
           new Event(oldest.timeNs(), oldest.kind(), oldest.host(), oldest.text()));
+    }
+    List<Event> alike = all.stream().filter(each -> each.kind() == event.kind()).toList();
+    if (NAME_REQUESTS.contains(event.kind()) && alike.size() > REQUESTS_MAX) {
+      all.remove(alike.getFirst());
     }
     if (all.size() > EVENTS_MAX) {
       all.remove(leastNeeded(all));
@@ -108,11 +124,17 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
   private static Event leastNeeded(List<Event> all) {
     Set<String> seen = new HashSet<>();
     for (Event each : all) {
-      if (!seen.add(each.kind() + " " + each.host())) {
+      if (!seen.add(each.kind() + " " + each.host()) && !NAME_REQUESTS.contains(each.kind())) {
         return each;
       }
     }
     return all.stream().filter(each -> !each.isFinding()).findFirst().orElse(all.getLast());
+  }
+
+  /** For a status that names the present fatal request itself. */
+  public HostNotes withoutFatal() {
+    return new HostNotes(
+        events.stream().filter(each -> each.kind() != HostEvent.Kind.FATAL).toList(), counts);
   }
 
   /** The same events on another clock. */
@@ -144,8 +166,8 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
 
   /**
    * One line for each host that is or was out of step, with the gravest of its events, and one for
-   * a failure that keeps the host from coming back; then the first of each kind of event that is
-   * about several hosts.
+   * a failure that keeps the host from coming back; then one of each kind of event that is about
+   * several hosts.
    */
   public List<String> describe(List<HostStatus> hosts) {
     List<String> lines = new ArrayList<>();
@@ -155,12 +177,13 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
     if (differing() > 0) {
       lines.add(differing() + " " + DIFFERING);
     }
-    Set<HostEvent.Kind> told = EnumSet.noneOf(HostEvent.Kind.class);
+    Set<HostEvent.Kind> told =
+        EnumSet.of(HostEvent.Kind.DISK_FULL); // The status says if it still is.
     for (Event each : troubles("").toList()) {
       if (told.add(each.kind())) {
-        add(
-            each.kind() == HostEvent.Kind.LOG_FULL ? latest("", each.kind()).orElse(each) : each,
-            lines);
+        boolean isLatestShown =
+            each.kind() == HostEvent.Kind.LOG_FULL || NAME_REQUESTS.contains(each.kind());
+        add(isLatestShown ? latest("", each.kind()).orElse(each) : each, lines);
       }
     }
     return lines;
@@ -169,7 +192,7 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
   private void describe(HostStatus host, List<String> lines) {
     Optional<Event> gravest =
         troubles(host.name())
-            .filter(each -> each.kind() != HostEvent.Kind.KEPT_OUT)
+            .filter(each -> each.kind() != HostEvent.Kind.KEPT_OUT && !each.isFailedSave())
             .min(Comparator.comparing(Event::kind));
     boolean counts = host.state() == HostStatus.State.IN_STEP;
     if (gravest.isPresent() || !(counts || host.state() == HostStatus.State.NOT_SERVED)) {
@@ -185,9 +208,15 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
     }
     if (!counts) {
       openFailure(host.name())
-          .filter(each -> !gravest.equals(Optional.of(each)))
+          .filter(each -> !gravest.equals(Optional.of(each)) && !each.isFailedSave())
           .ifPresent(each -> add(each, lines));
     }
+    events.stream()
+        .filter(each -> each.host().equals(host.name()))
+        .filter(each -> each.isFailedSave() || each.kind() == HostEvent.Kind.SAVED)
+        .reduce((_, later) -> later)
+        .filter(Event::isTrouble)
+        .ifPresent(each -> add(each, lines));
     if (host.state() == HostStatus.State.KEPT_OUT) {
       latest(host.name(), HostEvent.Kind.KEPT_OUT).ifPresent(each -> add(each, lines));
     }

@@ -2,6 +2,7 @@ package io.quorate.ovs.switchprocess;
 
 import io.quorate.base.json.JsonKey;
 import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.Revision;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param waiting true while packets wait to be handed to service hosts
  * @param hosts the service hosts of this switch
  * @param drops packets that the programs did not pass on, by reason
+ * @param packetLog null if the switch keeps none, and from an older process
  */
 public record InstanceStatus(
     @JsonKey("place") int serviceIndex,
@@ -55,7 +57,8 @@ public record InstanceStatus(
     long stamped,
     @JsonKey("hosts-given-up") List<String> hostsGivenUp,
     List<HostStatus> hosts,
-    Map<String, Long> drops) {
+    Map<String, Long> drops,
+    @JsonKey("packet-log") @Nullable LogStatus packetLog) {
 
   public InstanceStatus {
     hosts = Objects.requireNonNullElse(hosts, List.of()); // Older processes lack the field.
@@ -93,7 +96,8 @@ public record InstanceStatus(
         logic.stamped(),
         givenUp(logic.hosts()),
         logic.hosts(),
-        drops);
+        drops,
+        logic.logStatus());
   }
 
   private static List<String> givenUp(List<HostStatus> hosts) {
@@ -118,6 +122,11 @@ public record InstanceStatus(
     return refusal == null || horizon == null
         ? null
         : new Refusal(0, answered, refusal, 0, horizon);
+  }
+
+  /** True if the Paxos log or the packet log waits for room. */
+  public boolean lacksRoom() {
+    return diskFull || (packetLog != null && packetLog.isDiskFull());
   }
 
   /** Its role and progress, for {@code live status}. */

@@ -5,6 +5,7 @@ import io.quorate.base.json.JsonText;
 import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -106,7 +107,10 @@ public record LaunchOptions(
           LaunchOptions.class, JsonText.read(RunFile.LAUNCH_OPTIONS.in(live.runDirectory())));
     } catch (IOException | IllegalArgumentException | ArithmeticException e) {
       throw new TopologyException(
-          live.fabric().name() + " was not built completely; run `quorate live down` to remove it",
+          live.fabric().name()
+              + (DataFolder.of(live.runDirectory()).isPresent()
+                  ? " has not finished its start; wait, or run `quorate live stop`"
+                  : " was not built completely; run `quorate live down` to remove it"),
           e);
     }
   }

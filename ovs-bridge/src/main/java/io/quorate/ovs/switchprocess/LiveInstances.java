@@ -124,6 +124,14 @@ final class LiveInstances {
     return replica.highestSequence();
   }
 
+  boolean skip() {
+    boolean isKnown = false;
+    for (LiveInstance instance : instances) {
+      isKnown |= instance.logic().skip();
+    }
+    return isKnown;
+  }
+
   HostNotes notes(int serviceIndex) {
     return instance(serviceIndex).notes();
   }

@@ -23,6 +23,9 @@ record SwitchCommands(
       case SwitchRequest.HighestSequence(int serviceIndex) -> {
         return new SwitchRequest.HighestSequence.Answer(instances.highestSequence(serviceIndex));
       }
+      case SwitchRequest.Skip() -> {
+        return new SwitchRequest.Skip.Answer(instances.skip());
+      }
       case SwitchRequest.Resync(String host) -> instances.command(host, SwitchInstance::resync);
       case SwitchRequest.Trust(String host) -> instances.command(host, SwitchInstance::trust);
       case SwitchRequest.HandOver(String to) -> instances.handOver(to);

@@ -5,6 +5,7 @@ import io.quorate.ovs.process.HeapKeeper;
 import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.server.Placement;
 import io.quorate.ovs.server.ServicePort;
+import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -103,6 +104,9 @@ public final class SwitchMain {
       Thread.currentThread().interrupt();
     } finally {
       closed.countDown();
+      if (DataFolder.of(site.runDirectory()).isPresent()) {
+        stopAll(); // The watchdog sees only the end of a whole process.
+      }
     }
   }
 
@@ -113,12 +117,16 @@ public final class SwitchMain {
     }
   }
 
-  /** Gives leaders time to hand over before the process exits. */
-  private void end() {
-    synchronized (this) {
+  private synchronized void stopAll() {
+    if (!ending) {
       ending = true;
       running.forEach(SwitchProcess::stop);
     }
+  }
+
+  /** Gives leaders time to hand over before the process exits. */
+  private void end() {
+    stopAll();
     try {
       if (!closed.await(SHUTDOWN_TIMEOUT_S, TimeUnit.SECONDS)) {
         System.err.println(LogLine.of("the switch processes did not stop in time"));

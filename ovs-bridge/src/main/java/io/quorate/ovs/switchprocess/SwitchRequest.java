@@ -24,6 +24,12 @@ public sealed interface SwitchRequest {
   /** Lets a service host of this switch count, whatever it has answered. */
   record Trust(String host) implements SwitchRequest {}
 
+  /** Lets the requests be skipped at which servers fail. */
+  record Skip() implements SwitchRequest {
+    /** {@code known} is false if the switch knows of no request that could be skipped. */
+    public record Answer(boolean known) {}
+  }
+
   /** Each leader in this process hands over to the member at that switch. */
   record HandOver(String to) implements SwitchRequest {}
 

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +89,7 @@ public final class LiveFabric implements Deployment {
       assert held.lock().isValid();
       if (RunState.exists(directory)) {
         throw new TopologyException(
-            "a live fabric " + fabric.name() + " already exists; remove it with quorate live down");
+            "a live fabric " + fabric.name() + " already exists; " + removal(directory));
       }
       LiveFabric live =
           new LiveFabric(fabric, directory, RunState.planned(fabric, directory, options));
@@ -97,7 +98,7 @@ public final class LiveFabric implements Deployment {
         live.build(fabricFile, options, beforeStep);
       } catch (TopologyException e) {
         String kept = live.files.complaint();
-        if (live.part.isWhole()) {
+        if (live.part.isWhole() && DataFolder.of(directory).isEmpty()) {
           new Teardown(directory).run();
         } else {
           new Teardown(directory).keepingState();
@@ -106,6 +107,12 @@ public final class LiveFabric implements Deployment {
       }
       return live;
     }
+  }
+
+  private static String removal(Path directory) {
+    return DataFolder.of(directory).isPresent()
+        ? "stop it with quorate live stop"
+        : "remove it with quorate live down";
   }
 
   private void build(Path fabricFile, UpOptions options, Consumer<String> beforeStep) {
@@ -186,6 +193,7 @@ public final class LiveFabric implements Deployment {
   public static boolean isOne(Path directory) {
     return RunState.exists(directory)
         || Files.exists(RunFile.DESCRIPTION.in(directory))
+        || DataFolder.of(directory).isPresent()
         || NamespaceGroup.isOne(directory);
   }
 
@@ -194,7 +202,7 @@ public final class LiveFabric implements Deployment {
     Path directory = runDirectory.toAbsolutePath().normalize();
     RunState state = RunState.read(directory);
     if (!state.ready()) {
-      throw new TopologyException(directory + " is incomplete; remove it with quorate live down");
+      throw new TopologyException(directory + " is incomplete; " + removal(directory));
     }
     return new LiveFabric(FabricFile.read(RunFile.DESCRIPTION.in(directory)), directory, state);
   }
@@ -213,7 +221,10 @@ public final class LiveFabric implements Deployment {
     }
   }
 
-  /** Removes one machine's part, but for the files with which it can be built again. */
+  /**
+   * Removes one machine's part or a fabric on disk, but for the files with which it can be built
+   * again.
+   */
   public static void stop(Path runDirectory) {
     try (FileLocks.Held _ = FileLocks.ofRun(runDirectory, BUILDS)) {
       new Teardown(runDirectory).keepingState();
@@ -226,10 +237,15 @@ public final class LiveFabric implements Deployment {
     void close();
   }
 
+  /** Takes the run lock, unless another command has it. */
+  public static Optional<RunLock> tryToTake(Path runDirectory) {
+    return FileLocks.attempt(FileLocks.nameOfRun(runDirectory) + RUNS).map(held -> held::close);
+  }
+
   /** Takes the run lock, or throws, and restores the bridges that an aborted run left down. */
   public RunLock take() {
-    FileLocks.Held held =
-        FileLocks.attempt(FileLocks.nameOfRun(directory) + RUNS)
+    RunLock held =
+        tryToTake(directory)
             .orElseThrow(
                 () ->
                     new TopologyException(
@@ -243,7 +259,7 @@ public final class LiveFabric implements Deployment {
     switches().stream()
         .filter(each -> !there.contains(each))
         .forEach(each -> createBridge(each.name()));
-    return held::close;
+    return held;
   }
 
   public void down() {

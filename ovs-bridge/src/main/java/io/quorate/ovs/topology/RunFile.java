@@ -52,6 +52,12 @@ public enum RunFile {
 
   /** See {@link AgentFiles}. */
   AGENT("agent"),
+  /** What only root may read, and what the servers need at each start. */
+  KEPT("kept"),
+  /** A link to the {@link DataFolder}, if the fabric has one. */
+  DATA("data"),
+  /** See {@link WatchdogProcess}. */
+  WATCHDOG("watchdog.pid"),
   LAUNCH_OPTIONS("crew.json");
 
   private final String fileName;

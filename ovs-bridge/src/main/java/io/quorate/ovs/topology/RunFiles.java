@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Creates and reads the files of a run directory, other than the state file. */
 final class RunFiles {
@@ -24,6 +25,10 @@ final class RunFiles {
   void write(Fabric fabric, Path fabricFile) {
     try {
       makeOpen(directory);
+      Optional<DataFolder> data = DataFolder.of(directory);
+      if (data.isPresent()) {
+        DataMounts.mount(data.get(), directory);
+      }
       Files.writeString(RunFile.DESCRIPTION.in(directory), FabricFile.write(fabric));
       for (RunFile each : List.of(RunFile.OVS, RunFile.LOGS, RunFile.PROCESS_FAULTS)) {
         makeOpen(each.in(directory));
@@ -41,6 +46,10 @@ final class RunFiles {
   /** Atomic and durable. */
   void replaceDescription(Fabric next) {
     try {
+      Optional<DataFolder> data = DataFolder.of(directory);
+      if (data.isPresent()) {
+        data.get().describe(next);
+      }
       AtomicFile.replaceDurably(RunFile.DESCRIPTION.in(directory), FabricFile.write(next));
     } catch (IOException e) {
       throw new TopologyException("cannot write to " + directory + ": " + e.getMessage(), e);

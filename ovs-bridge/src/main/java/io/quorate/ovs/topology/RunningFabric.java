@@ -77,4 +77,9 @@ public record RunningFabric(
   }
 
   public record Orphan(String namespace, String owner) {}
+
+  /** True if the fabric was built to the end. */
+  public static boolean isReady(Path directory) {
+    return RunState.exists(directory) && RunState.read(directory).ready();
+  }
 }

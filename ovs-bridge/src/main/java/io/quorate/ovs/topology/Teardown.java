@@ -20,9 +20,17 @@ final class Teardown {
   /** Processes may start others while they are being ended. */
   private static final int ROUNDS_MAX = 10;
 
-  /** What a machine's part needs to come back. */
+  /** What a machine's part, or a fabric on disk, needs to come back. */
   private static final List<RunFile> STATE =
-      List.of(RunFile.AGENT, RunFile.SWITCHES, RunFile.PARTICIPANTS, RunFile.INPUTS, RunFile.LOGS);
+      List.of(
+          RunFile.AGENT,
+          RunFile.SWITCHES,
+          RunFile.PARTICIPANTS,
+          RunFile.INPUTS,
+          RunFile.LOGS,
+          RunFile.KEPT,
+          RunFile.DATA,
+          RunFile.WATCHDOG);
 
   private final Path directory;
   private final Shell shell;
@@ -32,9 +40,9 @@ final class Teardown {
     this.shell = new Shell(directory);
   }
 
-  /** Returns true if there was anything. */
+  /** Returns true if there was anything. A {@link DataFolder} keeps its files. */
   boolean run() {
-    if (new AgentFiles(directory).exist()) {
+    if (new AgentFiles(directory).exist() || DataFolder.of(directory).isPresent()) {
       keepingState();
     }
     boolean any = removeRunning();
@@ -48,6 +56,9 @@ final class Teardown {
       // After a reboot, other processes may have the ids and start times that it lists.
       Files.deleteIfExists(RunFile.STATE.in(directory));
       var _ = removeRunning();
+      if (DataFolder.of(directory).isPresent()) {
+        DataMounts.unmount(directory);
+      }
       for (RunFile each : RunFile.values()) {
         if (!STATE.contains(each) && Files.exists(each.in(directory))) {
           FileTrees.delete(each.in(directory));

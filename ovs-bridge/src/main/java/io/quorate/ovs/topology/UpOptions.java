@@ -67,7 +67,7 @@ public record UpOptions(
     return new UpOptions(root, links, portType, socketBufferBytes, other, capture, datapath);
   }
 
-  public UpOptions withCapture(Path file) {
+  public UpOptions withCapture(@Nullable Path file) {
     return new UpOptions(root, links, portType, socketBufferBytes, seed, file, datapath);
   }
 

@@ -1,0 +1,94 @@
+package io.quorate.cli;
+
+import io.quorate.fabric.file.BadFile;
+import io.quorate.ovs.agent.LastingFabric;
+import io.quorate.ovs.machine.JoinedFabric;
+import io.quorate.ovs.run.LiveFabrics;
+import io.quorate.ovs.topology.DataFolder;
+import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.UpOptions;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "stop",
+    header = "Stops live fabrics, and keeps their data.",
+    description = {
+      "Removes the processes and namespaces of a fabric that was started with --data. The same"
+          + " `live up` starts the fabric again. Refuses if data would be lost (docs/run/live.md)."
+    },
+    footer = {"  sudo ./quorate live stop", "  sudo ./quorate live stop --data /srv/redis"})
+final class LiveStopVerb implements Callable<Integer> {
+  private final Console console;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "NAME",
+      description = "Names of fabrics. Default: all, unless --data is given.")
+  private List<String> names = List.of();
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "Stop the fabric of this folder, if it runs. Default: none.")
+  private @Nullable Path data;
+
+  LiveStopVerb(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    return LiveVerb.told(console, this::stopAll);
+  }
+
+  private int stopAll() {
+    Map<Path, DataFolder> chosen = new LinkedHashMap<>();
+    for (String name : names.isEmpty() && data == null ? LiveDownVerb.allNames() : names) {
+      Path directory = UpOptions.defaults().runDirectory(name);
+      chosen.put(directory, DataFolder.of(directory).orElseThrow(() -> hasNoFolder(name)));
+    }
+    if (data != null) {
+      DataFolder folder = LiveDownVerb.existingFolder(data);
+      folder.runDirectory().ifPresent(each -> chosen.put(each, folder));
+    }
+    if (chosen.isEmpty()) {
+      console.out().print("live: there is nothing to stop%n".formatted());
+    }
+    chosen.forEach(this::stop);
+    return ExitCode.FINE;
+  }
+
+  private void stop(Path directory, DataFolder folder) {
+    try (LiveFabric.RunLock _ = folder.lock()) {
+      new LastingFabric(folder).stop(directory);
+    }
+    console
+        .out()
+        .print(
+            "live: %s is stopped; its data is in %s%n"
+                .formatted(directory.getFileName(), folder.path()));
+  }
+
+  private static BadFile hasNoFolder(String name) {
+    if (JoinedFabric.names().contains(name)) {
+      return BadFile.whole(
+          name,
+          "runs on several machines",
+          "end `live join` on each machine, which keeps the data");
+    }
+    return LiveFabrics.running().contains(name)
+        ? BadFile.whole(
+            name,
+            "was started without --data, so a stop would lose its data",
+            "`live down " + name + "` deletes the fabric")
+        : LiveFabrics.notRunning(name);
+  }
+}

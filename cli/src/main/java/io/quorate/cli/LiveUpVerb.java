@@ -1,0 +1,142 @@
+package io.quorate.cli;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.ovs.agent.LastingFabric;
+import io.quorate.ovs.agent.Watchdog;
+import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.launch.ReplayWait;
+import io.quorate.ovs.run.LiveFabrics;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.DataFolder;
+import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.UpOptions;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "up",
+    header = "Builds a fabric on real Open vSwitch and starts everything in it.",
+    description = {
+      "Creates bridges, namespaces, links, flows, replicas and servers, which stay until `live"
+          + " down`.",
+      "With --data, the same command starts the fabric again with all its data, after `live stop`,"
+          + " a crash or a power cut (docs/run/live.md)."
+    },
+    footer = {
+      "  sudo ./quorate live up fabrics/wan-three.yaml",
+      "  sudo ip netns exec q-wan-three-c1 ping -c 3 10.0.0.100"
+    })
+final class LiveUpVerb implements Callable<Integer> {
+  private final Console console;
+
+  @Parameters(index = "0", paramLabel = "FABRIC", description = "Fabric file.")
+  private String fabricName = "";
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description =
+          "Keep the fabric's data in this folder, restart processes that end, and record no inputs."
+              + " Default: none; the data ends with the fabric.")
+  private @Nullable Path data;
+
+  @Mixin private MetricsOption metrics = new MetricsOption();
+  @Mixin private LiveBuildOptions building = new LiveBuildOptions();
+
+  LiveUpVerb(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    Fabric fabric = KeptTables.fabric(console, fabricName);
+    if (metrics.address() != null && !fabric.hasPaxos()) {
+      throw BadFile.whole(
+          fabric.name(), "is a plain network, which has no metrics", "leave out --metrics");
+    }
+    DataFolder folder = data == null ? null : DataFolder.named(data);
+    LiveFabric live =
+        LiveVerb.told(console, () -> folder == null ? up(fabric) : up(fabric, folder));
+    String end =
+        folder == null
+            ? "quorate live down removes it"
+            : "quorate live stop keeps its data in " + folder.path();
+    console.complain(LiveFabrics.describeDatapath(live));
+    console
+        .out()
+        .print(
+            "live: %s is running in %s; %s%n"
+                .formatted(fabric.name(), live.runDirectory(), ShellText.asCalled(console, end)));
+    return ExitCode.FINE;
+  }
+
+  private LiveFabric up(Fabric fabric) {
+    if (DataFolder.of(building.options().runDirectory(fabric.name())).isPresent()) {
+      throw BadFile.whole(
+          fabric.name(),
+          "was started with --data",
+          "give the same --data, or run `live stop` first");
+    }
+    UpOptions options = building.options();
+    Watchdog.requireFree(metrics.address());
+    try (LiveFabricHold hold = new LiveFabricHold(console, fabric.name())) {
+      LiveFabric live =
+          building.up(fabric, Path.of(fabricName), FaultSchedule.NONE, building.launch(), hold);
+      if (metrics.address() != null) {
+        Watchdog.start(live, options, metrics.address());
+      }
+      return live;
+    }
+  }
+
+  private LiveFabric up(Fabric fabric, DataFolder folder) {
+    LaunchOptions launch = building.launchWithData(fabric);
+    LiveFabrics.requireSupported(fabric, launch);
+    LastingFabric lasting = new LastingFabric(folder);
+    LiveFabric live;
+    try (LiveFabric.RunLock _ = folder.lock()) {
+      lasting.makeWay(fabric, building.options(), launch);
+      Watchdog.requireFree(metrics.address());
+      live = start(lasting, fabric, launch);
+    }
+    // From here on Ctrl-C ends only the wait, and another command can stop the fabric.
+    ReplayWait.await(
+        new FabricProcesses(live, launch),
+        () -> folder.runDirectory().isPresent(),
+        console::complain);
+    return live;
+  }
+
+  private LiveFabric start(LastingFabric lasting, Fabric fabric, LaunchOptions launch) {
+    UpOptions options = building.options();
+    boolean isNew = !lasting.data().hasData();
+    boolean hasStarted = false;
+    ShutdownWork interruption = new ShutdownWork(lasting::abandon);
+    try {
+      LiveFabric live =
+          interruption.notDuring(
+              () -> lasting.start(fabric, Path.of(fabricName), options, launch, console::complain));
+      if (isNew) {
+        new FabricProcesses(live, launch).awaitFirstStart();
+      }
+      interruption.notDuring(() -> Watchdog.start(live, options, metrics.address()));
+      hasStarted = true;
+      return live;
+    } finally {
+      interruption.pass();
+      if (!hasStarted && lasting.data().runDirectory().isPresent()) {
+        lasting.abandon();
+        console.complain(
+            "the start has failed; the logs are in " + RunFile.LOGS.in(lasting.data().path()));
+      }
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package io.quorate.ovs.agent;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.launch.PacketLogs;
+import io.quorate.ovs.launch.SwitchProcesses;
+import io.quorate.ovs.run.LiveFabrics;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.DataFolder;
+import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.RunningFabric;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.UpOptions;
+import io.quorate.ovs.topology.WatchdogProcess;
+import io.quorate.paxos.Durability;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Starts and stops a fabric that lives in a {@link DataFolder}. The caller holds the folder's lock.
+ */
+public record LastingFabric(DataFolder data) {
+
+  /** Throws unless the fabric may start from this folder. Removes what a killed fabric has left. */
+  public void makeWay(Fabric fabric, UpOptions up, LaunchOptions launch) {
+    if (!fabric.hasPaxos()
+        || fabric.services().stream()
+            .anyMatch(each -> each.group().durability() != Durability.DURABLE)) {
+      throw BadFile.whole(
+          "--data",
+          fabric.name()
+              + (fabric.hasPaxos()
+                  ? " has a volatile group, which keeps nothing on disk"
+                  : " has no group, and so no data"),
+          fabric.hasPaxos()
+              ? "write \"durability: durable\" under \"paxos\" in the fabric file"
+              : "leave out --data");
+    }
+    Path directory = up.runDirectory(fabric.name());
+    Path root = DataFolder.named(up.root()).path();
+    if (data.path().startsWith(root) || root.startsWith(data.path())) {
+      throw BadFile.whole(
+          "--data " + data.path(),
+          "overlaps the run directories in " + root,
+          "choose another folder");
+    }
+    data.requireFit(fabric, replayOptions(launch));
+    Optional<Path> former = data.runDirectory();
+    if (former.filter(each -> new WatchdogProcess(each).isRunning()).isPresent()) {
+      throw new TopologyException(
+          "%s is in use by the fabric in %s; `quorate live stop --data %s` stops that fabric"
+              .formatted(data.path(), former.orElseThrow(), data.path()));
+    }
+    former.ifPresent(this::stop);
+    if (LiveFabric.isOne(directory)) {
+      throw new TopologyException(
+          "another live fabric is called "
+              + fabric.name()
+              + "; `quorate live status` shows that fabric");
+    }
+  }
+
+  /** The options that decide what a log means, and what a server makes of the log. */
+  private static Map<String, String> replayOptions(LaunchOptions launch) {
+    HostOptions hosts = launch.hosts();
+    Map<String, String> words = new TreeMap<>();
+    words.put("--server", launch.server() == null ? "" : "--server '" + launch.server() + "'");
+    words.put("--request-id", hosts.requestId() == null ? "" : "--request-id " + hosts.requestId());
+    words.put("--tcp", hosts.hasStreams() ? "--tcp" : "");
+    words.put("--deterministic", hosts.isDeterministic() ? "--deterministic or --tcp" : "");
+    words.put("--save", hosts.save() == null ? "" : "--save and --load");
+    // The log's size decides which requests count as retries.
+    words.put(
+        "--host-log",
+        hosts.requestId() == null || hosts.logBytes() == HostSetup.LOG_BYTES_DEFAULT
+            ? ""
+            : "--host-log " + hosts.logBytes());
+    return words;
+  }
+
+  /** Builds the fabric and starts its processes. After a failure, call {@link #abandon}. */
+  public LiveFabric start(
+      Fabric fabric, Path file, UpOptions up, LaunchOptions launch, Consumer<String> logger) {
+    if (!data.hasData()) {
+      data.begin(fabric, replayOptions(launch));
+    }
+    data.attach(up.runDirectory(fabric.name()));
+    LiveFabric live = LiveFabric.up(fabric, file, up);
+    LiveFabrics.startFrom(data, live, launch, logger);
+    return live;
+  }
+
+  /** Removes what a start has built, and keeps the data. */
+  public void abandon() {
+    data.runDirectory().ifPresent(LastingFabric::remove);
+  }
+
+  /**
+   * Removes a fabric's processes, namespaces and run directory. Returns whether there was anything.
+   */
+  public static boolean remove(Path runDirectory) {
+    new WatchdogProcess(runDirectory).end();
+    return LiveFabric.down(runDirectory);
+  }
+
+  /**
+   * Lets the members close their logs first. Throws if the folder could not bring the servers back.
+   */
+  public void stop(Path runDirectory) {
+    if (RunningFabric.isReady(runDirectory)
+        && Files.exists(RunFile.LAUNCH_OPTIONS.in(runDirectory))) {
+      LiveFabric live = LiveFabric.open(runDirectory);
+      FabricProcesses processes = new FabricProcesses(live, LaunchOptions.of(live));
+      requireReplay(processes);
+      new WatchdogProcess(runDirectory).end();
+      // After a reboot nobody answers, and other processes may have the listed ids.
+      if (!processes.answering().isEmpty()) {
+        processes.endSwitches();
+      }
+    }
+    var _ = remove(runDirectory);
+  }
+
+  static void requireReplay(SwitchProcesses processes) {
+    if (PacketLogs.ofAllServices(processes).stream().anyMatch(PacketLogs::areServersTheOnlyCopy)) {
+      throw new TopologyException(
+          "no member of %s can replay its log, so the data would end with the servers; take the data out through a client, then run `quorate live down`"
+              .formatted(processes.fabric().name()));
+    }
+  }
+}

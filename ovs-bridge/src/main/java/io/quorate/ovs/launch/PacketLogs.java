@@ -1,0 +1,122 @@
+package io.quorate.ovs.launch;
+
+import io.quorate.base.unit.SizeUnits;
+import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.LogStatus;
+import io.quorate.fabric.report.Line;
+import io.quorate.ovs.switchprocess.InstanceStatus;
+import io.quorate.ovs.switchprocess.ProcessStatus;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What the members of one service say about their packet logs and their disks.
+ *
+ * @param members those that answer, by the name of their switch
+ */
+public record PacketLogs(Map<String, InstanceStatus> members) {
+  private static final long SECOND_NS = 1_000_000_000;
+
+  static PacketLogs of(Map<String, ProcessStatus> statuses, int serviceIndex) {
+    Map<String, InstanceStatus> members = new LinkedHashMap<>();
+    statuses.forEach((name, status) -> members.put(name, status.instance(serviceIndex)));
+    members.values().removeIf(each -> each.node() == 0);
+    return new PacketLogs(members);
+  }
+
+  public static List<PacketLogs> ofAllServices(SwitchProcesses processes) {
+    Map<String, ProcessStatus> statuses = processes.answering();
+    return IntStream.range(0, processes.fabric().services().size())
+        .mapToObj(each -> of(statuses, each))
+        .toList();
+  }
+
+  private List<LogStatus> logs() {
+    return members.values().stream()
+        .map(InstanceStatus::packetLog)
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  private long most(ToLongFunction<LogStatus> figure) {
+    return logs().stream().mapToLong(figure).max().orElse(0);
+  }
+
+  Stream<HostStatus> hosts() {
+    return members.values().stream().flatMap(each -> each.hosts().stream());
+  }
+
+  /** A member without hosts, or one that has not caught up, may have an empty log. */
+  private boolean cannotReplay() {
+    return most(LogStatus::bytes) > 0
+        && logs().stream()
+            .noneMatch(each -> each.canReplay() && each.bytes() + each.stateBytes() > 0);
+  }
+
+  /** True if a server has data that no member could bring back. */
+  public boolean areServersTheOnlyCopy() {
+    return cannotReplay()
+        && hosts()
+            .anyMatch(each -> each.packets() > 0 || each.state() == HostStatus.State.KEPT_OUT);
+  }
+
+  public long skipped() {
+    return most(LogStatus::skipped);
+  }
+
+  /** The request at which servers fail now, with advice. */
+  public Optional<String> halt() {
+    return logs().stream().map(LogStatus::halt).filter(each -> !each.isEmpty()).findFirst();
+  }
+
+  /** One line for each thing that needs the operator. */
+  List<String> obstacles() {
+    List<String> lines = new ArrayList<>();
+    List<String> full =
+        members.entrySet().stream()
+            .filter(each -> each.getValue().lacksRoom())
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!full.isEmpty()) {
+      lines.add(
+          "disk full: requests at %s wait until the disk has room; no data is lost"
+              .formatted(String.join(", ", full)));
+    }
+    if (cannotReplay()) {
+      lines.add(
+          "no replay: no log reaches back to the first request or to a usable saved state, so a server that ends cannot come back (docs/run/live.md#a-fabric-on-disk)");
+    }
+    halt().ifPresent(each -> lines.add("halted: " + each));
+    return lines;
+  }
+
+  /** The figures are the largest of any member. */
+  List<String> describe() {
+    List<String> lines = new ArrayList<>();
+    if (!logs().isEmpty()) {
+      long stateBytes = most(LogStatus::stateBytes);
+      lines.add(
+          "packet log: "
+              + SizeUnits.format(most(LogStatus::bytes))
+              + (stateBytes == 0 ? "" : ", saved states: " + SizeUnits.format(stateBytes))
+              + (cannotReplay() ? "" : "; " + describeReplay())
+              + (skipped() == 0 ? "" : "; " + Line.counted(skipped(), "request") + " skipped"));
+    }
+    lines.addAll(obstacles());
+    return lines;
+  }
+
+  private String describeReplay() {
+    long replayNs = most(LogStatus::replayNs);
+    return "a replay takes "
+        + Line.counted(most(LogStatus::replaySteps), "step")
+        + (replayNs == 0 ? "" : ", about " + Math.ceilDiv(replayNs, SECOND_NS) + " s");
+  }
+}

@@ -1,0 +1,241 @@
+package io.quorate.ovs.topology;
+
+import io.quorate.base.disk.AtomicFile;
+import io.quorate.base.disk.FileErrors;
+import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonRecords;
+import io.quorate.base.json.JsonText;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The folder in which a fabric of one machine outlasts its processes and the machine's power:
+ *
+ * <pre>
+ *   quorate-data.json    the format, and the options on which a replay depends
+ *   quorate-unfinished   marks a folder that has served nobody, or is being deleted
+ *   fabric.yaml          the description
+ *   running              a link to the run directory of the last start
+ *   switches/ and others see {@link DataMounts}
+ * </pre>
+ *
+ * <p>Only root can enter the folder. Only {@link #delete} removes data.
+ */
+public record DataFolder(Path path) {
+  private static final long FORMAT = 1;
+  private static final String MANIFEST = "quorate-data.json";
+  private static final String UNFINISHED = "quorate-unfinished";
+  private static final String RUNNING = "running";
+
+  /** A start writes sockets and a few small files. */
+  private static final long START_BYTES = 1 << 20;
+
+  private record Manifest(long format, Map<String, String> options) {}
+
+  private interface Work {
+    void run() throws IOException;
+  }
+
+  /** The folder that a user names, which need not exist. */
+  public static DataFolder named(Path given) {
+    return new DataFolder(UncheckedIo.get(() -> given.toFile().getCanonicalFile().toPath()));
+  }
+
+  /** Empty for a fabric without {@code --data}. */
+  public static Optional<DataFolder> of(Path runDirectory) {
+    return target(RunFile.DATA.in(runDirectory)).map(DataFolder::new);
+  }
+
+  private static Optional<Path> target(Path link) {
+    try {
+      return Optional.of(Files.readSymbolicLink(link));
+    } catch (IOException none) {
+      return Optional.empty();
+    }
+  }
+
+  /** Excludes other commands that start, stop or delete the fabric. */
+  public LiveFabric.RunLock lock() {
+    String name =
+        "data-" + UUID.nameUUIDFromBytes(path.toString().getBytes(StandardCharsets.UTF_8));
+    FileLocks.Held held =
+        FileLocks.attempt(name)
+            .orElseThrow(
+                () ->
+                    new TopologyException(
+                        path + " is in use by another command; wait for that command to finish"));
+    return () -> {
+      held.remove();
+      held.close();
+    };
+  }
+
+  /** The run directory that uses the folder, or did so until its processes were killed. */
+  public Optional<Path> runDirectory() {
+    return target(path.resolve(RUNNING))
+        .filter(each -> of(each).equals(Optional.of(this)) || DataMounts.shows(each, path));
+  }
+
+  public boolean hasData() {
+    return Files.exists(path.resolve(MANIFEST)) && !Files.exists(path.resolve(UNFINISHED));
+  }
+
+  /** True if Quorate has written into the folder. */
+  public boolean isOurs() {
+    return hasData() || Files.exists(path.resolve(UNFINISHED));
+  }
+
+  /** Throws unless the folder is new, or holds this fabric with these options. Changes nothing. */
+  public void requireFit(Fabric fabric, Map<String, String> options) {
+    if (hasData()) {
+      requireSame(fabric, options);
+    } else if (Files.exists(path) && !isOurs()) {
+      String[] names = path.toFile().list((_, name) -> !name.equals("lost+found"));
+      if (names == null || names.length > 0) {
+        throw new TopologyException(
+            path
+                + " is not an empty folder, and was not created by Quorate; give --data a new or empty folder");
+      }
+    }
+  }
+
+  private void requireSame(Fabric fabric, Map<String, String> options) {
+    String orDelete = ", or delete the data with `quorate live down --data " + path + "`";
+    Map<String, String> stored = manifest().options();
+    Path description = RunFile.DESCRIPTION.in(path);
+    if (!FabricFile.write(FabricFile.read(description)).equals(FabricFile.write(fabric))) {
+      throw new TopologyException(
+          path + " holds the data of another fabric file; give " + description + orDelete);
+    }
+    stored.forEach(
+        (option, was) -> {
+          if (!was.equals(options.get(option))) {
+            throw new TopologyException(
+                "%s differs from the first start of %s, so the replay could differ; start the fabric %s%s"
+                    .formatted(
+                        option,
+                        path,
+                        was.isEmpty() ? "without " + option : "with " + was,
+                        orDelete));
+          }
+        });
+  }
+
+  private Manifest manifest() {
+    Path file = path.resolve(MANIFEST);
+    try {
+      JsonObject fields = JsonText.read(file);
+      if (fields.number("format") != FORMAT) {
+        throw new TopologyException(
+            "%s has format %d, but this version reads format %d; use the version that wrote the folder"
+                .formatted(path, fields.number("format"), FORMAT));
+      }
+      return JsonRecords.of(Manifest.class, fields);
+    } catch (IOException | IllegalArgumentException | ArithmeticException e) {
+      throw new TopologyException(
+          file + " cannot be read: " + e.getMessage() + "; check the disk for errors", e);
+    }
+  }
+
+  /**
+   * Prepares a folder that has no data. The folder stays unfinished until {@link #finish}.
+   *
+   * @param options the words that were given for each option; empty for an option that was left out
+   */
+  public void begin(Fabric fabric, Map<String, String> options) {
+    attempt(
+        () -> {
+          Files.createDirectories(path);
+          makePrivate();
+          Files.write(path.resolve(UNFINISHED), new byte[0]);
+          deleteContent();
+          JsonText.write(path.resolve(MANIFEST), new Manifest(FORMAT, options));
+          describe(fabric);
+        });
+  }
+
+  private void makePrivate() throws IOException {
+    Files.setAttribute(path, "unix:uid", 0);
+    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+  }
+
+  void describe(Fabric fabric) throws IOException {
+    AtomicFile.replaceDurably(RunFile.DESCRIPTION.in(path), FabricFile.write(fabric));
+  }
+
+  /** Makes the files of the first start durable. No switch process may run before this call. */
+  public void finish() {
+    new Shell(path).run("sync", "--file-system", path.toString());
+    attempt(
+        () -> {
+          Files.delete(path.resolve(UNFINISHED));
+          FileTrees.sync(path);
+        });
+  }
+
+  /** The fabric that is built next in this run directory keeps its files here. */
+  public void attach(Path runDirectory) {
+    if (path.toFile().getUsableSpace() < START_BYTES) {
+      throw new TopologyException(
+          "the disk of "
+              + path
+              + " is full, but no data is lost; make room, and run the same command again");
+    }
+    attempt(
+        () -> {
+          makePrivate();
+          Files.deleteIfExists(path.resolve(RUNNING));
+          Files.createSymbolicLink(path.resolve(RUNNING), runDirectory);
+          RunFiles.makeOpen(runDirectory);
+          Files.createSymbolicLink(RunFile.DATA.in(runDirectory), path);
+        });
+  }
+
+  /** Deletes the data of a stopped fabric. Other people's files stay, and so does a mount point. */
+  public void delete() {
+    attempt(
+        () -> {
+          if (hasData()) {
+            AtomicFile.renameDurably(path.resolve(MANIFEST), path.resolve(UNFINISHED));
+          }
+          deleteContent();
+          Files.delete(path.resolve(UNFINISHED));
+          var _ = path.toFile().delete();
+        });
+  }
+
+  private void deleteContent() throws IOException {
+    List<Path> all =
+        new ArrayList<>(
+            List.of(path.resolve(MANIFEST), path.resolve(RUNNING), RunFile.DESCRIPTION.in(path)));
+    DataMounts.ENTRIES.forEach(each -> all.add(each.in(path)));
+    for (Path each : all) {
+      if (Files.exists(each, LinkOption.NOFOLLOW_LINKS)) {
+        FileTrees.delete(each);
+      }
+    }
+  }
+
+  private void attempt(Work work) {
+    try {
+      work.run();
+    } catch (IOException e) {
+      throw new TopologyException(
+          "cannot use %s: %s; check the path and its disk".formatted(path, FileErrors.of(path, e)),
+          e);
+    }
+  }
+}
