@@ -11,16 +11,24 @@ import java.util.Objects;
  * @param reason why it does not count, in one line; empty if it does
  * @param revision the {@link Revision} of the switch's log; 0 if the log has none, or the switch
  *     does not say
+ * @param halted true if its server waits before a fatal request, and has had all earlier ones
  */
 public record HostStatus(
-    String name, State state, long packets, long behind, String reason, Integer revision) {
+    String name,
+    State state,
+    long packets,
+    long behind,
+    String reason,
+    Integer revision,
+    Boolean halted) {
 
   public HostStatus {
-    revision = Objects.requireNonNullElse(revision, 0); // Older processes lack the field.
+    revision = Objects.requireNonNullElse(revision, 0); // Older processes lack the fields.
+    halted = Objects.requireNonNullElse(halted, false);
   }
 
   public HostStatus(String name, State state, long packets, long behind, String reason) {
-    this(name, state, packets, behind, reason, 0);
+    this(name, state, packets, behind, reason, 0, false);
   }
 
   public enum State {
@@ -52,6 +60,6 @@ public record HostStatus(
   }
 
   HostStatus withRevision(int ofLog) {
-    return new HostStatus(name, state, packets, behind, reason, ofLog);
+    return new HostStatus(name, state, packets, behind, reason, ofLog, halted);
   }
 }

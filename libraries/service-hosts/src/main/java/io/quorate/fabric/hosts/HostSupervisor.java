@@ -348,7 +348,8 @@ final class HostSupervisor {
           case CATCHING_UP ->
               hasGap ? "its switch lacks packets" : awaited.isEmpty() ? standing.reason() : awaited;
         };
-    return new HostStatus(host.name(), state, read, behind, why);
+    boolean isHalted = isFed() && feed.isIdle() && breakdowns.fatalStep() == read + 1;
+    return new HostStatus(host.name(), state, read, behind, why, 0, isHalted);
   }
 
   private State state(boolean hasGap) {
