@@ -355,7 +355,6 @@ long on_change_at(int folder, const char *path);
 long on_change_open(int fd);
 long on_lchown(const char *path);
 long on_msync(uintptr_t address);
-long on_getdents64(int fd, char *entries);
 long on_utime(const char *path, const struct utimbuf *times);
 long on_utimes(const char *path, const struct timeval *times);
 long on_futimesat(int folder, const char *path, const struct timeval *times);
@@ -389,3 +388,12 @@ long on_sched_getaffinity(pid_t id, size_t bytes, void *set);
 long on_sched_setaffinity(pid_t id, size_t bytes, const uint8_t *set);
 long on_getcpu(unsigned *processor, unsigned *node);
 long on_sysinfo(struct sysinfo *figures);
+
+/* ---------------------------------------------------------------------------------- folders.c */
+
+long on_getdents64(int fd, char *entries, unsigned room);
+
+/* Visits all files below a folder, in the same order on every host. Only for init. Changes `path`.
+ */
+typedef void visitor(const char *path, const struct stat *file);
+void visit_below(char path[PATH_MAX], visitor *visit);

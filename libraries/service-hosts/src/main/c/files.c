@@ -1,6 +1,5 @@
 /* The calls that open, change and show files. The kernel does the work; inodes.c keeps the times.
  */
-#include <dirent.h>
 #include <linux/fs.h>
 #include <sys/mman.h>
 #include <sys/sysmacros.h>
@@ -72,10 +71,19 @@ void note_devices(void) {
   }
 }
 
+/* A file of --files keeps its time in whole seconds, which every way to copy the file preserves. */
+static void note_given(const char *path, const struct stat *file) {
+  (void)path;
+  struct timespec time = {.tv_sec = file->st_mtime};
+  note_created(id_of(file));
+  note_times(id_of(file), (struct timespec[]){time, time});
+}
+
 void note_first_files(void) {
   note_path(note_created, AT_FDCWD, WORLD_FILES, 0);
   note_path(note_created, AT_FDCWD, WORLD_TEMPORARY, 0);
   note_path(note_created, AT_FDCWD, "/dev/shm", 0);
+  visit_below((char[PATH_MAX]){WORLD_FILES}, note_given);
 }
 
 /* ------------------------------------------------------------------------------------ opening */
@@ -364,15 +372,4 @@ long on_statx(int folder, const char *path, int flags, unsigned mask, struct sta
   file->stx_dev_major = major(shown.st_dev);
   file->stx_dev_minor = minor(shown.st_dev);
   return 0;
-}
-
-long on_getdents64(int fd, char *entries) {
-  long bytes = forward();
-  dev_t device = descriptor_of(fd)->file.device;
-  for (long at = 0; at < bytes;) {
-    struct dirent64 *entry = (struct dirent64 *)(entries + at);
-    entry->d_ino = shown_number((struct file_id){device, entry->d_ino});
-    at += entry->d_reclen;
-  }
-  return bytes;
 }

@@ -6,7 +6,6 @@
  * An image has init, the server's processes and the files below WORLD. It lacks the sockets to the
  * switch, which the warden keeps, and what CRIU does not know: the traps and the inodes.
  */
-#include <dirent.h>
 #include <sys/prctl.h>
 
 #include "calls.h"
@@ -14,7 +13,7 @@
 #include "scheduler.h"
 
 #define HELD WORLD "/held"
-#define STILL WORLD "/still"
+#define STILL WORLD "/still" /* has the number of the last step, and the last process id */
 #define RESTORED WORLD "/restored"
 
 /* For each file that has an entry in inodes.c: a struct listed, and the path. */
@@ -49,30 +48,20 @@ static struct file_id device_of(const struct stat *file) {
   return (struct file_id){file->st_dev, 0};
 }
 
-/* Lists the file at `path`, which has this length, and all below it. */
-static void list_files(int list, size_t length) {
-  _Alignas(struct dirent64) char entries[1024];
-  struct stat file;
-  if (KERNEL(lstat, path, &file) < 0) return;
-  struct listed listed = {entry_index(id_of(&file)), entry_index(device_of(&file)), length + 1};
-  struct iovec parts[] = {{&listed, sizeof listed}, {path, length + 1}};
-  if (listed.file) must(KERNEL(writev, list, parts, COUNT(parts)), "list the server's files");
-  if (!S_ISDIR(file.st_mode)) return;
-  long folder = KERNEL(open, path, O_RDONLY | O_DIRECTORY);
-  for (long bytes; (bytes = KERNEL(getdents64, folder, entries, sizeof entries)) > 0;) {
-    for (long at = 0; at < bytes; at += ((struct dirent64 *)(entries + at))->d_reclen) {
-      const char *name = ((struct dirent64 *)(entries + at))->d_name;
-      size_t longer = length + snprintf(path + length, sizeof path - length, "/%s", name);
-      if (strcmp(name, ".") && strcmp(name, "..") && longer < sizeof path) list_files(list, longer);
-    }
-  }
-  KERNEL(close, folder);
+static long new_list;
+
+static void list_file(const char *name, const struct stat *file) {
+  struct listed listed = {entry_index(id_of(file)), entry_index(device_of(file)), strlen(name) + 1};
+  struct iovec parts[] = {{&listed, sizeof listed}, {(char *)name, listed.path_bytes}};
+  if (listed.file) must(KERNEL(writev, new_list, parts, COUNT(parts)), "list the server's files");
 }
 
 static void write_list(void) {
-  long list = must(KERNEL(creat, LIST, 0600), "list the server's files");
-  list_files(list, snprintf(path, sizeof path, WORLD));
-  KERNEL(close, list);
+  struct stat world;
+  new_list = must(KERNEL(creat, LIST, 0600), "list the server's files");
+  if (KERNEL(lstat, WORLD, &world) == 0) list_file(WORLD, &world);
+  visit_below(strcpy(path, WORLD), list_file);
+  KERNEL(close, new_list);
 }
 
 static void move_listed_entries(void) {
@@ -102,12 +91,13 @@ static void take_descriptors_from_warden(void) {
 
 /* CRIU runs inside the namespace, where it uses ids up, and makes calls in the server's threads. */
 void stand_still(void) {
-  char last_id[16];
+  char last_id[16], facts[48];
   read_text(last_id, sizeof last_id, LAST_ID);
   write_list();
   for (int fd = STEPS_FD; fd <= LOCKS_FD; fd++) KERNEL(close, fd);
   server->selector = SYSCALL_DISPATCH_FILTER_ALLOW;
-  write_text(STILL, last_id);
+  snprintf(facts, sizeof facts, "%lu %s", be64toh(server->step.number), last_id);
+  write_text(STILL, facts);
   while (is_held()) real_poll(NULL, 0, MS);
   server->selector = SYSCALL_DISPATCH_FILTER_BLOCK;
   take_descriptors_from_warden();

@@ -188,6 +188,8 @@ struct server {
   bool has_tcp_in_vain;  /* it has bound the port for TCP, which the fabric does not carry */
   bool watches_for_room; /* it has asked epoll for each moment at which a socket gets room */
   uint8_t udp_ports[65536 / 8];
+  /* Those that are bound to first_host. server-image makes that address local on another host. */
+  uint8_t first_host_ports[65536 / 8];
   dev_t proc_device, sys_device, pipe_device, socket_device;
   struct file_id outputs[2]; /* the standard output and error with which the server began */
 

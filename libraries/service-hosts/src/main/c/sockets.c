@@ -123,7 +123,8 @@ static void name_local_connection(const void *address, socklen_t length, long re
   union address peer;
   if (!copy_address(&peer, address, length)) return;
   uint32_t ipv4 = ipv4_of(&peer);
-  if (ipv4 && !is_loopback(ipv4) && ipv4 != server->step.host && ipv4 != server->service) return;
+  bool is_host = ipv4 == server->step.host || ipv4 == server->first_host;
+  if (ipv4 && !is_loopback(ipv4) && !is_host && ipv4 != server->service) return;
   if (server->has_streams && server->binder && peer.four.sin_port == server->service_port) {
     say_once("the server connects to its own port, which takes only the log's connections");
   } else if (result == 0 || result == -EINPROGRESS) {

@@ -257,7 +257,8 @@ bool hand_over_datagram(void) {
   const struct step *step = &server->step;
   if (!isset(server->udp_ports, step->port)) return false;
   struct udphdr udp = {.source = step->client_port, .dest = real_port(step->port)};
-  send_raw(step->client, udp, step->host, request);
+  uint32_t host = isset(server->first_host_ports, step->port) ? server->first_host : step->host;
+  send_raw(step->client, udp, host, request);
   return true;
 }
 

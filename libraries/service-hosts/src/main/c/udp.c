@@ -29,6 +29,7 @@ static void replace_address(void *place, uint32_t former, uint32_t address) {
 /* The server sees the service's address in the place of its host's. */
 static void show_service(void *place) {
   replace_address(place, server->step.host, server->service);
+  replace_address(place, server->first_host, server->service);
 }
 
 /* ------------------------------------------------------------------------------------ binding */
@@ -59,8 +60,8 @@ static long bind_to_chosen_port(int fd, union address *address, socklen_t length
 }
 
 long bind_udp(int fd, union address *address, socklen_t length) {
-  replace_address(ipv4_place(address), server->service, server->step.host);
-  replace_address(ipv4_place(address), server->first_host, server->step.host);
+  replace_address(ipv4_place(address), server->service, server->first_host);
+  replace_address(ipv4_place(address), server->step.host, server->first_host);
   uint16_t port = address->four.sin_port;
   bool is_service = port == server->service_port;
   /* The server's further ports stay open to its own host, as for a command that saves it. */
@@ -73,7 +74,10 @@ long bind_udp(int fd, union address *address, socklen_t length) {
   long error = port ? KERNEL(bind, fd, address, length) : bind_to_chosen_port(fd, address, length);
   if (error) return error;
   if (!is_loopback(ipv4_of(address))) {
-    setbit(server->udp_ports, port ? port : address->four.sin_port);
+    uint16_t shown = port ? port : address->four.sin_port;
+    setbit(server->udp_ports, shown);
+    clrbit(server->first_host_ports, shown);
+    if (ipv4_of(address) == server->first_host) setbit(server->first_host_ports, shown);
   }
   if (is_service) become_binder();
   return 0;

@@ -249,6 +249,25 @@ CASE(folder_is_listed) {
   SHOW(syscall(SYS_getdents, dirfd(folder), entries, sizeof entries));
 }
 
+CASE(long_folder_is_emptied_while_it_is_listed) {
+  for (int i = 0; i < 2500; i++) {
+    char name[20];
+    snprintf(name, sizeof name, "f%d", i);
+    close(file_with(name, ""));
+  }
+  DIR *folder = opendir(".");
+  int seen = 0;
+  for (struct dirent *entry; (entry = readdir(folder));) {
+    if (entry->d_name[0] != 'f') continue;
+    if (++seen % 2) unlink(entry->d_name);
+    if (seen == 700) seekdir(folder, telldir(folder));
+  }
+  SHOW(seen);
+  rewinddir(folder);
+  char too_little[8];
+  SHOW(syscall(SYS_getdents64, dirfd(folder), too_little, sizeof too_little));
+}
+
 CASE(temporary_names) {
   char first[] = "file-XXXXXX";
   char second[] = "file-XXXXXX";

@@ -6,6 +6,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.run.LiveFabrics;
+import io.quorate.ovs.server.FirstFiles;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
@@ -35,6 +36,8 @@ final class LiveBuildOptions {
           "--no-fast-path",
           "--key",
           "--server",
+          "--files",
+          "--criu",
           "--capture");
 
   @Option(
@@ -109,6 +112,7 @@ final class LiveBuildOptions {
   private @Nullable Path capture;
 
   @Mixin private ServiceHostOptions hosts = new ServiceHostOptions();
+  @Mixin ServerDataOptions serverData = new ServerDataOptions();
 
   UpOptions options() {
     LinkMode mode =
@@ -176,7 +180,7 @@ final class LiveBuildOptions {
     return new LaunchOptions(kind, seed, records, key, LogOptions.DEFAULT)
         .withFastPath(!noFastPath)
         .withServers(server, "")
-        .withHosts(hosts.read(false, isOnDisk));
+        .withHosts(serverData.complete(hosts.read(false, isOnDisk), server != null));
   }
 
   private static BadFile wrong(String what, String remedy) {
@@ -203,6 +207,7 @@ final class LiveBuildOptions {
   LiveFabric up(
       Fabric fabric, Path file, FaultSchedule faults, LaunchOptions launch, LiveFabricHold hold) {
     LiveFabrics.requireSupported(fabric, launch);
+    var _ = new FirstFiles(options().runDirectory(fabric.name()), launch.hosts().files()).digest();
     LiveFabric live = hold.take(() -> LiveFabric.up(fabric, file, options()));
     try {
       LiveFabrics.start(live, launch, faults, hold::say);

@@ -100,6 +100,9 @@ final class LiveJoinVerb implements Callable<Integer> {
           "give this machine's directory from `live keys`, and run as root");
     }
     Fabric fabric = KeptTables.fabric(console, fabricName);
+    if (insecure) {
+      building.serverData.withoutSharedKey();
+    }
     LaunchOptions launch = building.launchOfPart(fabric);
     LiveFabrics.requireSupported(fabric, launch);
     AgentOptions options =

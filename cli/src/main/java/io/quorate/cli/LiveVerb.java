@@ -42,6 +42,7 @@ final class LiveVerb implements Runnable {
     line.addSubcommand(new LiveRunVerb(console));
     line.addSubcommand(new LiveReloadVerb(console));
     line.addSubcommand(new Status(console));
+    line.addSubcommand(new LiveBackupVerb(console));
     line.addSubcommand(new LiveResyncVerb(console));
     line.addSubcommand(new LiveTrustVerb(console));
     line.addSubcommand(new LiveSkipVerb(console));
@@ -59,7 +60,7 @@ final class LiveVerb implements Runnable {
     throw new ParameterException(
         spec.commandLine(),
         "no command given; the commands are up, run, reload, status, resync, trust, skip, rebuild,"
-            + " stop, down, keys, join, replace");
+            + " backup, stop, down, keys, join, replace");
   }
 
   /** Turns failures into one-line errors; the remedy follows a semicolon in the message. */

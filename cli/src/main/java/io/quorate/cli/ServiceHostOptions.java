@@ -118,7 +118,9 @@ final class ServiceHostOptions {
         mayDiffer == null ? null : pattern(mayDiffer),
         deterministic || tcp,
         tcp,
-        upkeep(isOnDisk));
+        upkeep(isOnDisk),
+        null,
+        null);
   }
 
   private Upkeep upkeep(boolean isOnDisk) {

@@ -19,6 +19,8 @@ final class ServiceHostOptionsTest {
           wan-three    | --host-log=1KiB   | is out of range; write a size from 1MiB
           wan-three    | --save=true       | --save: needs --load
           wan-three    | --load=true       | --load: needs --save
+          wan-three    | --files=.         | --files: needs --server
+          wan-three    | --criu=criu       | --criu: needs --server
           wan-three-kv | --request-id=dns  | has no service hosts
           wan-three-kv | --tcp             | has no service hosts
           """)

@@ -6,12 +6,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.regex.Pattern;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /** The 128-bit key that all replicas and edges of a fabric share. It is never printed. */
 public final class GroupKey {
@@ -88,6 +92,20 @@ public final class GroupKey {
   /** Tells keys apart, and reveals nothing of them. */
   public String fingerprint() {
     return HexFormat.of().toHexDigits((int) code(new byte[0]));
+  }
+
+  /** A secret of 32 bytes for another purpose, which reveals nothing of this key. */
+  public byte[] derive(String purpose) {
+    try {
+      Mac mac = Mac.getInstance("HmacSHA256");
+      mac.init(
+          new SecretKeySpec(
+              ByteBuffer.allocate(2 * Long.BYTES).putLong(k0).putLong(k1).array(),
+              mac.getAlgorithm()));
+      return mac.doFinal(purpose.getBytes(StandardCharsets.UTF_8));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this Java lacks HMAC-SHA256", e);
+    }
   }
 
   long code(byte[] covered) {

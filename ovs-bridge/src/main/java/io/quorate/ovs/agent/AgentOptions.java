@@ -12,6 +12,7 @@ import io.quorate.fabric.machines.Part;
 import io.quorate.ovs.auth.GroupKey;
 import io.quorate.ovs.machine.MachineKeys;
 import io.quorate.ovs.record.InputHeader;
+import io.quorate.ovs.server.FirstFiles;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.OuterEnds;
@@ -74,14 +75,17 @@ public record AgentOptions(
   }
 
   MachineReport.Setup setup() {
+    String files = new FirstFiles(files().runDirectory(), launch.hosts().files()).digest();
     return new MachineReport.Setup(
         version,
         InputHeader.digestOf(FabricFile.write(fabric) + JsonText.write(part.machines())),
-        "--links %s --request-id %s%s, %s"
+        "--links %s --request-id %s%s%s%s, %s"
             .formatted(
                 up.links().name().toLowerCase(Locale.ROOT),
                 Objects.requireNonNullElse(launch.hosts().requestId(), "none"),
                 launch.hosts().hasStreams() ? " --tcp" : "",
+                launch.hosts().criu() == null ? "" : " --criu",
+                files.isEmpty() ? "" : " --files with the checksum " + files,
                 keys == null
                     ? "no key"
                     : "group key " + GroupKey.read(keys.groupKey()).fingerprint()));

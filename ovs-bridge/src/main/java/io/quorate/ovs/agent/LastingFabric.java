@@ -7,6 +7,7 @@ import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.run.LiveFabrics;
+import io.quorate.ovs.server.FirstFiles;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.DataFolder;
@@ -53,6 +54,7 @@ public record LastingFabric(DataFolder data) {
           "choose another folder");
     }
     data.requireFit(fabric, replayOptions(launch));
+    var _ = new FirstFiles(data.path(), launch.hosts().files()).digest();
     Optional<Path> former = data.runDirectory();
     if (former.filter(each -> new WatchdogProcess(each).isRunning()).isPresent()) {
       throw new TopologyException(

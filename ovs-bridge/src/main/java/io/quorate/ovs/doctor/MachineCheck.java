@@ -1,6 +1,7 @@
 package io.quorate.ovs.doctor;
 
 import io.quorate.ovs.edge.KernelSupport;
+import io.quorate.ovs.server.ImageScript;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.SystemPrograms;
@@ -45,6 +46,7 @@ record MachineCheck(Checkup checkup) {
     xdpCache();
     netem();
     tcpEdge();
+    criu();
     mininet();
     if (!checkup.has("udhcpc")) {
       checkup.note(
@@ -183,6 +185,17 @@ record MachineCheck(Checkup checkup) {
               module ->
                   checkup.note(
                       "tcp-edge", module, "the kernel lacks this module; only --tcp needs it"));
+    }
+  }
+
+  private void criu() {
+    String failure =
+        checkup.programs().find("criu").map(ImageScript::check).orElse("it is not installed");
+    if (!failure.isEmpty()) {
+      checkup.note(
+          "criu",
+          "criu",
+          failure + "; only images of servers need it (docs/run/operate.md#images)");
     }
   }
 

@@ -52,7 +52,7 @@ public final class LiveMain {
             : new ServiceSource(options.service(), null).load();
     try {
       new ServersMain(live, options.hosts(), work -> Privileges.withTheirFiles(live, work))
-          .start(options.server(), application);
+          .start(options.server(), application, options.key());
     } catch (TopologyException | PortException e) {
       System.err.println(e.getMessage()); // The parent process repeats this line.
       System.exit(1);

@@ -55,6 +55,13 @@ public final class ProcessCommands {
   static List<String> servers(Deployment live, int hosts, LaunchOptions options) {
     Path runDirectory = live.runDirectory();
     int heapMiB = 128 * hosts;
+    if (options.hosts().criu() != null) {
+      // Only C2 encrypts images with the processor's instructions for AES.
+      List<String> command = JavaCommand.thorough(LiveMain.class, "-Xmx" + heapMiB + "m");
+      command.addFirst("setsid");
+      command.addAll(List.of(LiveMain.SERVERS, runDirectory.toString(), JsonText.write(options)));
+      return command;
+    }
     if (!options.hasBuiltInServers()) {
       return daemon(heapMiB, LiveMain.SERVERS, runDirectory, JsonText.write(options));
     }

@@ -28,8 +28,8 @@ final class Servers {
   /** The name of that process. */
   static final String PROCESS = "servers";
 
-  /** The process itself gives up on a server sooner. */
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  /** The process itself gives up on a server sooner, but may first have many files to copy. */
+  private static final Duration TIMEOUT = Duration.ofDays(1);
 
   private static final Duration REST_TIMEOUT = Duration.ofMinutes(1);
 

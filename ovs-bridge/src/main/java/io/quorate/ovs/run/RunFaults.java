@@ -3,6 +3,8 @@ package io.quorate.ovs.run;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.ovs.launch.ControllerProcess;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.server.ServerRequest;
+import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.Deployment;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -32,6 +34,9 @@ final class RunFaults {
     this.operators = new LiveOperators(live.fabric(), switches, logger);
     this.player = new FaultPlayer(this::inject, logger);
     this.progress = new GroupProgress(processes, operators);
+    for (ServicePort each : ServicePort.here(live)) {
+      var _ = new ServerRequest.BeginRun(each.host().name()).send(live.runDirectory());
+    }
   }
 
   void inject(Fault fault, boolean begins) {

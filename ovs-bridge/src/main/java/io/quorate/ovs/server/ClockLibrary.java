@@ -38,10 +38,24 @@ public final class ClockLibrary {
    * @throws TopologyException if the library is not built; the message says what to do
    */
   public static Path find() {
+    String machine = System.getProperty("os.arch").replace("amd64", "x86_64");
+    return loadable(near(code(), machine), Path.of("/tmp"));
+  }
+
+  /** The script {@code server-image}, which needs no compiler. */
+  static Path imageScript() {
+    Path installed = code().resolveSibling("clock/server-image");
+    return Files.exists(installed)
+        ? installed
+        : code()
+            .resolveSibling("../../libraries/service-hosts/src/main/c/server-image")
+            .normalize();
+  }
+
+  private static Path code() {
     try {
-      var code = ClockLibrary.class.getProtectionDomain().getCodeSource().getLocation();
-      String machine = System.getProperty("os.arch").replace("amd64", "x86_64");
-      return loadable(near(Path.of(code.toURI()), machine), Path.of("/tmp"));
+      return Path.of(
+          ClockLibrary.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
       throw new IllegalStateException(e);
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 
 /**
  * Logs the datagrams that a service host receives: source address (4 bytes), port (2), length (2)
@@ -25,6 +26,11 @@ public final class DatagramLog {
 
   public static final int HEADER_BYTES = 8;
 
+  /**
+   * A log that grows beyond this outside a run is given up, since a later run starts new servers.
+   */
+  static final long UNCHECKED_BYTES_MAX = 4 << 20;
+
   private static final long BYTES_MAX = 1 << 30;
   private static final int ENTRY_BYTES_MAX = HEADER_BYTES + 0xffff;
 
@@ -32,16 +38,23 @@ public final class DatagramLog {
   private final String host;
   private final FileOutputStream out;
   private final ByteBuffer batch = ByteBuffer.allocate(2 * ENTRY_BYTES_MAX);
+  private final BooleanSupplier isChecked;
+  private volatile boolean isGivenUp;
   private long bytes;
   private boolean over;
 
-  DatagramLog(Path directory, String host) throws IOException {
+  DatagramLog(Path directory, String host, BooleanSupplier isChecked) throws IOException {
+    this.isChecked = isChecked;
     this.directory = directory;
     this.host = host;
     this.out = new FileOutputStream(directory.resolve(host + PACKETS).toFile(), true);
   }
 
   synchronized void received(int sourceIp, int sourcePort, byte[] payload) {
+    if (!isGivenUp && (over || bytes > UNCHECKED_BYTES_MAX) && !isChecked.getAsBoolean()) {
+      isGivenUp = true;
+      end("no run checks it");
+    }
     if (bytes > BYTES_MAX) {
       end("it has reached its size limit");
     }
@@ -56,6 +69,10 @@ public final class DatagramLog {
     }
   }
 
+  boolean isGivenUp() {
+    return isGivenUp;
+  }
+
   synchronized void flush() {
     int length = batch.position();
     batch.clear();
@@ -68,6 +85,9 @@ public final class DatagramLog {
 
   /** Begins anew, for a server that is empty or has just been {@code loaded}. */
   synchronized void clear(boolean loaded) {
+    if (isGivenUp) {
+      return;
+    }
     try {
       batch.clear();
       out.getChannel().truncate(0);

@@ -1,6 +1,5 @@
 package io.quorate.ovs.server;
 
-import io.quorate.base.disk.FileTrees;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
@@ -66,9 +65,9 @@ final class HostCommand implements Server {
     }
   }
 
-  /** Starts the host's server, with an empty folder. */
+  /** Starts the host's server, with a new folder. */
   static HostCommand server(Deployment live, ServicePort on, String command, HostOptions options) {
-    emptyFolder(live, on);
+    renewFolder(live, on, new FirstFiles(live.runDirectory(), options.files()));
     return new HostCommand(
         live,
         on,
@@ -88,14 +87,17 @@ final class HostCommand implements Server {
         .toAbsolutePath();
   }
 
-  /** Gives the host's next server an empty folder, in which it may write as any user. */
-  private static void emptyFolder(Deployment live, ServicePort of) {
+  /**
+   * Gives the host's next server a folder with only the first files, in which it may write as any
+   * user.
+   */
+  private static void renewFolder(Deployment live, ServicePort of, FirstFiles files) {
     Path folder = folder(live, of);
     try {
-      if (Files.exists(folder)) {
-        FileTrees.delete(folder);
-      }
-      Files.setAttribute(Files.createDirectory(folder), "unix:mode", LIKE_TMP);
+      files.copyTo(PrivateFolders.renew(folder));
+      Files.setAttribute(folder, "unix:uid", 0);
+      Files.setAttribute(folder, "unix:gid", 0);
+      Files.setAttribute(folder, "unix:mode", LIKE_TMP);
     } catch (IOException e) {
       throw new TopologyException("cannot empty " + folder + ": " + e.getMessage(), e);
     }
@@ -119,6 +121,10 @@ final class HostCommand implements Server {
       throw new TopologyException(
           "%s exited with %d: %s".formatted(what, process.exitValue(), lastWords()));
     }
+  }
+
+  long pid() {
+    return process.pid();
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.hosts.Upkeep;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param mayDiffer a regular expression for the requests whose replies may differ; null for none
  * @param deterministic see {@link #isDeterministic}; null in the files of earlier versions
  * @param tcp see {@link #hasStreams}; null in the files of earlier versions
+ * @param criu the program that makes images of the servers; null for no images
+ * @param files see {@link FirstFiles}; null for none
  */
 public record HostOptions(
     @Nullable String requestId,
@@ -29,7 +32,9 @@ public record HostOptions(
     @Nullable String mayDiffer,
     @Nullable Boolean deterministic,
     @Nullable Boolean tcp,
-    Upkeep upkeep) {
+    Upkeep upkeep,
+    @Nullable Path criu,
+    @Nullable Path files) {
 
   public HostOptions {
     upkeep = Objects.requireNonNullElse(upkeep, Upkeep.DEFAULT); // Older files lack it.
@@ -45,7 +50,17 @@ public record HostOptions(
       @Nullable Boolean deterministic,
       @Nullable Boolean tcp) {
     this(
-        requestId, logBytes, save, load, ownServers, mayDiffer, deterministic, tcp, Upkeep.DEFAULT);
+        requestId,
+        logBytes,
+        save,
+        load,
+        ownServers,
+        mayDiffer,
+        deterministic,
+        tcp,
+        Upkeep.DEFAULT,
+        null,
+        null);
   }
 
   public static final HostOptions DEFAULT =
@@ -63,12 +78,27 @@ public record HostOptions(
 
   public HostOptions withStreams() {
     return new HostOptions(
-        requestId, logBytes, save, load, ownServers, mayDiffer, true, true, upkeep);
+        requestId, logBytes, save, load, ownServers, mayDiffer, true, true, upkeep, criu, files);
   }
 
   public HostOptions underTheLogsClock() {
     return new HostOptions(
-        requestId, logBytes, save, load, ownServers, mayDiffer, true, tcp, upkeep);
+        requestId, logBytes, save, load, ownServers, mayDiffer, true, tcp, upkeep, criu, files);
+  }
+
+  public HostOptions with(@Nullable Path otherCriu, @Nullable Path otherFiles) {
+    return new HostOptions(
+        requestId,
+        logBytes,
+        save,
+        load,
+        ownServers,
+        mayDiffer,
+        deterministic,
+        tcp,
+        upkeep,
+        otherCriu,
+        otherFiles);
   }
 
   /** Reads a pattern for requests, which are bytes and have no lines. */
@@ -94,6 +124,8 @@ public record HostOptions(
             mayDiffer,
             deterministic,
             tcp,
-            upkeep);
+            upkeep,
+            criu,
+            files);
   }
 }

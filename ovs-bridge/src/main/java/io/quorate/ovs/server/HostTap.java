@@ -42,6 +42,7 @@ final class HostTap {
   private final RawPort frames;
   private final Reassembly fragments = new Reassembly();
   private final Queue<Runnable> whenDrained = new ConcurrentLinkedQueue<>();
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private long missed;
 
   HostTap(Path namespace, ServicePort of, DatagramLog log, boolean getsSteps) {
@@ -86,14 +87,18 @@ final class HostTap {
           }
           cleared.complete(null);
         });
-    frames.wakeUp();
-    cleared.join();
+    synchronized (this) {
+      if (!ended.isDone()) {
+        frames.wakeUp();
+      }
+    }
+    var _ = CompletableFuture.anyOf(cleared, ended).join();
   }
 
   private void record() {
     FrameHandler handler =
         (memory, offset, length, _) -> received(FrameHandler.copy(memory, offset, length));
-    while (true) {
+    while (!log.isGivenUp()) {
       Runnable waiting = whenDrained.peek();
       if (frames.receive(waiting == null ? LOOK_NS : 0, handler) > 0) {
         checkForGaps();
@@ -102,6 +107,10 @@ final class HostTap {
       } else if (frames.state() == PortState.GONE) {
         Wait.sleep(100);
       }
+    }
+    synchronized (this) {
+      ended.complete(null);
+      frames.close();
     }
   }
 

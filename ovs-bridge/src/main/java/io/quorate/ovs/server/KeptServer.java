@@ -61,6 +61,14 @@ final class KeptServer {
         });
   }
 
+  /** The process that was started as the user's server. */
+  synchronized long pid() {
+    if (server instanceof HostCommand command && command.isAlive()) {
+      return command.pid();
+    }
+    throw new TopologyException(ending());
+  }
+
   private String ending() {
     return "the server on %s has ended: %s".formatted(host, server.lastWords());
   }

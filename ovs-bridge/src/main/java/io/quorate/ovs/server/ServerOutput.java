@@ -1,15 +1,20 @@
 package io.quorate.ovs.server;
 
 import io.quorate.ovs.topology.RunFile;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 
 /** What one command has printed, which is a host's log from an offset on. */
 public record ServerOutput(Path file, long from) {
+
+  static final int BYTES_MAX = 8 << 20;
 
   private static final int READ_BYTES = 1 << 14;
   private static final int LINE_CHARS_MAX = 300;
@@ -32,6 +37,26 @@ public record ServerOutput(Path file, long from) {
   /** Of a command that is about to start. */
   static ServerOutput next(Path file) {
     return new ServerOutput(file, file.toFile().length());
+  }
+
+  /**
+   * Moves the end of a long output to the file's {@code .1}. A line that is printed just then may
+   * be lost.
+   */
+  static void limit(Path file) {
+    if (file.toFile().length() <= BYTES_MAX) {
+      return;
+    }
+    try (FileChannel log =
+        FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      try (FileOutputStream former = new FileOutputStream(file + ".1")) {
+        var _ = log.transferTo(Math.max(0, log.size() - BYTES_MAX), BYTES_MAX, former.getChannel());
+      } finally {
+        log.truncate(0);
+      }
+    } catch (IOException noRoom) {
+      // A full disk loses the former output.
+    }
   }
 
   String lastWords() {
@@ -62,7 +87,8 @@ public record ServerOutput(Path file, long from) {
 
   private List<String> lines() {
     try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-      byte[] end = new byte[Math.clamp(in.length() - from, 0, READ_BYTES)];
+      long start = in.length() < from ? 0 : from; // The file was limited meanwhile.
+      byte[] end = new byte[Math.clamp(in.length() - start, 0, READ_BYTES)];
       in.seek(in.length() - end.length);
       in.readFully(end);
       return new String(end, StandardCharsets.UTF_8)

@@ -15,14 +15,33 @@ public sealed interface ServerRequest {
   /** Replaces the server by an empty one; refused while the host has crashed. */
   record Restart(String host) implements ServerRequest {}
 
-  /** Runs the user's command, and puts what it wrote into a file of the switch process. */
+  /**
+   * Takes an image, or runs the user's command and puts what it wrote into a file of the switch
+   * process.
+   */
   record Save(String host, Path file) implements ServerRequest {}
 
-  /** Runs the user's command on a copy of such a file. */
+  /** Puts the image that was taken into such a file. */
+  record FinishSave(String host, Path file) implements ServerRequest {}
+
+  /**
+   * Copies the folder of a server that has finished this step to {@code files} below the {@link
+   * #link}. Only root can make that link, whereas switch processes can send requests too.
+   */
+  record Backup(String host, long step, long caller) implements ServerRequest {
+    public Path link(Path runDirectory) {
+      return RunFile.SERVERS.in(runDirectory).resolve("backup-" + caller).toAbsolutePath();
+    }
+  }
+
+  /** Loads an image from such a file, or runs the user's command on a copy of the file. */
   record Load(String host, Path file) implements ServerRequest {}
 
   /** Brings the host's {@link DatagramLog} up to date on disk. */
   record Flush(String host) implements ServerRequest {}
+
+  /** Announces a run, which will check the {@link DatagramLog}s of all hosts here. */
+  record BeginRun(String host) implements ServerRequest {}
 
   /** Refused, with the cause, if a server of the host has ended by itself. */
   record Check(String host) implements ServerRequest {}
@@ -40,7 +59,11 @@ public sealed interface ServerRequest {
   /** Returns an empty text for success, and otherwise the reason. */
   default String send(Path runDirectory) {
     try (ControlSocket.Client client = ControlSocket.Client.connect(socket(runDirectory))) {
-      var _ = client.send(this, ControlSocket.Done.class, Duration.ofMinutes(5));
+      // The other requests take time in proportion to the server's data.
+      boolean isQuick = this instanceof Flush || this instanceof Check || this instanceof BeginRun;
+      var _ =
+          client.send(
+              this, ControlSocket.Done.class, isQuick ? Duration.ofMinutes(5) : Duration.ofDays(7));
       return "";
     } catch (ControlSocket.Refusal e) {
       return Printable.line(String.valueOf(e.getMessage()));

@@ -10,6 +10,7 @@ import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,16 +57,20 @@ public final class ServersMain {
 
   private final Deployment live;
   private final HostOptions options;
+  private final SwitchFileAccess files;
   private final StateCommands states;
+  private final Map<String, ServerImages> images = new LinkedHashMap<>();
   private final Map<String, Served> hosts = new LinkedHashMap<>();
   private final List<ServerWatch> watches = new ArrayList<>();
   private final Map<String, Lock> turns = new ConcurrentHashMap<>();
+  private volatile boolean isChecked;
 
   /** {@code asSwitch} runs work with the file permissions of the switch processes. */
   public ServersMain(Deployment live, HostOptions options, Consumer<Runnable> asSwitch) {
     this.live = live;
     this.options = options;
-    this.states = new StateCommands(live, options, asSwitch);
+    this.files = new SwitchFileAccess(live.runDirectory(), asSwitch);
+    this.states = new StateCommands(live, options, files);
   }
 
   /** True if the built-in servers answer this protocol. */
@@ -77,8 +82,14 @@ public final class ServersMain {
    * Starts the servers, and opens the control socket once all listen.
    *
    * @param command the user's server; null for built-in ones, which run the application's service
+   * @param groupKey null for none
    */
-  public void start(@Nullable String command, Application application) throws IOException {
+  public void start(@Nullable String command, Application application, @Nullable Path groupKey)
+      throws IOException {
+    if (command != null) {
+      new FirstFiles(live.runDirectory(), options.files()).keep();
+      prepareImages(live.part().isWhole() ? null : groupKey);
+    }
     for (ServicePort port : ServicePort.here(live)) {
       hosts.put(port.host().name(), serve(port, command, application));
     }
@@ -94,10 +105,25 @@ public final class ServersMain {
     var _ = ControlSocket.listen(socket, ServerRequest.class, this::execute);
   }
 
+  private void prepareImages(@Nullable Path sharedKey) throws IOException {
+    Path criu = options.criu();
+    if (criu == null) {
+      ServerImages.requireNone(live.runDirectory());
+      return;
+    }
+    ImageSeal seal = ServerImages.sealOf(live.runDirectory(), sharedKey);
+    for (ServicePort each : ServicePort.here(live)) {
+      images.put(each.host().name(), new ServerImages(each.host().name(), criu, seal, files));
+    }
+  }
+
   private void flushLogs() {
     while (true) {
       Wait.sleep(FLUSH_MS);
       hosts.values().forEach(each -> each.log().flush());
+      hosts
+          .keySet()
+          .forEach(each -> ServerOutput.limit(ServerOutput.fileOf(live.runDirectory(), each)));
     }
   }
 
@@ -112,7 +138,9 @@ public final class ServersMain {
       throws IOException {
     String name = port.host().name();
     Path namespace = live.hostNamespace(name);
-    DatagramLog log = new DatagramLog(RunFile.HOSTS.in(live.runDirectory()), name);
+    DatagramLog log =
+        new DatagramLog(
+            RunFile.HOSTS.in(live.runDirectory()), name, () -> live.isShared() || isChecked);
     if (command == null && !options.ownServers()) {
       Supplier<Server> builtIn =
           () -> {
@@ -159,28 +187,72 @@ public final class ServersMain {
     if (host == null) {
       throw new IllegalArgumentException(request.host() + " is not a service host");
     }
+    try {
+      execute(request, host, images.get(request.host()));
+    } catch (IOException e) {
+      throw new TopologyException(String.valueOf(e.getMessage()), e);
+    }
+    return new ControlSocket.Done();
+  }
+
+  private void execute(ServerRequest request, Served host, @Nullable ServerImages image)
+      throws IOException {
     switch (request) {
-      case ServerRequest.Restart _ -> inTurn(request, () -> kept(host).restart());
+      case ServerRequest.Restart _ -> inTurn(request, () -> restart(host, image));
       case ServerRequest.Flush _ -> host.log().flush();
+      case ServerRequest.BeginRun _ -> isChecked = true;
       case ServerRequest.Check _ -> kept(host).requireSound();
       case ServerRequest.Reboot _ -> kept(host).reboot();
       case ServerRequest.Faults(String _, boolean crashed, boolean paused) ->
           kept(host).setFaults(crashed, paused);
       case ServerRequest.Save(String _, Path file) ->
-          inTurn(request, () -> states.save(host.port(), file));
+          inTurn(request, () -> save(host, image, file));
+      case ServerRequest.FinishSave(String _, Path file) ->
+          Objects.requireNonNull(image, "the fabric has no images").finish(file);
       case ServerRequest.Load(String _, Path file) ->
+          inTurn(request, () -> load(host, image, file));
+      case ServerRequest.Backup backup ->
           inTurn(
               request,
-              () -> {
-                states.load(host.port(), file);
-                host.loaded().run();
-              });
+              () ->
+                  ImageScript.hold(
+                      "backup",
+                      backup.link(live.runDirectory()).toRealPath(),
+                      kept(host).pid(),
+                      backup.step()));
     }
-    return new ControlSocket.Done();
+  }
+
+  private static void restart(Served host, @Nullable ServerImages image) throws IOException {
+    if (image != null) {
+      image.giveUp();
+    }
+    kept(host).restart();
+  }
+
+  private void save(Served host, @Nullable ServerImages image, Path file) throws IOException {
+    if (image == null) {
+      states.save(host.port(), file);
+    } else {
+      image.take(kept(host).pid());
+    }
+  }
+
+  private void load(Served host, @Nullable ServerImages image, Path file) throws IOException {
+    if (image == null) {
+      states.load(host.port(), file);
+    } else {
+      image.load(kept(host).pid(), file);
+    }
+    host.loaded().run();
+  }
+
+  private interface Work {
+    void run() throws IOException;
   }
 
   /** A switch process that has died may have left a command running, which must end first. */
-  private void inTurn(ServerRequest request, Runnable command) {
+  private void inTurn(ServerRequest request, Work command) throws IOException {
     Lock turn = turns.computeIfAbsent(request.host(), _ -> new ReentrantLock(true));
     turn.lock();
     try {

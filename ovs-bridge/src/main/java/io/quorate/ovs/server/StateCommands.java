@@ -7,21 +7,18 @@ import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the user's commands that save and load a server's state. They run as root and see only a
  * file of root's, because the switch processes could plant links in their own directories.
- *
- * @param asSwitch runs work with the file permissions of the switch processes
  */
-record StateCommands(Deployment live, HostOptions options, Consumer<Runnable> asSwitch) {
+record StateCommands(Deployment live, HostOptions options, SwitchFileAccess files) {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -32,8 +29,8 @@ record StateCommands(Deployment live, HostOptions options, Consumer<Runnable> as
           if (!Files.isRegularFile(state)) {
             throw new TopologyException("--save did not write $STATE_FILE");
           }
-          try (InputStream from = Files.newInputStream(state)) {
-            withOwn(file, own -> Files.copy(from, own, StandardCopyOption.REPLACE_EXISTING));
+          try (OutputStream to = Channels.newOutputStream(files.replace(file))) {
+            Files.copy(state, to);
           }
         });
   }
@@ -41,8 +38,8 @@ record StateCommands(Deployment live, HostOptions options, Consumer<Runnable> as
   void load(ServicePort host, Path file) {
     withStateFile(
         state -> {
-          try (OutputStream to = Files.newOutputStream(state)) {
-            withOwn(file, own -> Files.copy(own, to));
+          try (InputStream from = files.read(file)) {
+            Files.copy(from, state);
           }
           run("--load", options.load(), host, state);
         });
@@ -69,25 +66,7 @@ record StateCommands(Deployment live, HostOptions options, Consumer<Runnable> as
         FileTrees.delete(folder);
       }
     } catch (IOException e) {
-      throw failed(e);
+      throw new TopologyException("cannot copy the state: " + e.getMessage(), e);
     }
-  }
-
-  private void withOwn(Path file, FileWork work) {
-    if (!file.normalize().startsWith(RunFile.SWITCHES.in(live.runDirectory()))) {
-      throw new TopologyException(file + " is not a file of a switch process");
-    }
-    asSwitch.accept(
-        () -> {
-          try {
-            work.with(file);
-          } catch (IOException e) {
-            throw failed(e);
-          }
-        });
-  }
-
-  private static TopologyException failed(IOException e) {
-    return new TopologyException("cannot copy the state: " + e.getMessage(), e);
   }
 }

@@ -62,13 +62,31 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
 
   @Override
   public boolean canSave() {
-    return options.save() != null;
+    return options.save() != null || hasImages();
+  }
+
+  @Override
+  public boolean hasImages() {
+    return options.criu() != null;
   }
 
   @Override
   public void save(Host host, String file, Consumer<String> done) {
+    write(new ServerRequest.Save(host.name(), files.release(file)), file, done);
+  }
+
+  @Override
+  public void finishSave(Host host, String file, Consumer<String> done) {
+    if (hasImages()) {
+      write(new ServerRequest.FinishSave(host.name(), files.release(file)), file, done);
+    } else {
+      done.accept("");
+    }
+  }
+
+  private void write(ServerRequest request, String file, Consumer<String> done) {
     send(
-        new ServerRequest.Save(host.name(), files.release(file)),
+        request,
         failure -> {
           var _ = files.release(file);
           done.accept(failure);

@@ -3,11 +3,14 @@ package io.quorate.ovs.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.server.PreloadedEdge.Client;
+import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,18 +24,22 @@ final class ServerImageTest {
 
   @TempDir private Path folder;
 
-  private static String script(String verb) throws IOException {
+  private static Path criu() throws IOException {
     PreloadedServer.assumeNewestRevision();
     Path fetcher = Path.of(System.getProperty("quorate.root", ".."), "build/criu");
     String criu = PreloadedServer.shell(fetcher + " --check || true").strip();
     assumeFalse(criu.isEmpty(), "CRIU is missing; build/criu fetches it");
-    Path script = PreloadedServer.library().toRealPath().resolveSibling("server-image");
-    return "'%s' %s '%s' ".formatted(script, verb, criu);
+    return Path.of(criu);
   }
 
   @Test
   void aLoadedCopyHasTheConnectionsTheGeneratorAndTheFilesOfTheSavedOne() throws IOException {
-    String save = script("save");
+    ServerImages images =
+        new ServerImages(
+            "h1",
+            criu(),
+            new ImageSeal(ImageSeal.randomBytes()),
+            new SwitchFileAccess(folder, Runnable::run));
     try (PreloadedServer saved = new PreloadedServer(REDIS, 1, folder.resolve("saved"));
         PreloadedServer loaded = new PreloadedServer(REDIS, 1, folder.resolve("loaded"))) {
       PreloadedEdge edge = new PreloadedEdge(saved.startWithStreams(), loaded.startWithStreams());
@@ -40,9 +47,12 @@ final class ServerImageTest {
       edge.until(() -> waiting.got.toString().equals(":6\r\n"));
       Files.writeString(saved.files.resolve("note"), "only the saved copy had this");
 
-      Path image = folder.resolve("image");
-      var _ = PreloadedServer.shell(save + saved.process.pid() + " >" + image);
-      var _ = PreloadedServer.shell(script("load") + loaded.process.pid() + " <" + image);
+      Path image = Files.createDirectory(RunFile.SWITCHES.in(folder)).resolve("image");
+      images.take(saved.process.pid());
+      CompletableFuture.runAsync(
+              () -> UncheckedIo.run(() -> images.finish(image)), Thread.ofPlatform()::start)
+          .join();
+      images.load(loaded.process.pid(), image);
 
       Client later = edge.connect("spop pets 3\r\nlpush queue job\r\n");
       edge.until(() -> later.got.toString().endsWith(":1\r\n"));
@@ -54,10 +64,7 @@ final class ServerImageTest {
 
   @Test
   void theCheckTellsAWorkingCriuFromOneThatFails() throws IOException {
-    String check = script("check");
-
-    assertThat(PreloadedServer.shell(check + "&& echo works")).contains("works");
-    assertThat(PreloadedServer.shell(check.replaceAll("'[^']*' $", "false ") + "2>&1 || true"))
-        .contains("CRIU cannot dump the server");
+    assertThat(ImageScript.check(criu())).isEmpty();
+    assertThat(ImageScript.check(Path.of("false"))).contains("CRIU cannot dump the server");
   }
 }

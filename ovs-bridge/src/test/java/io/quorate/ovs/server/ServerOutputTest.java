@@ -38,4 +38,16 @@ final class ServerOutputTest {
 
     assertThat(printed("quorate: refused io_uring_setup\n").obstacle()).isEmpty();
   }
+
+  @Test
+  void aLongOutputMovesAside() throws IOException {
+    Path file = Files.write(temp.resolve("log"), new byte[ServerOutput.BYTES_MAX + 9]);
+    ServerOutput output = ServerOutput.next(file);
+
+    ServerOutput.limit(file);
+    Files.writeString(file, "later", StandardOpenOption.APPEND);
+
+    assertThat(temp.resolve("log.1")).hasSize(ServerOutput.BYTES_MAX);
+    assertThat(output.lastWords()).isEqualTo("later");
+  }
 }

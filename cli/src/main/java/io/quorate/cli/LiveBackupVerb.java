@@ -1,0 +1,70 @@
+package io.quorate.cli;
+
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.ovs.run.LiveBackup;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "backup",
+    header = "Copies the files of a running service.",
+    description = {
+      "Holds one server of this machine between two requests, and copies its $SERVER_DIR. That server has had"
+          + " all acknowledged requests, but the copy lacks what it keeps only in memory."
+          + " `live up --files` restores the copy. Needs deterministic mode (docs/run/operate.md)."
+    },
+    footer = {
+      "  sudo ./quorate live backup monday",
+      "  sudo ./quorate live backup monday --fabric redis"
+    })
+final class LiveBackupVerb implements Callable<Integer> {
+
+  private final Console console;
+
+  @Parameters(index = "0", paramLabel = "OUT", description = "New folder for the copy.")
+  private Path out = Path.of("");
+
+  @Option(
+      names = "--fabric",
+      paramLabel = "NAME",
+      description = "Name of a running fabric. Default: the only one.")
+  private @Nullable String fabric;
+
+  LiveBackupVerb(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    Path place = out.toAbsolutePath();
+    if (Files.exists(place, LinkOption.NOFOLLOW_LINKS)) {
+      throw BadFile.whole(out.toString(), "already exists", "name a new folder");
+    }
+    if (!Files.isDirectory(place.resolveSibling("."))) {
+      throw BadFile.whole(out.toString(), "its directory does not exist", "create it first");
+    }
+    HostStatus source = LiveVerb.told(console, () -> LiveBackup.of(fabric).write(place));
+    console
+        .out()
+        .print(
+            "live: %s has the files of %s after request %d%s%n"
+                .formatted(
+                    out,
+                    source.name(),
+                    source.packets(),
+                    source.halted() ? ", the last before the server fails" : " or a later one"));
+    if (Arrays.equals(place.toFile().list(), new String[0])) {
+      console.complain(
+          "warning: the backup is empty; let the server write its data to $SERVER_DIR first");
+    }
+    return ExitCode.FINE;
+  }
+}

@@ -1,0 +1,92 @@
+package io.quorate.cli;
+
+import io.quorate.fabric.file.BadFile;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.ImageScript;
+import io.quorate.ovs.topology.SystemPrograms;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The options for the data of the servers that Quorate starts: their first files, and their images.
+ */
+final class ServerDataOptions {
+
+  private static final String NONE = "none";
+
+  @Option(
+      names = "--files",
+      paramLabel = "DIR",
+      description =
+          "Folder whose files every new server finds in $SERVER_DIR, such as a backup. The fabric"
+              + " copies them at its first start (docs/run/operate.md). Default: none.")
+  private @Nullable Path files;
+
+  @Option(
+      names = "--criu",
+      paramLabel = "PATH|none",
+      description =
+          "The CRIU that saves exact images of servers in deterministic mode, so that the log can be"
+              + " trimmed. Default: criu on the PATH, if it works and there is no --save.")
+  private @Nullable String criu;
+
+  private boolean isTried;
+  private @Nullable Path working;
+
+  /** Machines without a shared key cannot tell each other's images from forged ones. */
+  void withoutSharedKey() {
+    refuseCriu("needs --keys");
+    criu = NONE;
+  }
+
+  HostOptions complete(HostOptions hosts, boolean hasServer) {
+    if (files != null && !hasServer) {
+      throw BadFile.whole("--files", "needs --server", "name the server that reads the files");
+    }
+    if (hosts.save() != null) {
+      refuseCriu("contradicts --save");
+    } else if (!hasServer || !hosts.isDeterministic()) {
+      refuseCriu("needs --server, and --deterministic or --tcp");
+    } else if (!isTried && !NONE.equals(criu)) {
+      working = criu == null ? onPath() : named(criu);
+      isTried = true;
+    }
+    return hosts.with(working, files == null ? null : files.toAbsolutePath().normalize());
+  }
+
+  private void refuseCriu(String why) {
+    if (criu != null && !criu.equals(NONE)) {
+      throw BadFile.whole("--criu", why, "see docs/run/operate.md#images");
+    }
+  }
+
+  private static @Nullable Path onPath() {
+    return SystemPrograms.ofThisProcess()
+        .find("criu")
+        .map(Path::toAbsolutePath)
+        .filter(each -> ImageScript.check(each).isEmpty())
+        .orElse(null);
+  }
+
+  private static Path named(String name) {
+    Path program =
+        SystemPrograms.ofThisProcess()
+            .find(name)
+            .filter(_ -> !name.contains("/"))
+            .orElse(Path.of(name))
+            .toAbsolutePath();
+    String failure =
+        Files.isRegularFile(program) && Files.isExecutable(program)
+            ? ImageScript.check(program)
+            : "is not a program";
+    if (!failure.isEmpty()) {
+      throw BadFile.whole(
+          "--criu " + name,
+          failure,
+          "name CRIU 4.2 or later and run as root, or write --criu none");
+    }
+    return program;
+  }
+}

@@ -1,0 +1,124 @@
+/*
+ * The order of the entries in the server's own folders. The kernel's order depends on the file
+ * system and on its history, so it differs between hosts, and after an image was loaded.
+ *
+ * Here the entries are sorted by a hash of their names, which is their place. The descriptor's
+ * offset is the next place. So a listing keeps no other state, and goes on after any change.
+ */
+#include <dirent.h>
+
+#include "calls.h"
+
+enum { BATCH_ENTRIES = 1024, BATCH_BYTES = 32768 };
+
+/* Every file system lets a folder's offset be so large. */
+enum { PLACES = 1 << 30 };
+
+/* The first entries from some place on. Each has its place in d_off. */
+static struct {
+  struct dirent64 entries[BATCH_ENTRIES + 1], *sorted[BATCH_ENTRIES + 1];
+  size_t count;
+} batch;
+
+static bool is_dot(const char *name) {
+  return !strcmp(name, ".") || !strcmp(name, "..");
+}
+
+static off_t place_of(const char *name) {
+  if (is_dot(name)) return strlen(name);
+  uint64_t hash = 0;
+  for (; *name; name++) hash = (hash + (uint8_t)*name) * 0x9e3779b97f4a7c15;
+  return sizeof ".." + (hash >> 32) % PLACES;
+}
+
+static bool is_before(const struct dirent64 *one, const struct dirent64 *other) {
+  if (one->d_off != other->d_off) return one->d_off < other->d_off;
+  return strcmp(one->d_name, other->d_name) < 0;
+}
+
+static void add_to_batch(const struct dirent64 *entry) {
+  bool is_full = batch.count == COUNT(batch.sorted);
+  if (is_full && !is_before(entry, batch.sorted[BATCH_ENTRIES])) return;
+  size_t at = is_full ? BATCH_ENTRIES : batch.count++;
+  struct dirent64 *copy = is_full ? batch.sorted[at] : &batch.entries[at];
+  memcpy(copy, entry, offsetof(struct dirent64, d_name));
+  strncpy(copy->d_name, entry->d_name, sizeof copy->d_name);
+  for (; at > 0 && is_before(copy, batch.sorted[at - 1]); at--) {
+    batch.sorted[at] = batch.sorted[at - 1];
+  }
+  batch.sorted[at] = copy;
+}
+
+static long read_batch(int fd, off_t from) {
+  static _Alignas(struct dirent64) char entries[BATCH_BYTES];
+  long bytes;
+  batch.count = 0;
+  KERNEL(lseek, fd, 0, SEEK_SET);
+  while ((bytes = KERNEL(getdents64, fd, entries, sizeof entries)) > 0) {
+    for (long at = 0; at < bytes;) {
+      struct dirent64 *entry = (struct dirent64 *)(entries + at);
+      entry->d_off = place_of(entry->d_name);
+      if (entry->d_off >= from) add_to_batch(entry);
+      at += entry->d_reclen;
+    }
+  }
+  return bytes;
+}
+
+/* Entries with one place are returned together, since no offset lies between them. */
+static size_t fitting_entries(size_t room) {
+  size_t fitting = 0;
+  size_t bytes = 0;
+  for (size_t i = 0; i < MIN(batch.count, BATCH_ENTRIES); i++) {
+    bytes += batch.sorted[i]->d_reclen;
+    bool ends_place = i + 1 == batch.count || batch.sorted[i + 1]->d_off != batch.sorted[i]->d_off;
+    if (bytes <= room && ends_place) fitting = i + 1;
+  }
+  return fitting;
+}
+
+static long list_sorted(int fd, char *entries, size_t room) {
+  off_t next = KERNEL(lseek, fd, 0, SEEK_CUR);
+  long error = read_batch(fd, next);
+  size_t count = error ? 0 : fitting_entries(room);
+  long bytes = 0;
+  for (size_t i = 0; i < count; i++) {
+    struct dirent64 *entry = batch.sorted[i];
+    next = ++entry->d_off;
+    memcpy(entries + bytes, entry, entry->d_reclen);
+    bytes += entry->d_reclen;
+  }
+  KERNEL(lseek, fd, next, SEEK_SET);
+  if (error) return error;
+  return count == 0 && batch.count > 0 ? -EINVAL : bytes;
+}
+
+long on_getdents64(int fd, char *entries, unsigned room) {
+  struct stat folder = {0};
+  KERNEL(fstat, fd, &folder);
+  long bytes =
+      entries && is_own_folder(id_of(&folder)) ? list_sorted(fd, entries, room) : forward();
+  for (long at = 0; entries && at < bytes;) {
+    struct dirent64 *entry = (struct dirent64 *)(entries + at);
+    entry->d_ino = shown_number((struct file_id){folder.st_dev, entry->d_ino});
+    at += entry->d_reclen;
+  }
+  return bytes;
+}
+
+void visit_below(char path[PATH_MAX], visitor *visit) {
+  _Alignas(struct dirent64) char entries[BATCH_BYTES];
+  size_t length = strlen(path);
+  long folder = KERNEL(open, path, O_RDONLY | O_DIRECTORY);
+  for (long bytes; (bytes = list_sorted(folder, entries, sizeof entries)) > 0;) {
+    for (long at = 0; at < bytes; at += ((struct dirent64 *)(entries + at))->d_reclen) {
+      struct stat file;
+      const char *name = ((struct dirent64 *)(entries + at))->d_name;
+      size_t longer = length + snprintf(path + length, PATH_MAX - length, "/%s", name);
+      if (is_dot(name) || longer >= PATH_MAX || KERNEL(lstat, path, &file) < 0) continue;
+      visit(path, &file);
+      if (S_ISDIR(file.st_mode)) visit_below(path, visit);
+    }
+  }
+  KERNEL(close, folder);
+}
