@@ -39,6 +39,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
   static final String RANDOM = "random";
   static final String NONE = "none";
   static final String DETERMINISTIC = "--deterministic";
+  static final String LASTING = "--lasting";
 
   private static final String WORKLOAD = "kv";
   static final long DURATION_NS = 8_000_000_000L;
@@ -93,6 +94,10 @@ sealed class ScenarioOptions permits SimulatorOptions {
     return false;
   }
 
+  boolean isLasting() {
+    return false;
+  }
+
   Budget budget() {
     return Budget.of(Duration.ofNanos(budgetNs));
   }
@@ -132,7 +137,9 @@ sealed class ScenarioOptions permits SimulatorOptions {
     Application application = application(fabric, asked);
     boolean drawsKnobs = knobs && fabric.hasPaxos() && !isController && faultsName.equals(RANDOM);
     LongFunction<Scenario> bySeed;
-    if (drawsKnobs) {
+    if (isLasting()) {
+      bySeed = lasting(new FabricScenarios(fabric, asked, durationNs, application), drawsKnobs);
+    } else if (drawsKnobs) {
       FabricScenarios campaign = new FabricScenarios(fabric, asked, durationNs, application);
       bySeed = isDeterministic() ? campaign.deterministic() : campaign;
     } else if (faultsName.equals(RANDOM)) {
@@ -146,6 +153,16 @@ sealed class ScenarioOptions permits SimulatorOptions {
     String knobsOption = drawsKnobs ? " --knobs" : "";
     return new Scenarios(
         fabric, bySeed, fabricName, faultsName, knobsOption + settings(durationNs, defaultNs));
+  }
+
+  private static LongFunction<Scenario> lasting(FabricScenarios campaign, boolean drawsKnobs) {
+    if (!drawsKnobs || !campaign.canLast()) {
+      throw BadFile.whole(
+          LASTING,
+          "needs randomized settings, a durable group with service hosts, and the workload kv or redis",
+          "try `quorate soak three-machines --lasting`");
+    }
+    return campaign::lasting;
   }
 
   private Scenario withClock(Scenario scenario) {
@@ -277,6 +294,9 @@ sealed class ScenarioOptions permits SimulatorOptions {
     if (isDeterministic()) {
       words.add(DETERMINISTIC);
     }
+    if (isLasting()) {
+      words.add(LASTING);
+    }
     return words;
   }
 
@@ -298,6 +318,8 @@ sealed class ScenarioOptions permits SimulatorOptions {
     if (budgetNs != BUDGET_NS) {
       text.append(" --budget ").append(Units.time(budgetNs));
     }
-    return text + (isDeterministic() ? " " + DETERMINISTIC : "");
+    return text
+        + (isDeterministic() ? " " + DETERMINISTIC : "")
+        + (isLasting() ? " " + LASTING : "");
   }
 }

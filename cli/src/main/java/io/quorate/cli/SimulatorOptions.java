@@ -12,8 +12,20 @@ final class SimulatorOptions extends ScenarioOptions {
               + " server then also has timers (docs/test/simulator.md).")
   private boolean deterministic;
 
+  @Option(
+      names = LASTING,
+      description =
+          "With randomized settings, give every seed a service on disks, with power cuts, images and"
+              + " fatal requests (docs/test/simulator.md). Default: one seed in 16.")
+  private boolean lasting;
+
   @Override
   boolean isDeterministic() {
     return deterministic;
+  }
+
+  @Override
+  boolean isLasting() {
+    return lasting;
   }
 }

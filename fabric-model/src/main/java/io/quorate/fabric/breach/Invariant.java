@@ -142,6 +142,11 @@ public record Invariant(String name, String demand, List<Evidence> evidence) {
           "fed as first",
           "requests that did not overlap do not overlap for a host that is fed again",
           Evidence.ALL_HOSTS);
+  public static final Invariant FINISHED_STEPS_STAY =
+      known(
+          "finished steps stay",
+          "no request is skipped whose reply a client may have got",
+          Evidence.ALL_HOSTS);
   public static final Invariant FRESH_READS =
       known(
           "fresh reads",

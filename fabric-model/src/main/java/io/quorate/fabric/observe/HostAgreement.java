@@ -4,6 +4,7 @@ import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.hosts.Payloads;
 import io.quorate.fabric.hosts.RequestId;
 import io.quorate.fabric.hosts.RequestPiece;
+import io.quorate.fabric.hosts.Ruling;
 import io.quorate.fabric.hosts.Stamps;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.switchprogram.SessionId;
@@ -37,6 +38,10 @@ public final class HostAgreement implements Observer {
 
     /** The client has repeated the request with this index. */
     default void retry(long session, int index) {}
+
+    default void tick() {}
+
+    default void ruled(Ruling ruling) {}
 
     /** True if requests count only from the first tick on, which gives the log its seed. */
     default boolean needsSeed() {
@@ -74,6 +79,12 @@ public final class HostAgreement implements Observer {
     }
     if (Stamps.isTick(delivery.value().bytes())) {
       hasSeed = true;
+      listener.tick();
+      return;
+    }
+    Ruling ruling = Ruling.decode(delivery.value().bytes());
+    if (ruling != null) {
+      listener.ruled(ruling);
       return;
     }
     byte[] packet = whole(delivery.value().bytes());

@@ -76,6 +76,11 @@ final class InstanceEffects implements ProgramHost {
   }
 
   @Override
+  public void finished(Host at, long step) {
+    driver.finished(at, step);
+  }
+
+  @Override
   public void submitted(Value value) {
     driver.submitted(value);
   }

@@ -277,6 +277,11 @@ final class LoggedHostSide implements HostSide, HostOutput {
   }
 
   @Override
+  public void finished(Host at, long step) {
+    host.finished(at, step);
+  }
+
+  @Override
   public void count(Count what) {
     counters.count(
         switch (what) {

@@ -32,6 +32,11 @@ public interface ProgramHost {
   default void noted(HostEvent event) {}
 
   /**
+   * Reports that a service host in deterministic mode has finished a step, before its reply votes.
+   */
+  default void finished(Host at, long step) {}
+
+  /**
    * Tries to send an ordered packet to a local service host through the flow tables. Never called
    * from a program.
    *

@@ -28,6 +28,7 @@ public interface Registers {
    */
   static void afterPowerFailure(Registers registers, int hosts) {
     registers.set(Places.STAMPED, registers.get(Places.STAMPED) + (1 << 24));
+    registers.set(Places.HOSTS, ServiceHosts.setBack(registers.get(Places.HOSTS)));
     for (int host = 0; host < hosts; host++) {
       int epoch = Places.HOSTS + ServiceHosts.epochRegister(host);
       registers.set(epoch, registers.get(epoch) + (1 << 10));

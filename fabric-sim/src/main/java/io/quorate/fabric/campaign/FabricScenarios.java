@@ -20,8 +20,8 @@ import java.util.function.LongFunction;
 
 /**
  * The scenarios of a campaign on one fabric. Some have random faults ({@link Knobs}), a few have a
- * {@link SickMinority}, and the others have faults that a {@link Nemesis} aims while it rehearses
- * the run.
+ * {@link SickMinority} or a {@link LastingService}, and the others have faults that a {@link
+ * Nemesis} aims while it rehearses the run.
  *
  * <p>A seed's scenario depends on that seed, the constructor's arguments and the code under test,
  * and not on which other seeds are run, where, or in which order. Steering is confined to fixed
@@ -36,6 +36,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   private static final int BLOCKS_KEPT = 64;
   private static final int LOTS = 4;
   private static final int MINORITY_ONE_IN = 10;
+  private static final int LASTING_ONE_IN = 16;
   private static final int TACTICS_MOST = 20;
 
   /** Paxos is given short timeouts, so its runs need only a part of the duration. */
@@ -106,7 +107,31 @@ public final class FabricScenarios implements LongFunction<Scenario> {
     return draw(seed).scenario();
   }
 
+  /**
+   * True if the fabric has durable groups with service hosts, and the clients speak kv or redis.
+   */
+  public boolean canLast() {
+    return LastingService.suits(fabric, application);
+  }
+
+  /**
+   * The seed's scenario with power cuts, images and fatal requests, whatever the seed would draw.
+   */
+  public Scenario lasting(long seed) {
+    Scenario calm = Knobs.tight(fabric, workload, seed, Math.ceilDiv(durationNs, 2), application);
+    // A client that retries with a request id would never get an answer to a skipped request.
+    Scenario own =
+        calm.application() == application
+            ? calm
+            : calm.with(calm.workload().withLongValues(0).withProtocol(workload.protocol()))
+                .with(application);
+    return withClock(LastingService.of(own));
+  }
+
   SeedRun draw(long seed) {
+    if (canLast() && isDrawn(seed, "whether lasting", LASTING_ONE_IN)) {
+      return new SeedRun(lasting(seed), null);
+    }
     if (hasSickMinority(seed)) {
       Scenario calm = Knobs.tight(fabric, workload, seed, durationNs, application);
       return new SeedRun(withClock(Knobs.withServers(SickMinority.of(calm))), null);
@@ -122,9 +147,13 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   }
 
   private boolean hasSickMinority(long seed) {
-    return application.protocol() == null
-        && Math.floorMod(seed, BLOCK_SEEDS) >= PILOT_SEEDS
-        && new SeededRandom(seed).split("whether a minority").nextInt(MINORITY_ONE_IN) == 0;
+    return application.protocol() == null && isDrawn(seed, "whether a minority", MINORITY_ONE_IN);
+  }
+
+  /** True for one in so many of the seeds that are no pilots. */
+  private static boolean isDrawn(long seed, String question, int oneIn) {
+    return Math.floorMod(seed, BLOCK_SEEDS) >= PILOT_SEEDS
+        && new SeededRandom(seed).split(question).nextInt(oneIn) == 0;
   }
 
   /** A volatile group gets mostly random faults, which may restart several members at once. */

@@ -58,7 +58,9 @@ public enum Probe {
   HOST_OUTVOTED("a service host contradicted the majority"),
   HOST_SAVED("a service host's state was saved"),
   HOST_BACK("a service host came back in step"),
-  RETRY_ANSWERED("a retry got its first answer again");
+  RETRY_ANSWERED("a retry got its first answer again"),
+  REQUEST_SKIPPED("a fatal request was skipped"),
+  IMAGE_REFUSED("a damaged image failed to load");
 
   private final String meaning;
 
@@ -124,6 +126,8 @@ public enum Probe {
       case HOST_MISSED -> run.figure(Figure.HOSTS_MISSED);
       case HOST_OUTVOTED -> run.figure(Figure.HOSTS_OUTVOTED);
       case HOST_SAVED -> run.figure(Figure.HOSTS_SAVED);
+      case REQUEST_SKIPPED -> run.figure(Figure.REQUESTS_SKIPPED);
+      case IMAGE_REFUSED -> run.figure(Figure.IMAGES_REFUSED);
       case HOST_BACK -> run.figure(Figure.HOSTS_BACK);
       case RETRY_ANSWERED -> dropped(run, Reason.RETRY_ANSWERED);
     };

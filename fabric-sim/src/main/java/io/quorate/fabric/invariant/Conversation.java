@@ -35,7 +35,7 @@ public final class Conversation implements SimulatedConnection.Watcher {
   private boolean hasInputEnded;
   private @Nullable Opening reader;
   private long delivered;
-  private boolean mayBreak;
+  boolean mayBreak;
 
   /** True once a host has sent wrong bytes on it. */
   boolean hasStrayed;

@@ -5,10 +5,12 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.server.ResettableConnection;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.stream.ServerStreams;
 import io.quorate.fabric.switchprogram.BrokenRule;
+import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.spi.ServiceContext;
 import io.quorate.spi.StreamService;
 import java.util.LinkedHashMap;
@@ -85,6 +87,16 @@ public final class RightStreams {
   /** True if there may have been too many connections; an edge counts those that close too. */
   boolean mayBeFull() {
     return most > Segment.CONNECTIONS_MAX / 2;
+  }
+
+  /** The log has ruled that a request of this client's address and port is skipped. */
+  public void skipped(long session) {
+    Conversation of =
+        conversations.get(
+            Ipv4Address.format(SessionId.ipv4(session)) + ":" + SessionId.low(session));
+    if (of != null) { // The request may be a datagram.
+      of.mayBreak = true;
+    }
   }
 
   /** One host sends wrong bytes on this connection. */

@@ -1,6 +1,7 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.hosts.Ruling;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
 import io.quorate.fabric.hosts.SteppedServer;
@@ -8,11 +9,16 @@ import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.sim.WallClocks;
+import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.switchprogram.SessionId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All servers under the log's clock get the same steps: the ordered requests, with ticks between
@@ -22,7 +28,7 @@ import java.util.List;
 public final class SameSteps implements HostAgreement.Listener {
 
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  private record Ordered(long session, byte[] payload) {}
+  private record Ordered(long number, long session, byte[] payload) {}
 
   private record First(String host, Step step, List<StepReport> reports) {}
 
@@ -37,6 +43,11 @@ public final class SameSteps implements HostAgreement.Listener {
   /** The requests that no server has got yet. */
   private final ArrayDeque<Ordered> waiting = new ArrayDeque<>();
 
+  /** By step, the first ruling. */
+  private final Map<Long, Ruling> rulings = new TreeMap<>();
+
+  private LongConsumer skips = _ -> {};
+  private long ordered;
   private long idleTicks;
 
   public SameSteps(
@@ -52,7 +63,40 @@ public final class SameSteps implements HostAgreement.Listener {
 
   @Override
   public void request(long session, byte[] payload) {
-    waiting.add(new Ordered(session, payload));
+    waiting.add(new Ordered(++ordered, session, payload));
+  }
+
+  @Override
+  public void tick() {
+    ordered++;
+  }
+
+  /** Sets who is told the session of each request that is ruled out. */
+  public void onSkip(LongConsumer receiver) {
+    skips = receiver;
+  }
+
+  @Override
+  public void ruled(Ruling ruling) {
+    if (rulings.putIfAbsent(ruling.step(), ruling) != null || !ruling.isSkip()) {
+      return;
+    }
+    if (ruling.step() <= count()) {
+      First first = steps.get((int) ruling.step());
+      report.violation(
+          Invariant.FINISHED_STEPS_STAY
+              .broken(
+                  "the log skips what %s has finished %s"
+                      .formatted(first.host(), text(first.step())))
+              .at(first.host()));
+    }
+    waiting.stream()
+        .filter(each -> each.number() == ruling.step())
+        .forEach(each -> skips.accept(each.session()));
+  }
+
+  public long skipped() {
+    return rulings.values().stream().filter(Ruling::isSkip).count();
   }
 
   @Override
@@ -114,18 +158,29 @@ public final class SameSteps implements HostAgreement.Listener {
               .at(host));
     }
     boolean isRequest = step.kind() == Step.Kind.REQUEST;
-    Ordered next = isRequest ? waiting.poll() : null;
+    Ordered due = waiting.peek();
+    boolean isSkipped =
+        due != null
+            && due.number() == step.number()
+            && rulings.values().stream().anyMatch(each -> each.skips(due.number(), due.payload()));
+    Ordered next = isRequest || isSkipped ? waiting.poll() : null;
     if (isRequest
         && (next == null
             || next.session() != session(step)
-            || !Arrays.equals(next.payload(), step.payload()))) {
+            || !Arrays.equals(isSkipped ? closing(next) : next.payload(), step.payload()))) {
       return wrong(host, step, "gets " + text(step) + ", which is not the log's next request");
     }
     idleTicks += step.kind() == Step.Kind.TICK && step.timeNs() < timerNs() ? 1 : 0;
     List<StepReport> reports = reference.take(step);
     steps.add(new First(host, step, reports));
-    answers.sent(reports, isRequest);
+    answers.sent(reports, next != null);
     return reports;
+  }
+
+  /** What ends the connection of a skipped request; null for a datagram, which becomes a tick. */
+  private static byte @Nullable [] closing(Ordered skipped) {
+    Segment segment = Segment.decode(skipped.payload());
+    return segment == null ? null : segment.asClose().encode();
   }
 
   private List<StepReport> wrong(String host, Step step, String what) {

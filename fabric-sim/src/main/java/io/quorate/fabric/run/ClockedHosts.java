@@ -1,6 +1,7 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.UdpService;
@@ -19,10 +20,14 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.server.AnsweringProgram;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.sim.ClockedServer;
+import io.quorate.fabric.sim.SimulatedServer;
 import io.quorate.fabric.sim.WallClocks;
 import io.quorate.fabric.switchprogram.BrokenRule;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -53,6 +58,14 @@ final class ClockedHosts {
   private final ViolationSink report;
   private final SeededRandom random;
   private final boolean mayStray;
+  private final int serviceIndex;
+
+  /** Null unless some requests are fatal. */
+  private final @Nullable FatalRequests fatal;
+
+  /** By host and step, the checks that wait until the host's switch has accepted the step. */
+  private final Map<String, Map<Long, Runnable>> unchecked = new TreeMap<>();
+
   private boolean hasStrayed;
 
   /** The latest timer that was to get a tick. */
@@ -77,6 +90,14 @@ final class ClockedHosts {
             : AnsweringProgram.of(
                 streams.checks.watching(streams.server(() -> false)), fabric.service().udpPort());
     this.steps = new SameSteps(reference, answers, context.clocks, report);
+    this.serviceIndex = serviceIndex;
+    this.fatal =
+        habits.contains(ServerHabit.FATAL_REQUESTS)
+            ? new FatalRequests(context, serviceIndex)
+            : null;
+    if (streams != null) {
+      steps.onSkip(streams.checks::skipped);
+    }
     this.mayStray =
         habits.contains(ServerHabit.STRAY)
             && fabric.service().agree() != 1
@@ -103,7 +124,31 @@ final class ClockedHosts {
     return new ClockedServer(
         program(ofHost, strays),
         this::getsTick,
-        (step, before, runner) -> run(host, step, before, runner));
+        habits.contains(ServerHabit.IMAGES),
+        step -> fatal == null ? SimulatedServer.Fate.RUNS : fatal.fateOf(host, step),
+        (step, before, runner) ->
+            fatal == null || step.kind() == Step.Kind.START
+                ? run(host, step, before, runner)
+                : runUnchecked(host, step, before, runner.get()));
+  }
+
+  /**
+   * A server may run a step that is then skipped, so only a step that its switch accepts counts.
+   */
+  private List<StepReport> runUnchecked(
+      String host, Step step, long before, List<StepReport> reports) {
+    if (unchecked.isEmpty()) {
+      context.fabric.members(serviceIndex).forEach(each -> each.reportStepsTo(this::accepted));
+    }
+    unchecked
+        .computeIfAbsent(host, _ -> new TreeMap<>())
+        .put(step.number(), () -> run(host, step, before, () -> reports));
+    return reports;
+  }
+
+  private void accepted(Host host, long step) {
+    Runnable check = unchecked.getOrDefault(host.name(), Map.of()).get(step);
+    Objects.requireNonNull(check, "a switch accepts a step that its host has not run").run();
   }
 
   /** The clients of the other built-in protocols would take further datagrams for answers. */

@@ -138,10 +138,14 @@ public enum Figure {
   HOSTS_BACK("times that a service host came back in step"),
   HOSTS_SAVED("states of service hosts saved"),
 
-  /** The figures from here on are counted only where clients use TCP. */
+  /** The figures from here to {@link #CUTS} are counted only where clients use TCP. */
   CONNECTIONS("connections begun"),
   CONNECTIONS_BROKEN("connections of the workload that broke"),
-  CUTS("times that all connections were reset for a save");
+  CUTS("times that all connections were reset for a save"),
+
+  /** The last figures are counted only with the habits of servers that cause them. */
+  REQUESTS_SKIPPED("fatal requests that were skipped"),
+  IMAGES_REFUSED("times that a host was refused a damaged image");
 
   private final String meaning;
 

@@ -21,6 +21,7 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.PlainServer;
 import io.quorate.fabric.sim.ServedPort;
+import io.quorate.fabric.sim.SimulatedKeeper;
 import io.quorate.fabric.sim.SimulatedServer;
 import io.quorate.fabric.sim.SwitchNode;
 import java.util.ArrayList;
@@ -203,6 +204,16 @@ final class HostsRun {
     return servers.stream().filter(each -> isLearner.test(each.host().host().attachedTo()));
   }
 
+  /** True if a request has made the host's present server end or hang. */
+  boolean hasMetFatalRequest(String host) {
+    return habits.contains(ServerHabit.FATAL_REQUESTS)
+        && servers.stream()
+            .anyMatch(
+                each ->
+                    each.host().name().equals(host)
+                        && each.server().fate() != SimulatedServer.Fate.RUNS);
+  }
+
   private boolean isGivenUp(ServedPort server) {
     return status(server).state() == HostStatus.State.GIVEN_UP;
   }
@@ -212,10 +223,15 @@ final class HostsRun {
    * nor need one whose server cannot repeat its replies.
    */
   private Stream<ServedPort> awaited() {
-    boolean mayBeGivenUp = habits.contains(ServerHabit.UNSAVED) || breaksConditions();
+
     return served()
-        .filter(each -> !(mayBeGivenUp && isGivenUp(each)))
+        .filter(each -> !(mayBeGivenUp() && isGivenUp(each)))
         .filter(each -> !(breaksConditions() && isKeptOut(each)));
+  }
+
+  private boolean mayBeGivenUp() {
+    return (habits.contains(ServerHabit.UNSAVED) && !habits.contains(ServerHabit.ON_DISK))
+        || breaksConditions();
   }
 
   private boolean breaksConditions() {
@@ -229,9 +245,11 @@ final class HostsRun {
   /** True if the hosts cannot answer any more: too few have the state, at switches that learn. */
   boolean areLost() {
     boolean areTooFew =
-        (habits.contains(ServerHabit.UNSAVED) || breaksConditions())
-            && awaited().count() < Math.max(1, serviceFabric.service().agree());
-    return !servers.isEmpty() && (areTooFew || served().allMatch(this::isGivenUp));
+        mayBeGivenUp() && awaited().count() < Math.max(1, serviceFabric.service().agree());
+    // A fabric on disks must never lose its data.
+    boolean areAllGone =
+        served().allMatch(each -> isGivenUp(each) && !habits.contains(ServerHabit.ON_DISK));
+    return !servers.isEmpty() && (areTooFew || areAllGone);
   }
 
   /** True if every awaited host has handled all requests, and counts. */
@@ -313,6 +331,7 @@ final class HostsRun {
                             HostEvent.Kind.CONTRADICTED,
                             HostEvent.Kind.UNPROVEN,
                             HostEvent.Kind.KEPT_OUT,
+                            HostEvent.Kind.SKIPPED,
                             HostEvent.Kind.SPLIT,
                             HostEvent.Kind.VARIED)
                         .contains(each.kind()))
@@ -334,6 +353,15 @@ final class HostsRun {
     figures.merge(Figure.HOSTS_SILENT, count(HostEvent.Kind.SILENT), Long::sum);
     figures.merge(Figure.HOSTS_BACK, count(HostEvent.Kind.BACK), Long::sum);
     figures.merge(Figure.HOSTS_SAVED, count(HostEvent.Kind.SAVED), Long::sum);
+    if (clocked != null && habits.contains(ServerHabit.FATAL_REQUESTS)) {
+      figures.merge(Figure.REQUESTS_SKIPPED, clocked.steps.skipped(), Long::sum);
+    }
+    if (habits.contains(ServerHabit.DAMAGED_IMAGES)) {
+      figures.merge(
+          Figure.IMAGES_REFUSED,
+          events.stream().filter(each -> each.text().endsWith(SimulatedKeeper.DAMAGED)).count(),
+          Long::sum);
+    }
   }
 
   private long count(HostEvent.Kind kind) {

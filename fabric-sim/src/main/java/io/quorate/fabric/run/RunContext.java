@@ -47,6 +47,7 @@ import io.quorate.fabric.trace.TraceLog;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.Traceable;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,6 +70,9 @@ final class RunContext {
 
   /** A log must hold more than the segments that an edge may have under way. */
   private static final int STREAM_LOG_BYTES_MIN = 1 << 18;
+
+  /** A short log with images, for streams and long requests. */
+  private static final int IMAGE_LOG_BYTES = 1 << 17;
 
   private static final long LATENCY_MAX_NS = 3_600_000_000_000L;
 
@@ -178,14 +182,20 @@ final class RunContext {
     boolean areShort =
         (scenario.application() == Protocol.KEY_VALUE || scenario.application() == Protocol.REDIS)
             && scenario.workload().valueBytes() == 0;
-    long leastBytes = scenario.application().hasStreams() ? STREAM_LOG_BYTES_MIN : 0;
+    long streamBytes =
+        habits().contains(ServerHabit.IMAGES) ? IMAGE_LOG_BYTES : STREAM_LOG_BYTES_MIN;
+    long leastBytes = scenario.application().hasStreams() ? streamBytes : 0;
     Set<ServerHabit> habits = habits();
     long slots =
         habits.contains(ServerHabit.SHORT_LOG)
             ? SHORT_LOG_SLOTS
             : scenario.fabric().group().windowSlots();
+    long otherBytes =
+        habits.containsAll(EnumSet.of(ServerHabit.SHORT_LOG, ServerHabit.IMAGES))
+            ? IMAGE_LOG_BYTES
+            : HostSetup.LOG_BYTES_DEFAULT;
     return new SimulatedKeeper.Settings(
-        areShort ? Math.max(leastBytes, LOG_BYTES_PER_SLOT * slots) : HostSetup.LOG_BYTES_DEFAULT,
+        areShort ? Math.max(leastBytes, LOG_BYTES_PER_SLOT * slots) : otherBytes,
         RetryIds.of(scenario.application()),
         habits,
         isDeterministic() ? clocks : null,
@@ -208,6 +218,7 @@ final class RunContext {
     long habits =
         scenario.faults().faults().stream().filter(e -> e.fault() instanceof Fault.Servers).count();
     return faults.begunCount() <= habits
+        && !habits().contains(ServerHabit.FATAL_REQUESTS)
         && scenario.fabric().links().stream().allMatch(link -> link.loss() == 0)
         && overflows() == 0;
   }

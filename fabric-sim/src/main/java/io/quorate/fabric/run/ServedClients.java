@@ -167,7 +167,8 @@ final class ServedClients {
     List<Host> inStep = new ArrayList<>();
     for (SimulatedInstance member : service.members()) {
       for (HostStatus each : member.hosts()) {
-        if (each.state() == HostStatus.State.IN_STEP) {
+        if (each.state() == HostStatus.State.IN_STEP
+            && !service.hosts.hasMetFatalRequest(each.name())) {
           inStep.add(fabric.host(each.name()));
         }
       }

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
@@ -27,17 +28,30 @@ public final class ClockedServer implements SimulatedServer {
   }
 
   private final SteppedServer.Program program;
-  private final SteppedServer server;
+  private final boolean hasImages;
+  private final Function<Step, Fate> fates;
   private final LongPredicate getsTick;
   private final Watcher watcher;
+
+  private SteppedServer server;
+  private Fate fate = Fate.RUNS;
 
   /** The start of the log, and the steps after it. */
   private final List<Step> state = new ArrayList<>();
 
   /**
    * @param getsTick false for the time of a late timer, so that a run with periodic ones can end
+   * @param hasImages true if a saved state holds the connections and timers too
+   * @param fates says whether the server survives its next step
    */
-  public ClockedServer(SteppedServer.Program program, LongPredicate getsTick, Watcher watcher) {
+  public ClockedServer(
+      SteppedServer.Program program,
+      LongPredicate getsTick,
+      boolean hasImages,
+      Function<Step, Fate> fates,
+      Watcher watcher) {
+    this.hasImages = hasImages;
+    this.fates = fates;
     this.program = program;
     this.server = new SteppedServer(program);
     this.getsTick = getsTick;
@@ -46,10 +60,21 @@ public final class ClockedServer implements SimulatedServer {
 
   @Override
   public List<byte[]> received(int sourceIp, int sourcePort, byte[] payload) {
-    return Bundle.answer(payload, step -> withoutLateTimers(take(step)));
+    List<byte[]> reports = Bundle.answer(payload, step -> withoutLateTimers(take(step)));
+    // A server that fails takes the reports on the bundle's earlier steps with it.
+    return fate == Fate.RUNS ? reports : List.of();
+  }
+
+  @Override
+  public Fate fate() {
+    return fate;
   }
 
   private List<StepReport> take(Step step) {
+    fate = fate == Fate.RUNS && server.isNext(step) ? fates.apply(step) : fate;
+    if (fate != Fate.RUNS) {
+      return List.of();
+    }
     if (!server.isNext(step) && !(step.kind() == Step.Kind.START && state.isEmpty())) {
       return server.take(step);
     }
@@ -84,8 +109,8 @@ public final class ClockedServer implements SimulatedServer {
   }
 
   /**
-   * As with a real server, only one that has been started can be loaded, and its last report then
-   * knows nothing of the loaded timers.
+   * As with a real server, only one that has been started can be loaded. Without images, its last
+   * report then knows nothing of the loaded timers.
    */
   @Override
   public boolean load(byte[] saved) {
@@ -100,11 +125,12 @@ public final class ClockedServer implements SimulatedServer {
       state.add(Objects.requireNonNull(Step.decode(bytes)));
       var _ = loader.take(state.getLast());
     }
+    server = hasImages ? loader : server;
     return true;
   }
 
   @Override
   public SimulatedServer successor() {
-    return new ClockedServer(program, getsTick, watcher);
+    return new ClockedServer(program, getsTick, hasImages, fates, watcher);
   }
 }

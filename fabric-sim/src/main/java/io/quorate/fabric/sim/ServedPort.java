@@ -110,7 +110,7 @@ public final class ServedPort implements DatagramHandler {
   }
 
   private boolean isBound() {
-    return crashes == 0 || manner.keepsSocket();
+    return server.fate() != SimulatedServer.Fate.ENDS && (crashes == 0 || manner.keepsSocket());
   }
 
   private void serve() {
@@ -224,9 +224,9 @@ public final class ServedPort implements DatagramHandler {
         manner.keptFile());
   }
 
-  /** True unless the server has crashed or is paused. */
+  /** True unless the server has crashed, hangs or is paused. */
   public boolean isRunning() {
-    return crashes == 0 && pauses == 0;
+    return crashes == 0 && pauses == 0 && server.fate() == SimulatedServer.Fate.RUNS;
   }
 
   /** False if the server cannot take a state now. */

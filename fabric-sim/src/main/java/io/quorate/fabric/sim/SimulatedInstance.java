@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.ProgramCounters;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,9 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   /** For each socket of a client's connection, what the kernel does when the process ends. */
   final List<Runnable> sockets = new ArrayList<>();
 
+  /** Null unless the fabric is on disks. */
+  final @Nullable SimulatedMachine machine;
+
   private final Simulator simulator;
   private final SwitchNode at;
   private final SimulatedProcess process;
@@ -67,6 +72,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   private int round;
   private boolean leaderPending;
   private boolean isRemoved;
+  private ObjLongConsumer<Host> steps = (_, _) -> {};
 
   private Consumer<Message> operator = message -> {};
 
@@ -89,7 +95,9 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     this.watcher = assignment.watcher();
     SwitchInstance.Setup setup = assignment.setup();
     this.inbox = new Inbox(simulator, at, setup.directory().fabric().group().members());
-    Registers registers = Registers.inMemory(Registers.Places.count(setup.directory()));
+    this.machine = SimulatedMachine.of(simulator, setup);
+    Registers registers =
+        machine != null ? machine : Registers.inMemory(Registers.Places.count(setup.directory()));
     this.logic = new SwitchInstance(setup, registers, this, process.port);
     this.member =
         logic.node() == 0
@@ -118,6 +126,21 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   /** The service hosts of this switch. */
   public List<HostStatus> hosts() {
     return logic.hosts();
+  }
+
+  /** Null unless the switch is a member that keeps a packet log. */
+  public @Nullable LogStatus logStatus() {
+    return logic.logStatus();
+  }
+
+  /** The operator's command to skip a fatal request. */
+  public void skip() {
+    act(logic::skip);
+  }
+
+  /** Sets who is told of each step that a local host has finished. */
+  public void reportStepsTo(ObjLongConsumer<Host> receiver) {
+    steps = receiver;
   }
 
   public @Nullable Replica replica() {
@@ -312,6 +335,11 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   @Override
   public void noted(HostEvent event) {
     watcher.noted(this, event);
+  }
+
+  @Override
+  public void finished(Host host, long step) {
+    steps.accept(host, step);
   }
 
   @Override

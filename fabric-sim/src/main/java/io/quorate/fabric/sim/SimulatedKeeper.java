@@ -13,10 +13,12 @@ import io.quorate.fabric.hosts.Upkeep;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +27,15 @@ public final class SimulatedKeeper implements HostKeeper {
 
   private static final long LOOK_NS = 100_000;
   private static final long COMMAND_NS = 3_000_000;
+  private static final long IMAGE_NS_MAX = 40_000_000;
+
+  /** With fatal requests, a step times out so soon that runs stay short. */
+  private static final long STEP_TIMEOUT_NS = 1_000_000_000;
 
   /** With slow looks, each switch takes about one of these times for them. */
   private static final List<Long> SLOW_LOOKS_NS = List.of(2_000_000L, 20_000_000L, 120_000_000L);
+
+  public static final String DAMAGED = "the image is damaged";
 
   private static final String STOPPED = "its server does not run";
 
@@ -52,7 +60,12 @@ public final class SimulatedKeeper implements HostKeeper {
   private final long slowLookNs;
   private final Function<Host, @Nullable ServedPort> servers;
   private final Runnable answered;
-  private final HostFiles files = new MemoryFiles();
+  private final HostFiles files;
+
+  /** By host, when the commands end that were given for it. */
+  private final Map<String, Long> freeNs = new TreeMap<>();
+
+  private int powerCuts;
 
   private SimulatedKeeper(
       Simulator simulator,
@@ -66,6 +79,10 @@ public final class SimulatedKeeper implements HostKeeper {
     this.simulator = simulator;
     this.servers = servers;
     this.answered = answered;
+    this.files =
+        habits.contains(ServerHabit.ON_DISK)
+            ? new SimulatedFiles(simulator, random.split("files"), answered)
+            : new MemoryFiles();
   }
 
   /** A switch's empty files, and a keeper which runs {@code answered} after each callback. */
@@ -94,7 +111,32 @@ public final class SimulatedKeeper implements HostKeeper {
         keeper.files,
         keeper,
         sources,
-        Upkeep.DEFAULT);
+        keeper.upkeep());
+  }
+
+  private Upkeep upkeep() {
+    Upkeep.Storage disk = canSave() ? Upkeep.Storage.LIMITED_DISK : Upkeep.Storage.DISK;
+    return new Upkeep(
+        habits.contains(ServerHabit.ON_DISK) ? disk : Upkeep.Storage.MEMORY,
+        true,
+        habits.contains(ServerHabit.FATAL_REQUESTS)
+            ? STEP_TIMEOUT_NS
+            : Upkeep.DEFAULT.stepTimeoutNs());
+  }
+
+  /** Ends a host's server and the commands that run for it, or starts an empty server. */
+  void cutPower(Host host, boolean on) {
+    powerCuts++;
+    Objects.requireNonNull(servers.apply(host)).crash(on);
+  }
+
+  /** Runs a command after the host's earlier ones. */
+  private void inTurn(Host host, long takesNs, Consumer<String> done, Supplier<String> command) {
+    long endNs = Math.max(simulator.nowNs(), freeNs.getOrDefault(host.name(), 0L)) + takesNs;
+    int cutsBefore = powerCuts;
+    freeNs.put(host.name(), endNs);
+    answer(
+        endNs - simulator.nowNs(), done, () -> powerCuts == cutsBefore ? command.get() : STOPPED);
   }
 
   private <T> void answer(long delayNs, Consumer<T> callback, Supplier<T> result) {
@@ -134,7 +176,8 @@ public final class SimulatedKeeper implements HostKeeper {
   public void restart(Host host, Consumer<String> done) {
     assert canRestart() : "the switch restarts a server that is the user's";
     ServedPort server = servers.apply(host);
-    answer(COMMAND_NS, done, () -> server != null && server.restartWithSocket() ? "" : STOPPED);
+    inTurn(
+        host, COMMAND_NS, done, () -> server != null && server.restartWithSocket() ? "" : STOPPED);
   }
 
   @Override
@@ -143,28 +186,61 @@ public final class SimulatedKeeper implements HostKeeper {
   }
 
   @Override
+  public boolean hasImages() {
+    return canSave() && habits.contains(ServerHabit.IMAGES);
+  }
+
+  @Override
   public void save(Host host, String file, Consumer<String> done) {
     command(
         host,
         done,
         server -> {
+          byte[] state = server.server().save();
           files.delete(file);
-          files.append(file, server.server().save());
-          return true;
+          return files.append(file, hasImages() ? SimulatedImages.seal(state) : state)
+              ? ""
+              : "the disk is full";
         });
   }
 
   @Override
-  public void load(Host host, String file, Consumer<String> done) {
-    command(host, done, server -> server.load(files.read(file, 0, Integer.MAX_VALUE)));
+  public void finishSave(Host host, String file, Consumer<String> done) {
+    if (!hasImages()) {
+      done.accept("");
+      return;
+    }
+    if (habits.contains(ServerHabit.DAMAGED_IMAGES)) {
+      SimulatedImages.mayDamage(files, file, random);
+    }
+    answer(commandNs(), done, () -> "");
   }
 
-  private void command(Host host, Consumer<String> done, Predicate<ServedPort> action) {
+  @Override
+  public void load(Host host, String file, Consumer<String> done) {
+    command(
+        host,
+        done,
+        server -> {
+          byte[] state =
+              hasImages()
+                  ? SimulatedImages.open(files, file)
+                  : files.read(file, 0, Integer.MAX_VALUE);
+          return state == null ? DAMAGED : server.load(state) ? "" : STOPPED;
+        });
+  }
+
+  private long commandNs() {
+    return COMMAND_NS + (hasImages() ? random.nextLong(IMAGE_NS_MAX) : 0);
+  }
+
+  private void command(Host host, Consumer<String> done, Function<ServedPort, String> action) {
     assert canSave() : "the switch saves or loads a server, and has no command for that";
     ServedPort server = servers.apply(host);
-    answer(
-        COMMAND_NS,
+    inTurn(
+        host,
+        commandNs(),
         done,
-        () -> server != null && server.isRunning() && action.test(server) ? "" : STOPPED);
+        () -> server != null && server.isRunning() ? action.apply(server) : STOPPED);
   }
 }

@@ -7,6 +7,17 @@ import java.util.List;
  */
 public sealed interface SimulatedServer permits PlainServer, ClockedServer {
 
+  /** What a request has made of the process. */
+  enum Fate {
+    RUNS,
+    HANGS,
+    ENDS
+  }
+
+  default Fate fate() {
+    return Fate.RUNS;
+  }
+
   /** Handles a datagram, and returns those for its sender. */
   List<byte[]> received(int sourceIp, int sourcePort, byte[] payload);
 

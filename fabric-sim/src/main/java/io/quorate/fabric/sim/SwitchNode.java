@@ -299,6 +299,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     waiting.clear();
     cables.forEach(Cable::takeDown);
     members.forEach(SimulatedMember::crash);
+    machines().forEach(each -> each.cutPower(true));
     instances.forEach(instance -> instance.conditionChanged("crashed"));
   }
 
@@ -308,6 +309,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     down = false;
     instances.forEach(instance -> instance.conditionChanged("restarted"));
     control.restarted(this);
+    machines().forEach(each -> each.cutPower(false));
     instances.stream().filter(each -> each.member() == null).forEach(SimulatedInstance::forget);
     restartMembers();
   }
@@ -431,11 +433,16 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   @Override
   public void fillDisk(boolean on) {
     disks().forEach(disk -> disk.fill(on ? 1 : -1));
+    machines().forEach(each -> each.fillDisk(on));
   }
 
   @Override
   public void slowDisk(int times, boolean on) {
     disks().forEach(disk -> disk.slow(times, on));
+  }
+
+  private List<SimulatedMachine> machines() {
+    return instances.stream().map(each -> each.machine).filter(Objects::nonNull).toList();
   }
 
   private List<SimulatedDisk> disks() {

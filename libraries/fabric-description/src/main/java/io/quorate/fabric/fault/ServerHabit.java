@@ -74,7 +74,25 @@ public enum ServerHabit {
    * With the workload {@code redis}, the server has further connections, whose two ends do all that
    * TCP allows.
    */
-  ODD_STREAMS;
+  ODD_STREAMS,
+
+  /**
+   * The fabric is in deterministic mode and on disks, as with {@code --data}. A switch's crash is
+   * then a power cut of its machine, which ends its servers and loses what was not synced.
+   */
+  ON_DISK,
+
+  /** In deterministic mode, servers are saved as images, with their connections. */
+  IMAGES,
+
+  /** Some of those images are damaged after they were saved. */
+  DAMAGED_IMAGES,
+
+  /**
+   * In deterministic mode, a few requests make servers end or hang: always, at first, or in a
+   * replay.
+   */
+  FATAL_REQUESTS;
 
   /** True if a server with this habit may fail to repeat its replies, and is then kept out. */
   public boolean breaksConditions() {
@@ -99,7 +117,12 @@ public enum ServerHabit {
         habits.add(habit);
       }
     }
-    if (needsClock || habits.contains(DETERMINISTIC)) {
+    if (habits.contains(DAMAGED_IMAGES)) {
+      habits.add(IMAGES);
+    }
+    if (needsClock
+        || !Collections.disjoint(
+            habits, EnumSet.of(DETERMINISTIC, ON_DISK, IMAGES, FATAL_REQUESTS))) {
       habits.add(DETERMINISTIC);
       habits.removeAll(EnumSet.of(LATE, CONNECTED, BATCHES));
     }

@@ -36,8 +36,11 @@ final class FatalSteps {
   private boolean hasSettled;
   private long roundNs = Long.MIN_VALUE;
 
-  /** True from the operator's command until the next ruling, or the end of the trouble. */
-  private boolean isForced;
+  /**
+   * The operator lets a step from this one on be skipped, until the next ruling or the end of the
+   * trouble.
+   */
+  private long forcedFrom = Long.MAX_VALUE;
 
   FatalSteps(
       Site site,
@@ -58,10 +61,10 @@ final class FatalSteps {
   /** Call before the hosts are fed. Returns when to call again. */
   long pump(boolean isServing) {
     applyRulings();
-    long dueNs = finished.pump();
+    finished.pump();
     if (!(isServing && hasFailingHost()) && !troubles.isOpen() && pledges.survived() == 0) {
-      isForced = false;
-      return dueNs;
+      forcedFrom = Long.MAX_VALUE;
+      return Long.MAX_VALUE;
     }
     if (site.nowNs() >= roundNs) {
       roundNs = site.nowNs() + site.patienceNs / 2;
@@ -70,7 +73,7 @@ final class FatalSteps {
       fed.forEach(this::endHang);
       proposeRuling(fed);
     }
-    return Math.min(dueNs, roundNs);
+    return roundNs;
   }
 
   private boolean hasFailingHost() {
@@ -86,7 +89,7 @@ final class FatalSteps {
 
   private void tellOthers(List<HostSupervisor> fed) {
     long fatal = fed.stream().mapToLong(each -> each.breakdowns.fatalStep()).max().orElse(0);
-    long candidate = troubles.candidate(isForced);
+    long candidate = troubles.candidate(forcedFrom);
     Note.Trouble own =
         new Note.Trouble(
             fed.size(),
@@ -113,7 +116,7 @@ final class FatalSteps {
     if (ruling != null || !failed.stream().allMatch(each -> canSkip(each.fatal()))) {
       return failed.isEmpty() ? Stance.UNDECIDED : Stance.USELESS;
     }
-    if (!isForced && !pledges.has(step)) {
+    if (step < forcedFrom && !pledges.has(step)) {
       if (failed.stream().anyMatch(Breakdowns::followsManySkips)) {
         return Stance.TOO_MANY;
       } else if (step <= finished.perhaps()) {
@@ -145,7 +148,7 @@ final class FatalSteps {
         site.setup.upkeep().skips() && troubles.doMostHang() && !troubles.isAnyAbsent();
     if (step != null
         && troubles.finished() < host.lastSent()
-        && (isForced || (isAgreed && host.lastSent() > finished.perhaps()))) {
+        && (host.lastSent() >= forcedFrom || (isAgreed && host.lastSent() > finished.perhaps()))) {
       host.endHang(step);
     }
   }
@@ -168,7 +171,7 @@ final class FatalSteps {
 
   private Stance stanceOfAll(long step) {
     Stance gravest = troubles.stanceOn(step);
-    boolean lacksMember = !isForced && troubles.isAnyAbsent();
+    boolean lacksMember = step < forcedFrom && troubles.isAnyAbsent();
     return lacksMember && gravest.compareTo(Stance.ABSENT) < 0 ? Stance.ABSENT : gravest;
   }
 
@@ -185,7 +188,7 @@ final class FatalSteps {
   }
 
   private void apply(Ruling ruling) {
-    isForced = false;
+    forcedFrom = Long.MAX_VALUE;
     if (ruling.isSkip()) {
       local.stream()
           .map(each -> each.breakdowns.fatal())
@@ -214,8 +217,10 @@ final class FatalSteps {
    * none.
    */
   boolean force() {
-    isForced = troubles.isOpen();
-    return isForced;
+    if (troubles.isOpen()) {
+      forcedFrom = Math.max(troubles.candidate(0), troubles.finished() + 1);
+    }
+    return troubles.isOpen();
   }
 
   /** What will happen, or what to do, about a host that fails at this step. */

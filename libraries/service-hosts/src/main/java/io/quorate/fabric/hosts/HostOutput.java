@@ -58,6 +58,11 @@ public interface HostOutput {
 
   void noted(HostEvent event);
 
+  /**
+   * For observers: the switch has accepted a host's report that its server has finished this step.
+   */
+  default void finished(Host host, long step) {}
+
   void count(Count what);
 
   /** One of {@link ServiceHosts#registers} numbers that outlast the process, initially 0. */

@@ -175,9 +175,9 @@ final class HostSupervisor {
     }
   }
 
-  /** The host has had packets that the group no longer knows of. */
+  /** The host may have had packets that the group, or the switch's registers, no longer know of. */
   void distrust() {
-    standing.discard(Kind.MISSED, "may have had packets that the group has lost");
+    standing.discard(Kind.MISSED, "gets a new server after a restart of its machine or a rebuild");
   }
 
   // ---------------------------------------------------------------- looks

@@ -1,5 +1,6 @@
 package io.quorate.fabric.hosts;
 
+import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import io.quorate.fabric.hosts.SaveTurns.Health;
 import io.quorate.fabric.packet.Ipv4;
@@ -24,10 +25,11 @@ final class MemberHosts {
   /** By the index of a service host; null unless it is local. */
   private final @Nullable HostSupervisor[] byIndex;
 
-  /** Both are null unless the servers run under the log's clock. */
+  /** These three are null unless the servers run under the log's clock. */
   private final @Nullable Ticker ticker;
 
   private final @Nullable FatalSteps fatal;
+  private final @Nullable Barrier barrier;
 
   private boolean isServing = true;
   private boolean hasNamedPort;
@@ -67,17 +69,18 @@ final class MemberHosts {
       local.add(byIndex[index]);
     }
     List<HostRegisters> all = local.stream().map(each -> each.registers).toList();
+    this.barrier = sources == null ? null : new Barrier(site, sources, packets.log);
     this.fatal =
-        sources == null
+        barrier == null
             ? null
             : new FatalSteps(
-                site, packets, new FinishedSteps(site, sources, packets.log, all), digests, local);
+                site, packets, new FinishedSteps(packets.log, barrier, all), digests, local);
   }
 
   void delivered(LogEntry.Position position, boolean isLast, byte[] value) {
     packets.delivered(position, isLast, value);
-    if (fatal != null) {
-      fatal.finished.delivered(position, value);
+    if (barrier != null) {
+      barrier.delivered(position, value);
     }
   }
 
@@ -95,6 +98,9 @@ final class MemberHosts {
     long dueNs = packets.merge() ? site.nowNs() : repair.pump();
     if (fatal != null) {
       dueNs = Math.min(dueNs, fatal.pump(isServing));
+    }
+    if (barrier != null && isServing) {
+      dueNs = Math.min(dueNs, barrier.pump());
     }
     if (isServing && conflict().isEmpty()) {
       dueNs = Math.min(dueNs, feed());
@@ -227,10 +233,16 @@ final class MemberHosts {
       }
       case Note.Settled settled -> digests.add(settled.number(), settled.digest());
       case Note.VotesWanted wanted -> voteAgain(wanted);
+      case Note.EndWanted wanted -> {
+        return nameEnd(wanted);
+      }
       case Note.RefeedFails _ -> site.refeedFailsUntilNs = site.nowNs() + site.lateNs;
       case Note.LogWanted wanted when isPeer -> repair.serve(node, wanted);
       case Note.LogPart part when isPeer -> repair.take(node, part);
-      case Note.StateWanted wanted when isPeer -> shelf.copy().serve(node, wanted);
+      case Note.StateWanted wanted when isPeer ->
+          shelf
+              .copy()
+              .serve(node, wanted, isServing && local.stream().anyMatch(HostSupervisor::isVoting));
       case Note.StatePart part when isPeer -> shelf.copy().take(node, part);
       case Note.TurnWanted wanted when isPeer -> shelf.turns().answer(node, wanted, health());
       case Note.Turn turn when isPeer -> shelf.turns().take(node, turn);
@@ -244,6 +256,20 @@ final class MemberHosts {
         return false;
       }
     }
+    return true;
+  }
+
+  private boolean nameEnd(Note.EndWanted wanted) {
+    Host client = site.client(wanted.client());
+    if (client == null || barrier == null) {
+      return false;
+    }
+    long socket = Request.socket(client.ipv4(), 0);
+    barrier.then(
+        client.ipv4(),
+        () ->
+            site.output.toEdge(
+                client, socket, 0, new Note.End(wanted.question(), packets.log.end()).encode()));
     return true;
   }
 
@@ -325,7 +351,7 @@ final class MemberHosts {
                 : host.breakdowns.describe(step, host.breakdowns.hasHung()),
             fatal == null
                 ? "Only a fabric with --deterministic can skip a request"
-                : fatal.advice(step.number(), ended != null),
+                : fatal.advice(ended == null ? host.lastSent() : step.number(), ended != null),
             FatalSteps.HELP);
   }
 

@@ -114,8 +114,11 @@ sealed interface Note {
    * To a member: send a saved state from which a host can go on at {@code least} or later.
    *
    * @param state the one of which the sender has the bytes below {@code from}
+   * @param failed the offset of a state that the sender could not use; 0 for none
+   * @param isSpare true if the sender has a state already, and only wants to shorten its log
    */
-  record StateWanted(long least, long state, long from) implements Note {}
+  record StateWanted(long least, long state, long from, long failed, boolean isSpare)
+      implements Note {}
 
   /** Bytes of a state of {@code length}, saved at a log offset after so many requests. */
   record StatePart(long state, long requests, long length, long from, boolean isLast, byte[] bytes)
@@ -147,6 +150,12 @@ sealed interface Note {
   /** To a client's edge: a request of this connection is skipped. */
   record Skipped(long connection) implements Note {}
 
+  /** To every member, from the edge of this client after a power cut: where does the log end? */
+  record EndWanted(int client, long question) implements Note {}
+
+  /** The answer: all that was chosen before the question lies below this offset. */
+  record End(long question, long offset) implements Note {}
+
   default byte[] encode() {
     ByteBuffer out =
         switch (this) {
@@ -167,11 +176,19 @@ sealed interface Note {
           case Paused(Voter voter) -> put(begin(18, 0), voter);
           case Trouble trouble -> encode(trouble);
           case Skipped(long connection) -> begin(20, 0).putLong(connection);
+          case EndWanted(int client, long question) ->
+              begin(21, 0).putInt(client).putLong(question);
+          case End(long question, long offset) -> begin(22, 0).putLong(question).putLong(offset);
           case LogWanted(long from) -> begin(4, 0).putLong(from);
           case LogPart(long from, boolean isOldest, boolean isLast, byte[] bytes) ->
               begin(5, bytes.length).putLong(from).put(flag(isOldest)).put(flag(isLast)).put(bytes);
-          case StateWanted(long least, long state, long from) ->
-              begin(6, 0).putLong(least).putLong(state).putLong(from);
+          case StateWanted wanted ->
+              begin(6, 0)
+                  .putLong(wanted.least())
+                  .putLong(wanted.state())
+                  .putLong(wanted.from())
+                  .putLong(wanted.failed())
+                  .put(flag(wanted.isSpare()));
           case StatePart part ->
               begin(7, part.bytes().length)
                   .putLong(part.state())
@@ -232,7 +249,7 @@ sealed interface Note {
         case 2 -> new Withdrawn(voter(in, hosts));
         case 4 -> new LogWanted(offset(in));
         case 5 -> new LogPart(offset(in), in.get() != 0, in.get() != 0, rest(in));
-        case 6 -> new StateWanted(offset(in), offset(in), offset(in));
+        case 6 -> stateWanted(in);
         case 7 ->
             new StatePart(offset(in), offset(in), offset(in), offset(in), in.get() != 0, rest(in));
         case 8 ->
@@ -258,6 +275,8 @@ sealed interface Note {
                 offset(in),
                 constant(in, Stance.values()));
         case 20 -> new Skipped(in.getLong());
+        case 21 -> new EndWanted(in.getInt(), in.getLong());
+        case 22 -> new End(in.getLong(), offset(in));
         default -> null;
       };
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
@@ -281,6 +300,16 @@ sealed interface Note {
     require(length <= Reply.PAYLOAD_BYTES_MAX);
     require(datagram < Reply.DATAGRAMS_MAX || datagram == Vote.NO_REPLY);
     return new Vote(request, datagram, mayDiffer, isOfStep, tos, length, from, voters, rest(in));
+  }
+
+  /** Release 0.5.0 neither writes nor reads the last two fields. */
+  private static StateWanted stateWanted(ByteBuffer in) {
+    return new StateWanted(
+        offset(in),
+        offset(in),
+        offset(in),
+        in.hasRemaining() ? offset(in) : 0,
+        in.hasRemaining() && in.get() != 0);
   }
 
   private static Difference difference(ByteBuffer in) {

@@ -10,12 +10,15 @@ final class ReplayPace {
   private long busyNs;
 
   private long read;
+
+  /** When the server last finished a request, or began to work. */
   private long seenNs;
+
   private boolean wasBusy;
 
   /** Call after each turn of the feed. Time in which the host is silent does not count. */
   void follow(long nowRead, boolean isBusy, long nowNs) {
-    if (wasBusy && nowRead >= read) {
+    if (wasBusy && nowRead > read) {
       requests += nowRead - read;
       busyNs += nowNs - seenNs;
     }
@@ -23,8 +26,8 @@ final class ReplayPace {
       requests /= 2;
       busyNs /= 2;
     }
+    seenNs = wasBusy && nowRead == read ? seenNs : nowNs;
     read = nowRead;
-    seenNs = nowNs;
     wasBusy = isBusy;
   }
 

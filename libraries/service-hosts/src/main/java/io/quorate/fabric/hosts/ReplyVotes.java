@@ -41,13 +41,12 @@ final class ReplyVotes {
   /** Gets the segments among the replies; null unless clients of this switch may use TCP. */
   final @Nullable StreamEdge streams;
 
+  final AnsweredMark mark;
+
   private final Site site;
   private final Service service;
   private final Electorate electorate;
   private final Disputes disputes;
-
-  /** The register with the offset below which a client may have got a reply. */
-  private final int answeredRegister;
 
   /** By the request's offset, oldest first. */
   private final LinkedHashMap<Long, Poll> polls = new LinkedHashMap<>();
@@ -57,9 +56,6 @@ final class ReplyVotes {
       new TreeSet<>(
           Comparator.<Poll>comparingLong(each -> each.openedNs)
               .thenComparingLong(each -> each.request));
-
-  /** A former process may have answered any request below this offset. */
-  private final long inherited;
 
   private final AnsweredRequests answered = new AnsweredRequests();
 
@@ -80,10 +76,9 @@ final class ReplyVotes {
     this.site = site;
     this.service = site.fabric.service();
     this.electorate = new Electorate(site.hosts.size());
-    this.answeredRegister = answeredRegister;
+    this.mark = new AnsweredMark(site, answeredRegister);
     this.disputes = new Disputes(site, electorate, this::withdraw);
-    this.inherited = site.output.register(answeredRegister);
-    this.identification = inherited;
+    this.identification = site.output.register(answeredRegister);
     this.streams = Streams.edge(site, answeredRegister);
   }
 
@@ -96,7 +91,7 @@ final class ReplyVotes {
     }
     Poll poll = polls.get(vote.request());
     if (poll == null
-        && (vote.request() < inherited
+        && (mark.isInherited(vote.request())
             || (vote.request() < forgotten && answered.mayHave(number)))) {
       site.output.count(Count.LATE_REPLY);
       return;
@@ -201,7 +196,10 @@ final class ReplyVotes {
         site.output.count(Count.UNDECIDED_REPLY);
       }
     }
-    long dueNs = Math.min(disputes.pump(), site.isStepped ? askForVotes() : Long.MAX_VALUE);
+    long dueNs =
+        Math.min(
+            disputes.pump(),
+            site.isStepped ? Math.min(askForVotes(), mark.pump()) : Long.MAX_VALUE);
     return timed.isEmpty() ? dueNs : Math.min(dueNs, timed.getFirst().openedNs + site.patienceNs);
   }
 
@@ -355,8 +353,7 @@ final class ReplyVotes {
       site.output.count(Count.LATE_REPLY);
       return;
     }
-    long below = Math.max(poll.request + 1, site.output.register(answeredRegister));
-    site.output.setRegister(answeredRegister, below);
+    mark.answered(poll.request);
     Outgoing sent = site.isStepped ? Outgoing.decode(option.payload) : reply(poll, option);
     Host client = sent == null ? null : site.client(sent.client());
     if (sent == null || client == null || !client.attachedTo().equals(site.switchName)) {

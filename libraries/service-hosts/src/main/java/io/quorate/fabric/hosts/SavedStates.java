@@ -181,11 +181,14 @@ final class SavedStates {
     aside.clear();
   }
 
-  /** The state to send to a member that has begun to copy the one at this offset. */
-  State lend(long offset) {
+  /**
+   * The state to send to a member that has begun to copy the one at this offset; {@code otherwise}
+   * if that is gone.
+   */
+  State lend(long offset, State otherwise) {
     boolean goesOn = offset > 0 && offset == lent.offset() && offset <= newest().offset();
     hasUnusedFiles |= !goesOn;
-    lent = goesOn ? lent : newest();
+    lent = goesOn ? lent : otherwise;
     lentUntilNs = site.nowNs() + site.lateNs;
     return lent;
   }

@@ -55,6 +55,11 @@ public final class ServiceHosts {
     return registers(host) + HostRegisters.Field.EPOCH.ordinal();
   }
 
+  /** The value for the first register, the edge's, if it may have lost its latest changes. */
+  public static long setBack(long edgeRegister) {
+    return edgeRegister | AnsweredMark.SET_BACK;
+  }
+
   /**
    * How long switches wait for a packet to reach a host, or for a host's vote. It is enough for a
    * look to find a restarted server first.
@@ -197,35 +202,42 @@ public final class ServiceHosts {
     wake();
     Note note = Note.decode(bytes, site.hosts.size());
     Host client = site.client(Request.address(socket));
+    // No checksum covers the Ethernet destination, so a damaged frame may be misrouted here.
+    boolean isOwnClient = client != null && client.attachedTo().equals(site.switchName);
     if (note instanceof Note.Vote vote) {
       if (vote.isOfStep() != site.isStepped) {
         site.output.count(Count.OPTION_DIFFERS);
         return;
       }
-      // No checksum covers the Ethernet destination, so a damaged frame may be misrouted here.
-      if (client != null && client.attachedTo().equals(site.switchName)) {
+      if (isOwnClient) {
         votes.take(vote, socket, number);
         return;
       }
-    } else if (note instanceof Note.Withdrawn withdrawn) {
-      votes.take(withdrawn);
-      return;
-    } else if (note instanceof Note.Paused paused) {
-      votes.take(paused);
-      return;
-    } else if (note instanceof Note.Skipped(long connection)
-        && votes.streams != null
-        && client != null
-        && client.attachedTo().equals(site.switchName)) {
-      votes.streams.abort(connection);
-      return;
-    } else if (note instanceof Note.Unproven unproven) {
-      votes.take(unproven);
-      return;
-    } else if (note != null && member != null && member.take(node, note)) {
+    } else if (note != null
+        && (takeAtEdge(note, isOwnClient) || (member != null && member.take(node, note)))) {
       return;
     }
     site.output.count(Count.MALFORMED_NOTE);
+  }
+
+  /** False if the note is not one for this switch as an edge. */
+  private boolean takeAtEdge(Note note, boolean isOwnClient) {
+    StreamEdge streams = votes.streams;
+    switch (note) {
+      case Note.Withdrawn withdrawn -> votes.take(withdrawn);
+      case Note.Unproven unproven -> votes.take(unproven);
+      case Note.Paused paused -> votes.take(paused);
+      case Note.End end -> votes.mark.take(end);
+      case Note.Skipped(long connection) -> {
+        if (isOwnClient && streams != null) {
+          streams.abort(connection);
+        }
+      }
+      default -> {
+        return false;
+      }
+    }
+    return true;
   }
 
   // ---------------------------------------------------------------- for drivers and operators

@@ -53,19 +53,22 @@ final class StateCopy {
     } else {
       // Without a newer state the log would grow for ever.
       boolean isOld = !savesItself && states.holdLog() && times.isFarOverdue(log.end());
-      least = isOld ? Math.max(log.start(), states.newest().offset() + 1) : Long.MAX_VALUE;
+      least =
+          isOld
+              ? Math.max(
+                  log.start(),
+                  Math.max(states.newest().offset(), states.newestAside().offset()) + 1)
+              : Long.MAX_VALUE;
       searchNs = Long.MAX_VALUE;
     }
     return least == Long.MAX_VALUE || isSyncing ? Long.MAX_VALUE : peers.insist(request());
   }
 
   private void search() {
-    long failed = states.newestAside().offset();
-    boolean haveAllFailed = tries >= site.members;
-    least = haveAllFailed ? Math.max(log.start(), failed + 1) : log.start();
+    least = log.start();
     times.want(log.start());
     searchNs = isSyncing ? Long.MAX_VALUE : Math.min(searchNs, site.nowNs());
-    if (isSearchLong() && failed > 0) {
+    if ((isSearchLong() || tries > site.members) && states.newestAside().offset() > 0) {
       states.takeBack();
       tries = 0;
       searchNs = Long.MAX_VALUE;
@@ -77,16 +80,31 @@ final class StateCopy {
     return searchNs <= site.nowNs() - SEARCH_PATIENCES * site.patienceNs;
   }
 
-  private Note request() {
-    return new Note.StateWanted(least, copying.offset(), copied);
+  private Note request(long state, long from) {
+    return new Note.StateWanted(
+        least, state, from, states.newestAside().offset(), states.origin() != null);
   }
 
-  void serve(int node, Note.StateWanted wanted) {
-    if (states.newest().offset() < Math.max(1, wanted.least())) {
-      times.want(wanted.least());
-      return;
+  private Note request() {
+    return request(copying.offset(), copied);
+  }
+
+  /**
+   * A spare state replaces one of the asker's own, and only a load would show that it is damaged.
+   * So a member gives one only if it could also save its server anew.
+   */
+  void serve(int node, Note.StateWanted wanted, boolean savesItself) {
+    boolean hasFailed = wanted.failed() > 0 && wanted.failed() == states.newest().offset();
+    long oldest = Math.max(1, wanted.least());
+    times.want(hasFailed ? wanted.failed() + 1 : wanted.least());
+    State best =
+        hasFailed && states.fallback().offset() >= oldest ? states.fallback() : states.newest();
+    if (best.offset() >= oldest && (!wanted.isSpare() || (savesItself && !hasFailed))) {
+      send(node, wanted, states.lend(wanted.state() < oldest ? 0 : wanted.state(), best));
     }
-    State state = states.lend(wanted.state() < wanted.least() ? 0 : wanted.state());
+  }
+
+  private void send(int node, Note.StateWanted wanted, State state) {
     String file = states.file(state);
     long length = files.size(file);
     long from = wanted.state() == state.offset() ? Math.min(length, wanted.from()) : 0;
@@ -130,7 +148,7 @@ final class StateCopy {
     }
     if (part.from() > 0) {
       if (part.isLast()) { // Once for a burst, since each request brings a whole one.
-        peers.ask(node, new Note.StateWanted(least, 0, 0));
+        peers.ask(node, request(0, 0));
       }
       return false;
     }

@@ -312,6 +312,7 @@ final class StepFeed implements Feed {
     breakdowns.finished(outcome, packets.rulings.on(entry.number()), timeNs);
     registers.set(FINISHED, Math.max(registers.get(FINISHED), entry.number()));
     registers.set(READ_NUMBER, entry.number());
+    site.output.finished(host, entry.number());
     failure = proof.check(outcome);
     if (failure == null) {
       advance();

@@ -62,13 +62,15 @@ final class Troubles {
   }
 
   /**
-   * The step at which most hosts fail or, if {@code isAnyEnough}, the last at which any does; else
-   * 0.
+   * The last step at which most hosts fail, or 0. From the step {@code forcedFrom} on, one host is
+   * enough.
    */
-  long candidate(boolean isAnyEnough) {
+  long candidate(long forcedFrom) {
     return fresh()
         .mapToLong(Trouble::fatal)
-        .filter(step -> isAnyEnough || areMost(each -> each.fatal() == step ? each.failing() : 0))
+        .filter(
+            step ->
+                step >= forcedFrom || areMost(each -> each.fatal() == step ? each.failing() : 0))
         .max()
         .orElse(0);
   }

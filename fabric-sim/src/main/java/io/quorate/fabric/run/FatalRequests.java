@@ -1,0 +1,118 @@
+package io.quorate.fabric.run;
+
+import io.quorate.fabric.hosts.LogStatus;
+import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.sim.SimulatedInstance;
+import io.quorate.fabric.sim.SimulatedServer.Fate;
+import io.quorate.fabric.stream.Segment;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Draws the requests at which the servers of one service end or hang, and plays their operator. */
+final class FatalRequests {
+
+  private static final int REQUESTS_MAX = 2;
+  private static final int HANGS_ONE_IN = 4;
+  private static final long OPERATOR_NS = 1_000_000_000;
+
+  private enum Kind {
+    /** Every server fails. */
+    ALWAYS,
+    /** The first two servers of each host fail, so a skip races against a server that survives. */
+    AT_FIRST,
+    /** As before, but one host never fails, and may answer the client. */
+    BUT_ONE,
+    /** The request is answered, and then each host fails twice in a replay. */
+    IN_REPLAY
+  }
+
+  /** {@code tries} counts by host how often the request has come. */
+  private record Fatal(
+      Step step, Kind kind, Fate fate, String firstHost, Map<String, Integer> tries) {
+
+    boolean strikes(String host) {
+      int count = tries.merge(host, 1, Integer::sum);
+      return switch (kind) {
+        case ALWAYS -> true;
+        case AT_FIRST -> count <= 2;
+        case BUT_ONE -> count <= 2 && !host.equals(firstHost);
+        case IN_REPLAY -> count == 2 || count == 3;
+      };
+    }
+  }
+
+  private final RunContext context;
+  private final int serviceIndex;
+  private final SeededRandom random;
+  private final TreeMap<Long, Fatal> bySteps = new TreeMap<>();
+
+  /** The last step that any server has got, and when the next fatal request is due. */
+  private long latest;
+
+  private long dueNs;
+
+  FatalRequests(RunContext context, int serviceIndex) {
+    this.context = context;
+    this.serviceIndex = serviceIndex;
+    this.random = new SeededRandom(context.scenario.seed()).split("fatal/" + serviceIndex);
+    this.dueNs = random.nextLong(context.scenario.durationNs());
+    context.simulator.after(OPERATOR_NS, this::attend);
+  }
+
+  /** What this step makes of a host's server. */
+  Fate fateOf(String host, Step step) {
+    if (step.number() > latest && isDue(step)) {
+      Kind kind = random.nextBoolean() ? Kind.ALWAYS : Kind.values()[1 + random.nextInt(3)];
+      boolean hangs = kind == Kind.ALWAYS && random.nextInt(HANGS_ONE_IN) == 0;
+      bySteps.put(
+          step.number(),
+          new Fatal(step, kind, hangs ? Fate.HANGS : Fate.ENDS, host, new TreeMap<>()));
+      dueNs += random.nextBoolean() ? 0 : random.nextLong(2 * context.scenario.durationNs());
+    }
+    latest = Math.max(latest, step.number());
+    Fatal fatal = bySteps.get(step.number());
+    return fatal != null
+            && Arrays.equals(fatal.step().payload(), step.payload())
+            && fatal.strikes(host)
+        ? fatal.fate()
+        : Fate.RUNS;
+  }
+
+  private boolean isDue(Step step) {
+    Segment segment = step.segment();
+    return bySteps.size() < REQUESTS_MAX
+        && context.simulator.nowNs() >= dueNs
+        && step.kind() == Step.Kind.REQUEST
+        && (segment == null || segment.bytes().length > 0);
+  }
+
+  /**
+   * The operator reads the status now and then. If that asks for a skip because a machine has
+   * restarted, the operator gives the command, but only for a request that is sure to be fatal.
+   */
+  private void attend() {
+    List<SimulatedInstance> members = context.fabric.members(serviceIndex);
+    if (members.stream().allMatch(SimulatedInstance::isRunning)
+        && members.stream().anyMatch(this::asksForSkip)) {
+      members.forEach(SimulatedInstance::skip);
+    }
+    context.simulator.after(OPERATOR_NS, this::attend);
+  }
+
+  private boolean asksForSkip(SimulatedInstance member) {
+    LogStatus status = member.logStatus();
+    String halt = status == null ? "" : status.halt();
+    return halt.contains("machine restarted")
+        && bySteps.values().stream()
+            .filter(each -> each.kind() == Kind.ALWAYS)
+            .anyMatch(
+                each ->
+                    halt.contains(
+                        each.fate() == Fate.HANGS
+                            ? "hangs at"
+                            : "request " + each.step().number() + " "));
+  }
+}

@@ -1,0 +1,134 @@
+package io.quorate.fabric.sim;
+
+import io.quorate.fabric.hosts.HostFiles;
+import io.quorate.fabric.hosts.MemoryFiles;
+import io.quorate.fabric.random.SeededRandom;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A member's files on a disk that can be full, and that loses in a power cut all that {@link
+ * HostFiles} allows.
+ */
+final class SimulatedFiles implements HostFiles {
+
+  private static final int SECTOR_BYTES = 512;
+
+  /** A sync takes up to 0.25 ms, or twice that, and so on up to an eighth of a second. */
+  private static final long SYNC_NS = 250_000;
+
+  private static final int SYNC_SCALES = 10;
+
+  /** A power cut may lose a change that is one sector's write, and yet keep later changes. */
+  private record Change(boolean isSector, Consumer<HostFiles> effect) {}
+
+  private final Simulator simulator;
+  private final SeededRandom random;
+  private final Runnable answered;
+
+  private final MemoryFiles durable = new MemoryFiles();
+  private final ArrayDeque<Change> unsynced = new ArrayDeque<>();
+  private MemoryFiles present = new MemoryFiles();
+  private long changes;
+  private int fills;
+
+  /** {@code answered} runs after the callback of a sync. */
+  SimulatedFiles(Simulator simulator, SeededRandom random, Runnable answered) {
+    this.simulator = simulator;
+    this.random = random;
+    this.answered = answered;
+  }
+
+  private void change(boolean isSector, Consumer<HostFiles> effect) {
+    effect.accept(present);
+    unsynced.add(new Change(isSector, effect));
+    changes++;
+  }
+
+  @Override
+  public List<String> names() {
+    return present.names();
+  }
+
+  @Override
+  public long size(String name) {
+    return present.size(name);
+  }
+
+  @Override
+  public byte[] read(String name, long from, int bytesMax) {
+    return present.read(name, from, bytesMax);
+  }
+
+  @Override
+  public boolean append(String name, byte[] bytes) {
+    return write(name, size(name), bytes);
+  }
+
+  @Override
+  public boolean write(String name, long at, byte[] bytes) {
+    if (fills > 0) {
+      return false;
+    }
+    change(false, files -> files.append(name, new byte[0]));
+    for (int from = 0; from < bytes.length; ) {
+      long place = at + from;
+      int to = (int) Math.min(bytes.length, from + SECTOR_BYTES - place % SECTOR_BYTES);
+      byte[] sector = Arrays.copyOfRange(bytes, from, to);
+      change(true, files -> files.write(name, place, sector));
+      from = to;
+    }
+    return true;
+  }
+
+  @Override
+  public void truncate(String name, long size) {
+    change(false, files -> files.truncate(name, size));
+  }
+
+  @Override
+  public void rename(String name, String newName) {
+    change(false, files -> files.rename(name, newName));
+  }
+
+  @Override
+  public void delete(String name) {
+    change(false, files -> files.delete(name));
+  }
+
+  @Override
+  public void sync(Runnable done) {
+    long covered = changes;
+    simulator.after(
+        1 + random.nextLong(SYNC_NS << random.nextInt(SYNC_SCALES)),
+        () -> {
+          while (changes - unsynced.size() < covered) {
+            unsynced.remove().effect().accept(durable);
+          }
+          done.run();
+          answered.run();
+        });
+  }
+
+  /** Begins or ends a fault that fills the disk. */
+  void fill(boolean on) {
+    fills += on ? 1 : -1;
+  }
+
+  void cutPower() {
+    int lostOneIn = 1 << random.nextInt(4);
+    for (int left = random.nextBoolean() ? unsynced.size() : random.nextInt(unsynced.size() + 1);
+        left > 0;
+        left--) {
+      Change next = unsynced.remove();
+      if (!next.isSector() || random.nextInt(lostOneIn) > 0) {
+        next.effect().accept(durable);
+      }
+    }
+    unsynced.clear();
+    present = new MemoryFiles();
+    durable.names().forEach(name -> present.append(name, durable.read(name, 0, Integer.MAX_VALUE)));
+  }
+}
