@@ -289,6 +289,7 @@ final class LoggedHostSide implements HostSide, HostOutput {
           case UNDELIVERABLE -> Reason.UNDELIVERABLE;
           case NOT_LOGGED -> Reason.NOT_LOGGED;
           case LOG_DAMAGED -> Reason.PACKET_LOG_DAMAGED;
+          case ENTRY_REPAIRED -> Reason.PACKET_LOG_REPAIRED;
           case BAD_REPLY -> Reason.BAD_REPLY;
           case UNFINISHED_REPLY -> Reason.UNFINISHED_REPLY;
           case UNASKED_REPLY -> Reason.UNASKED_REPLY;

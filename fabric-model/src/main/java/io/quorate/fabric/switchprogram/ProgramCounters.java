@@ -57,7 +57,8 @@ public final class ProgramCounters {
     CONNECTION_REFUSED("connections refused because there were too many, or no server took them"),
     CONNECTION_LOST("connections reset for a save, or because their edge was cut off for long"),
     CONNECTION_DISPUTED("connections reset because no majority of the hosts sent the same bytes"),
-    SEGMENT_REPEATED("times that a connection had no answer in time, or its server did not read");
+    SEGMENT_REPEATED("times that a connection had no answer in time, or its server did not read"),
+    PACKET_LOG_REPAIRED("damaged entries of the packet log, which were copied from another member");
 
     private final String meaning;
 

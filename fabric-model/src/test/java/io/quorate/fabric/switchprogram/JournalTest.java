@@ -277,6 +277,33 @@ class JournalTest {
     assertThat(read().records()).singleElement().isInstanceOf(StoreRecord.Checkpoint.class);
   }
 
+  @Test
+  void whatACheckpointReplacesStaysAndIsRepeatedUntilTheConsumerIsSynced() {
+    List<Runnable> syncs = new ArrayList<>();
+    journal.trimAfter(syncs::add);
+    step(vote(0));
+    disk.done();
+    long before = disk.bytes.length;
+    step(
+        new Effect.Store(new StoreRecord.Checkpoint(1, BALLOT, 1, 0, new byte[3], List.of())),
+        learn(1));
+    disk.done();
+    assertThat(released).as("nothing waits for the consumer").containsExactly(learn(1));
+
+    journal.crash();
+    syncs.removeFirst().run();
+    assertThat(read().records()).hasSize(1);
+    List<Recovered> repeated = new ArrayList<>();
+    journal.takeSuperseded(repeated::add);
+
+    assertThat(repeated)
+        .flatMap(Recovered::records)
+        .containsExactly(new StoreRecord.Voted(BALLOT, 0, Value.NOOP));
+    assertThat(disk.start).isZero();
+    syncs.removeFirst().run();
+    assertThat(disk.start).isEqualTo(before);
+  }
+
   /** Deliveries, and those that a start tells of again. */
   static List<Effect> deliveries() {
     Effect.Deliver delivery = new Effect.Deliver(0, Value.NOOP, Outcome.NOOP, 0);

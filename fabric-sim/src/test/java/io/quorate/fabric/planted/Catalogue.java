@@ -43,7 +43,8 @@ final class Catalogue {
               ShortcutBugs.ALL,
               FastPathBugs.ALL,
               SharedFrameBugs.ALL,
-              StreamBugs.ALL)
+              StreamBugs.ALL,
+              LastingBugs.ALL)
           .flatMap(List::stream)
           .toList();
 

@@ -14,6 +14,9 @@ final class Hunt {
   /** Ends the name of a fabric whose clients use TCP. */
   static final String REDIS = "-redis";
 
+  /** Ends the name of a fabric that is soaked with {@code --lasting}. */
+  static final String LASTING = "-lasting";
+
   /** Each fabric has a range of seeds of its own, since a seed turns the same knobs on all. */
   private static final int RANGE = 1_024;
 
@@ -61,9 +64,10 @@ final class Hunt {
     return among(run -> inTurn(firstSeed, run), trial);
   }
 
-  /** As {@link #from}, for a bug that needs connections. Here members are edges too. */
-  static @Nullable Catch withStreams(long firstSeed, BiFunction<String, Long, List<String>> trial) {
-    return among(run -> new Place("three-machines" + REDIS, firstSeed * RANGE + run), trial);
+  /** As {@link #from}, for a bug that needs the runs of this kind. Here members are edges too. */
+  static @Nullable Catch onMachines(
+      String kind, long firstSeed, BiFunction<String, Long, List<String>> trial) {
+    return among(run -> new Place("three-machines" + kind, firstSeed * RANGE + run), trial);
   }
 
   /**

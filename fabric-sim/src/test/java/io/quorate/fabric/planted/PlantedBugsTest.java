@@ -156,8 +156,10 @@ final class PlantedBugsTest {
             trial ->
                 Optional.ofNullable(
                     StreamBugs.ALL.contains(bug)
-                        ? Hunt.withStreams(START, trial)
-                        : Hunt.from(START, trial)));
+                        ? Hunt.onMachines(Hunt.REDIS, START, trial)
+                        : LastingBugs.ALL.contains(bug)
+                            ? Hunt.onMachines(Hunt.LASTING, START, trial)
+                            : Hunt.from(START, trial)));
     System.out.println(bug + ": " + found.map(each -> "run " + each.seeds()).orElse("not found"));
     if (found.isPresent()) {
       PlantedBugsPage.rewrite(PlantedBugsPage.Row.of(bug, found.get()));

@@ -26,7 +26,7 @@ final class StreamBugs {
                   "A client sees a clean end where its server has reset the connection.")
               .in("fabric/stream/EdgeConnection", "if (next.has(Segment.RESET)) {", "if (false) {"),
           named("saved-with-connections", "A server is saved without a cut, with connections open.")
-              .in("fabric/hosts/HostSupervisor", "if (site.hasStreams) {", "if (false) {"),
+              .in("fabric/hosts/HostSaves", "if (site.hasStreams) {", "if (false) {"),
           named(
                   "dead-edge-not-swept",
                   "The heartbeat of an edge that has restarted closes none of its old connections.")

@@ -31,12 +31,16 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
 
   private final Map<String, LongFunction<Scenario>> campaigns = new TreeMap<>();
 
-  /** {@code name} is a fabric's, with {@link Hunt#REDIS} behind it for that workload. */
+  /**
+   * {@code name} is a fabric's, perhaps with {@link Hunt#REDIS} or {@link Hunt#LASTING} behind it.
+   */
   static LongFunction<Scenario> campaign(String name) {
-    Fabric fabric = TestFabrics.shipped(name.replace(Hunt.REDIS, ""));
+    Fabric fabric = TestFabrics.shipped(name.replace(Hunt.REDIS, "").replace(Hunt.LASTING, ""));
     Workload workload = name.endsWith(Hunt.REDIS) ? Workload.parse("redis") : Workload.DEFAULT;
-    return new FabricScenarios(
-        fabric, workload, DURATION_NS, ProvidedStore.orProtocol(fabric, workload));
+    FabricScenarios campaign =
+        new FabricScenarios(
+            fabric, workload, DURATION_NS, ProvidedStore.orProtocol(fabric, workload));
+    return name.endsWith(Hunt.LASTING) ? campaign::lasting : campaign;
   }
 
   @Override

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.client.ClientCounts;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,5 +146,38 @@ final class ServerHabitsTest {
     assertThat(run.violations).isEmpty();
     assertThat(counts.answered()).isGreaterThan(10);
     assertThat(counts.strangers()).isBetween(counts.answered() - 2, counts.answered() + 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kv", "redis"})
+  void aPowerCutOfAllMachinesUnderLoadLosesNothing(String workload) {
+    Story story =
+        with("on-disk")
+            .speaking(workload)
+            .at("0s", "servers: images")
+            .at("0s", "servers: short-log");
+    for (String machine : List.of("S1", "S2", "S3")) {
+      story.at("250ms", "crash: " + machine, "for: 10ms");
+    }
+    RunResult run = story.lasting("0.7s").isFine();
+
+    assertThat(run.count(Figure.CHECKPOINTS)).isPositive();
+    assertThat(run.count(Figure.HOSTS_SAVED)).isPositive();
+    assertThat(run.count(Figure.CUTS)).isZero();
+  }
+
+  @Test
+  void aFatalRequestIsSkipped() {
+    assertThat(
+            LongStream.range(0, 20)
+                .anyMatch(
+                    seed ->
+                        with("fatal-requests")
+                                .seed(seed)
+                                .lasting("0.05s")
+                                .isFine()
+                                .count(Figure.REQUESTS_SKIPPED)
+                            > 0))
+        .isTrue();
   }
 }

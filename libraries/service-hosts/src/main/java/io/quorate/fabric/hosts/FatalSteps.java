@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>{@link Breakdowns} finds the fatal step of each host, and the members tell each other.
- *   <li>When most hosts fail at one step, each member gives a {@linkplain Pledges pledge}, unless
- *       one of its servers has ever finished that step.
- *   <li>With the pledges of all members, no client can have the step's reply. A {@link Ruling} then
- *       goes through the log.
- *   <li>If a server finishes a pledged step after all, its member proposes the opposite ruling. The
+ *   <li>When most hosts fail at one step, each member gives its {@linkplain Consents consent},
+ *       unless one of its servers has ever finished that step.
+ *   <li>With the consents of all members, no client can have the step's reply. A {@link Ruling}
+ *       then goes through the log.
+ *   <li>If a server finishes that step after all, its member proposes the opposite ruling. The
  *       reply waits to see which ruling comes first.
  * </ol>
  */
@@ -29,7 +29,7 @@ final class FatalSteps {
   private final Site site;
   private final PacketLog log;
   private final Rulings rulings;
-  private final Pledges pledges;
+  private final Consents consents;
   private final ReplyDigests digests;
   private final List<HostSupervisor> local;
 
@@ -51,7 +51,7 @@ final class FatalSteps {
     this.site = site;
     this.log = packets.log;
     this.rulings = packets.rulings;
-    this.pledges = packets.pledges;
+    this.consents = packets.consents;
     this.finished = finished;
     this.digests = digests;
     this.local = local;
@@ -62,7 +62,7 @@ final class FatalSteps {
   long pump(boolean isServing) {
     applyRulings();
     finished.pump();
-    if (!(isServing && hasFailingHost()) && !troubles.isOpen() && pledges.survived() == 0) {
+    if (!(isServing && hasFailingHost()) && !troubles.isOpen() && consents.survived() == 0) {
       forcedFrom = Long.MAX_VALUE;
       return Long.MAX_VALUE;
     }
@@ -116,7 +116,7 @@ final class FatalSteps {
     if (ruling != null || !failed.stream().allMatch(each -> canSkip(each.fatal()))) {
       return failed.isEmpty() ? Stance.UNDECIDED : Stance.USELESS;
     }
-    if (step < forcedFrom && !pledges.has(step)) {
+    if (step < forcedFrom && !consents.has(step)) {
       if (failed.stream().anyMatch(Breakdowns::followsManySkips)) {
         return Stance.TOO_MANY;
       } else if (step <= finished.perhaps()) {
@@ -127,7 +127,7 @@ final class FatalSteps {
         return Stance.UNDECIDED;
       }
     }
-    return pledges.give(step) ? Stance.PLEDGED : Stance.UNDECIDED;
+    return consents.give(step) ? Stance.CONSENTS : Stance.UNDECIDED;
   }
 
   private boolean isFinished(long step) {
@@ -154,13 +154,13 @@ final class FatalSteps {
   }
 
   private void proposeRuling(List<HostSupervisor> fed) {
-    if (pledges.survived() > 0) {
-      var _ = site.output.propose(Ruling.keep(pledges.survived()).encode());
+    if (consents.survived() > 0) {
+      var _ = site.output.propose(Ruling.keep(consents.survived()).encode());
       return;
     }
     for (HostSupervisor each : fed) {
       Request fatal = each.breakdowns.fatal();
-      if (fatal != null && stanceOfAll(fatal.number()) == Stance.PLEDGED) {
+      if (fatal != null && stanceOfAll(fatal.number()) == Stance.CONSENTS) {
         var _ =
             site.output.propose(
                 Ruling.skip(fatal, Math.max(fatal.number(), log.requests())).encode());
@@ -183,7 +183,7 @@ final class FatalSteps {
     }
     if (!hasSettled) { // The former process may have died between a ruling and its effects.
       hasSettled = true;
-      pledges.all().stream().map(rulings::on).filter(Objects::nonNull).forEach(this::apply);
+      consents.all().stream().map(rulings::on).filter(Objects::nonNull).forEach(this::apply);
     }
   }
 
@@ -197,7 +197,7 @@ final class FatalSteps {
           .ifPresent(this::announce);
       local.forEach(each -> each.skipped(ruling.step()));
     }
-    pledges.release(ruling.step());
+    consents.release(ruling.step());
   }
 
   private void announce(Request skipped) {

@@ -11,6 +11,7 @@ public interface HostOutput {
     UNDELIVERABLE,
     NOT_LOGGED,
     LOG_DAMAGED,
+    ENTRY_REPAIRED,
     BAD_REPLY,
     UNFINISHED_REPLY,
     UNASKED_REPLY,

@@ -4,8 +4,8 @@ import io.quorate.fabric.hosts.HostOutput.Count;
 import java.util.Arrays;
 
 /**
- * Fills the gaps of a member's packet log from the others' logs, and serves theirs. All logs hold
- * the same bytes at the same offsets, so this is a plain copy.
+ * Fills the gaps and replaces the damaged entries of a member's packet log from the others' logs,
+ * and serves theirs. All logs hold the same bytes at the same offsets, so this is a plain copy.
  */
 final class LogRepair {
 
@@ -34,8 +34,8 @@ final class LogRepair {
   }
 
   private long wanted() {
-    if (partialAt != log.end()) {
-      partialAt = log.end();
+    if (partialAt != log.lacksFrom()) {
+      partialAt = log.lacksFrom();
       partial = NOTHING;
     }
     return partialAt + partial.length;
@@ -73,21 +73,24 @@ final class LogRepair {
 
   /** False if an entry is damaged or does not follow the last, or the disk is full. */
   private boolean addWholeEntries() {
-    while (partial.length >= Integer.BYTES) {
+    while (partial.length >= Integer.BYTES && partialAt == log.lacksFrom()) {
       int length = LogEntry.statedLength(partial, 0);
       if (length > partial.length && length <= LogEntry.BYTES_MAX) {
         break;
       }
       LogEntry entry = LogEntry.decode(partial, 0);
       boolean isFirst = log.isEmpty() && log.end() > 0;
-      boolean follows = entry != null && (isFirst || entry.position().equals(log.next()));
-      if (entry == null || !follows || !packets.add(entry)) {
+      boolean follows =
+          entry != null && (isFirst || log.isDamaged() || entry.position().equals(log.next()));
+      if (entry == null
+          || !follows
+          || !(log.isDamaged() ? packets.repair(entry) : packets.add(entry))) {
         site.output.count(follows ? Count.NOT_LOGGED : Count.MALFORMED_NOTE);
         partial = NOTHING;
         return false;
       }
       partial = Arrays.copyOfRange(partial, length, partial.length);
-      partialAt = log.end();
+      partialAt += length;
     }
     return true;
   }

@@ -30,7 +30,7 @@ final class OrderedPackets {
   final PacketLog log;
   final Rulings rulings;
   final FileSync sync;
-  final Pledges pledges;
+  final Consents consents;
   private final PacketLog ahead;
   private final HostSetup setup;
   private final HostOutput output;
@@ -75,7 +75,7 @@ final class OrderedPackets {
     this.chosen = ahead.next();
     this.rulings = new Rulings(setup.files(), log);
     this.sync = new FileSync(setup.files(), wake);
-    this.pledges = new Pledges(setup.files(), sync);
+    this.consents = new Consents(setup.files(), sync);
     ahead.keepFrom(setup.upkeep().isOnDisk() ? 0 : Long.MAX_VALUE);
     ahead.scan(
         0,
@@ -156,7 +156,7 @@ final class OrderedPackets {
 
   /** True while the files lack something that is chosen, so that hosts cannot get it. */
   boolean hasGap() {
-    return log.next().isBefore(chosen) || log.isFull();
+    return log.next().isBefore(chosen) || log.isFull() || log.isDamaged();
   }
 
   private boolean follow(LogEntry value) {
@@ -191,6 +191,18 @@ final class OrderedPackets {
     return hasRoom;
   }
 
+  /** Replaces the damaged entry by another member's; false if the disk has no room. */
+  boolean repair(LogEntry entry) {
+    if (!log.overwriteDamage(entry)) {
+      return false;
+    }
+    output.count(Count.ENTRY_REPAIRED);
+    if (!log.isDamaged()) {
+      recent = new RecentRequests(log, setup);
+    }
+    return true;
+  }
+
   /** Begins the log anew at this offset, with entries from another member. */
   void beginAt(long offset) {
     reached(log.next());
@@ -222,7 +234,8 @@ final class OrderedPackets {
   }
 
   private boolean moveSome() {
-    if (log.isDamaged()) {
+    // On a disk this log may have the only copy of other entries, so it is repaired in place.
+    if (log.isDamaged() && !setup.upkeep().isOnDisk()) {
       output.count(Count.LOG_DAMAGED);
       beginAt(0);
     }

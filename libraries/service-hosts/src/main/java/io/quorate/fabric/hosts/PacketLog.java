@@ -53,7 +53,10 @@ final class PacketLog {
   private boolean isFull;
   private long end;
   private @Nullable LogEntry last;
-  private boolean isDamaged;
+
+  /** The offset of the first entry that could not be read; the longest if there is none. */
+  private long damagedAt = Long.MAX_VALUE;
+
   private long keptFrom = Long.MAX_VALUE;
 
   /** The files below this offset are durable, and a sync is under way for those below the other. */
@@ -191,7 +194,7 @@ final class PacketLog {
    */
   LogEntry.@Nullable Clock clockAt(long offset) {
     long at = offset;
-    for (LogEntry entry = peek(at); clock() != null && entry != null; entry = peek(at)) {
+    for (LogEntry entry = entryAt(at); clock() != null && entry != null; entry = entryAt(at)) {
       if (entry.clock() != null) {
         return entry.clockBefore();
       }
@@ -207,7 +210,28 @@ final class PacketLog {
 
   /** True once an entry that was written whole could not be read. */
   boolean isDamaged() {
-    return isDamaged;
+    return damagedAt >= start() && damagedAt < end;
+  }
+
+  /** Where the next entry from another member belongs: at the damage, or else at the end. */
+  long lacksFrom() {
+    return isDamaged() ? damagedAt : end;
+  }
+
+  /** Writes another member's copy over the damaged entry; false if the disk has no room. */
+  boolean overwriteDamage(LogEntry entry) {
+    long start = Objects.requireNonNull(starts.floor(damagedAt));
+    long next = damagedAt + entry.length();
+    if (!files.write(name(start), damagedAt - start, entry.encode())) {
+      return false;
+    }
+    damagedAt = Long.MAX_VALUE;
+    var _ = entryAt(next);
+    return true;
+  }
+
+  private void noteDamage(long offset) {
+    damagedAt = Math.min(lacksFrom(), offset);
   }
 
   /**
@@ -261,14 +285,16 @@ final class PacketLog {
       files.delete(name(starts.removeFirst()));
     }
     dropFrom(0);
-    isDamaged = false;
+    damagedAt = Long.MAX_VALUE;
     end = nextOffset;
   }
 
   /** The entry that begins at this offset; null if the log does not have it. */
   @Nullable LogEntry entryAt(long offset) {
     LogEntry entry = peek(offset);
-    isDamaged |= entry == null && offset >= start() && offset < end;
+    if (entry == null && offset >= start() && offset < end) {
+      noteDamage(offset);
+    }
     return entry;
   }
 
@@ -333,14 +359,16 @@ final class PacketLog {
   void scan(long from, BiPredicate<Long, LogEntry> visitor) {
     long first = Objects.requireNonNullElse(starts.floor(from), start());
     for (long start : List.copyOf(starts.tailSet(first))) {
-      isDamaged |=
-          scanFile(start, visitor) != Objects.requireNonNullElse(starts.higher(start), end);
+      long reached = scanFile(start, visitor);
+      if (reached < Objects.requireNonNullElse(starts.higher(start), end)) {
+        noteDamage(reached);
+      }
     }
   }
 
   /** Returns the offset of the first entry that is damaged, or that the visitor refuses. */
   private long scanFile(long start, BiPredicate<Long, LogEntry> visitor) {
-    byte[] bytes = read(start, start, FILE_BYTES_MAX + LogEntry.BYTES_MAX);
+    byte[] bytes = read(start, start, Integer.MAX_VALUE);
     int at = 0;
     for (LogEntry entry = LogEntry.decode(bytes, at);
         entry != null && visitor.test(start + at, entry);

@@ -77,8 +77,8 @@ public final class ServiceHosts {
     log.dropFrom(slot);
     new PacketLog(files, PacketLog.AHEAD, HostSetup.LOG_BYTES_DEFAULT).dropFrom(slot);
     new PacketLog(files, Rulings.PREFIX, Long.MAX_VALUE).dropFrom(slot);
-    NumberedFiles pledges = new NumberedFiles(files, Pledges.PREFIX);
-    pledges.list().forEach(pledges::delete);
+    NumberedFiles consents = new NumberedFiles(files, Consents.PREFIX);
+    consents.list().forEach(consents::delete);
     SavedStates.dropAfter(files, log.end());
     ReplyDigests.dropAfter(files, log.requests());
   }

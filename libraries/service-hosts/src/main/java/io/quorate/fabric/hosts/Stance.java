@@ -2,7 +2,7 @@ package io.quorate.fabric.hosts;
 
 /** Whether a member lets a fatal step be skipped, and why not. A later constant weighs more. */
 enum Stance {
-  PLEDGED("The members are about to skip the request"),
+  CONSENTS("The members are about to skip the request"),
   UNDECIDED("Other hosts have not failed there, so the request is tried again"),
   ABSENT(
       "Not all members answer, so a client may have got a reply. Bring them back, or run `quorate live skip`"),

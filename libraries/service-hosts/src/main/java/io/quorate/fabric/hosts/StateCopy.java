@@ -39,6 +39,7 @@ final class StateCopy {
     this.states = states;
     this.times = times;
     this.peers = new Peers(site);
+    abandon();
   }
 
   /**
@@ -61,7 +62,17 @@ final class StateCopy {
               : Long.MAX_VALUE;
       searchNs = Long.MAX_VALUE;
     }
+    if (least == Long.MAX_VALUE && !isSyncing && copying.offset() > 0) {
+      abandon();
+    }
     return least == Long.MAX_VALUE || isSyncing ? Long.MAX_VALUE : peers.insist(request());
+  }
+
+  /** Half a state would take room from the log. */
+  private void abandon() {
+    files.delete(COPYING);
+    copying = State.EMPTY;
+    copied = 0;
   }
 
   private void search() {
@@ -119,10 +130,12 @@ final class StateCopy {
   }
 
   void take(int node, Note.StatePart part) {
-    if (isSyncing
-        || part.state() < least
-        || !follows(node, part)
-        || !files.append(COPYING, part.bytes())) {
+    if (isSyncing || part.state() < least || !follows(node, part)) {
+      return;
+    }
+    if (!files.append(COPYING, part.bytes())) {
+      abandon();
+      site.output.count(HostOutput.Count.NOT_LOGGED);
       return;
     }
     copied += part.bytes().length;

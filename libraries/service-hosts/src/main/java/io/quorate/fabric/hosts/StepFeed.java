@@ -273,7 +273,7 @@ final class StepFeed implements Feed {
       found(Finding.Kind.GAP, "has a server that another fabric has started");
     } else if (report.number() > registers.get(SENT_NUMBER)) {
       found(Finding.Kind.GAP, "has had steps that its switch has not sent");
-    } else if (report.number() > read() && !packets.pledges.holdsBack(report)) {
+    } else if (report.number() > read() && !packets.consents.holdsBack(report)) {
       take(report);
     }
   }

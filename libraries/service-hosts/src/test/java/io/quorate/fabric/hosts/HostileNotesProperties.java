@@ -60,7 +60,7 @@ class HostileNotesProperties {
           new Note.TurnWanted(1, 0).encode(),
           new Note.Turn(1, SaveTurns.Health.FINE).encode(),
           new Note.Paused(new Note.Voter(0, 0)).encode(),
-          new Note.Trouble(1, 1, 3, 2, 0, 2, Stance.PLEDGED).encode(),
+          new Note.Trouble(1, 1, 3, 2, 0, 2, Stance.CONSENTS).encode(),
           new Note.Skipped(1).encode(),
           new Note.EndWanted(0x0a00_0001, 1).encode(),
           new Note.End(1, 0).encode(),

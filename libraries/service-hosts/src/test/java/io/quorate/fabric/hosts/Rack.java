@@ -39,6 +39,7 @@ final class Rack {
 
   static final long MS = 1_000_000;
   static final int VALUE_BYTES_MAX = 1_402;
+  private static final String DAMAGE = "damage";
   private static final int IP = Ethernet.HEADER_BYTES;
   private static final long HOP_NS = MS / 20;
 
@@ -76,6 +77,11 @@ final class Rack {
   boolean canRestart = true;
   boolean canSave;
   String saveFailure = "";
+  boolean hasImages;
+
+  /** How long a save pauses its server. */
+  long saveNs;
+
   boolean hasStreams;
 
   /** How often each note arrives, and the time that each copy takes beside its hop. */
@@ -286,6 +292,37 @@ final class Rack {
       act(each -> each.reached(slot));
     }
 
+    /** The names of its images, the newest last. */
+    List<String> images() {
+      return files.names().stream()
+          .filter(each -> each.startsWith("image"))
+          .sorted(Comparator.comparingInt(String::length))
+          .toList();
+    }
+
+    void damage(String file) {
+      files.write(file, 0, bytes(DAMAGE));
+    }
+
+    LogStatus log() {
+      return Objects.requireNonNull(hosts.logStatus());
+    }
+
+    /** Starts as after a power cut that has lost all registers' changes, and the digests. */
+    void startAfterPowerCut() {
+      Arrays.fill(registers, 0);
+      registers[0] = ServiceHosts.setBack(0);
+      for (int host = 0; host < 3; host++) {
+        registers[ServiceHosts.epochRegister(host)] = 1_024;
+      }
+      files.names().stream().filter(each -> each.startsWith("replies")).forEach(files::delete);
+      servers.keySet().stream()
+          .filter(host -> fabric.host(host).attachedTo().equals(name))
+          .forEach(host -> server(host).restart());
+      start();
+      act(ServiceHosts::distrust);
+    }
+
     void act(Consumer<ServiceHosts> action) {
       if (isOff) {
         return;
@@ -445,13 +482,27 @@ final class Rack {
     @Override
     public void save(Host host, String file, Consumer<String> done) {
       files.append(file, bytes(server(host.name()).save()));
-      later(() -> done.accept(saveFailure));
+      after(saveNs, () -> later(() -> done.accept(saveFailure)));
+    }
+
+    @Override
+    public boolean hasImages() {
+      return hasImages;
+    }
+
+    @Override
+    public String outputOf(Host host) {
+      return host.name() + ".log";
     }
 
     @Override
     public void load(Host host, String file, Consumer<String> done) {
-      server(host.name()).load(text(files.read(file, 0, Integer.MAX_VALUE)));
-      later(() -> done.accept(""));
+      String state = text(files.read(file, 0, Integer.MAX_VALUE));
+      boolean isDamaged = state.startsWith(DAMAGE);
+      if (!isDamaged) {
+        server(host.name()).load(state);
+      }
+      later(() -> done.accept(isDamaged ? "it is damaged" : ""));
     }
   }
 

@@ -38,6 +38,15 @@ final class Server {
 
   int loads;
 
+  /** The server ends, or hangs, at a datagram that matches. */
+  Predicate<String> endsAt = _ -> false;
+
+  Predicate<String> hangsAt = _ -> false;
+  private boolean hangs;
+
+  /** The datagrams of steps that the present server has had, which serve as its image. */
+  private final List<String> taken = new ArrayList<>();
+
   /** Those that the starts of all its servers have named. */
   final Set<Integer> revisions = new TreeSet<>();
 
@@ -109,6 +118,8 @@ final class Server {
       queue.clear();
     }
     handled.clear();
+    taken.clear();
+    hangs = false;
     waitedMax = 0;
     isRemnant = false;
     program = programs.get();
@@ -129,6 +140,9 @@ final class Server {
   }
 
   String save() {
+    if (rack.hasImages) {
+      return String.join(SEPARATOR, taken);
+    }
     return rack.isStepped
         ? steps.nowNs() + " " + clockwork.count + " " + clockwork.hash
         : String.join(SEPARATOR, handled);
@@ -136,7 +150,12 @@ final class Server {
 
   void load(String saved) {
     loads++;
-    if (rack.isStepped) {
+    if (rack.hasImages) {
+      clockwork = new Clockwork();
+      steps = new SteppedServer(clockwork);
+      taken.clear();
+      Arrays.stream(saved.split(SEPARATOR, -1)).forEach(each -> reports(Rack.bytes(each)));
+    } else if (rack.isStepped) {
       long[] numbers = Arrays.stream(saved.split(" ", -1)).mapToLong(Long::parseLong).toArray();
       assertThat(steps.nowNs()).as("the time of a load").isEqualTo(numbers[0]);
       clockwork.count = numbers[1];
@@ -147,6 +166,9 @@ final class Server {
   }
 
   private List<String> reports(byte[] step) {
+    if (rack.hasImages) {
+      taken.add(Rack.text(step));
+    }
     Step decoded = Step.decode(step);
     if (decoded != null && decoded.kind() == Step.Kind.START) {
       revisions.add(decoded.revision());
@@ -194,11 +216,17 @@ final class Server {
   }
 
   private void serve() {
-    if (isStalled || isBusy || queue.isEmpty()) {
+    if (isStalled || hangs || isBusy || queue.isEmpty()) {
       return;
     }
     byte[] request = isConnected ? queue.removeLast() : queue.remove();
     received++;
+    hangs = hangsAt.test(payload(request));
+    if (hangs || endsAt.test(payload(request))) {
+      socket = hangs ? socket : 0;
+      queue.clear();
+      return;
+    }
     isBusy = true;
     long busyNs = 0;
     String text = payload(request);

@@ -17,6 +17,7 @@ final class StreamsTest {
   private static final List<String> HOSTS = List.of("h1", "h2", "h3");
 
   private final Rack rack = Rack.stepped();
+  private long firstBad = Long.MAX_VALUE;
 
   StreamsTest() {
     rack.hasStreams = true;
@@ -98,6 +99,31 @@ final class StreamsTest {
     assertThat(client.ask("add", 3_000)).isEqualTo("2/2");
     assertThat(rack.ask("add")).singleElement().asString().startsWith("3 ");
     rack.assertAllInStep();
+  }
+
+  @Test
+  void aFatalRequestCostsOnlyItsOwnConnection() {
+    rack.started();
+    HOSTS.forEach(
+        host ->
+            rack.server(host).endsAt =
+                text ->
+                    text.contains("bad")
+                        && Bundle.split(Rack.bytes(text)).stream()
+                            .map(Step::decode)
+                            .anyMatch(step -> step != null && isFirstBad(step)));
+    Client other = new Client();
+    assertThat(other.ask("add", 10)).isEqualTo("1/1");
+
+    assertThat(new Client().ask("bad", 6_000)).isEqualTo("<reset>");
+    assertThat(other.ask("add", 10)).isEqualTo("2/2");
+  }
+
+  /** The edge's repetitions never reach the program once the connection is closed. */
+  private boolean isFirstBad(Step step) {
+    boolean isBad = Rack.text(step.payload()).endsWith("bad");
+    firstBad = isBad ? Math.min(firstBad, step.number()) : firstBad;
+    return isBad && step.number() == firstBad;
   }
 
   @Test

@@ -6,22 +6,22 @@ import java.util.TreeSet;
 
 /**
  * The steps that a member has agreed to skip, and on which its log has no {@link Ruling} yet. No
- * reply to such a step, or to a later one, may vote. A pledge is an empty file, and is synced
+ * reply to such a step, or to a later one, may vote. A consent is an empty file, and is synced
  * before other members hear of it.
  */
-final class Pledges {
+final class Consents {
 
-  static final String PREFIX = "pledge1-";
+  static final String PREFIX = "consent1-";
 
   private final NumberedFiles files;
   private final FileSync sync;
   private final NavigableSet<Long> steps;
   private final NavigableSet<Long> durable = new TreeSet<>();
 
-  /** The pledged step that a local server has got past; 0 for none. */
+  /** The step with a consent that a local server has got past; 0 for none. */
   private long survived;
 
-  Pledges(HostFiles files, FileSync sync) {
+  Consents(HostFiles files, FileSync sync) {
     this.files = new NumberedFiles(files, PREFIX);
     this.sync = sync;
     this.steps = this.files.list();
@@ -36,7 +36,7 @@ final class Pledges {
         });
   }
 
-  /** Makes the pledge if the disk has room; true once it is durable. */
+  /** Gives the consent if the disk has room; true once it is durable. */
   boolean give(long step) {
     if (!steps.contains(step) && files.create(step)) {
       steps.add(step);

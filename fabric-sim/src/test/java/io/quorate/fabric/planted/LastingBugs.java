@@ -1,0 +1,49 @@
+package io.quorate.fabric.planted;
+
+import static io.quorate.fabric.planted.PlantedBug.named;
+
+import java.util.List;
+
+/** Bugs that show only in power cuts, with images, or with fatal requests. */
+final class LastingBugs {
+
+  static final List<PlantedBug> ALL =
+      List.of(
+          named(
+                  "journal-trimmed-before-the-packet-log-is-synced",
+                  "A checkpoint deletes deliveries that a power cut can still take from the packet log.")
+              .in(
+                  "fabric/hosts/OrderedPackets",
+                  "securing.forEach(sync::then);",
+                  "securing.forEach(Runnable::run);"),
+          named(
+                  "reply-repeated-after-a-power-cut",
+                  "An edge trusts a register that a power cut has set back.")
+              .in(
+                  "fabric/hosts/AnsweredMark",
+                  "if (sources == null || client == null) {",
+                  "if (true) {"),
+          named(
+                  "only-the-newest-image-kept",
+                  "The log is trimmed up to an image that may be damaged.")
+              .in(
+                  "fabric/hosts/SavedStates",
+                  "State second = trusted.lower(newest());",
+                  "State second = newest(); trusted.headSet(second).clear();"),
+          named(
+                  "image-taken-with-steps-under-way",
+                  "A server is saved before it has finished the steps that it was sent.")
+              .in(
+                  "fabric/hosts/HostSaves",
+                  "stage == Stage.DRAINING && feed.isIdle() &&",
+                  "stage == Stage.DRAINING &&"),
+          named(
+                  "answered-request-skipped",
+                  "A request is skipped because most hosts fail at it, although one has answered it.")
+              .in(
+                  "fabric/hosts/FatalSteps",
+                  "fatal != null && stanceOfAll(fatal.number()) == Stance.CONSENTS",
+                  "fatal != null && troubles.candidate(Long.MAX_VALUE) == fatal.number()"));
+
+  private LastingBugs() {}
+}
