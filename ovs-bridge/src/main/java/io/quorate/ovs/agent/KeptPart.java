@@ -8,6 +8,7 @@ import io.quorate.ovs.run.PartRun;
 import io.quorate.ovs.switchprocess.MachineSwitches;
 import io.quorate.ovs.switchprocess.PowerFailure;
 import io.quorate.ovs.topology.AgentFiles;
+import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunUser;
@@ -129,7 +130,8 @@ final class KeptPart {
       return;
     }
     List<String> ended = now.live().ended();
-    if (ended.isEmpty()) {
+    // A start on a full disk would fail, and end the agent with all that still runs.
+    if (ended.isEmpty() || !DataFolder.hasRoomToStart(files.runDirectory())) {
       return;
     }
     logger.accept(

@@ -138,6 +138,9 @@ public final class Watchdog {
   }
 
   private void repair(DataFolder data) {
+    if (!DataFolder.hasRoomToStart(data.path())) {
+      throw new TopologyException("the disk of " + data.path() + " is full or missing");
+    }
     if (!isHalfBuilt) {
       live = LiveFabric.open(directory);
       List<String> ended = live.ended();

@@ -1,29 +1,48 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.HostFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * {@link HostFiles} in a directory. Syncs run on a thread of their own. For the loop's thread only.
+ * {@link HostFiles} in a directory. Other threads sync files and free their blocks. For the loop's
+ * thread only.
  */
 final class DiskHostFiles implements HostFiles, AutoCloseable {
+
+  static final int OPEN_MAX = 32;
+
+  /** The kernel takes long to free the blocks of a larger file. */
+  private static final long LARGE_BYTES = 1 << 20;
+
+  /** Each deleted file that waits here holds a descriptor. */
+  private static final int FREEING_MAX = 256;
+
+  private static final Executor FREEING =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          1,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(FREEING_MAX),
+          Thread.ofPlatform().daemon().name("deleted files").factory(),
+          new ThreadPoolExecutor.CallerRunsPolicy());
 
   private static final class Open {
     final FileChannel channel;
@@ -40,30 +59,40 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
   }
 
   private final Path directory;
-  private final Map<String, Open> open = new HashMap<>();
+
+  /** The file that was used longest ago comes first. */
+  private final Map<String, Open> open = new LinkedHashMap<>(OPEN_MAX, 0.75f, true);
 
   private final Executor loop;
   private final Consumer<String> failed;
 
-  /** The files that were changed since the last sync began. */
-  private final Set<String> changed = new HashSet<>();
+  private final ChangedFiles changed;
+  private final DiskRoom room;
+  private boolean isClosed;
 
   /** For a member that does not run. */
   DiskHostFiles(Path directory) {
-    this(directory, Runnable::run, System.err::println);
+    this(directory, false, Runnable::run, System.err::println);
   }
 
   /** {@code failed} runs on the loop if a sync has failed, which is never retried. */
-  DiskHostFiles(Path directory, Executor loop, Consumer<String> failed) {
+  DiskHostFiles(Path directory, boolean keepsReserve, Executor loop, Consumer<String> failed) {
     this.loop = loop;
     this.failed = failed;
     this.directory = directory;
     attempt("", () -> Files.createDirectories(directory));
-    changed.addAll(names());
+    this.room = new DiskRoom(directory, keepsReserve);
+    this.changed = new ChangedFiles(directory);
+    names().forEach(changed::add);
   }
 
   /** For another process that reads or replaces the file. */
   Path release(String name) {
+    changed.add(name);
+    return shut(name);
+  }
+
+  private Path shut(String name) {
     Open file = open.remove(name);
     if (file != null) {
       try {
@@ -78,6 +107,9 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
   private Open open(String name) throws IOException {
     Open file = open.get(name);
     if (file == null) {
+      if (open.size() == OPEN_MAX) {
+        var _ = shut(open.keySet().iterator().next());
+      }
       file =
           new Open(
               FileChannel.open(
@@ -111,8 +143,10 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
 
   @Override
   public boolean write(String name, long at, byte[] bytes) {
+    if (!room.take(bytes.length)) {
+      return false;
+    }
     long before = size(name);
-    changed.add(name);
     try {
       Open file = open(name);
       for (ByteBuffer rest = ByteBuffer.wrap(bytes); rest.hasRemaining(); ) {
@@ -123,6 +157,8 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
     } catch (IOException noRoom) {
       truncate(name, before);
       return false;
+    } finally {
+      changed.add(name); // Not before, or a sync that begins meanwhile could miss the bytes.
     }
   }
 
@@ -153,36 +189,56 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
 
   @Override
   public void rename(String name, String newName) {
-    attempt(
-        name, () -> Files.move(release(name), release(newName), StandardCopyOption.ATOMIC_MOVE));
+    var _ = shut(name);
+    unlink(
+        newName,
+        () -> {
+          changed.rename(name, newName);
+          return true;
+        });
   }
 
   @Override
   public void delete(String name) {
-    attempt(name, () -> Files.deleteIfExists(release(name)));
+    changed.remove(name);
+    unlink(name, () -> Files.deleteIfExists(directory.resolve(name)));
+  }
+
+  /** The blocks of a file are freed when its last descriptor is closed. */
+  private void unlink(String name, Work<Boolean> removal) {
+    Path file = shut(name);
+    FileChannel last =
+        size(name) < LARGE_BYTES ? null : attempt(name, () -> FileChannel.open(file));
+    try {
+      attempt(name, removal);
+    } finally {
+      if (last != null) {
+        FREEING.execute(() -> UncheckedIo.run(last::close));
+      }
+    }
   }
 
   @Override
   public void sync(Runnable done) {
-    List<Path> paths = changed.stream().map(directory::resolve).toList();
-    changed.clear();
-    Thread.ofPlatform().daemon().name("packet log").start(() -> loop.execute(force(paths, done)));
+    Thread.ofPlatform().daemon().name("packet log").start(() -> answer(force(done)));
   }
 
-  private Runnable force(List<Path> paths, Runnable done) {
+  private Runnable force(Runnable done) {
     try {
-      for (Path each : paths) {
-        try {
-          FileTrees.sync(each);
-        } catch (NoSuchFileException deleted) {
-          // It has left the log meanwhile.
-        }
-      }
-      FileTrees.sync(directory);
+      changed.sync();
       return done;
     } catch (IOException e) {
       return () -> failed.accept("cannot sync " + directory + ": " + e.getMessage());
     }
+  }
+
+  private void answer(Runnable callback) {
+    loop.execute(
+        () -> {
+          if (!isClosed) {
+            callback.run();
+          }
+        });
   }
 
   private <T> T attempt(String name, Work<T> work) {
@@ -198,8 +254,10 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
         directory.resolve(name).toString(), "cannot be used: " + e, "check the disk for errors");
   }
 
+  /** No callback runs afterwards. */
   @Override
   public void close() {
-    List.copyOf(open.keySet()).forEach(this::release);
+    isClosed = true;
+    List.copyOf(open.keySet()).forEach(this::shut);
   }
 }

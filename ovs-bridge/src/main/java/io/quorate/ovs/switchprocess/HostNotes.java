@@ -223,7 +223,7 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
   }
 
   private static void add(Event event, List<String> lines) {
-    lines.add(event.text());
+    lines.add((event.kind() == HostEvent.Kind.FATAL ? "earlier: " : "") + event.text());
     event.dump().forEach(each -> lines.add("  " + each));
   }
 

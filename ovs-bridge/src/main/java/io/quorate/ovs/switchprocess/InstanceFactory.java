@@ -59,7 +59,8 @@ record InstanceFactory(
     HostOptions wanted = options.hosts();
     String requestId = wanted.requestId();
     String mayDiffer = wanted.mayDiffer();
-    DiskHostFiles disk = new DiskHostFiles(files.hosts(serviceIndex), loop, failed);
+    DiskHostFiles disk =
+        new DiskHostFiles(files.hosts(serviceIndex), wanted.upkeep().isOnDisk(), loop, failed);
     LiveKeeper keeper = new LiveKeeper(files.runDirectory(), wanted, sockets, disk, loop);
     return new LiveInstance.Hosts(
         new HostSetup(

@@ -1,9 +1,12 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.json.JsonObject;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +63,8 @@ public final class ParticipantsFile {
               "learners",
               each.learners()));
     }
-    SettingsFile.write(RunFile.PARTICIPANTS.in(live.runDirectory()), Map.of("groups", groups));
+    Path file = RunFile.PARTICIPANTS.in(live.runDirectory());
+    SettingsFile.write(file, Map.of("groups", groups));
+    List.of(file, live.runDirectory()).forEach(each -> UncheckedIo.run(() -> FileTrees.sync(each)));
   }
 }

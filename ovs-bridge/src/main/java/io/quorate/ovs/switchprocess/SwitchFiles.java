@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -123,6 +124,9 @@ public final class SwitchFiles {
         Files.copy(former.release(name), copy.release(name));
       }
       ServiceHosts.cutBack(copy, slot);
+      ChangedFiles copied = new ChangedFiles(next.hosts(serviceIndex));
+      copy.names().forEach(copied::add);
+      copied.sync();
       return former.names().stream().anyMatch(name -> copy.size(name) < former.size(name));
     }
   }
@@ -233,11 +237,18 @@ public final class SwitchFiles {
       Files.createDirectories(instance(serviceIndex));
       Files.createDirectories(RunFile.INPUTS.in(directory));
       int start = Files.exists(file) ? Integer.parseInt(Files.readString(file).strip()) + 1 : 1;
-      AtomicFile.replaceDurably(file, start + "\n");
+      if (Files.exists(file)) {
+        // Within one sector this is atomic too, and it works on a full disk.
+        Files.writeString(file, start + "\n", StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+      } else {
+        AtomicFile.replaceDurably(file, start + "\n");
+      }
       return start;
     } catch (IOException | NumberFormatException e) {
       throw BadFile.whole(
-          file.toString(), "cannot be updated: " + e, "take the fabric down and up again");
+          file.toString(),
+          "cannot be updated: " + e,
+          "check that the disk has room, and no errors");
     }
   }
 }

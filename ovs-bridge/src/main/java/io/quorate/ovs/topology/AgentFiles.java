@@ -1,6 +1,7 @@
 package io.quorate.ovs.topology;
 
 import io.quorate.base.disk.AtomicFile;
+import io.quorate.base.disk.FileTrees;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
@@ -65,6 +66,8 @@ public record AgentFiles(Path runDirectory) {
     RunFiles.makeOpen(RunFile.AGENT.in(runDirectory));
     AtomicFile.replace(file("fabric.yaml"), FabricFile.write(fabric));
     JsonText.write(file("part.json"), new StoredPart(FORMAT, part));
+    FileTrees.sync(file("fabric.yaml"));
+    FileTrees.sync(file("part.json"));
   }
 
   public Fabric fabric() {

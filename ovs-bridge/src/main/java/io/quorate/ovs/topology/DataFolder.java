@@ -186,9 +186,14 @@ public record DataFolder(Path path) {
         });
   }
 
+  /** True if the disk of this folder has room for the files of starting processes. */
+  public static boolean hasRoomToStart(Path folder) {
+    return folder.toFile().getUsableSpace() >= START_BYTES;
+  }
+
   /** The fabric that is built next in this run directory keeps its files here. */
   public void attach(Path runDirectory) {
-    if (path.toFile().getUsableSpace() < START_BYTES) {
+    if (!hasRoomToStart(path)) {
       throw new TopologyException(
           "the disk of "
               + path

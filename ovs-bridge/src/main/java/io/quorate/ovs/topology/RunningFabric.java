@@ -80,6 +80,10 @@ public record RunningFabric(
 
   /** True if the fabric was built to the end. */
   public static boolean isReady(Path directory) {
-    return RunState.exists(directory) && RunState.read(directory).ready();
+    try {
+      return RunState.read(directory).ready();
+    } catch (TopologyException missingOrTorn) {
+      return false;
+    }
   }
 }

@@ -47,4 +47,32 @@ final class HostNotebookTest {
         .endsWith("998", "999");
     assertThat(JsonText.write(notes)).as("fits a control socket").hasSizeLessThan(65_000);
   }
+
+  @Test
+  void theLatestFatalRequestIsShownWholeAndAPastFullDiskIsNot() {
+    HostNotebook notebook = open();
+    String path = "/long".repeat(80);
+    notebook.note(new HostEvent(HostEvent.Kind.DISK_FULL, "", "full"));
+    for (int i = 0; i < 200; i++) {
+      notebook.note(new HostEvent(HostEvent.Kind.FATAL, "", i + path));
+    }
+    for (int i = 0; i < 200; i++) {
+      notebook.note(new HostEvent(HostEvent.Kind.SAVED, "h1", "saved"));
+    }
+
+    assertThat(notebook.notes(Map.of()).describe(List.of())).containsExactly("earlier: 199" + path);
+  }
+
+  @Test
+  void aFailedSaveIsShownUntilASaveSucceeds() {
+    List<HostStatus> hosts = List.of(new HostStatus("h1", HostStatus.State.IN_STEP, 9, 0, ""));
+    HostNotebook notebook = open();
+    notebook.note(new HostEvent(HostEvent.Kind.NEEDS_HELP, "h1", "h1 cannot be saved: no room"));
+    notebook.note(new HostEvent(HostEvent.Kind.BACK, "h1", "back"));
+    assertThat(notebook.notes(Map.of()).describe(hosts))
+        .containsExactly("h1 cannot be saved: no room");
+
+    notebook.note(new HostEvent(HostEvent.Kind.SAVED, "h1", "saved"));
+    assertThat(notebook.notes(Map.of()).describe(hosts)).isEmpty();
+  }
 }
