@@ -57,6 +57,10 @@ class Pages(Case):
         self.type(down, block(page, "quorate compare"))
         self.assertRegex(self.type(block(page, "traceroute")), r"\d +10\.0\.2\.7 ")
 
+    def test_a_fabric_on_disk(self):
+        commands = block("run/live.md", "live stop").replace("/srv/", "")
+        self.assertIn("deleting all data", self.type(commands))
+
     def test_keyed_frames(self):
         self.assertIn("leads", self.type(block("guarantees/security.md", "--key"), "quorate live status"))
 
