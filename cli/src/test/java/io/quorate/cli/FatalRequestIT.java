@@ -2,14 +2,10 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
-import io.quorate.ovs.port.NetworkNamespace;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
@@ -52,16 +48,7 @@ final class FatalRequestIT {
   }
 
   private DatagramSocket send(String word) throws IOException {
-    DatagramSocket socket =
-        NetworkNamespace.callIn(fabric.client(), () -> UncheckedIo.get(DatagramSocket::new));
-    socket.setSoTimeout(Patience.LIMIT_MS);
-    socket.send(
-        new DatagramPacket(
-            word.getBytes(StandardCharsets.US_ASCII),
-            word.length(),
-            InetAddress.ofLiteral("10.0.0.100"),
-            7000));
-    return socket;
+    return TypedFabric.send(fabric.client(), word);
   }
 
   private String ask(String word) throws IOException {

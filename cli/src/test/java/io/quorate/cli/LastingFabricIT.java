@@ -2,10 +2,13 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.ReservedPorts;
 import io.quorate.ovs.Live;
+import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
@@ -186,6 +189,38 @@ final class LastingFabricIT {
       fabric.awaitStatus("disk full");
       disk.makeRoom();
       writers.assertNothingIsLost();
+    }
+  }
+
+  @Test
+  void datagramsFillThePaxosLogsTooAndNoProcessEnds() throws Exception {
+    try (TestDisk disk = new TestDisk(fabric.root.resolve("disk"), 512)) {
+      fabric.live(redisIn(disk.path));
+      LiveFabric live = LiveFabric.open(fabric.runDirectory);
+      List<RunningProcess> processes = live.processes();
+      FabricProcesses switches = new FabricProcesses(live, LaunchOptions.of(live));
+      RedisWriters writers = new RedisWriters(fabric.client());
+      writers.awaitMore(200);
+      disk.fill(1 << 20);
+      disk.fillToTheLastBlock();
+
+      Patience.until(
+          "the Paxos logs do not fill up",
+          () -> {
+            for (int i = 0; i < 50; i++) {
+              UncheckedIo.run(
+                  () -> TypedFabric.send(live.hostNamespace("c1"), "x".repeat(1_200)).close());
+            }
+            return switches.answering().values().stream()
+                    .filter(each -> each.instance(0).diskFull())
+                    .count()
+                >= 2;
+          });
+      disk.makeRoom();
+
+      fabric.awaitHosts();
+      writers.assertNothingIsLost();
+      assertThat(processes).allMatch(RunningProcess::isAlive);
     }
   }
 }

@@ -14,6 +14,7 @@ final class RootPagesIT extends BesideMininet {
       strings = {
         "tour",
         "live_fabrics",
+        "a_fabric_on_disk",
         "keyed_frames",
         "a_lost_quorum",
         "memcached_without_mininet",

@@ -3,15 +3,21 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.KeptLogs;
 import io.quorate.ovs.agent.LastingFabric;
+import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -89,6 +95,20 @@ final class TypedFabric implements AutoCloseable {
 
   String redis(String command) throws IOException {
     return RedisWriters.ask(client(), command);
+  }
+
+  /** Sends a datagram from a new socket, which the caller closes. */
+  static DatagramSocket send(Path client, String word) throws IOException {
+    DatagramSocket socket =
+        NetworkNamespace.callIn(client, () -> UncheckedIo.get(DatagramSocket::new));
+    socket.setSoTimeout(Patience.LIMIT_MS);
+    socket.send(
+        new DatagramPacket(
+            word.getBytes(StandardCharsets.US_ASCII),
+            word.length(),
+            InetAddress.ofLiteral("10.0.0.100"),
+            7000));
+    return socket;
   }
 
   /** As {@code live status}, without the cost of a process. */

@@ -38,7 +38,7 @@ final class DataMounts {
       RunFiles.makeOpen(target);
       if (EMPTIED.contains(each)) {
         FileTrees.deleteExcept(source, List.of(source));
-      } else if (each == RunFile.KEPT || each == RunFile.SWITCHES) {
+      } else if (each == RunFile.KEPT) {
         Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rwx------"));
       }
       new Shell(runDirectory).run("mount", "--bind", source.toString(), target.toString());

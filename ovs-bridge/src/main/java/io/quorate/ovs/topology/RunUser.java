@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,6 +31,11 @@ public record RunUser(int user, int group) {
     RunUser user = new RunUser(Capabilities.ordinaryUser(), Capabilities.ordinaryGroup());
     for (RunFile each : OWN) {
       user.own(Files.createDirectories(each.in(directory)));
+    }
+    // Logs and recordings hold the servers' secret seed.
+    for (RunFile each : List.of(RunFile.SWITCHES, RunFile.INPUTS)) {
+      Files.setPosixFilePermissions(
+          each.in(directory), PosixFilePermissions.fromString("rwx------"));
     }
   }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Live
-final class DataFolderTest {
+final class DataMountsTest {
   @TempDir Path root;
 
   @Test
