@@ -42,6 +42,7 @@ nav:
       - run/deterministic.md
       - run/tcp.md
       - run/recipes.md
+      - run/operate.md
       - run/qualify.md
       - run/attach.md
       - run/live.md

@@ -1,0 +1,126 @@
+package io.quorate.cli;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.base.disk.FileTrees;
+import io.quorate.fixture.Patience;
+import io.quorate.ovs.Live;
+import io.quorate.ovs.machine.JoinedFabric;
+import io.quorate.ovs.port.NetworkNamespace;
+import io.quorate.ovs.server.DatagramLog;
+import io.quorate.ovs.switchprocess.SwitchFiles;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.Wait;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Redis with images and first files, on three machines. */
+@Live(
+    openVSwitch = true,
+    programs = {"redis-server", "unshare"})
+@Tag("long")
+final class MachineImagesTest {
+
+  private static final String NAME = "three-machines";
+
+  /** Not below the long path of a @TempDir, since Open vSwitch's sockets are in it. */
+  private final Path root = Files.createTempDirectory("qi");
+
+  private final TestMachines machines = new TestMachines(root);
+
+  MachineImagesTest() throws IOException {
+    machines.writeFabric(NAME, "fabric.yaml");
+    Files.writeString(Files.createDirectory(root.resolve("files")).resolve("note"), "given");
+  }
+
+  @AfterEach
+  void removeMachines() throws IOException {
+    machines.close();
+    FileTrees.delete(root);
+  }
+
+  @Test
+  void aMachineThatWasAwayBeyondTheLogGetsAnImageFromAnother() throws Exception {
+    String[] alike = {"--criu", ImagesIT.criu(), "--files", root.resolve("files").toString()};
+    boot("m1", alike);
+    boot("m2", alike);
+    boot("m3", "--criu", "none");
+    await(() -> machines.log("m3").contains("--criu --files with the checksum"));
+    machines.stop("m3");
+    boot("m3", alike);
+    awaitAllInStep();
+
+    machines.stop("m3");
+    assertThat(ask("INCRBY counter 41")).isEqualTo(":41");
+    await(
+        () ->
+            ask("SET filler " + "x".repeat(50_000)).equals("+OK")
+                && isTrimmed("m1")
+                && isTrimmed("m2"));
+    boot("m3", alike);
+    awaitAllInStep();
+    machines.stop("m2");
+
+    assertThat(ask("INCR counter")).isEqualTo(":42");
+    assertThat(status())
+        .noneMatch(line -> line.matches(".*(answered|otherwise than|cannot be loaded).*"));
+    assertThat(
+            RunFile.HOSTS.in(machines.runDirectory("m3", NAME)).resolve("h3" + DatagramLog.LOADED))
+        .exists();
+  }
+
+  private void boot(String machine, String... more) throws IOException {
+    String options =
+        "fabric.yaml --keys keys/" + machine + " --links direct --tcp --host-log 2MiB --server";
+    List<String> words = new ArrayList<>(List.of(options.split(" ", -1)));
+    words.add(Invocation.ROOT.resolve("examples/servers/redis/serve").toAbsolutePath().toString());
+    words.addAll(List.of(more));
+    machines.boot(machine, words.toArray(String[]::new));
+  }
+
+  private boolean isTrimmed(String machine) {
+    SwitchFiles files =
+        new SwitchFiles(machines.runDirectory(machine, NAME), machine.replace('m', 'S'));
+    return !Files.exists(files.registers(0).resolveSibling("hosts/log1-0000000000000000"));
+  }
+
+  private List<String> status() {
+    return new JoinedFabric(machines.runDirectory("m1", NAME)).status();
+  }
+
+  private void awaitAllInStep() {
+    await(() -> machines.log("m1").contains("m1 runs S"));
+    await(
+        () -> {
+          Wait.sleep(200);
+          return status().stream().filter(line -> line.contains("1 of 1 host in step")).count()
+              == 3;
+        });
+  }
+
+  private void await(BooleanSupplier condition) {
+    assertThat(Patience.comesTrue(condition)).as(() -> String.join("\n", status())).isTrue();
+  }
+
+  private String ask(String command) {
+    try (Socket socket = NetworkNamespace.callIn(machines.namespace("lan"), TestMachines::dial)) {
+      socket.getOutputStream().write((command + "\r\n").getBytes(US_ASCII));
+      return new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII))
+          .readLine();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

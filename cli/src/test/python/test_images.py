@@ -1,0 +1,149 @@
+"""Images of real servers. ImagesIT runs each test on a machine of its own."""
+
+import os
+import shutil
+import socket
+import unittest
+from pathlib import Path
+
+import redis_fabric as fabric
+from redis_fabric import HOSTS, Client
+
+SMALL_LOG = ("--host-log", "2MiB")
+
+# Counts datagrams on its host's own address, and lists a folder that has a history.
+LISTER = """
+import os, socket, zlib
+os.chdir(os.environ["SERVER_DIR"])
+port = socket.socket(type=socket.SOCK_DGRAM)
+port.bind((os.environ["HOST_ADDRESS"], int(os.environ["SERVICE_PORT"])))
+for count in range(10**9):
+    client = port.recvfrom(65536)[1]
+    open(f"given/new{count}", "w").close()
+    names = os.listdir("given")
+    first = os.stat("given/0")
+    port.sendto(f"{len(names) - count} {first.st_uid} {first.st_mode:o} {first.st_mtime} "
+                f"{first.st_ino} {first.st_ctime} {zlib.crc32(str(names).encode())}".encode(), client)
+"""
+
+
+def are_all_trimmed() -> bool:
+    return all(map(fabric.is_trimmed, HOSTS))
+
+
+def damage(image: Path) -> None:
+    with image.open("r+b") as file:
+        file.seek(image.stat().st_size // 2)
+        file.write(b"damaged")
+
+
+def blue_redis(server: object = fabric.RECIPE / "serve") -> Client:
+    """A Redis whose colour is only in its images."""
+    fabric.up(*SMALL_LOG, server=server)
+    redis = Client()
+    redis("SET", "colour", "a secret blue")
+    redis.fill_log_until(are_all_trimmed)
+    return redis
+
+
+class Images(unittest.TestCase):
+    def setUp(self) -> None:
+        fabric.prepare_machine()
+
+    def tearDown(self) -> None:
+        fabric.assert_none_differed()
+
+    def test_set_after_save(self) -> None:
+        redis = blue_redis()
+        redis("SADD", "tickets", *range(1000, 3000))
+        script = redis("SCRIPT", "LOAD", "return redis.call('spop', 'tickets')")
+        taken = []
+        for host in HOSTS:
+            former = fabric.images(host)[-1]
+            redis.fill_log_until(lambda former=former: not former.exists())
+            taken.append(redis("SPOP", "tickets"))
+            fabric.crash(host)
+            taken.append(redis("EVALSHA", script, 0))
+        self.assertEqual(len(set(map(int, taken))), 6)
+
+    def test_value_and_save(self) -> None:
+        fabric.up("--host-log", "16MiB")
+        redis = Client()
+        self.assertEqual(redis("SET", "large", "v" * 8_000_000), "OK")
+        fabric.until(lambda: all(map(fabric.images, HOSTS)))
+        fabric.crash("h1")
+        self.assertEqual(redis("STRLEN", "large"), "8000000")
+
+    def test_stop_and_start(self) -> None:
+        blue_redis()
+        fabric.live("stop")
+        self.assertFalse(b"a secret blue" in fabric.images("h1")[-1].read_bytes())
+        with self.assertRaisesRegex(AssertionError, "need CRIU"):
+            fabric.up(*SMALL_LOG, "--criu", "none")
+        fabric.up(*SMALL_LOG)
+        self.assertEqual(Client()("GET", "colour"), "a secret blue")
+
+    def test_damaged_images(self) -> None:
+        blue_redis()
+        fabric.live("stop")
+        for image in (*fabric.images("h1"), fabric.images("h2")[-1], fabric.images("h3")[-1]):
+            damage(image)
+        fabric.up(*SMALL_LOG)
+        self.assertEqual(Client()("GET", "colour"), "a secret blue")
+        for host in HOSTS:
+            self.assertIn(f"{host} cannot be loaded: the image is damaged", fabric.switch_logs())
+
+    def test_upgraded_program(self) -> None:
+        program = Path(shutil.copy("/usr/bin/redis-server", Path.cwd()))
+        redis = blue_redis(f"PATH={Path.cwd()}:$PATH {fabric.RECIPE}/serve")
+        upgraded = program.read_bytes().replace(b"+PONG", b"+PANG") + b"longer"
+        program.unlink()
+        program.write_bytes(upgraded)
+        program.chmod(0o755)
+        fabric.crash("h1")
+        former = [fabric.images(host)[-1] for host in HOSTS]
+        redis.fill_log_until(lambda: not any(each.exists() for each in former))
+        for host in HOSTS:
+            fabric.crash(host)
+        self.assertEqual(redis("PING"), "PONG")
+        self.assertTrue(program.read_bytes() == upgraded)
+
+    def test_files_and_address_of_another_host(self) -> None:
+        Path("lister.py").write_text(LISTER)
+        given = Path("files/given")
+        given.mkdir(parents=True)
+        for name in range(3000):
+            (given / str(name)).touch(0o600)
+        os.chown(given / "0", 7, 7)
+        os.utime(given / "0", (5, 1234.5))
+        options, server = (*SMALL_LOG, "--files", "files"), "exec /usr/bin/python3 lister.py"
+
+        def ask() -> bool:
+            with fabric.client_socket(socket.SOCK_DGRAM) as client:
+                client.send(bytes(30_000))
+                self.assertRegex(client.recv(100).decode(), r"^3001 7 100600 1234\.0 ")
+            return True
+
+        fabric.up(*options, server=server)
+        shutil.rmtree("files")
+        ask()
+        fabric.crash("h2")
+        fabric.until(lambda: ask() and are_all_trimmed())
+        fabric.live("stop")
+        for image in (*fabric.images("h1"), *fabric.images("h2")):
+            image.unlink()
+        fabric.up(*options, server=server)
+        former = fabric.images("h1")[-1]
+        fabric.until(lambda: ask() and not former.exists())
+
+    def test_server_that_cannot_be_saved(self) -> None:
+        fabric.up(*SMALL_LOG, server=f"exec {fabric.RECIPE}/serve 9>outside-$HOST_NAME")
+        redis = Client()
+        redis("SET", "colour", "blue")
+        redis.fill_log_until(lambda: fabric.switch_logs().count("which is outside $SERVER_DIR") >= 3)
+        fabric.crash("h1")
+        self.assertEqual(redis("GET", "colour"), "blue")
+
+
+if __name__ == "__main__":
+    unittest.main(warnings="ignore")
