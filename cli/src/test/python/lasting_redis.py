@@ -2,7 +2,6 @@
 
 import contextlib
 import re
-import shutil
 import statistics
 import subprocess
 import sys
@@ -17,7 +16,7 @@ from redis_fabric import HOSTS, Client
 MB = 1_000_000
 KILLS = 3 * HOSTS
 PUT_BACK = "redis.call('sadd', 'tickets', ARGV[1]) redis.call('publish', 'news', ARGV[1]) return redis.call('incr', 'n')"
-POPULATE = "for n = 1, 100 do redis.call('set', ARGV[1] .. ':' .. n, string.rep('v', 10000)) end"
+POPULATE = "local v = string.rep('v', 10000) for n = 1, 100 do redis.call('set', ARGV[1] .. ':' .. n, v) end"
 
 # For three members with a few MB of data, whatever the number of requests.
 DISK_MB_MAX = 1500
@@ -128,7 +127,8 @@ def hold(megabytes: int) -> None:
     for host in HOSTS:
         print(f"{host} is back from its own image in {fabric.crash(host):.1f} s")
     fabric.live("stop")
-    shutil.rmtree(fabric.host_files("h3"))
+    for image in fabric.images("h3"):
+        image.unlink()
     began = time.monotonic()
     fabric.up(*small_log)
     print(f"a start in which h3 needs another member's image takes {time.monotonic() - began:.1f} s")

@@ -56,8 +56,7 @@ public final class ProcessCommands {
     Path runDirectory = live.runDirectory();
     int heapMiB = 128 * hosts;
     if (options.hosts().criu() != null) {
-      // Only C2 encrypts images with the processor's instructions for AES.
-      List<String> command = JavaCommand.thorough(LiveMain.class, "-Xmx" + heapMiB + "m");
+      List<String> command = JavaCommand.encrypting(LiveMain.class, "-Xmx" + heapMiB + "m");
       command.addFirst("setsid");
       command.addAll(List.of(LiveMain.SERVERS, runDirectory.toString(), JsonText.write(options)));
       return command;

@@ -88,6 +88,17 @@ public final class JavaCommand {
     return Stream.concat(compilers.stream(), UNTRAINED.stream()).toList();
   }
 
+  /** Only C2 uses the processor's instructions for AES, so it compiles the ciphers early. */
+  public static List<String> encrypting(Class<?> main, String heap) {
+    return of(
+        main,
+        heap,
+        untrained(
+            List.of(
+                "-XX:CompileCommand=quiet",
+                "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02")));
+  }
+
   /** For a process that has a processor to itself, and is to become as fast as it can. */
   public static List<String> thorough(Class<?> main, String heap) {
     return of(main, heap, List.of());
