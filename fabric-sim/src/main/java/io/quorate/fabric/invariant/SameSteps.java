@@ -91,8 +91,14 @@ public final class SameSteps implements HostAgreement.Listener {
               .at(first.host()));
     }
     waiting.stream()
-        .filter(each -> each.number() == ruling.step())
+        .filter(each -> ruling.skips(each.number(), each.payload()))
         .forEach(each -> skips.accept(each.session()));
+  }
+
+  /** True if the log has found this very step fatal. */
+  public boolean isRuledOut(long step) {
+    Ruling ruling = rulings.get(step);
+    return ruling != null && ruling.isSkip();
   }
 
   public long skipped() {

@@ -147,6 +147,12 @@ final class ClockedHosts {
   }
 
   private void accepted(Host host, long step) {
+    if (steps.isRuledOut(step) && !Objects.requireNonNull(fatal).mayBeSkipped(step)) {
+      report.violation(
+          Invariant.NOTHING_LOST
+              .broken("step " + step + " is skipped, but harms no server")
+              .at(host.name()));
+    }
     Runnable check = unchecked.getOrDefault(host.name(), Map.of()).get(step);
     Objects.requireNonNull(check, "a switch accepts a step that its host has not run").run();
   }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.run;
 
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.random.SeededRandom;
@@ -47,6 +48,7 @@ final class FatalRequests {
   private final RunContext context;
   private final int serviceIndex;
   private final SeededRandom random;
+  private final Excuse otherFaults;
   private final TreeMap<Long, Fatal> bySteps = new TreeMap<>();
 
   /** The last step that any server has got, and when the next fatal request is due. */
@@ -57,6 +59,9 @@ final class FatalRequests {
   FatalRequests(RunContext context, int serviceIndex) {
     this.context = context;
     this.serviceIndex = serviceIndex;
+    this.otherFaults =
+        new Excuse(
+            context, each -> !(each instanceof Fault.Servers || each instanceof Fault.Crash));
     this.random = new SeededRandom(context.scenario.seed()).split("fatal/" + serviceIndex);
     this.dueNs = random.nextLong(context.scenario.durationNs());
     context.simulator.after(OPERATOR_NS, this::attend);
@@ -79,6 +84,11 @@ final class FatalRequests {
             && fatal.strikes(host)
         ? fatal.fate()
         : Fate.RUNS;
+  }
+
+  /** True if the step is fatal, or if faults may have made it look so. */
+  boolean mayBeSkipped(long step) {
+    return bySteps.containsKey(step) || otherFaults.holds();
   }
 
   private boolean isDue(Step step) {

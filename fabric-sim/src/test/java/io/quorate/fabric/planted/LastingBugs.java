@@ -43,7 +43,7 @@ final class LastingBugs {
               .in(
                   "fabric/hosts/FatalSteps",
                   "fatal != null && stanceOfAll(fatal.number()) == Stance.CONSENTS",
-                  "fatal != null && troubles.candidate(Long.MAX_VALUE) == fatal.number()"));
+                  "fatal != null && troubles.candidate(_ -> false) == fatal.number()"));
 
   private LastingBugs() {}
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AnsweredMark {
 
-  /** Is added to a register that may have been set back; above every offset. */
+  /** This bit marks a register that may have been set back. It is above every offset. */
   static final long SET_BACK = 1L << (Long.SIZE - 2);
 
   /**

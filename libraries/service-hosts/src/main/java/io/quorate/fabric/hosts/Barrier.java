@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until a member's log has all that was chosen before some moment. For that the member has a
- * tick of its own ordered. After a power cut, the log's end then stands in for numbers that were
- * not synced.
+ * tick of its own ordered. After a power cut, the log's end is then an upper bound for registers
+ * that were set back.
  */
 final class Barrier {
 
@@ -25,7 +25,10 @@ final class Barrier {
   private final HostSetup.Deterministic sources;
   private final PacketLog log;
 
-  /** By who asks, what waits for the present tick and what needs the next one. */
+  /**
+   * The callbacks that wait for the present tick, and those that need the next one. The key is the
+   * asker.
+   */
   private final Map<Integer, Runnable> covered = new LinkedHashMap<>();
 
   private final Map<Integer, Runnable> waiting = new LinkedHashMap<>();

@@ -37,10 +37,12 @@ final class FatalSteps {
   private long roundNs = Long.MIN_VALUE;
 
   /**
-   * The operator lets a step from this one on be skipped, until the next ruling or the end of the
+   * The operator lets a step in this range be skipped, until the next ruling or the end of the
    * trouble.
    */
   private long forcedFrom = Long.MAX_VALUE;
+
+  private long forcedUpTo;
 
   FatalSteps(
       Site site,
@@ -89,7 +91,7 @@ final class FatalSteps {
 
   private void tellOthers(List<HostSupervisor> fed) {
     long fatal = fed.stream().mapToLong(each -> each.breakdowns.fatalStep()).max().orElse(0);
-    long candidate = troubles.candidate(forcedFrom);
+    long candidate = troubles.candidate(this::isForced);
     Note.Trouble own =
         new Note.Trouble(
             fed.size(),
@@ -116,7 +118,10 @@ final class FatalSteps {
     if (ruling != null || !failed.stream().allMatch(each -> canSkip(each.fatal()))) {
       return failed.isEmpty() ? Stance.UNDECIDED : Stance.USELESS;
     }
-    if (step < forcedFrom && !consents.has(step)) {
+    if (troubles.mayHaveOldMember()) {
+      return Stance.MAYBE_OLD;
+    }
+    if (!isForced(step) && !consents.has(step)) {
       if (failed.stream().anyMatch(Breakdowns::followsManySkips)) {
         return Stance.TOO_MANY;
       } else if (step <= finished.perhaps()) {
@@ -148,7 +153,8 @@ final class FatalSteps {
         site.setup.upkeep().skips() && troubles.doMostHang() && !troubles.isAnyAbsent();
     if (step != null
         && troubles.finished() < host.lastSent()
-        && (host.lastSent() >= forcedFrom || (isAgreed && host.lastSent() > finished.perhaps()))) {
+        && ((host.lastSent() >= forcedFrom && step.number() <= forcedUpTo)
+            || (isAgreed && host.lastSent() > finished.perhaps()))) {
       host.endHang(step);
     }
   }
@@ -171,7 +177,7 @@ final class FatalSteps {
 
   private Stance stanceOfAll(long step) {
     Stance gravest = troubles.stanceOn(step);
-    boolean lacksMember = step < forcedFrom && troubles.isAnyAbsent();
+    boolean lacksMember = !isForced(step) && troubles.isAnyAbsent();
     return lacksMember && gravest.compareTo(Stance.ABSENT) < 0 ? Stance.ABSENT : gravest;
   }
 
@@ -217,10 +223,20 @@ final class FatalSteps {
    * none.
    */
   boolean force() {
-    if (troubles.isOpen()) {
-      forcedFrom = Math.max(troubles.candidate(0), troubles.finished() + 1);
+    long fatal = troubles.candidate(_ -> true);
+    if (fatal > troubles.finished()) {
+      forcedFrom = fatal;
+      forcedUpTo = fatal;
+    } else if (troubles.isOpen() && troubles.doManyHang()) {
+      // Any of the steps under way may be the one.
+      forcedFrom = troubles.finished() + 1;
+      forcedUpTo = troubles.finished() + HostFeed.WINDOW;
     }
     return troubles.isOpen();
+  }
+
+  private boolean isForced(long step) {
+    return step >= forcedFrom && step <= forcedUpTo;
   }
 
   /** What will happen, or what to do, about a host that fails at this step. */

@@ -164,6 +164,7 @@ final class HostSaves {
         backoff.forget();
       }
       shelf.states().adopt(draft, state);
+      shelf.times().saved(begunNs);
       site.note(HostEvent.Kind.SAVED, host.name(), text);
     }
     end();

@@ -171,7 +171,7 @@ final class HostSupervisor {
       calls.backoff.extend();
     }
     if (!hasCounted) {
-      states.setAside(states.newest());
+      states.setAside(replacement.loaded());
     }
   }
 
@@ -255,7 +255,9 @@ final class HostSupervisor {
     }
     if (!site.isStepped && isFed() && breakdowns.hasSuspects()) {
       Request first = feed.unfinished();
-      breakdowns.passed(first == null ? feed.read() : first.number() - 1);
+      // A request may need no reply, which a server shows by living on.
+      boolean livesOn = site.nowNs() - standing.phaseNs() >= site.lateNs && feed.isIdle();
+      breakdowns.passed(first == null || livesOn ? feed.read() : first.number() - 1);
     }
   }
 
@@ -300,7 +302,7 @@ final class HostSupervisor {
       standing.discard(Kind.MISSED, "may have had request " + step + ", which is skipped");
     }
     if (registers.get(HostRegisters.FINISHED) >= step) {
-      states.discard(); // The operator has skipped the step while this member was away.
+      states.dropWith(step); // The operator has skipped the step while this member was away.
     }
   }
 

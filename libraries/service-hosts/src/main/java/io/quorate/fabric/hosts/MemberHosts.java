@@ -122,7 +122,7 @@ final class MemberHosts {
       keepNs = site.nowNs() + LookTimes.LOOK_NS / 2;
       digests.keep();
     }
-    retention.pump(!local.isEmpty());
+    retention.pump(!local.isEmpty(), fatal != null && fatal.troubles.isHalted());
     dueNs = Math.min(dueNs, Math.min(copyStates(), votes.pump()));
     return packets.sync.hasWork() ? site.nowNs() : dueNs;
   }

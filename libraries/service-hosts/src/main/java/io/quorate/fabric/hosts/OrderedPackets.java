@@ -156,7 +156,12 @@ final class OrderedPackets {
 
   /** True while the files lack something that is chosen, so that hosts cannot get it. */
   boolean hasGap() {
-    return log.next().isBefore(chosen) || log.isFull() || log.isDamaged();
+    return log.next().isBefore(chosen) || log.isFull();
+  }
+
+  /** True if a damaged entry is among those from which the next one is derived. */
+  boolean hasRecentDamage() {
+    return log.isDamagedFrom(log.end() - recent.reachBytes);
   }
 
   private boolean follow(LogEntry value) {
@@ -164,7 +169,7 @@ final class OrderedPackets {
       return false;
     }
     LogEntry entry = recent.decide(value, this::dropped);
-    return !log.isDamaged() && add(entry);
+    return !hasRecentDamage() && add(entry);
   }
 
   private void dropped(Count why) {
@@ -193,11 +198,13 @@ final class OrderedPackets {
 
   /** Replaces the damaged entry by another member's; false if the disk has no room. */
   boolean repair(LogEntry entry) {
+    boolean wasRecent = hasRecentDamage();
     if (!log.overwriteDamage(entry)) {
       return false;
     }
     output.count(Count.ENTRY_REPAIRED);
-    if (!log.isDamaged()) {
+    rulings.add(entry);
+    if (wasRecent && !hasRecentDamage()) {
       recent = new RecentRequests(log, setup);
     }
     return true;

@@ -57,11 +57,14 @@ final class PacketLog {
   /** The offset of the first entry that could not be read; the longest if there is none. */
   private long damagedAt = Long.MAX_VALUE;
 
+  private long lastDamagedAt;
+
   private long keptFrom = Long.MAX_VALUE;
 
-  /** The files below this offset are durable, and a sync is under way for those below the other. */
+  /** The files below this offset are durable. */
   private long synced;
 
+  /** A sync has been asked for the files below this offset. */
   private long syncing;
 
   /** Counts the times that the log was cut, which voids a sync that is under way. */
@@ -213,9 +216,25 @@ final class PacketLog {
     return damagedAt >= start() && damagedAt < end;
   }
 
-  /** Where the next entry from another member belongs: at the damage, or else at the end. */
-  long lacksFrom() {
+  /** True if the files from this offset on may have a damaged entry. */
+  boolean isDamagedFrom(long offset) {
+    return isDamaged() && lastDamagedAt >= Objects.requireNonNullElse(starts.floor(offset), 0L);
+  }
+
+  /** The offset of the first damaged entry; the log's end if there is none. */
+  long damagedAt() {
     return isDamaged() ? damagedAt : end;
+  }
+
+  String damagedFile() {
+    return name(Objects.requireNonNull(starts.floor(damagedAt)));
+  }
+
+  /** Deletes the file with the first damage, which is not the last file, and all before it. */
+  void dropDamage() {
+    while (isDamaged()) {
+      parts.delete(starts.removeFirst());
+    }
   }
 
   /** Writes another member's copy over the damaged entry; false if the disk has no room. */
@@ -231,7 +250,8 @@ final class PacketLog {
   }
 
   private void noteDamage(long offset) {
-    damagedAt = Math.min(lacksFrom(), offset);
+    lastDamagedAt = isDamaged() ? Math.max(lastDamagedAt, offset) : offset;
+    damagedAt = Math.min(damagedAt(), offset);
   }
 
   /**

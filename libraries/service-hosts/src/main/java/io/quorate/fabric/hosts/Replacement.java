@@ -28,6 +28,7 @@ final class Replacement {
   private final HostKeeper keeper;
   private final KeeperCalls calls;
   private final SavedStates states;
+  private SavedStates.State loaded;
   private boolean isLoading;
   private long readyNs = Long.MIN_VALUE;
 
@@ -43,6 +44,14 @@ final class Replacement {
     this.keeper = site.setup.keeper();
     this.calls = calls;
     this.states = states;
+    this.loaded = states.newest();
+  }
+
+  /**
+   * The state with which the present server began; after a restart of the switch, the likeliest.
+   */
+  SavedStates.State loaded() {
+    return loaded;
   }
 
   boolean isLoading() {
@@ -143,6 +152,7 @@ final class Replacement {
   }
 
   private void begin(SavedStates.State origin, Look look) {
+    loaded = origin;
     if (feed.begin(origin, look)) {
       readyNs = site.nowNs() + standing.disagreements.startNs();
       watchesFilesNs = readyNs + WATCH_FILES_NS;

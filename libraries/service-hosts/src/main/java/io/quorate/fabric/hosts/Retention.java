@@ -15,9 +15,18 @@ final class Retention {
   private final SavedStates states;
   private final Upkeep upkeep;
 
+  /** True if the log could rebuild no server when it was opened, however long it might grow. */
+  private final boolean hadOverflowed;
+
   private boolean hasWarnedOfFullLog;
   private boolean hasWarnedOfOverflow;
   private boolean wasDiskFull;
+
+  /**
+   * After a halt, nothing leaves the log until it has reached this offset, so that the hosts can
+   * catch up.
+   */
+  private long heldUntil;
 
   Retention(Site site, OrderedPackets packets, SavedStates states) {
     this.site = site;
@@ -25,11 +34,17 @@ final class Retention {
     this.log = packets.log;
     this.states = states;
     this.upkeep = site.setup.upkeep();
+    this.hadOverflowed = log.start() > 0 && !SavedStates.existIn(site.setup.files());
     log.keepFrom(neededFrom());
   }
 
-  void pump(boolean hasHosts) {
-    long neededFrom = neededFrom();
+  /**
+   * @param isHalted true while the servers wait before a fatal request. Clients' retries then fill
+   *     the log
+   */
+  void pump(boolean hasHosts, boolean isHalted) {
+    heldUntil = isHalted ? log.end() + site.setup.logBytes() : heldUntil;
+    long neededFrom = log.end() < heldUntil && states.origin() != null ? 0 : neededFrom();
     log.keepFrom(neededFrom);
     if (hasHosts && !hasWarnedOfOverflow && !states.canSave() && neededFrom > 0) {
       warnOfFullLog();
@@ -46,7 +61,7 @@ final class Retention {
 
   private long neededFrom() {
     if (!states.holdLog()) {
-      return upkeep.storage() == Upkeep.Storage.DISK ? 0 : Long.MAX_VALUE;
+      return upkeep.storage() == Upkeep.Storage.DISK && !hadOverflowed ? 0 : Long.MAX_VALUE;
     }
     // After a power cut, the entries that are left must be enough to derive the next one.
     long needed = Math.min(states.fallback().offset(), log.synced() - packets.retryReachBytes());

@@ -1,5 +1,6 @@
 package io.quorate.fabric.hosts;
 
+import io.quorate.fabric.stream.Segment;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -8,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * holds. docs/internals/wire-format.md has the layout.
  *
  * @param isSkip false if a server has finished the step after all
- * @param copiesUpTo the later datagrams up to this step are skipped too if their payload has the
- *     same {@code hash}. A client that waits sends such copies
+ * @param copiesUpTo the later requests up to this step are skipped too if their bytes have the same
+ *     {@code hash}. A client that waits sends such copies
  */
 public record Ruling(long step, boolean isSkip, long copiesUpTo, int hash) {
 
@@ -26,13 +27,22 @@ public record Ruling(long step, boolean isSkip, long copiesUpTo, int hash) {
     return new Ruling(
         fatal.number(),
         true,
-        fatal.segment() == null ? lastStep : fatal.number(),
-        ReplyDigest.hash(fatal.payload()));
+        content(fatal.payload()).length > 0 ? lastStep : fatal.number(),
+        ReplyDigest.hash(content(fatal.payload())));
   }
 
   /** True if the servers do not get the request with this number and payload. */
   public boolean skips(long number, byte[] payload) {
-    return isSkip && number >= step && number <= copiesUpTo && ReplyDigest.hash(payload) == hash;
+    return isSkip
+        && number >= step
+        && number <= copiesUpTo
+        && ReplyDigest.hash(content(payload)) == hash;
+  }
+
+  /** What the client has sent, whatever its connection. */
+  private static byte[] content(byte[] payload) {
+    Segment segment = Segment.decode(payload);
+    return segment == null ? payload : segment.bytes();
   }
 
   byte[] encode() {

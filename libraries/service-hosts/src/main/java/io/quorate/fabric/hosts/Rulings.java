@@ -18,16 +18,20 @@ final class Rulings {
   private final TreeMap<Long, Ruling> byStep = new TreeMap<>();
   private final ArrayDeque<Ruling> news = new ArrayDeque<>();
 
-  /** No ruling reaches further than so many steps beyond its own, nor beyond the last step. */
+  /** The most steps by which a ruling reaches beyond its own step. */
   private long reach;
 
+  /** The last step that any ruling covers. */
   private long last;
 
   Rulings(HostFiles files, PacketLog log) {
+    NumberedFiles parts = new NumberedFiles(files, PREFIX);
+    long storedBytes = parts.list().stream().mapToLong(each -> files.size(parts.name(each))).sum();
     this.copies = new PacketLog(files, PREFIX, Long.MAX_VALUE);
     addAll(copies, 0);
     unwritten.clear();
-    addAll(log, log.synced());
+    boolean isDamaged = copies.end() < storedBytes;
+    addAll(log, isDamaged ? 0 : log.synced());
     news.clear();
   }
 

@@ -19,6 +19,8 @@ final class SaveTimes {
   /** A cut that has led to no state after so long is proposed again. */
   private static final int CUT_PATIENCES = 5;
 
+  private static final int OVERDUE_RESTS = 4;
+
   private final Site site;
   private final PacketLog log;
   private final SavedStates states;
@@ -33,6 +35,11 @@ final class SaveTimes {
 
   /** No further cut is proposed before this time. */
   private long cutNs = Long.MIN_VALUE;
+
+  /** When the last save ended, and how long all members need for one such save each. */
+  private long savedNs;
+
+  private long restNs;
 
   /** The newest image, its size, and the log's time at it or 0. */
   private State image = State.EMPTY;
@@ -52,12 +59,25 @@ final class SaveTimes {
 
   /** True if a host that has got the log up to this offset should be saved. */
   boolean isDue(long offset) {
-    return intervals(offset) >= 1 || isWanted(offset);
+    return (intervals(offset) >= 1 && isRested(1)) || isWanted(offset);
   }
 
-  /** True if it should be saved even though other hosts are not healthy. */
+  /**
+   * True if an image should be taken even though some host is not healthy. Healthy ones have had
+   * their turns by then.
+   */
   boolean isOverdue(long offset) {
-    return intervals(offset) >= 2 || isWanted(offset);
+    return (intervals(offset) >= 2 && isRested(OVERDUE_RESTS)) || isWanted(offset);
+  }
+
+  /** A save that began at this time has ended. */
+  void saved(long begunNs) {
+    savedNs = site.nowNs();
+    restNs = states.areImages() ? site.members * (savedNs - begunNs) : 0;
+  }
+
+  private boolean isRested(int rests) {
+    return restNs == 0 || site.nowNs() - savedNs >= rests * restNs;
   }
 
   /** True if the log exceeds its size for lack of a newer state. */

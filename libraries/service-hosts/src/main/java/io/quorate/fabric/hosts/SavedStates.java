@@ -83,6 +83,11 @@ final class SavedStates {
     files.names().stream().filter(file -> named(file).offset() > offset).forEach(files::delete);
   }
 
+  /** True if there is a state of either kind. */
+  static boolean existIn(HostFiles files) {
+    return files.names().stream().anyMatch(NAME.asMatchPredicate());
+  }
+
   boolean areImages() {
     return areImages;
   }
@@ -160,6 +165,13 @@ final class SavedStates {
       List.copyOf(trusted).forEach(this::setAside);
     }
     trusted.clear();
+    hasUnusedFiles = true;
+  }
+
+  /** Deletes the states that hold this step, which the other members have skipped. */
+  void dropWith(long step) {
+    trusted.removeIf(each -> each.requests() >= step);
+    aside.removeIf(each -> each.requests() >= step);
     hasUnusedFiles = true;
   }
 

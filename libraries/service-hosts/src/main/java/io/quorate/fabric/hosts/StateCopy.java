@@ -14,6 +14,7 @@ final class StateCopy {
   private final SavedStates states;
   private final SaveTimes times;
   private final Peers peers;
+  private final Backoff noRoom;
 
   /** The state that is being copied here, from whom, how many bytes have come, and when. */
   private State copying = State.EMPTY;
@@ -39,6 +40,7 @@ final class StateCopy {
     this.states = states;
     this.times = times;
     this.peers = new Peers(site);
+    this.noRoom = new Backoff(site, Backoff.PAUSE_MAX_NS);
     abandon();
   }
 
@@ -64,6 +66,9 @@ final class StateCopy {
     }
     if (least == Long.MAX_VALUE && !isSyncing && copying.offset() > 0) {
       abandon();
+    }
+    if (!noRoom.isOver()) {
+      return site.nowNs() + site.patienceNs;
     }
     return least == Long.MAX_VALUE || isSyncing ? Long.MAX_VALUE : peers.insist(request());
   }
@@ -104,13 +109,13 @@ final class StateCopy {
    * A spare state replaces one of the asker's own, and only a load would show that it is damaged.
    * So a member gives one only if it could also save its server anew.
    */
-  void serve(int node, Note.StateWanted wanted, boolean savesItself) {
+  void serve(int node, Note.StateWanted wanted, boolean hasHostInStep) {
     boolean hasFailed = wanted.failed() > 0 && wanted.failed() == states.newest().offset();
     long oldest = Math.max(1, wanted.least());
     times.want(hasFailed ? wanted.failed() + 1 : wanted.least());
     State best =
         hasFailed && states.fallback().offset() >= oldest ? states.fallback() : states.newest();
-    if (best.offset() >= oldest && (!wanted.isSpare() || (savesItself && !hasFailed))) {
+    if (best.offset() >= oldest && (!wanted.isSpare() || (hasHostInStep && !hasFailed))) {
       send(node, wanted, states.lend(wanted.state() < oldest ? 0 : wanted.state(), best));
     }
   }
@@ -130,12 +135,17 @@ final class StateCopy {
   }
 
   void take(int node, Note.StatePart part) {
-    if (isSyncing || part.state() < least || !follows(node, part)) {
+    if (isSyncing || !noRoom.isOver() || part.state() < least || !follows(node, part)) {
       return;
     }
     if (!files.append(COPYING, part.bytes())) {
       abandon();
-      site.output.count(HostOutput.Count.NOT_LOGGED);
+      noRoom.extend();
+      site.note(
+          HostEvent.Kind.NEEDS_HELP,
+          "",
+          "the disk of %s has no room for a saved state of %s bytes"
+              .formatted(site.switchName, part.length()));
       return;
     }
     copied += part.bytes().length;

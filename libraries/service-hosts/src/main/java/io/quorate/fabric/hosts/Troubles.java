@@ -3,6 +3,7 @@ package io.quorate.fabric.hosts;
 import io.quorate.fabric.hosts.Note.Trouble;
 import java.util.Comparator;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,15 +63,15 @@ final class Troubles {
   }
 
   /**
-   * The last step at which most hosts fail, or 0. From the step {@code forcedFrom} on, one host is
+   * The last step at which most hosts fail, or 0. For a step that {@code isForced}, one host is
    * enough.
    */
-  long candidate(long forcedFrom) {
+  long candidate(LongPredicate isForced) {
     return fresh()
         .mapToLong(Trouble::fatal)
         .filter(
             step ->
-                step >= forcedFrom || areMost(each -> each.fatal() == step ? each.failing() : 0))
+                isForced.test(step) || areMost(each -> each.fatal() == step ? each.failing() : 0))
         .max()
         .orElse(0);
   }
@@ -79,17 +80,35 @@ final class Troubles {
     return areMost(Trouble::hanging);
   }
 
+  /** True if at least half of the hosts hang whose members answer. */
+  boolean doManyHang() {
+    return 2 * fresh().mapToInt(Trouble::hanging).sum() >= fresh().mapToInt(Trouble::hosts).sum();
+  }
+
+  /** True while most hosts cannot get past a step that none has finished. */
+  boolean isHalted() {
+    return isOpen() && (doMostHang() || candidate(_ -> false) > finished());
+  }
+
   /** The last step that any member knows to be finished. */
   long finished() {
     return fresh().mapToLong(Trouble::finished).max().orElse(0);
   }
 
-  /** Members without hosts matter only if they may be of release 0.5.0, which knows no rulings. */
+  /** True if a member with hosts does not answer. */
   boolean isAnyAbsent() {
-    LogEntry.Clock clock = log.clock();
-    boolean needsAll = clock != null && clock.revision() == Revision.FIRST;
     return IntStream.rangeClosed(1, site.members)
-        .anyMatch(node -> of(node) == null && (needsAll || site.hostsAt(node) > 0));
+        .anyMatch(node -> of(node) == null && site.hostsAt(node) > 0);
+  }
+
+  /**
+   * A member of release 0.5.0 never answers, and would log a ruling in other bytes than the rest.
+   */
+  boolean mayHaveOldMember() {
+    LogEntry.Clock clock = log.clock();
+    return clock != null
+        && clock.revision() == Revision.FIRST
+        && IntStream.rangeClosed(1, site.members).anyMatch(node -> notes[node] == null);
   }
 
   /** The gravest stance that a member who answers has on this step. */

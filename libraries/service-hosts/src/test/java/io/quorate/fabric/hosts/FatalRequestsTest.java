@@ -71,7 +71,7 @@ final class FatalRequestsTest {
   }
 
   @Test
-  void aReplayLeavesTheRequestOutAlsoAfterItsSwitchHasRestarted() {
+  void aReplayLeavesTheRequestOutAlsoAfterARestartOrWithDamagedRulings() {
     rack.logBytes = 1 << 14;
     rack.upkeep = Upkeep.DEFAULT.on(Upkeep.Storage.DISK);
     start();
@@ -80,6 +80,8 @@ final class FatalRequestsTest {
       rack.send("time");
     }
     rack.node("S2").startAfterPowerCut();
+    rack.node("S3").damage(Rulings.PREFIX + "0".repeat(16));
+    rack.node("S3").startAfterPowerCut();
     rack.run(1_000);
 
     rack.assertAllInStep();
@@ -135,6 +137,49 @@ final class FatalRequestsTest {
     rack.node("S3").start();
     rack.run(3_000);
     rack.assertAllInStep();
+  }
+
+  @Test
+  void aCommandThatFindsNothingToSkipDoesNotWaitForTheNextRequest() {
+    rack.started().server("h1").endsAt = BAD;
+    sendBad();
+    skip();
+    rack.node("S3").isOff = true;
+    rack.server("h2").endsAt = text -> text.contains("worse");
+    rack.send("add worse");
+    rack.run(10_000);
+
+    assertThat(rack.events(Kind.FATAL)).anyMatch(text -> text.contains("worse"));
+    assertThat(rack.events(Kind.SKIPPED)).isEmpty();
+  }
+
+  @Test
+  void noRulingIsMadeWhileAMemberMayBeOfAnOlderRelease() {
+    rack.revisionAt = _ -> Revision.FIRST;
+    start();
+    rack.node("S3").isOff = true;
+    sendBad();
+    skip();
+
+    assertHalted("0.5.0");
+    rack.node("S3").start();
+    rack.run(10_000);
+    assertNextCountIs(2);
+  }
+
+  @Test
+  void theLogOfAHaltedServiceDoesNotOverflow() {
+    rack.logBytes = 1 << 14;
+    rack.upkeep = new Upkeep(Upkeep.Storage.MEMORY, false, Upkeep.DEFAULT.stepTimeoutNs());
+    start();
+    sendBad();
+    for (int retry = 0; retry < 500; retry++) {
+      rack.send("time");
+    }
+    rack.run(20_000);
+    skip();
+
+    assertNextCountIs(2);
   }
 
   @Test

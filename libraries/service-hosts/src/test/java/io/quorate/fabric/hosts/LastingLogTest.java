@@ -213,6 +213,20 @@ final class LastingLogTest {
   }
 
   @Test
+  void oldDamageThatNobodyCanRepairIsNamedAndStopsOnlyTheReplay() {
+    startWithoutImages();
+    add(500);
+    MEMBERS.forEach(name -> rack.node(name).damage(FIRST_FILE));
+    rack.server("h1").restart();
+    rack.run(1_000);
+    long bytes = rack.node("S1").log().bytes();
+
+    assertThat(rack.ask("add")).hasSize(1);
+    assertThat(rack.node("S1").log().bytes()).isGreaterThan(bytes);
+    assertThat(rack.events(Kind.NEEDS_HELP)).singleElement().asString().contains(FIRST_FILE);
+  }
+
+  @Test
   void aFullDiskHoldsRequestsBackAndKeepsThemInTheJournal() {
     startWithoutImages();
     MEMBERS.forEach(name -> rack.node(name).isDiskFull = true);
