@@ -1,6 +1,7 @@
 """Measures a Redis with images whose hosts are killed. benchmarks/lasting-redis and ImagesIT run this."""
 
 import contextlib
+import os
 import re
 import statistics
 import subprocess
@@ -98,13 +99,16 @@ def serve(requests: int, options: list[str]) -> None:
     redis = Client()
     began = time.monotonic()
     words = f"ip netns exec q-redis-c2 redis-benchmark -h {fabric.SERVICE} -n {requests} --csv incr served".split()
+    words[-2:-2] = ["-c", os.environ.get("CLIENTS", "50")]
     with witnessed() as witness:
         load = subprocess.Popen(words, stdout=subprocess.PIPE, text=True)
         for number, host in enumerate(KILLS, 1):
             while (served := int(redis("GET", "served") or 0)) < requests * number // (len(KILLS) + 1):
                 assert not load.poll(), "redis-benchmark has failed"
                 time.sleep(0.2)
-            print(f"after {served} requests {host} is back in {witness.crash(host):.1f} s; disk {disk_mb()} MB")
+            seconds = witness.crash(host)
+            remark = "" if load.poll() is None else "; the load has ended"
+            print(f"after {served} requests {host} is back in {seconds:.1f} s; disk {disk_mb()} MB{remark}")
         print(load.communicate()[0], end="")
         assert load.returncode == 0, "redis-benchmark has failed"
     assert redis("GET", "served") == str(requests)

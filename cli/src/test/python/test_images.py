@@ -1,6 +1,7 @@
 """Images of real servers. ImagesIT runs each test on a machine of its own."""
 
 import os
+import re
 import shutil
 import socket
 import unittest
@@ -143,6 +144,21 @@ class Images(unittest.TestCase):
         redis.fill_log_until(lambda: fabric.switch_logs().count("which is outside $SERVER_DIR") >= 3)
         fabric.crash("h1")
         self.assertEqual(redis("GET", "colour"), "blue")
+
+    def test_postgresql_goes_on_whether_or_not_it_can_be_saved(self) -> None:
+        fabric.up(*SMALL_LOG, server=fabric.ROOT / "examples/servers/postgresql/serve")
+        address = f"postgresql://postgres:example@{fabric.SERVICE}:6379"
+
+        def ask(statement: str) -> str:
+            return fabric.run("ip", "netns", "exec", "q-redis-c1", "psql", address, "-XAtc", statement)
+
+        def were_all_tried() -> bool:
+            return len(set(re.findall(r"(h\d) (?:was saved|cannot be saved: CRIU)", fabric.switch_logs()))) == 3
+
+        fabric.until(lambda: ask(f"select length('{'x' * 100_000}')") and were_all_tried())
+        self.assertRegex(ask("select 'fine', pg_backend_pid(), random()"), "^fine")
+        fabric.until(fabric.are_all_in_step)
+        self.assertNotIn("has lost its server", fabric.switch_logs())
 
 
 if __name__ == "__main__":

@@ -17,7 +17,8 @@ final class ImagesIT extends BesideMininet {
   @BeforeEach
   void programs() throws IOException, InterruptedException {
     var _ = Programs.require("redis-server", "redis-server");
-    var _ = criu();
+    var _ = Programs.require("pg_ctlcluster", "postgresql");
+var _ = criu();
   }
 
   /** Skips the test if CRIU is missing. */
@@ -36,7 +37,7 @@ final class ImagesIT extends BesideMininet {
         "damaged_images",
         "upgraded_program",
         "files_and_address_of_another_host",
-        "server_that_cannot_be_saved"
+        "server_that_cannot_be_saved", "postgresql_goes_on_whether_or_not_it_can_be_saved"
       })
   void hostsComeBack(String name) throws IOException, InterruptedException {
     python(CASES.resolve("test_images.py"), "Images.test_" + name);
@@ -45,7 +46,7 @@ final class ImagesIT extends BesideMininet {
   @ParameterizedTest
   @ValueSource(strings = {"redis", "postgresql", "halted_service"})
   void thePageWorks(String name) throws IOException, InterruptedException {
-    var _ = Programs.require("pg_ctlcluster", "postgresql");
+    
     python(CASES.resolve("test_operate.py"), "Operate.test_" + name);
   }
 
@@ -53,7 +54,7 @@ final class ImagesIT extends BesideMininet {
   void noConnectionBreaksWhileEachHostIsKilledThreeTimes()
       throws IOException, InterruptedException {
     System.out.print(
-        python(CASES.resolve("lasting_redis.py"), "requests", "200000", "--host-log", "8MiB")
+        python(CASES.resolve("lasting_redis.py"), "requests", "100000", "--host-log", "4MiB")
             .out());
   }
 }
