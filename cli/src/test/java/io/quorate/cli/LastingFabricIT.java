@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fixture.Patience;
@@ -9,6 +10,7 @@ import io.quorate.fixture.ReservedPorts;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
@@ -19,6 +21,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
@@ -222,5 +225,23 @@ final class LastingFabricIT {
       writers.assertNothingIsLost();
       assertThat(processes).allMatch(RunningProcess::isAlive);
     }
+  }
+
+  @Test
+  void aRebuiltGroupStartsAgainFromTheFabricFileInTheFolder() throws IOException {
+    Path data = fabric.root.resolve("data");
+    fabric.live(redisIn(data));
+    assertThat(fabric.redis("INCR n")).isEqualTo(":1");
+    for (String each : List.of("S2", "S3")) {
+      FileTrees.delete(new SwitchFiles(data, each).log(0));
+    }
+    fabric.kill("switch-S[23]"); // The watchdog restarts them while the next command begins.
+
+    assertThat(fabric.live("rebuild", "redis", "--accept-loss")).contains("is rebuilt");
+    fabric.live("stop");
+    Files.copy(RunFile.DESCRIPTION.in(data), fabric.file, StandardCopyOption.REPLACE_EXISTING);
+    fabric.live(redisIn(data));
+
+    assertThat(fabric.redis("INCR n")).isEqualTo(":2");
   }
 }

@@ -63,7 +63,7 @@ public final class ReplayWait {
                 + " left");
       }
     }
-    logger.accept("warning: not all hosts are in step yet");
+    logger.accept("warning: the fabric still lacks a leader, or a host is not in step");
     processes.describe().forEach(logger);
   }
 }

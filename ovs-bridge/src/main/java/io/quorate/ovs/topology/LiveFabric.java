@@ -244,14 +244,18 @@ public final class LiveFabric implements Deployment {
 
   /** Takes the run lock, or throws, and restores the bridges that an aborted run left down. */
   public RunLock take() {
+    // A watchdog holds the lock only while it restarts processes.
     RunLock held =
-        tryToTake(directory)
-            .orElseThrow(
-                () ->
-                    new TopologyException(
-                        "another quorate live run is using "
-                            + fabric.name()
-                            + "; wait for it to finish"));
+        DataFolder.of(directory).isPresent()
+            ? FileLocks.await(FileLocks.nameOfRun(directory) + RUNS)::close
+            : tryToTake(directory)
+                .orElseThrow(
+                    () ->
+                        new TopologyException(
+                            "another quorate live run is using "
+                                + fabric.name()
+                                + "; wait for it to finish"));
+    state = RunState.read(directory); // The former holder may have started other processes.
     if (state.process(OvsDaemons.SWITCH).filter(RunningProcess::isAlive).isEmpty()) {
       startSwitchDaemon();
     }
