@@ -26,6 +26,7 @@ import java.util.Set;
  *   agent/links-down.json  the links that are down, as all machines report them
  *   agent/agent.sock       for the commands of root
  *   agent/peers.sock       for the switch processes
+ *   agent/kept/            see {@link RunFile#KEPT}
  *   agent/clients/         the histories of a run's clients
  *   agent/counters/        the flow counters, when a run has asked for them
  * </pre>

@@ -2,6 +2,7 @@ package io.quorate.ovs.topology;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.net.socket.SocketFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
@@ -67,7 +68,9 @@ public enum RunFile {
   }
 
   public Path in(Path runDirectory) {
-    return runDirectory.resolve(fileName);
+    // A machine may go back to release 0.5.0, which refuses entries that it does not know.
+    boolean isWithAgent = this == KEPT && Files.isDirectory(AGENT.in(runDirectory));
+    return (isWithAgent ? AGENT.in(runDirectory) : runDirectory).resolve(fileName);
   }
 
   /** True for the entries above and their temporary files. */
