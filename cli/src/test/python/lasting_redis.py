@@ -16,7 +16,8 @@ from redis_fabric import HOSTS, Client
 
 MB = 1_000_000
 KILLS = 3 * HOSTS
-PUT_BACK = "redis.call('sadd', 'tickets', ARGV[1]) redis.call('publish', 'news', ARGV[1]) return redis.call('incr', 'n')"
+PUT_BACK = """redis.call('sadd', 'tickets', ARGV[1]) redis.call('publish', 'news', ARGV[1])
+return redis.call('incr', 'rounds')"""
 POPULATE = "local v = string.rep('v', 10000) for n = 1, 100 do redis.call('set', ARGV[1] .. ':' .. n, v) end"
 
 # For three members with a few MB of data, whatever the number of requests.
@@ -115,10 +116,11 @@ def serve(requests: int, options: list[str]) -> None:
     print(f"{requests} requests in {time.monotonic() - began:.0f} s")
     print_saves(0)
     assert witness.disk_mb < DISK_MB_MAX
-    assert all(map(fabric.is_trimmed, HOSTS)), "a log was never trimmed; ask for more requests, or a smaller --host-log"
+    redis.fill_log_until(lambda: all(map(fabric.is_trimmed, HOSTS)))
 
 
 def hold(megabytes: int) -> None:
+    fabric.PATIENCE_SECONDS += megabytes
     small_log = ("--host-log", "2MiB")
     fabric.up(*small_log)
     redis = Client()

@@ -18,7 +18,7 @@ final class ImagesIT extends BesideMininet {
   void programs() throws IOException, InterruptedException {
     var _ = Programs.require("redis-server", "redis-server");
     var _ = Programs.require("pg_ctlcluster", "postgresql");
-var _ = criu();
+    var _ = criu();
   }
 
   /** Skips the test if CRIU is missing. */
@@ -37,7 +37,8 @@ var _ = criu();
         "damaged_images",
         "upgraded_program",
         "files_and_address_of_another_host",
-        "server_that_cannot_be_saved", "postgresql_goes_on_whether_or_not_it_can_be_saved"
+        "server_that_cannot_be_saved",
+        "postgresql_goes_on_whether_or_not_it_can_be_saved"
       })
   void hostsComeBack(String name) throws IOException, InterruptedException {
     python(CASES.resolve("test_images.py"), "Images.test_" + name);
@@ -46,7 +47,7 @@ var _ = criu();
   @ParameterizedTest
   @ValueSource(strings = {"redis", "postgresql", "halted_service"})
   void thePageWorks(String name) throws IOException, InterruptedException {
-    
+
     python(CASES.resolve("test_operate.py"), "Operate.test_" + name);
   }
 
