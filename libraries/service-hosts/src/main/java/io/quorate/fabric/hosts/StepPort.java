@@ -40,11 +40,8 @@ final class StepPort {
   boolean flush() {
     Service service = site.fabric.service();
     int port = service.udpPort();
-    // Streams fill bundles, and damage in two fragments can cancel out in UDP's checksum.
-    int most =
-        site.hasStreams
-            ? site.fabric.mtuBytes() - Ipv4.HEADER_BYTES - Udp.BYTES
-            : Integer.MAX_VALUE;
+    // A bundle fits one frame, because damage in two fragments can cancel out in UDP's checksum.
+    int most = site.fabric.mtuBytes() - Ipv4.HEADER_BYTES - Udp.BYTES;
     for (byte[] datagram : added.isEmpty() ? added : Bundle.join(added, most)) {
       byte[] frame =
           Udp.frame(host.mac(), service.mac(), service.ipv4(), host.ipv4(), port, port, datagram);
