@@ -265,8 +265,11 @@ public final class SwitchInstance {
 
   DiskChange checkDisk() {
     LogDisk disk = setup.disk();
+    if (paxos != null && paxos.needsRestart()) {
+      return DiskChange.HAS_ROOM; // Even a full journal: only the restart lets it be trimmed.
+    }
     if (disk == null || !isFull()) {
-      return paxos != null && paxos.needsRestart() ? DiskChange.HAS_ROOM : DiskChange.NONE;
+      return DiskChange.NONE;
     }
     if (!reportedFull) {
       reportedFull = true;

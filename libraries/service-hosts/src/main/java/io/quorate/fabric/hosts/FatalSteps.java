@@ -230,7 +230,7 @@ final class FatalSteps {
     } else if (troubles.isOpen() && troubles.doManyHang()) {
       // Any of the steps under way may be the one.
       forcedFrom = troubles.finished() + 1;
-      forcedUpTo = troubles.finished() + HostFeed.WINDOW;
+      forcedUpTo = troubles.finished() + StepFeed.REPLAY_WINDOW;
     }
     return troubles.isOpen();
   }

@@ -29,6 +29,8 @@ final class PacketLog {
   /** Enough of the newest entries that hosts which keep up cause no reads. */
   private static final int CACHED = 128;
 
+  private static final int BLOCK_BYTES = 1 << 14;
+
   private final HostFiles files;
   private final NumberedFiles parts;
 
@@ -46,6 +48,11 @@ final class PacketLog {
   private int newest;
 
   private String lastFile = "";
+
+  /** Bytes that were read ahead for a replay, and their offset. */
+  private byte[] block = {};
+
+  private long blockAt;
 
   /** The end of the log that the last file lacks, and whether the disk has refused it. */
   private final ByteArrayOutputStream gathered = new ByteArrayOutputStream();
@@ -102,6 +109,7 @@ final class PacketLog {
     gathered.reset();
     isFull = false;
     Arrays.fill(cached, null);
+    block = new byte[0];
     while (last == null && !starts.isEmpty()) {
       long start = starts.last();
       lastFile = name(start);
@@ -328,15 +336,33 @@ final class PacketLog {
     if (offset < start() || offset >= end) {
       return null;
     }
-    for (int at = newest, left = CACHED; left > 0; at = (at + CACHED - 1) % CACHED, left--) {
+    boolean mayBeCached =
+        cached[(newest + 1) % CACHED] == null || offset >= cachedOffsets[(newest + 1) % CACHED];
+    for (int at = newest, left = mayBeCached ? CACHED : 0;
+        left > 0;
+        at = (at + CACHED - 1) % CACHED, left--) {
       if (cached[at] == null || cachedOffsets[at] < offset) {
         break;
       } else if (cachedOffsets[at] == offset) {
         return cached[at];
       }
     }
-    int length = LogEntry.statedLength(bytes(offset, Integer.BYTES), 0);
-    return LogEntry.decode(bytes(offset, Math.clamp(length, 0, LogEntry.BYTES_MAX)), 0);
+    return readEntry(offset);
+  }
+
+  private @Nullable LogEntry readEntry(long offset) {
+    long at = offset - blockAt;
+    LogEntry known = at >= 0 && at < block.length ? LogEntry.decode(block, (int) at) : null;
+    if (known != null) {
+      return known;
+    }
+    blockAt = offset;
+    block = bytes(offset, BLOCK_BYTES);
+    int length = LogEntry.statedLength(block, 0);
+    if (length > block.length && length <= LogEntry.BYTES_MAX) {
+      block = bytes(offset, length);
+    }
+    return LogEntry.decode(block, 0);
   }
 
   /**

@@ -25,6 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class StepFeed implements Feed {
 
+  /**
+   * A host that is far behind gets more steps in a turn than busy clients add, or it would never
+   * catch up.
+   */
+  static final int REPLAY_WINDOW = 4 * HostFeed.WINDOW;
+
   private static final long SUSPECT_NS = 10 * Site.MS;
 
   /** A step may take so long before its host is called silent; the edges do not wait for that. */
@@ -232,8 +238,10 @@ final class StepFeed implements Feed {
   private long allowsNs(LogEntry step) {
     long number = step.number();
     boolean goesAlone = breakdowns.isSuspect(number) || breakdowns.isSuspect(number - 1);
+    int window =
+        log.requests() - read() > HostFeed.BEHIND_MAX / 2 ? REPLAY_WINDOW : HostFeed.WINDOW;
     boolean isFull =
-        open.size() >= HostFeed.WINDOW
+        open.size() >= window
             || (!open.isEmpty()
                 && (goesAlone || openBytes + step.length() > HostFeed.WINDOW_BYTES));
     return isFull
