@@ -100,7 +100,7 @@ def serve(requests: int, options: list[str]) -> None:
     redis = Client()
     began = time.monotonic()
     words = f"ip netns exec q-redis-c2 redis-benchmark -h {fabric.SERVICE} -n {requests} --csv incr served".split()
-    words[-2:-2] = ["-c", os.environ.get("CLIENTS", "50")]
+    words[-2:-2] = ["-c", os.environ.get("CLIENTS", "50"), "-P", os.environ.get("PIPELINE", "1")]
     with witnessed() as witness:
         load = subprocess.Popen(words, stdout=subprocess.PIPE, text=True)
         for number, host in enumerate(KILLS, 1):

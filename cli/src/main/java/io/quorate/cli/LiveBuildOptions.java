@@ -160,9 +160,12 @@ final class LiveBuildOptions {
     return launch(!silent, false);
   }
 
-  /** For a machine's part, whose files are on its disk. */
+  /**
+   * For a machine's part, whose files are on its disk. Only deterministic mode lets its log grow.
+   */
   LaunchOptions launchOfPart(Fabric fabric) {
-    return launch(!silent, LiveFabrics.hasServiceHosts(fabric));
+    return launch(
+        !silent, LiveFabrics.hasServiceHosts(fabric) && hosts.read(false).isDeterministic());
   }
 
   /** Only {@code live run} reads recordings, and it refuses a fabric with {@code --data}. */

@@ -230,6 +230,12 @@ public final class SimulatedKeeper implements HostKeeper {
         });
   }
 
+  /** So short that the replays of a run are often longer. */
+  @Override
+  public long imageTripNs(long bytes) {
+    return COMMAND_NS;
+  }
+
   private long commandNs() {
     return COMMAND_NS + (hasImages() ? random.nextLong(IMAGE_NS_MAX) : 0);
   }

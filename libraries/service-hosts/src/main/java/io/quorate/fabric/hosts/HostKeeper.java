@@ -85,4 +85,12 @@ public interface HostKeeper {
   default String outputOf(Host host) {
     return "";
   }
+
+  /**
+   * About how long it takes to save an image of this size, to copy it to another member, and to
+   * load it.
+   */
+  default long imageTripNs(long bytes) {
+    return 3_000 * Site.MS + 60 * bytes;
+  }
 }

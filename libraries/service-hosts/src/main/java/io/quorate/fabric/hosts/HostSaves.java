@@ -5,6 +5,7 @@ import static io.quorate.fabric.hosts.HostRegisters.Field.SOCKET;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostKeeper.Look;
 import io.quorate.fabric.hosts.SaveTurns.Health;
+import io.quorate.fabric.hosts.SaveTurns.Needs;
 import io.quorate.fabric.hosts.SavedStates.State;
 import io.quorate.fabric.hosts.Standing.Phase;
 
@@ -88,10 +89,17 @@ final class HostSaves {
   }
 
   private boolean hasTurn(Health local) {
-    boolean isOverdue = shelf.times().isOverdue(feed.sent());
-    return feed.hasCounted()
-        && (isOverdue || local == Health.FINE)
-        && shelf.turns().tryToBegin(isOverdue);
+    SaveTimes times = shelf.times();
+    long offset = feed.sent();
+    Needs needs =
+        times.isOverdue(offset) ? Needs.NONE : times.isWished(offset) ? Needs.SOME : Needs.ALL;
+    // A pause would set a host that is behind back further.
+    boolean isReady =
+        feed.isInStep()
+            || (feed.hasCounted() && (times.isWanted(offset) || times.isFarOverdue(offset)));
+    return isReady
+        && (needs != Needs.ALL || local == Health.FINE)
+        && shelf.turns().tryToBegin(needs);
   }
 
   /**

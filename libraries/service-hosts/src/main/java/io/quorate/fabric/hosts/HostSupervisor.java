@@ -23,6 +23,7 @@ final class HostSupervisor {
   final Breakdowns breakdowns;
   final HostRegisters registers;
   final ReplayPace pace = new ReplayPace();
+  final Shortcut shortcut;
   private final Site site;
   private final HostKeeper keeper;
 
@@ -64,6 +65,7 @@ final class HostSupervisor {
     this.standing = new Standing(site, host, feed, registers, this::cancelSave);
     this.disagreements = standing.disagreements;
     this.replacement = new Replacement(site, standing, calls, states);
+    this.shortcut = new Shortcut(site, feed, log, shelf, pace);
     this.saves = new HostSaves(site, standing, calls, shelf);
   }
 
@@ -123,6 +125,10 @@ final class HostSupervisor {
   private long feed(boolean maySave, Health local) {
     if (feed.sent() < log.start()) {
       standing.spoil(Kind.MISSED, "fell behind by more than the packet log holds");
+      return Long.MAX_VALUE;
+    }
+    if (!saves.isPaused() && shortcut.take()) {
+      standing.spoil(Kind.MISSED, "leaves its replay for a newer image");
       return Long.MAX_VALUE;
     }
     if (site.nowNs() < replacement.readyNs()) {

@@ -159,11 +159,13 @@ final class MemberHosts {
   private long copyStates() {
     boolean isAwaited = false;
     boolean savesItself = false;
+    boolean wantsFresh = false;
     for (HostSupervisor each : local) {
       isAwaited |= isServing && each.awaitsState();
       savesItself |= isServing && each.isWorking();
+      wantsFresh |= isServing && each.isWorking() && each.shortcut.isWanted();
     }
-    return shelf.copy().pump(isAwaited, savesItself);
+    return shelf.copy().pump(isAwaited, savesItself, wantsFresh);
   }
 
   private Health health() {

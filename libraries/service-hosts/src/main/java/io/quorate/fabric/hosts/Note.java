@@ -115,7 +115,7 @@ sealed interface Note {
    *
    * @param state the one of which the sender has the bytes below {@code from}
    * @param failed the offset of a state that the sender could not use; 0 for none
-   * @param isSpare true if the sender has a state already, and only wants to shorten its log
+   * @param isSpare true if the sender has a state already, and only wants a newer one
    */
   record StateWanted(long least, long state, long from, long failed, boolean isSpare)
       implements Note {}

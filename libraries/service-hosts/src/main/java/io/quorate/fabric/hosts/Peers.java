@@ -15,6 +15,8 @@ final class Peers {
   private final long retryNs;
   private int peer;
   private int triesLeft;
+  private long turnedNs;
+  private long lingerNs;
   private long dueNs = Long.MIN_VALUE;
 
   Peers(Site site) {
@@ -33,7 +35,8 @@ final class Peers {
     if (site.nowNs() >= dueNs) {
       if (triesLeft > 0) {
         triesLeft--;
-      } else {
+      } else if (peer == site.node || site.nowNs() - turnedNs >= lingerNs) {
+        turnedNs = site.nowNs();
         do {
           peer = peer % members + 1;
         } while (peer == site.node);
@@ -47,6 +50,11 @@ final class Peers {
   void stayWith(int node) {
     peer = node;
     triesLeft = TRIES;
+  }
+
+  /** From now on each member is asked for at least so long. */
+  void linger(long timeNs) {
+    lingerNs = timeNs;
   }
 
   /** The next request goes to another member. */

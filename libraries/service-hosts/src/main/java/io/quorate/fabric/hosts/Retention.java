@@ -46,7 +46,7 @@ final class Retention {
     heldUntil = isHalted ? log.end() + site.setup.logBytes() : heldUntil;
     long neededFrom = log.end() < heldUntil && states.origin() != null ? 0 : neededFrom();
     log.keepFrom(neededFrom);
-    if (hasHosts && !hasWarnedOfOverflow && !states.canSave() && neededFrom > 0) {
+    if (hasHosts && !hasWarnedOfOverflow && mayOverflow(neededFrom)) {
       warnOfFullLog();
     }
     if (packets.isDiskFull() && !wasDiskFull) {
@@ -59,14 +59,28 @@ final class Retention {
     wasDiskFull = packets.isDiskFull();
   }
 
+  /** CRIU may be there, and yet fail to save this server. */
+  private boolean mayOverflow(long neededFrom) {
+    return states.canSave()
+        ? states.areImages()
+            && !upkeep.isOnDisk()
+            && states.newest().offset() == 0
+            && log.end() - log.start() > memoryBytes() / 3 * 2
+        : neededFrom > 0;
+  }
+
+  private long memoryBytes() {
+    return Math.max(site.setup.logBytes(), HostSetup.LOG_BYTES_DEFAULT);
+  }
+
   private long neededFrom() {
     if (!states.holdLog()) {
       return upkeep.storage() == Upkeep.Storage.DISK && !hadOverflowed ? 0 : Long.MAX_VALUE;
     }
     // After a power cut, the entries that are left must be enough to derive the next one.
     long needed = Math.min(states.fallback().offset(), log.synced() - packets.retryReachBytes());
-    long memoryBytes = Math.max(site.setup.logBytes(), HostSetup.LOG_BYTES_DEFAULT);
-    return upkeep.isOnDisk() ? needed : Math.max(needed, log.end() - memoryBytes);
+
+    return upkeep.isOnDisk() ? needed : Math.max(needed, log.end() - memoryBytes());
   }
 
   private void warnOfFullLog() {
@@ -80,7 +94,7 @@ final class Retention {
           (hasOverflowed
                   ? "the packet log has overflowed, so"
                   : "the packet log is two thirds full; once it overflows,")
-              + " a host that fails cannot come back without --save and --load (docs/run/services.md)");
+              + " a host that fails cannot come back without --save and --load (docs/run/services.md), images or --data");
     }
   }
 }

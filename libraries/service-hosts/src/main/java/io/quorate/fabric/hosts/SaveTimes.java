@@ -19,7 +19,7 @@ final class SaveTimes {
   /** A cut that has led to no state after so long is proposed again. */
   private static final int CUT_PATIENCES = 5;
 
-  private static final int OVERDUE_RESTS = 4;
+  private static final int OVERDUE_RESTS = 2;
 
   private final Site site;
   private final PacketLog log;
@@ -27,6 +27,9 @@ final class SaveTimes {
 
   /** Some host, here or elsewhere, waits for a state at this offset or later. */
   private long least;
+
+  /** Another member could use a state at this offset or later, but can do without. */
+  private long wished;
 
   /**
    * The offset behind the latest cut. One whose save has failed counts too: clients pay for each.
@@ -53,13 +56,26 @@ final class SaveTimes {
     this.states = states;
   }
 
+  void wish(long offset) {
+    wished = Math.max(wished, offset);
+  }
+
+  boolean isWished(long offset) {
+    return states.newest().offset() < wished && offset >= wished;
+  }
+
+  /** As {@link HostKeeper#imageTripNs}, for an image like the newest. */
+  long tripNs() {
+    return site.setup.keeper().imageTripNs(imageBytes);
+  }
+
   void want(long offset) {
     least = Math.max(least, offset);
   }
 
   /** True if a host that has got the log up to this offset should be saved. */
   boolean isDue(long offset) {
-    return (intervals(offset) >= 1 && isRested(1)) || isWanted(offset);
+    return (intervals(offset) >= 1 && isRested(1)) || isWanted(offset) || isWished(offset);
   }
 
   /**
@@ -85,7 +101,7 @@ final class SaveTimes {
     return offset - states.newest().offset() >= site.setup.logBytes() && intervals(offset) >= 2;
   }
 
-  private boolean isWanted(long offset) {
+  boolean isWanted(long offset) {
     return states.newest().offset() < least && offset >= least;
   }
 

@@ -13,10 +13,17 @@ final class SaveTurns {
   /** How the hosts of a member are, from the best case to the worst. */
   enum Health {
     FINE,
-    /** A host is away or behind. Only an overdue save goes ahead. */
+    /** A host is away or behind. */
     WEAK,
     /** A host is paused for a save, or is about to be. */
     PAUSED
+  }
+
+  /** How many of the other hosts must be fine for a save. */
+  enum Needs {
+    ALL,
+    SOME,
+    NONE
   }
 
   private static final long NO_ROUND = -1;
@@ -36,9 +43,9 @@ final class SaveTurns {
   }
 
   /** Call often while a save is due; true if a host may be paused now. */
-  boolean tryToBegin(boolean isOverdue) {
+  boolean tryToBegin(Needs needs) {
     long nowNs = site.nowNs();
-    if (round != NO_ROUND && nowNs < endNs + site.lateNs && allows(isOverdue)) {
+    if (round != NO_ROUND && nowNs < endNs + site.lateNs && allows(needs)) {
       round = NO_ROUND;
       endNs = nowNs;
       return true;
@@ -52,18 +59,20 @@ final class SaveTurns {
     return false;
   }
 
-  private boolean allows(boolean isOverdue) {
+  private boolean allows(Needs needs) {
+    boolean isAnyFine = false;
     Health ofSilent = site.nowNs() >= endNs ? Health.WEAK : Health.PAUSED;
     for (int node = 1; node <= site.members; node++) {
       Health health =
           node == site.node || site.hostsAt(node) == 0
               ? Health.FINE
               : answers.getOrDefault(node, ofSilent);
-      if (health == Health.PAUSED || (health == Health.WEAK && !isOverdue)) {
+      if (health == Health.PAUSED || (health == Health.WEAK && needs == Needs.ALL)) {
         return false;
       }
+      isAnyFine |= health == Health.FINE && node != site.node && site.hostsAt(node) > 0;
     }
-    return true;
+    return needs != Needs.SOME || isAnyFine;
   }
 
   void answer(int node, Note.TurnWanted wanted, Health own) {

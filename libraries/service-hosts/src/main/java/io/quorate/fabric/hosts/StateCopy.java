@@ -30,6 +30,9 @@ final class StateCopy {
   /** Since when a local host has waited for a state, without any of one arriving. */
   private long searchNs = Long.MAX_VALUE;
 
+  /** The offset from which a fresh image is wanted, or 0. */
+  private long freshFrom;
+
   /** The copies that were made while other states were set aside. */
   private int tries;
 
@@ -49,10 +52,16 @@ final class StateCopy {
    *
    * @param isAwaited true if a local host needs a new server
    * @param savesItself true if a local host is fit to be saved
+   * @param wantsFresh true if a local host wants a {@link Shortcut}
    */
-  long pump(boolean isAwaited, boolean savesItself) {
+  long pump(boolean isAwaited, boolean savesItself, boolean wantsFresh) {
+    if (!wantsFresh) {
+      freshFrom = 0;
+    }
     if (isAwaited && states.canSave() && states.origin() == null) {
       search();
+    } else if (wantsFresh) {
+      askForFresh();
     } else {
       // Without a newer state the log would grow for ever.
       boolean isOld = !savesItself && states.holdLog() && times.isFarOverdue(log.end());
@@ -67,6 +76,9 @@ final class StateCopy {
     if (least == Long.MAX_VALUE && !isSyncing && copying.offset() > 0) {
       abandon();
     }
+    // Each member that is asked for a fresh image pauses a host, so the first gets time for its
+    // save.
+    peers.linger(least == freshFrom ? site.lateNs + times.tripNs() : 0);
     if (!noRoom.isOver()) {
       return site.nowNs() + site.patienceNs;
     }
@@ -78,6 +90,14 @@ final class StateCopy {
     files.delete(COPYING);
     copying = State.EMPTY;
     copied = 0;
+  }
+
+  private void askForFresh() {
+    if (freshFrom <= states.newest().offset()) {
+      freshFrom = Math.max(log.end(), states.newest().offset() + 1);
+    }
+    least = freshFrom;
+    searchNs = Long.MAX_VALUE;
   }
 
   private void search() {
@@ -112,7 +132,12 @@ final class StateCopy {
   void serve(int node, Note.StateWanted wanted, boolean hasHostInStep) {
     boolean hasFailed = wanted.failed() > 0 && wanted.failed() == states.newest().offset();
     long oldest = Math.max(1, wanted.least());
-    times.want(hasFailed ? wanted.failed() + 1 : wanted.least());
+    long newer = hasFailed ? Math.max(wanted.failed() + 1, wanted.least()) : wanted.least();
+    if (wanted.isSpare()) {
+      times.wish(newer);
+    } else {
+      times.want(newer);
+    }
     State best =
         hasFailed && states.fallback().offset() >= oldest ? states.fallback() : states.newest();
     if (best.offset() >= oldest && (!wanted.isSpare() || (hasHostInStep && !hasFailed))) {

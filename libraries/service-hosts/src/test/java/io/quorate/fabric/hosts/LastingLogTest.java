@@ -78,6 +78,21 @@ final class LastingLogTest {
   }
 
   @Test
+  void aHostThatReplaysSlowlyGetsAFreshImageOfOneOtherHost() {
+    rack.logBytes = HostSetup.LOG_BYTES_DEFAULT;
+    HOSTS.forEach(host -> rack.server(host).stepNs = 7 * Rack.MS);
+    rack.started();
+    add(2_000);
+    rack.server("h1").restart();
+    add(300);
+
+    assertThat(rack.status("h1").state()).isEqualTo(HostStatus.State.IN_STEP);
+    assertThat(rack.events(Kind.SAVED)).hasSize(1);
+    assertThat(rack.replies).hasSize(count);
+    assertNothingIsLost();
+  }
+
+  @Test
   void anIdleServerIsSavedForItsTimersSake() {
     rack.logBytes = HostSetup.LOG_BYTES_DEFAULT;
     rack.started();
