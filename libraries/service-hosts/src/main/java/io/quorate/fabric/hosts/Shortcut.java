@@ -15,7 +15,7 @@ final class Shortcut {
   private final Shelf shelf;
   private final ReplayPace pace;
 
-  /** The shortcuts since the host was last in step. Each doubles what the next one must save. */
+  /** The shortcuts since the host was last in step. Each quadruples what the next one must save. */
   private int taken;
 
   Shortcut(Site site, Feed feed, PacketLog log, Shelf shelf, ReplayPace pace) {
@@ -48,6 +48,6 @@ final class Shortcut {
             && !feed.voter().isOriginal()
             && site.setup.keeper().canRestart()
             && site.nowNs() >= site.refeedFailsUntilNs;
-    return mayRestart ? ((step - feed.read()) * pace.requestNs()) >> taken : 0;
+    return mayRestart ? ((step - feed.read()) * pace.requestNs()) >> (2 * taken) : 0;
   }
 }
