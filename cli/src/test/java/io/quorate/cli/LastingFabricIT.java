@@ -75,7 +75,8 @@ final class LastingFabricIT {
   @Test
   void noMistakeOrInterruptionDeletesData() throws Exception {
     Path data = fabric.root.resolve("data");
-    Path foreign = Files.createDirectories(fabric.root.resolve("foreign/logs")).getParent();
+    Path foreign = fabric.root.resolve("foreign");
+    Files.createDirectories(foreign.resolve("logs"));
     assertThat(fabric.refused(redisIn(foreign))).contains("not created by Quorate");
     assertThat(fabric.refused("down", "--data", foreign)).contains("holds no fabric");
     Path script = Files.copy(Path.of(TypedFabric.REDIS), fabric.root.resolve("serve"));

@@ -121,7 +121,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
     Scenario calm = Knobs.tight(fabric, workload, seed, Math.ceilDiv(durationNs, 2), application);
     // A client that retries with a request id would never get an answer to a skipped request.
     Scenario own =
-        calm.application() == application
+        calm.application().equals(application)
             ? calm
             : calm.with(calm.workload().withLongValues(0).withProtocol(workload.protocol()))
                 .with(application);
