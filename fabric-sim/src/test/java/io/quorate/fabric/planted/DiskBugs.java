@@ -43,8 +43,8 @@ final class DiskBugs {
                   "A member that lost its disk sends its service hosts the packets that it fetches again.")
               .in(
                   "fabric/hosts/OrderedPackets",
-                  "if (!isKnown && !follow(entry)",
-                  "if (position.isBefore(log.next())) { add(recent.decide(entry, output::count)); } else if (!isKnown && !follow(entry)"));
+                  "if (position.isBefore(log.next()) || follow(entry)) {",
+                  "if (position.isBefore(log.next()) ? add(recent.decide(entry, output::count)) : follow(entry)) {"));
 
   private DiskBugs() {}
 }

@@ -43,7 +43,7 @@ final class DrawnServersTest {
 
     assertThat(drawn)
         .map(each -> DrawnServers.ofStreams(each, drawn.indexOf(each)))
-        .map(each -> DrawnServers.lasting(each, each.faults().size()))
+        .flatMap(each -> List.of(each, DrawnServers.lasting(each, each.faults().size())))
         .flatMap(ServerHabit::in)
         .containsOnly(ServerHabit.values());
     assertThat(drawn).filteredOn(FaultSchedule.NONE::equals).hasSizeBetween(70, 120);

@@ -6,9 +6,11 @@ import io.quorate.fabric.hosts.HostEvent.Kind;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A packet log on a disk, and the images that keep it short. */
+@Tag("slow")
 final class LastingLogTest {
 
   private static final List<String> HOSTS = List.of("h1", "h2", "h3");
