@@ -153,7 +153,7 @@ final class ClockedHosts {
               .broken("step " + step + " is skipped, but harms no server")
               .at(host.name()));
     }
-    Runnable check = unchecked.getOrDefault(host.name(), Map.of()).get(step);
+    Runnable check = unchecked.computeIfAbsent(host.name(), _ -> new TreeMap<>()).get(step);
     Objects.requireNonNull(check, "a switch accepts a step that its host has not run").run();
   }
 

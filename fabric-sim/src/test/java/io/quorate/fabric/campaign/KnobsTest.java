@@ -116,6 +116,7 @@ final class KnobsTest {
         .containsOnly(
             Protocol.KEY_VALUE, Protocol.MEMCACHED, Protocol.MEMCACHED_RETRY, Protocol.DNS);
     assertThat(drawn)
+        .flatMap(each -> List.of(each, LastingService.of(each)))
         .flatMap(each -> ServerHabit.in(each.faults()))
         .hasSameElementsAs(EnumSet.complementOf(EnumSet.of(ServerHabit.ODD_STREAMS)));
   }

@@ -3,6 +3,7 @@ package io.quorate.fabric.run;
 import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.client.ClientCounts;
@@ -159,7 +160,13 @@ final class ServerHabitsTest {
     for (String machine : List.of("S1", "S2", "S3")) {
       story.at("250ms", "crash: " + machine, "for: 10ms");
     }
-    RunResult run = story.lasting("0.7s").isFine();
+    RunResult run = story.lasting("0.7s").run();
+
+    assertThat(run.violations()).isEmpty();
+    assertThat(run.verdict()).isInstanceOf(Verdict.Valid.class);
+    assertThat(run.count(Figure.OPERATIONS) - run.count(Figure.ANSWERED))
+        .as("a connection breaks with its edge, and loses the request that it had under way")
+        .isLessThanOrEqualTo(run.count(Figure.CONNECTIONS_BROKEN));
 
     assertThat(run.count(Figure.CHECKPOINTS)).isPositive();
     assertThat(run.count(Figure.HOSTS_SAVED)).isPositive();

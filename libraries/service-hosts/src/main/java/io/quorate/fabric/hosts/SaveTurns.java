@@ -1,7 +1,7 @@
 package io.quorate.fabric.hosts;
 
-import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Lets the members take turns with their images, so that a majority of the hosts keeps answering. A
@@ -35,7 +35,7 @@ final class SaveTurns {
   private long round = NO_ROUND;
 
   private long endNs = Long.MIN_VALUE;
-  private final Map<Integer, Health> answers = new HashMap<>();
+  private final Map<Integer, Health> answers = new TreeMap<>();
 
   SaveTurns(Site site, SavedStates states) {
     this.site = site;
