@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ final class FirstFilesTest {
     assertThatThrownBy(of(".")::digest).hasMessageContaining("own folder is inside");
   }
 
+  @Tag("real")
   @Test
   void aFabricCannotGainFiles() throws IOException {
     new FirstFiles(temp.resolve("run"), null).keep();
