@@ -1,5 +1,6 @@
 /**
- * What simulated and live runs share: the liveness bound, and which program made a run.
+ * What simulated and live runs share: the liveness bound, what random faults leave out, and which
+ * program made a run.
  *
  * <p>Internal: may change in any version.
  */

@@ -9,6 +9,7 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.scenario.ServiceBound;
+import io.quorate.fabric.scenario.Spared;
 import io.quorate.paxos.Durability;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +89,9 @@ final class SickMinority {
   /** A clock beyond the drift that leases allow for would make reads stale. */
   private double clockRate() {
     boolean hasLeases = group.reads().lease().isOn();
-    return hasLeases ? 1 : CLOCK_RATES[random.nextInt(CLOCK_RATES.length)];
+    return Spared.CLOCKS_BEYOND_DRIFT.when(hasLeases)
+        ? 1
+        : CLOCK_RATES[random.nextInt(CLOCK_RATES.length)];
   }
 
   private Fault drop(List<String> from, List<String> to) {

@@ -10,6 +10,7 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.MemberStep;
 import io.quorate.fabric.run.Rehearsal;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.scenario.Spared;
 import io.quorate.paxos.Durability;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -70,8 +71,9 @@ final class StagedRun {
     this.durationNs = scenario.durationNs();
     this.roles = new RoleTracker(group.members().size(), group.node(group.leader()));
     this.mayHurry =
-        scenario.fabric().services().stream()
-            .noneMatch(each -> each.group().reads().lease().isOn());
+        !Spared.CLOCKS_BEYOND_DRIFT.when(
+            scenario.fabric().services().stream()
+                .anyMatch(each -> each.group().reads().lease().isOn()));
     this.rehearsal = new Rehearsal(scenario);
     if (scenario.application().protocol() == null) {
       timeoutNs = group.electionTicksMin() * group.tickNs();

@@ -1,6 +1,7 @@
 package io.quorate.fabric.swarm;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.scenario.Spared;
 import io.quorate.paxos.Lease;
 import java.util.Comparator;
 
@@ -33,7 +34,7 @@ final class ClockFaults {
 
   /** True if clocks must keep to a bound, so that two faults on one would go beyond it. */
   boolean areBound() {
-    return lease.isOn();
+    return Spared.CLOCKS_BEYOND_DRIFT.when(lease.isOn());
   }
 
   /** From a tenth of the right pace to ten times that, or anything within the bound. */

@@ -6,6 +6,7 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.scenario.Spared;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -40,7 +41,8 @@ final class NetworkSwarm {
   /** The faults drawn for Paxos, without corruption, and with those that hit only the network. */
   List<TimedFault> beside(List<TimedFault> ofPaxos) {
     List<TimedFault> drawn = new ArrayList<>(ofPaxos);
-    drawn.removeIf(each -> each.fault() instanceof Fault.Corruption);
+    drawn.removeIf(
+        each -> Spared.CORRUPTION_IN_PLAIN_NETWORKS.when(each.fault() instanceof Fault.Corruption));
     drawn.addAll(
         drawSome(
             List.of(
@@ -61,10 +63,6 @@ final class NetworkSwarm {
     return drawn;
   }
 
-  /**
-   * Corruption is left out: frames here have no check sequence, so a flipped bit in a VLAN tag
-   * would move a frame to another VLAN, which real Ethernet does not allow.
-   */
   private List<Supplier<Fault>> kinds() {
     List<Supplier<Fault>> kinds =
         new ArrayList<>(
@@ -84,7 +82,7 @@ final class NetworkSwarm {
     if (!monitored.isEmpty()) {
       kinds.add(() -> new Fault.Loss(random.pick(monitored).name(), 1));
     }
-    return kinds;
+    return Spared.CORRUPTION_IN_PLAIN_NETWORKS.beyond(kinds);
   }
 
   private TimedFault timed(Fault fault) {
