@@ -11,7 +11,6 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Rehearsal;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.swarm.DrawnServers;
-import io.quorate.fabric.swarm.HostFaults;
 import io.quorate.paxos.Durability;
 import java.util.LinkedHashMap;
 import java.util.Objects;
@@ -163,14 +162,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
     }
     int lot = new SeededRandom(seed).split("whether aimed").nextInt(LOTS);
     boolean isVolatile = fabric.group().durability() == Durability.VOLATILE;
-    return Math.floorMod(seed, BLOCK_SEEDS) < PILOT_SEEDS
-        || (lot >= (isVolatile ? LOTS - 1 : 1) && !rebootsHosts(seed));
-  }
-
-  /** True if the seed's random faults are reboots of hosts, which aimed runs cannot have. */
-  private boolean rebootsHosts(long seed) {
-    return application.protocol() == null
-        && new HostFaults(fabric, Knobs.faultRandom(seed), 0, durationNs).areReboots();
+    return Math.floorMod(seed, BLOCK_SEEDS) < PILOT_SEEDS || lot >= (isVolatile ? LOTS - 1 : 1);
   }
 
   /** Each pilot is steered by those before it in its block. */

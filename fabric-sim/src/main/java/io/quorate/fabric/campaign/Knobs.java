@@ -145,7 +145,7 @@ public final class Knobs {
     Fabric turned = knobs.fabric(fabric, application instanceof Protocol);
     Workload paced = knobs.pace(fabric, workload);
     long lengthNs = knobs.lengthNs(durationNs);
-    FaultSchedule faults = Swarm.drawFor(application, turned, faultRandom(seed), lengthNs);
+    FaultSchedule faults = Swarm.drawFor(application, turned, random.split("faults"), lengthNs);
     return withServers(
         knobs.withDatagrams(
             new Scenario(turned, paced, faults, seed, lengthNs, application), workload));
@@ -156,10 +156,6 @@ public final class Knobs {
     return drawn.with(
         DrawnServers.add(
             drawn.faults(), drawn.fabric(), drawn.application(), drawn.seed(), drawn.durationNs()));
-  }
-
-  static SeededRandom faultRandom(long seed) {
-    return new SeededRandom(seed).split("faults");
   }
 
   /**

@@ -2,7 +2,6 @@ package io.quorate.fabric.nemesis;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
-import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
@@ -82,15 +81,6 @@ public final class Nemesis {
 
   private static long tacticsEndNs(Scenario scenario) {
     return scenario.durationNs() * 2 / 3;
-  }
-
-  /** Healing would cut a host's crash so short that no switch might see it. */
-  private void outlastHostCrashes() {
-    for (TimedFault each : stage.scenario.faults().faults()) {
-      if (each.fault() instanceof Fault.HostCrash && each.endNs() > stage.nowNs()) {
-        stage.pass(each.endNs() - stage.nowNs());
-      }
-    }
   }
 
   /**
@@ -188,7 +178,6 @@ public final class Nemesis {
     Runnable silence = stage.keepFaults();
     play(tactics, tacticsEndNs(stage.scenario));
     silence.run();
-    outlastHostCrashes();
     stage.pass(stage.timeoutNs());
     if (!stage.hasDisks() && random.nextInt(3) == 0) {
       paxos.restartAnInformant();

@@ -40,6 +40,7 @@ final class StagedRun {
   private static final double FAVOURED_RATE = 3;
 
   private static final int TIMEOUTS_TO_WAIT = 5;
+  private static final int FURTHER_RESTART_ONE_IN = 8;
   private static final int RIVAL_BIDS_MAX = 6;
   private static final double CHANCE_OF_A_MOMENT = 0.12;
 
@@ -280,11 +281,11 @@ final class StagedRun {
   }
 
   /**
-   * Cuts the member's power and starts it again at once. Without disks only one restarts between
-   * two healings, or the group might never recover.
+   * Cuts the member's power and starts it again at once. Without disks, a second restart between
+   * two healings is rare: the group might never recover, which ends the run.
    */
   void restart(int member) {
-    if (hasDisks() || !hasRestarted) {
+    if (hasDisks() || !hasRestarted || random.nextInt(FURTHER_RESTART_ONE_IN) == 0) {
       begin(new Fault.Reboot(name(member)));
     }
     hasRestarted = true;

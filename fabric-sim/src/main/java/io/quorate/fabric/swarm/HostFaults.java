@@ -90,17 +90,16 @@ public final class HostFaults {
         .toList();
   }
 
-  /** True if this run is one of reboots, which has no other harmful fault. */
-  public boolean areReboots() {
+  private boolean areReboots() {
     draws.turnTo("whether hosts reboot");
     return draws.oneIn(REBOOT_RUNS_ONE_IN) && !maskingServices().isEmpty();
   }
 
   /** Rounds of reboots, each of fewer than half of the hosts. */
-  List<TimedFault> reboots() {
+  private void addReboots(List<TimedFault> others) {
     draws.turnTo("reboots of hosts");
     List<Host> hosts = served(draws.pick(maskingServices()));
-    long atNs = times.anyTime(draws);
+    long atNs = times.someTime(draws, others);
     for (int left = REBOOT_ROUNDS_MAX; left > 0; left--) {
       for (Host host : draws.shuffled(hosts).subList(0, 1 + draws.below((hosts.size() - 1) / 2))) {
         times.add(atNs, 0, new Fault.HostReboot(host.name()));
@@ -108,14 +107,16 @@ public final class HostFaults {
       }
       atNs += REBOOTS_APART_NS + MS + times.anyDuration(draws);
     }
-    return times.faults();
   }
 
   /** The faults that may go with any others; none in about half of the runs. */
   public List<TimedFault> beside(List<TimedFault> others) {
+    if (areReboots()) {
+      addReboots(others);
+    }
     draws.turnTo("whether hosts fail");
     if (services.isEmpty() || draws.below(7) >= 3) {
-      return List.of();
+      return times.faults();
     }
     List<Kind> kinds = draws.shuffled(List.of(Kind.values()));
     if (services.getFirst().hasNetwork()) {

@@ -42,7 +42,7 @@ import java.util.random.RandomGenerator;
  *       {@code link-down} of a client each come in one of twelve runs without a script.
  *   <li>With {@code delivery: packets}, service hosts fail in about half of the runs: one, those of
  *       one switch, several or all. They crash and pause, and their links lose, corrupt and delay
- *       frames or go down. In one run of eight they reboot instead.
+ *       frames or go down. They also reboot, beside any other fault.
  * </ul>
  */
 public final class Swarm {
@@ -125,13 +125,7 @@ public final class Swarm {
       Fabric fabric, RandomGenerator random, long startNs, long endNs) {
     FaultRandom draws = new FaultRandom(random);
     List<TimedFault> drawn = drawSwitches(fabric, draws, startNs, endNs, true);
-    HostFaults hosts = new HostFaults(fabric, draws, startNs, endNs);
-    if (hosts.areReboots()) {
-      drawn.removeIf(each -> !(each.fault() instanceof Fault.Duplication));
-      drawn.addAll(hosts.reboots());
-    } else {
-      drawn.addAll(hosts.beside(drawn));
-    }
+    drawn.addAll(new HostFaults(fabric, draws, startNs, endNs).beside(drawn));
     return FaultSchedule.inOrder(drawn);
   }
 
