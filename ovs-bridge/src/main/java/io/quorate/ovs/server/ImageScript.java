@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Runs the script {@code server-image}, whose first lines describe its verbs. */
+/** One run of the script {@code server-image}, whose first lines describe its verbs. */
 public final class ImageScript {
 
   /** Writes the script's input, or reads its output. */
@@ -23,7 +23,27 @@ public final class ImageScript {
     void use(Process script) throws IOException;
   }
 
-  private ImageScript() {}
+  private final String verb;
+  private final Process script;
+
+  /** The last line of the script's errors. */
+  private final CompletableFuture<String> reason;
+
+  /** Starts the script. Call {@link #complete} or {@link #abandon} afterwards. */
+  ImageScript(Object... words) throws IOException {
+    List<String> command = new ArrayList<>(List.of("bash", ClockLibrary.imageScript().toString()));
+    Stream.of(words).map(String::valueOf).forEach(command::add);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder
+        .environment()
+        .putAll(Map.of("PATH", SystemPrograms.ofThisProcess().path(), "LC_ALL", "C"));
+    this.verb = String.valueOf(words[0]);
+    this.script = builder.start();
+    this.reason =
+        CompletableFuture.supplyAsync(
+            () -> script.errorReader().lines().reduce("", (_, last) -> last),
+            Thread.ofPlatform().daemon().name("image script")::start);
+  }
 
   /** Tries a real dump and restore. Returns an empty text for success, and otherwise the reason. */
   public static String check(Path criu) {
@@ -45,34 +65,43 @@ public final class ImageScript {
 
   /** For a verb that holds the server with this process id. */
   static void hold(String verb, Path work, long server, Object argument) throws IOException {
+    new ImageScript(verb, work, server, argument).completeAndRelease(work, server);
+  }
+
+  /** Returns as soon as the server goes on. The rest of the script's output is the image. */
+  static ImageScript save(Path work, long server, Path criu) throws IOException {
+    ImageScript save = new ImageScript("save", work, server, criu);
+    if (save.script.getInputStream().read() != '\n') {
+      save.completeAndRelease(work, server);
+      throw new TopologyException("server-image has printed no image");
+    }
+    return save;
+  }
+
+  private void completeAndRelease(Path work, long server) throws IOException {
     try {
-      run(verb, work, server, argument);
+      complete(_ -> {});
     } catch (TopologyException e) {
       run("release", work, server);
       throw e;
     }
   }
 
-  static void run(Object... words) throws IOException {
-    pipe(_ -> {}, words);
+  private static void run(Object... words) throws IOException {
+    new ImageScript(words).complete(_ -> {});
+  }
+
+  /** Closes the script's output, which ends the script, and waits for that end. */
+  void abandon() throws IOException {
+    script.getInputStream().close();
+    var _ = script.onExit().join();
   }
 
   /**
    * Returns when the script has ended. Throws a {@link TopologyException} with the reason of its
    * failure.
    */
-  static void pipe(Streams streams, Object... words) throws IOException {
-    List<String> command = new ArrayList<>(List.of("bash", ClockLibrary.imageScript().toString()));
-    Stream.of(words).map(String::valueOf).forEach(command::add);
-    ProcessBuilder builder = new ProcessBuilder(command);
-    builder
-        .environment()
-        .putAll(Map.of("PATH", SystemPrograms.ofThisProcess().path(), "LC_ALL", "C"));
-    Process script = builder.start();
-    CompletableFuture<String> reason =
-        CompletableFuture.supplyAsync(
-            () -> script.errorReader().lines().reduce("", (_, last) -> last),
-            Thread.ofPlatform().daemon().name("image script")::start);
+  void complete(Streams streams) throws IOException {
     try (InputStream output = script.getInputStream()) {
       try (OutputStream _ = script.getOutputStream()) {
         streams.use(script);
@@ -86,7 +115,7 @@ public final class ImageScript {
     if (script.exitValue() != 0) {
       throw new TopologyException(
           reason.join().isEmpty()
-              ? "server-image %s has exited with %d".formatted(words[0], script.exitValue())
+              ? "server-image %s has exited with %d".formatted(verb, script.exitValue())
               : reason.join());
     }
   }

@@ -34,6 +34,9 @@ final class ServerImages {
   private final Path loading;
   private final Lock savingLock = new ReentrantLock();
 
+  /** The script that has an image ready for {@link #finish}, or null. Guarded by the lock. */
+  private @Nullable ImageScript taken;
+
   /** Removes what a killed process has left. */
   ServerImages(String host, Path criu, ImageSeal seal, SwitchFileAccess files) throws IOException {
     this.criu = criu;
@@ -78,7 +81,8 @@ final class ServerImages {
   void take(long server) throws IOException {
     savingLock.lock();
     try {
-      ImageScript.hold("take", PrivateFolders.renew(saving), server, criu);
+      endSave();
+      taken = ImageScript.save(PrivateFolders.make(saving), server, criu);
     } catch (TopologyException e) {
       PrivateFolders.remove(saving);
       throw new TopologyException(
@@ -98,10 +102,12 @@ final class ServerImages {
         String.valueOf(Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName());
     var _ = new Shell(files.runDirectory()).attempt("", "renice", LOW_PRIORITY, "-p", thread);
     savingLock.lock();
-    try (Closeable _ = () -> PrivateFolders.remove(saving);
+    try (Closeable _ = this::endSave;
         OutputStream to = new SyncedOutput(files.replace(file))) {
-      ImageScript.pipe(script -> seal.seal(script.getInputStream(), to), "pack", saving);
-      ImageScript.run("try", saving, criu);
+      if (taken == null) {
+        throw new TopologyException("the server was restarted during the save");
+      }
+      taken.complete(script -> seal.seal(script.getInputStream(), to));
     } finally {
       savingLock.unlock();
     }
@@ -111,20 +117,26 @@ final class ServerImages {
   void giveUp() throws IOException {
     if (savingLock.tryLock()) {
       try {
-        PrivateFolders.remove(saving);
+        endSave();
       } finally {
         savingLock.unlock();
       }
     }
   }
 
+  private void endSave() throws IOException {
+    if (taken != null) {
+      taken.abandon();
+      taken = null;
+    }
+    PrivateFolders.remove(saving);
+  }
+
   /** Touches the server only when the whole image has proved to be authentic. */
   void load(long server, Path file) throws IOException {
     try (InputStream from = files.read(file)) {
-      ImageScript.pipe(
-          script -> seal.open(from, script.getOutputStream()),
-          "unpack",
-          PrivateFolders.renew(loading));
+      new ImageScript("unpack", PrivateFolders.renew(loading))
+          .complete(script -> seal.open(from, script.getOutputStream()));
       ImageScript.hold("load", loading, server, criu);
     } finally {
       PrivateFolders.remove(loading);
