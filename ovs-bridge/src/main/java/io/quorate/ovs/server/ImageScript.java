@@ -30,7 +30,7 @@ public final class ImageScript {
   private final CompletableFuture<String> reason;
 
   /** Starts the script. Call {@link #complete} or {@link #abandon} afterwards. */
-  ImageScript(Object... words) throws IOException {
+  private ImageScript(Object... words) throws IOException {
     List<String> command = new ArrayList<>(List.of("bash", ClockLibrary.imageScript().toString()));
     Stream.of(words).map(String::valueOf).forEach(command::add);
     ProcessBuilder builder = new ProcessBuilder(command);
@@ -63,24 +63,38 @@ public final class ImageScript {
     }
   }
 
-  /** For a verb that holds the server with this process id. */
-  static void hold(String verb, Path work, long server, Object argument) throws IOException {
-    new ImageScript(verb, work, server, argument).completeAndRelease(work, server);
+  /** Copies the server's folder into {@code work}, if the server has finished this step. */
+  static void backup(Path work, long server, long step) throws IOException {
+    new ImageScript("backup", work, server, step).completeAndRelease(_ -> {}, work, server);
+  }
+
+  /**
+   * The script touches the server only if {@code image} has written its input without a failure.
+   */
+  static void load(Path work, long server, Path criu, long bytes, Streams image)
+      throws IOException {
+    Streams vouched =
+        script -> {
+          image.use(script);
+          Files.createFile(work.resolve("authentic"));
+        };
+    new ImageScript("load", work, server, bytes >> 10, criu)
+        .completeAndRelease(vouched, work, server);
   }
 
   /** Returns as soon as the server goes on. The rest of the script's output is the image. */
   static ImageScript save(Path work, long server, Path criu) throws IOException {
     ImageScript save = new ImageScript("save", work, server, criu);
     if (save.script.getInputStream().read() != '\n') {
-      save.completeAndRelease(work, server);
+      save.completeAndRelease(_ -> {}, work, server);
       throw new TopologyException("server-image has printed no image");
     }
     return save;
   }
 
-  private void completeAndRelease(Path work, long server) throws IOException {
+  private void completeAndRelease(Streams streams, Path work, long server) throws IOException {
     try {
-      complete(_ -> {});
+      complete(streams);
     } catch (TopologyException e) {
       run("release", work, server);
       throw e;

@@ -135,9 +135,12 @@ final class ServerImages {
   /** Touches the server only when the whole image has proved to be authentic. */
   void load(long server, Path file) throws IOException {
     try (InputStream from = files.read(file)) {
-      new ImageScript("unpack", PrivateFolders.renew(loading))
-          .complete(script -> seal.open(from, script.getOutputStream()));
-      ImageScript.hold("load", loading, server, criu);
+      ImageScript.load(
+          PrivateFolders.renew(loading),
+          server,
+          criu,
+          Files.size(file),
+          script -> seal.open(from, script.getOutputStream()));
     } finally {
       PrivateFolders.remove(loading);
     }

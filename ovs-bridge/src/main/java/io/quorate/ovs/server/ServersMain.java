@@ -215,8 +215,7 @@ public final class ServersMain {
           inTurn(
               request,
               () ->
-                  ImageScript.hold(
-                      "backup",
+                  ImageScript.backup(
                       backup.link(live.runDirectory()).toRealPath(),
                       kept(host).pid(),
                       backup.step()));

@@ -1,6 +1,7 @@
 package io.quorate.ovs.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.quorate.base.disk.UncheckedIo;
@@ -10,6 +11,7 @@ import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,9 +51,19 @@ final class ServerImageTest {
 
       Path image = Files.createDirectory(RunFile.SWITCHES.in(folder)).resolve("image");
       images.take(saved.process.pid());
+      images.giveUp();
+      images.take(saved.process.pid());
+      assertThat(RunFile.SERVERS.in(folder).resolve("h1.saving"))
+          .as("the copy is not on the disk")
+          .isEmptyDirectory();
       CompletableFuture.runAsync(
               () -> UncheckedIo.run(() -> images.finish(image)), Thread.ofPlatform()::start)
           .join();
+      byte[] whole = Files.readAllBytes(image);
+      Path cut = Files.write(image.resolveSibling("cut"), Arrays.copyOf(whole, whole.length - 1));
+      assertThatThrownBy(() -> images.load(loaded.process.pid(), cut))
+          .hasMessageContaining("damaged");
+      assertThat(loaded.files.resolve("note")).doesNotExist();
       images.load(loaded.process.pid(), image);
 
       Client later = edge.connect("spop pets 3\r\nlpush queue job\r\n");
