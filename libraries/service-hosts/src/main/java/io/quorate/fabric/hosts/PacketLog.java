@@ -3,7 +3,6 @@ package io.quorate.fabric.hosts;
 import io.quorate.fabric.hosts.LogEntry.Position;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -26,9 +25,6 @@ final class PacketLog {
   private static final int FILES_LEAST = 8;
   private static final int FILE_BYTES_MAX = 4 << 20;
 
-  /** Enough of the newest entries that hosts which keep up cause no reads. */
-  private static final int CACHED = 128;
-
   private static final int BLOCK_BYTES = 1 << 14;
 
   private final HostFiles files;
@@ -43,9 +39,7 @@ final class PacketLog {
   /** The offsets at which the files begin. */
   private final TreeSet<Long> starts = new TreeSet<>();
 
-  private final long[] cachedOffsets = new long[CACHED];
-  private final @Nullable LogEntry[] cached = new LogEntry[CACHED];
-  private int newest;
+  private final NewestEntries newest = new NewestEntries();
 
   private String lastFile = "";
 
@@ -61,7 +55,7 @@ final class PacketLog {
   private long end;
   private @Nullable LogEntry last;
 
-  /** The offset of the first entry that could not be read; the longest if there is none. */
+  /** The offset of the first entry that could not be read, or {@code Long.MAX_VALUE}. */
   private long damagedAt = Long.MAX_VALUE;
 
   private long lastDamagedAt;
@@ -108,7 +102,7 @@ final class PacketLog {
     end = 0;
     gathered.reset();
     isFull = false;
-    Arrays.fill(cached, null);
+    newest.clear();
     block = new byte[0];
     while (last == null && !starts.isEmpty()) {
       long start = starts.last();
@@ -275,9 +269,7 @@ final class PacketLog {
     } else if (!files.append(file, entry.encode())) {
       return false;
     }
-    newest = (newest + 1) % CACHED;
-    cachedOffsets[newest] = end;
-    cached[newest] = entry;
+    newest.add(end, entry);
     if (begins) {
       lastFile = file;
       starts.add(end);
@@ -336,18 +328,8 @@ final class PacketLog {
     if (offset < start() || offset >= end) {
       return null;
     }
-    boolean mayBeCached =
-        cached[(newest + 1) % CACHED] == null || offset >= cachedOffsets[(newest + 1) % CACHED];
-    for (int at = newest, left = mayBeCached ? CACHED : 0;
-        left > 0;
-        at = (at + CACHED - 1) % CACHED, left--) {
-      if (cached[at] == null || cachedOffsets[at] < offset) {
-        break;
-      } else if (cachedOffsets[at] == offset) {
-        return cached[at];
-      }
-    }
-    return readEntry(offset);
+    LogEntry cached = newest.at(offset);
+    return cached != null ? cached : readEntry(offset);
   }
 
   private @Nullable LogEntry readEntry(long offset) {
