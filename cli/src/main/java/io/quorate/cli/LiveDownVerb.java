@@ -17,10 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(
     name = "down",
@@ -39,18 +38,7 @@ import picocli.CommandLine.Parameters;
 final class LiveDownVerb implements Callable<Integer> {
   private final Console console;
 
-  @Parameters(
-      arity = "0..*",
-      paramLabel = "NAME",
-      description = "Names of fabrics. Default: all, unless --data is given.")
-  private List<String> names = List.of();
-
-  @Option(
-      names = "--data",
-      paramLabel = "DIR",
-      description =
-          "Delete the fabric of this folder, whether it runs or is stopped. Default: none.")
-  private @Nullable Path data;
+  @Mixin private ChosenFabrics fabrics = new ChosenFabrics();
 
   @Option(names = "--yes", description = "Do not ask on a terminal.")
   private boolean isConfirmed;
@@ -59,35 +47,20 @@ final class LiveDownVerb implements Callable<Integer> {
     this.console = console;
   }
 
-  static List<String> allNames() {
-    return Stream.concat(LiveFabrics.running().stream(), JoinedFabric.names().stream())
-        .distinct()
-        .toList();
-  }
-
-  static DataFolder existingFolder(Path given) {
-    DataFolder folder = DataFolder.named(given);
-    if (!folder.isOurs()) {
-      throw BadFile.whole(
-          "--data " + given,
-          "holds no fabric that this user can see",
-          "give the folder that `live up` had, and run as root");
-    }
-    return folder;
-  }
-
   @Override
   public Integer call() {
     return LiveVerb.told(console, this::removeAll);
   }
 
   private int removeAll() {
-    if (data != null) {
-      delete(existingFolder(data));
-      console.out().print("live: the fabric in %s is gone%n".formatted(data));
-    }
-    (names.isEmpty() && data == null ? allNames() : names).forEach(this::remove);
+    fabrics.folder().ifPresent(this::remove);
+    fabrics.names().forEach(this::remove);
     return ExitCode.FINE;
+  }
+
+  private void remove(DataFolder folder) {
+    delete(folder);
+    console.out().print("live: the fabric in %s is gone%n".formatted(folder.path()));
   }
 
   private void remove(String name) {

@@ -9,13 +9,10 @@ import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.UpOptions;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 
 @Command(
     name = "stop",
@@ -28,17 +25,7 @@ import picocli.CommandLine.Parameters;
 final class LiveStopVerb implements Callable<Integer> {
   private final Console console;
 
-  @Parameters(
-      arity = "0..*",
-      paramLabel = "NAME",
-      description = "Names of fabrics. Default: all, unless --data is given.")
-  private List<String> names = List.of();
-
-  @Option(
-      names = "--data",
-      paramLabel = "DIR",
-      description = "Stop the fabric of this folder, if it runs. Default: none.")
-  private @Nullable Path data;
+  @Mixin private ChosenFabrics fabrics = new ChosenFabrics();
 
   LiveStopVerb(Console console) {
     this.console = console;
@@ -51,14 +38,13 @@ final class LiveStopVerb implements Callable<Integer> {
 
   private int stopAll() {
     Map<Path, DataFolder> chosen = new LinkedHashMap<>();
-    for (String name : names.isEmpty() && data == null ? LiveDownVerb.allNames() : names) {
+    for (String name : fabrics.names()) {
       Path directory = UpOptions.defaults().runDirectory(name);
       chosen.put(directory, DataFolder.of(directory).orElseThrow(() -> hasNoFolder(name)));
     }
-    if (data != null) {
-      DataFolder folder = LiveDownVerb.existingFolder(data);
-      folder.runDirectory().ifPresent(each -> chosen.put(each, folder));
-    }
+    fabrics
+        .folder()
+        .ifPresent(folder -> folder.runDirectory().ifPresent(each -> chosen.put(each, folder)));
     if (chosen.isEmpty()) {
       console.out().print("live: there is nothing to stop%n".formatted());
     }

@@ -90,9 +90,9 @@ final class LiveVerb implements Runnable {
       name = "status",
       header = "Lists the running fabrics and the state of their switches.",
       description = {
-        "Prints one line for each switch of each live or attached fabric, for each service host"
-            + " that is or was out of step, for the packet log, and for each host of a plain network. On several"
-            + " machines, also for each machine and each problem of the set-up."
+        "Prints a line for each switch of each live or attached fabric. Further lines show the"
+            + " packet log, the service hosts that have been out of step, and the hosts of a plain network.",
+        "A fabric on several machines also gets a line for each machine, and for each problem of its set-up."
       },
       footer = {"  sudo ./quorate live status"})
   static final class Status implements Callable<Integer> {

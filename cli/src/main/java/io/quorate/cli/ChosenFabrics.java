@@ -1,0 +1,51 @@
+package io.quorate.cli;
+
+import io.quorate.fabric.file.BadFile;
+import io.quorate.ovs.machine.JoinedFabric;
+import io.quorate.ovs.run.LiveFabrics;
+import io.quorate.ovs.topology.DataFolder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments by which {@code live stop} and {@code live down} choose their fabrics. */
+final class ChosenFabrics {
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "NAME",
+      description = "Names of fabrics. Default: all, unless --data is given.")
+  private List<String> names = List.of();
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "The fabric of this folder, whether it runs or is stopped. Default: none.")
+  private @Nullable Path data;
+
+  /** The given names, or all names if the user has chosen nothing. */
+  List<String> names() {
+    if (!names.isEmpty() || data != null) {
+      return names;
+    }
+    return Stream.concat(LiveFabrics.running().stream(), JoinedFabric.names().stream())
+        .distinct()
+        .toList();
+  }
+
+  /** The folder of {@code --data}, which must hold a fabric. */
+  Optional<DataFolder> folder() {
+    Optional<DataFolder> folder = Optional.ofNullable(data).map(DataFolder::named);
+    if (folder.isPresent() && !folder.get().isOurs()) {
+      throw BadFile.whole(
+          "--data " + data,
+          "holds no fabric that this user can see",
+          "give the folder that `live up` had, and run as root");
+    }
+    return folder;
+  }
+}
