@@ -81,6 +81,7 @@ class TutorialTest {
   }
 
   /** Blocks of type {@code text} quote output. */
+  @Tag("long")
   @Tag("real")
   @Test
   @Tag("recorded")

@@ -131,7 +131,11 @@ final class ReleasedExamplesTest {
   }
 
   @Test
-  void itsProgramsCompileAndTheirTestsPass() throws IOException, ClassNotFoundException {
+  void itsProgramsCompile() throws IOException {
+    assertThat(compilePrograms()).isNotEmptyDirectory();
+  }
+
+  private Path compilePrograms() throws IOException {
     List<Path> sources =
         files("examples/src/(main/.*|test/.*/SeatsTest)\\.java|testkit/.*/example/.*\\.java");
     assumeTrue(!sources.isEmpty(), "the first release had no example programs");
@@ -142,7 +146,13 @@ final class ReleasedExamplesTest {
                 sources.stream().map(Path::toString))
             .toArray(String[]::new);
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+    return classes;
+  }
 
+  @Tag("long")
+  @Test
+  void theTestsOfItsProgramsPass() throws IOException, ClassNotFoundException {
+    Path classes = compilePrograms();
     LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request();
     SummaryGeneratingListener listener = new SummaryGeneratingListener();
     System.setProperty(ONE_SEED, "1");

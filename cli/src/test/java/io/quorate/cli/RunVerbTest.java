@@ -259,6 +259,7 @@ final class RunVerbTest {
         .contains("warning: " + faults + ": 1 of 2 faults never happen, the first at 9s");
   }
 
+  @Tag("long")
   @Tag("real")
   @Test
   void aRunThatIsInterruptedLeavesNothing() throws Exception {

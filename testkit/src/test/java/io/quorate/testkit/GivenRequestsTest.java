@@ -69,7 +69,7 @@ class GivenRequestsTest {
     assertThat(report.answered()).isEqualTo(3 * 400);
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aWrongReplyToTheLastOfManyRequestsIsFound() {
     String[] requests = Collections.nCopies(400, "fine").toArray(String[]::new);

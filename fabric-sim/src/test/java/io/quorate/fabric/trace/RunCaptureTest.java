@@ -109,6 +109,7 @@ class RunCaptureTest {
     assertThat(frames).anyMatch(line -> line.endsWith("\tlost: injected loss"));
   }
 
+  @Tag("long")
   @Test
   void theStateMachinesAnswersAreNamedToo() throws Exception {
     RunResult run = record("wan-three-kv", "faults: []\n");

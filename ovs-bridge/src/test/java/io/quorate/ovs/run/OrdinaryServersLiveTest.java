@@ -138,6 +138,7 @@ final class OrdinaryServersLiveTest {
     assertThat(new ServerRequest.Faults(host, false, false).send(of.live.runDirectory())).isEmpty();
   }
 
+  @Tag("long")
   @Test
   void aWriteThatCannotBeRepeatedStaysAndTheCauseIsNamed() throws IOException {
     TestFabric fabric = start("");

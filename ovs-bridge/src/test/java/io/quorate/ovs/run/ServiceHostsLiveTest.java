@@ -209,6 +209,7 @@ final class ServiceHostsLiveTest {
     assertThat(client.ask("incr once 5")).isEqualTo("10");
   }
 
+  @Tag("long")
   @Test
   void aHostThatWasChangedByHandIsOutvotedNamedAndRepaired() throws IOException {
     client.ask(MemcachedClient.set("colour", "red"));

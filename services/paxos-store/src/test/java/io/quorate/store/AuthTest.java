@@ -118,6 +118,7 @@ final class AuthTest {
     assertThat(app.post("kv/range", "{'key':<b>}")).contains(DENIED);
   }
 
+  @Tag("long")
   @Test
   void aTokenOutlivesARestartButNotItsPasswordOrUser() {
     assertThat(nobody.post("auth/authenticate", "{'name':'app','password':'r'}"))

@@ -9,6 +9,7 @@ import io.quorate.fabric.hosts.HostEvent.Kind;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ final class StepFaultsTest {
     rack.run(10);
   }
 
+  @Tag("long")
   @Test
   void aRestartedServerGetsAnHourOfLogInSeconds() {
     rack.started().send("every 1000");

@@ -7,6 +7,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostEvent.Kind;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What servers under the log's clock get, and what their clients get, while no host fails. */
@@ -100,6 +101,7 @@ final class StepsTest {
     }
   }
 
+  @Tag("long")
   @Test
   void anIdleDayWithATimerEverySecondTakesLittleOfTheLog() {
     rack.started().send("every 1000");

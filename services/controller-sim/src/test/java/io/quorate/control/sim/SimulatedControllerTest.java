@@ -64,7 +64,7 @@ final class SimulatedControllerTest {
         : drawn;
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aCampaignPassesAndReachesEverythingThatItCounts() {
     Set<Figure> missing = EnumSet.range(Figure.API_REQUESTS, Figure.PATHS_CLOSED);
