@@ -37,6 +37,24 @@
   </dependencies>
 
   <build>
+    <!-- Users of the test kit have only jars, so the preloaded library is compiled from this one. -->
+    <resources>
+      <resource>
+        <directory>src/main/c</directory>
+        <targetPath>io/quorate/fabric/process/c</targetPath>
+        <includes>
+          <include>*.c</include>
+          <include>*.h</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>../../build</directory>
+        <targetPath>io/quorate/fabric/process/c</targetPath>
+        <includes>
+          <include>clock-library</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -6,6 +6,7 @@
 
 #include <stdarg.h>
 
+#include "piped.h"
 #include "scheduler.h"
 
 /* The server gets the calls of Linux 5.11. A later one might block or show the time unnoticed. */
@@ -218,7 +219,7 @@ long forward(void) {
   return system_call(ME->call->number, with[0], with[1], with[2], with[3], with[4], with[5]);
 }
 
-static long dispatch(const struct call *call) {
+long dispatch(const struct call *call) {
   if (call->number < 0 || call->number > LAST_CALL) return refuse(call_name(call->number), ENOSYS);
   const struct entry *entry = &CALLS[call->number];
   const long *with = call->arguments;
@@ -238,7 +239,7 @@ long answer_call(struct call *call) {
     server->changes++;
   }
   ME->call_number = call->number;
-  long result = dispatch(call);
+  long result = server->is_translated ? dispatch_translated(call) : dispatch(call);
   ME->call_number = -1;
   if (call->is_interrupted && call->mask != own_mask) run_handlers(call->mask);
   return result;
@@ -283,7 +284,7 @@ const char *describe_thread(const struct thread *thread) {
   const char *deed = thread->effort.since ? "computes or polls without end"
                                           : "computes or spins without a system call";
   bool waits = thread->call_number >= 0;
-  snprintf(text, sizeof text, "its thread %d (%s) %s%s", thread->id, name,
+  snprintf(text, sizeof text, "its thread %d (%s) %s%s", shown_id(thread->id), name,
            waits ? "waits in " : deed, waits ? call_name(thread->call_number) : "");
   return text;
 }

@@ -30,12 +30,18 @@
 #define WORLD_SHARED WORLD "/shm" /* also mounted as /dev/shm */
 #define WORLD_LIBRARY WORLD "/libquorate-inside.so"
 
-/* This variable tells the library that its program runs inside a server. */
+/* Servers look their own name up, and this one needs no name server. */
+#define WORLD_HOST "localhost"
+
+/* Tells the library that its program runs inside a server. The value is 0, or 1 + the state_id. */
 #define INSIDE_VARIABLE "QUORATE_INSIDE"
 
 /* ------------------------------------------------------------------------------------ calls.c */
 
 long answer_call(struct call *call);
+
+/* Runs the function that the table has for the call. */
+long dispatch(const struct call *call);
 
 /* Lets the kernel answer the calling thread's system call. */
 long forward(void);

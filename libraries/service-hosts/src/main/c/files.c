@@ -6,6 +6,7 @@
 
 #include "calls.h"
 #include "init.h"
+#include "piped.h"
 #include "scheduler.h"
 
 /* The device /dev/ptmx. */
@@ -62,7 +63,9 @@ void note_devices(void) {
   int ends[2];
   must(KERNEL(pipe, ends), "make a pipe");
   server->pipe_device = device_of(ends[0], "");
-  server->socket_device = device_of(STEPS_FD, "");
+  long socket = must(KERNEL(socket, AF_UNIX, SOCK_DGRAM), "open a socket");
+  server->socket_device = device_of(socket, "");
+  KERNEL(close, socket);
   server->proc_device = device_of(AT_FDCWD, "/proc");
   server->sys_device = device_of(AT_FDCWD, "/sys/kernel");
   for (size_t i = 0; i < COUNT(ends); i++) KERNEL(close, ends[i]);
@@ -80,10 +83,12 @@ static void note_given(const char *path, const struct stat *file) {
 }
 
 void note_first_files(void) {
-  note_path(note_created, AT_FDCWD, WORLD_FILES, 0);
-  note_path(note_created, AT_FDCWD, WORLD_TEMPORARY, 0);
-  note_path(note_created, AT_FDCWD, "/dev/shm", 0);
-  visit_below((char[PATH_MAX]){WORLD_FILES}, note_given);
+  char files[PATH_MAX];
+  snprintf(files, sizeof files, "%s", real_path(WORLD_FILES));
+  note_path(note_created, AT_FDCWD, files, 0);
+  note_path(note_created, AT_FDCWD, real_path(WORLD_TEMPORARY), 0);
+  note_path(note_created, AT_FDCWD, real_path("/dev/shm"), 0);
+  visit_below(files, note_given);
 }
 
 /* ------------------------------------------------------------------------------------ opening */
@@ -146,6 +151,8 @@ long on_openat(int folder, const char *path, int flags, mode_t mode) {
     note_parent(folder, path);
   } else if (flags & O_TRUNC) {
     note_written(fd);
+  } else if (server->is_piped && server->is_starting && (flags & O_ACCMODE) == O_RDONLY) {
+    if (S_ISREG(file.st_mode) && !was_created(id_of(&file))) note_source(fd);
   }
   return fd;
 }

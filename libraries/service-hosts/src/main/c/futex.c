@@ -6,6 +6,7 @@
 #include <pthread.h>
 
 #include "calls.h"
+#include "piped.h"
 #include "scheduler.h"
 
 enum { PAGE_OFFSET = 4095 };
@@ -115,18 +116,18 @@ static long wake_with_operation(const uint32_t *word, int most, const uint32_t *
 /* A lock with priority inheritance holds its owner's id. Threads have no priorities here. */
 static long lock_with_owner(uint32_t *word, ns until, bool may_wait, bool is_shared) {
   while (*word & FUTEX_TID_MASK) {
-    if ((pid_t)(*word & FUTEX_TID_MASK) == ME->id) return -EDEADLK;
+    if ((pid_t)(*word & FUTEX_TID_MASK) == shown_id(ME->id)) return -EDEADLK;
     if (!may_wait) return -EAGAIN;
     *word |= FUTEX_WAITERS;
     long result = await_futex(word, *word, until, FUTEX_BITSET_MATCH_ANY, is_shared);
     if (result) return result == -EINTR ? -RESTART : result;
   }
-  *word |= ME->id;
+  *word |= shown_id(ME->id);
   return 0;
 }
 
 static long unlock_with_owner(uint32_t *word, bool is_shared) {
-  if ((pid_t)(*word & FUTEX_TID_MASK) != ME->id) return -EPERM;
+  if ((pid_t)(*word & FUTEX_TID_MASK) != shown_id(ME->id)) return -EPERM;
   *word = 0;
   wake_futex(word, INT_MAX, FUTEX_BITSET_MATCH_ANY, is_shared);
   return 0;

@@ -6,6 +6,7 @@
 #include <sys/prctl.h>
 
 #include "calls.h"
+#include "piped.h"
 
 /* --------------------------------------------------------------------------------- processors */
 
@@ -104,8 +105,9 @@ static long open_stat(int flags) {
   char name[16] = "";
   char line[200];
   KERNEL(prctl, PR_GET_NAME, name);
-  size_t length = snprintf(line, sizeof line, "%d (%s) R %ld %ld %ld", ME->process->id, name,
-                           KERNEL(getppid), KERNEL(getpgid), KERNEL(getsid));
+  size_t length =
+      snprintf(line, sizeof line, "%d (%s) R %d %d %d", shown_id(ME->process->id), name,
+               shown_id(KERNEL(getppid)), shown_id(KERNEL(getpgid)), shown_id(KERNEL(getsid)));
   int threads = 0;
   EACH_THREAD (each) threads += each->process == ME->process;
   for (int field = FIRST_COUNTER; field <= FIELDS; field++) {

@@ -9,6 +9,7 @@
 #include <sys/resource.h>
 
 #include "calls.h"
+#include "piped.h"
 #include "scheduler.h"
 
 /* After so many timers in one step, as after a long outage, the rest fire once and late. */
@@ -118,6 +119,11 @@ static void await_bind(void) {
 /* The server has ended, but its shell may go on, and may start it again with an empty state. */
 static _Noreturn void outlive_server(void) {
   server->is_in_step = false;
+  if (server->is_piped) {
+    end_if_empty();
+    say("the process that had bound the service's port has ended");
+    end_process(MAX(status_of_command(), 1));
+  }
   while (!server->is_bound_again) {
     end_if_empty();
     if (run_without_port() > 0) refuse_steps();
@@ -178,6 +184,7 @@ static void finish_step(void) {
   ns resumption = next_resumption();
   if (resumption != NEVER) server->signs |= BUSY;
   server->is_in_step = false;
+  if (server->is_starting && server->is_piped) write_sources();
   server->is_starting = false;
   report_rest(MIN(MIN(next_timer(), resumption), edges_due));
 }
@@ -197,6 +204,8 @@ static bool end_brief_waits(void) {
 
 static void await_step(void) {
   static ns look_at, look_span = LOOK_MAX;
+  /* Only steps reach a piped server, so the real time between steps cannot matter. */
+  if (server->is_piped && take_step()) return;
   while (true) {
     ns now = real_now();
     if (now >= look_at) {
@@ -224,8 +233,11 @@ static void allow_all_descriptors(void) {
 
 void run_init(void) {
   allow_all_descriptors();
-  must(set_option(RAW_FD, SOL_SOCKET, SO_MARK, REQUEST_MARK), "mark the requests");
-  KERNEL(recvfrom, STEPS_FD, NULL, 0, MSG_DONTWAIT); /* The start is still in the socket. */
+  if (!server->is_translated) {
+    must(set_option(RAW_FD, SOL_SOCKET, SO_MARK, REQUEST_MARK), "mark the requests");
+  }
+  /* The start is still in the socket. */
+  if (!server->is_piped) KERNEL(recvfrom, STEPS_FD, NULL, 0, MSG_DONTWAIT);
   begin_step();
   run_server();
   while (true) {

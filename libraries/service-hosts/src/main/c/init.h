@@ -11,8 +11,16 @@ enum { WARDEN_PROCESS = 1, INIT_PROCESS, FIRST_PROCESS };
 /* The descriptors of the warden and of init. Revision 1 expects them at these numbers. */
 enum { STEPS_FD = 1020, RAW_FD, LOCKS_FD };
 
+/* A piped server is never started again, so the pipe of its reports can have this number. */
+enum { REPORTS_FD = LOCKS_FD };
+
 /* Init's datagrams have this mark, which only a privileged process can set. */
 enum { REQUEST_MARK = 0x51530000 };
+
+/* ----------------------------------------------------------------------------------- launch.c */
+
+/* Makes the shared state of a server that has no IPC namespace. */
+void create_private_state(void);
 
 /* ------------------------------------------------------------------------------------- init.c */
 
@@ -27,11 +35,17 @@ _Noreturn void run_init(void);
 /* The bytes of a request. They are valid until the next step is received. */
 extern struct iovec request;
 
+/* Filters a UDP socket by the port of the sender and, unless that is 0, by its address. */
+void admit_only_sender(int fd, uint16_t port, uint32_t address);
+
 /* False if another process has the port, or this one may not have it. */
 bool take_port(uint16_t port, uint32_t service);
 
 /* Waits for a start, and leaves that in the socket. Returns its revision. */
 int await_start(struct step *start, uint32_t *service);
+
+/* The same for a piped server, but takes the start from the pipe. */
+int await_piped_start(struct step *start);
 
 /* Takes the next step from the socket; false if it has not come. */
 bool take_step(void);
@@ -82,6 +96,9 @@ void forward_signals(void);
 /* Ends init if the server has no process left. */
 void end_if_empty(void);
 
+/* The exit status of the first process; 0 while that process runs. */
+int status_of_command(void);
+
 /* What a shell would show for a status of wait. */
 int exit_status_of(int status);
 
@@ -89,6 +106,9 @@ int exit_status_of(int status);
 
 /* `folder` is the real $SERVER_DIR, or null. */
 void build_world(const char *library, const char *folder);
+
+/* Makes a folder in which every user may write, as in /tmp. */
+void make_open_folder(const char *path);
 
 /* ----------------------------------------------------------------------------------- images.c */
 

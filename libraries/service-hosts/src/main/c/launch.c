@@ -8,6 +8,7 @@
  *         process 3     runs the program again, now under the order
  *
  * In a program that the server runs, the library only finds the shared state again.
+ * piped.c makes the first two processes of a server that has no switch.
  */
 #include <dlfcn.h>
 #include <linux/sched.h>
@@ -19,6 +20,7 @@
 
 #include "calls.h"
 #include "init.h"
+#include "piped.h"
 #include "scheduler.h"
 
 /* The shared state: its key in the server's own IPC namespace, and its address. */
@@ -50,12 +52,12 @@ static long read_number(const char **text, long most, char end) {
 }
 
 /* 0 if the variable is not set. */
-static uint32_t service_address(void) {
-  const char *text = variable(program.environment, "SERVICE_ADDRESS");
+static uint32_t address_in(const char *name) {
+  const char *text = variable(program.environment, name);
   uint32_t address = 0;
   for (int part = 0; text && part < 4; part++) {
     long byte = read_number(&text, UINT8_MAX, part < 3 ? '.' : '\0');
-    if (byte < 0) give_up("$SERVICE_ADDRESS is no IPv4 address");
+    if (byte < 0) give_up("$%s is no IPv4 address", name);
     address = address << 8 | byte;
   }
   return htonl(address);
@@ -96,15 +98,35 @@ static _Noreturn void hand_over_to_revision_1(void) {
 /* ---------------------------------------------------------------------------------- processes */
 
 /* False if there is no state. */
-static bool attach_state(int flags) {
-  long id = KERNEL(shmget, STATE_KEY, sizeof *server, flags);
+static bool attach_state(long id) {
   if (id < 0) return false;
   server = (struct server *)must(KERNEL(shmat, id, STATE_ADDRESS), "map the shared state");
   return true;
 }
 
+static long state_of_namespace(int flags) {
+  return KERNEL(shmget, STATE_KEY, sizeof *server, flags);
+}
+
+/* Linux keeps removed memory while a process has it, and lets further processes attach it. */
+void create_private_state(void) {
+  long id = KERNEL(shmget, IPC_PRIVATE, sizeof *server, SHM_NORESERVE | 0600);
+  attach_state(must(id, "make shared memory"));
+  KERNEL(shmctl, id, IPC_RMID);
+  server->state_id = id;
+  server->is_translated = true;
+  ASSERT(strlen(piped.folder) >= strlen(WORLD));
+  snprintf(server->world, sizeof server->world, "%s", piped.folder);
+  assign_id(KERNEL(getpid));
+}
+
 static void create_state(const struct step *start, uint32_t service, uint16_t port) {
-  if (!attach_state(IPC_CREAT | SHM_NORESERVE | 0666)) give_up("cannot make shared memory");
+  if (!piped.is_translated) {
+    must(KERNEL(unshare, CLONE_NEWIPC), "make namespaces");
+    attach_state(must(state_of_namespace(IPC_CREAT | SHM_NORESERVE | 0666), "make shared memory"));
+  }
+  assign_id(KERNEL(getpid));
+  server->is_piped = piped.folder != NULL;
   server->step = *start;
   server->first_host = start->host;
   server->selector = SYSCALL_DISPATCH_FILTER_BLOCK;
@@ -132,6 +154,20 @@ static _Noreturn void run_first_process(struct thread *thread) {
   run_program(inside_environment(program.arguments, program.environment, true));
 }
 
+static _Noreturn void start_server(const struct step *start, uint32_t service, uint16_t port) {
+  KERNEL(prctl, PR_SET_NAME, "quorate-init");
+  KERNEL(prctl, PR_SET_CHILD_SUBREAPER, true);
+  KERNEL(setsid);
+  create_state(start, service, port);
+  struct thread *first = new_thread(new_process(NULL));
+  long id = must(KERNEL(fork), "start the server");
+  if (id == 0) run_first_process(first);
+  first->id = id;
+  first->process->id = id;
+  assign_id(id);
+  run_init();
+}
+
 /* The start is still in the socket. */
 static _Noreturn void become_init(uint16_t port) {
   struct step start;
@@ -139,17 +175,23 @@ static _Noreturn void become_init(uint16_t port) {
   program.mask = set_signal_mask(ALL_SIGNALS);
   find_paths();
   await_start(&start, &service);
-  KERNEL(prctl, PR_SET_NAME, "quorate-init");
-  KERNEL(prctl, PR_SET_CHILD_SUBREAPER, true);
-  KERNEL(setsid);
-  must(KERNEL(unshare, CLONE_NEWIPC), "make namespaces");
-  create_state(&start, service, port);
-  struct thread *first = new_thread(new_process(NULL));
-  long id = must(KERNEL(fork), "start the server");
-  if (id == 0) run_first_process(first);
-  first->id = id;
-  first->process->id = id;
-  run_init();
+  start_server(&start, service, port);
+}
+
+/* The server must not depend on the signals that its caller blocks or ignores. */
+static _Noreturn void launch_piped(uint16_t port) {
+  struct step start;
+  const char *namespaces = variable(program.environment, "QUORATE_NAMESPACES");
+  set_signal_mask(ALL_SIGNALS);
+  for (int number = 1; number < NSIG; number++) {
+    KERNEL(rt_sigaction, number, &(struct action){0}, NULL, sizeof(signal_set));
+  }
+  piped.host = address_in("HOST_ADDRESS");
+  find_paths();
+  take_pipes();
+  fork_piped_init(program.library, !namespaces || strcmp(namespaces, "no") != 0);
+  if (await_piped_start(&start) != REVISION) give_up("it needs a start of revision %d", REVISION);
+  start_server(&start, address_in("SERVICE_ADDRESS"), port);
 }
 
 /* Passes signals on to a child until that ends, and returns its exit status. */
@@ -194,8 +236,10 @@ static _Noreturn void become_warden(void) {
 static void launch(uint16_t port) {
   struct step start;
   uint32_t service;
+  piped.folder = variable(program.environment, PIPED_VARIABLE);
+  if (piped.folder) launch_piped(port);
   if (is_init()) become_init(port);
-  if (!take_port(port, service_address())) return;
+  if (!take_port(port, address_in("SERVICE_ADDRESS"))) return;
   long locks = must(KERNEL(memfd_create, "quorate"), "make a file in memory");
   must(KERNEL(dup2, locks, LOCKS_FD), "use the descriptors 1020 to 1022");
   KERNEL(close, locks);
@@ -223,10 +267,16 @@ __attribute__((constructor)) static void enter(int count, char **arguments, char
   (void)count;
   program.arguments = arguments;
   program.environment = environment;
+  if (variable(environment, "QUORATE_TETHERED")) {
+    fork_tethered();
+    return;
+  }
   char *padding = (char *)variable(environment, INSIDE_VARIABLE);
   if (padding) {
+    long state = read_number(&(const char *){padding}, UINT_MAX, '\0');
     *padding = '\0'; /* It has placed the stack. A copy of it would shift the heap. */
-    if (attach_state(0)) rejoin_order();
+    if (attach_state(state > 0 ? state - 1 : state_of_namespace(0))) rejoin_order();
+    if (server && server->is_translated) show_path((char *)variable(environment, "LD_PRELOAD"));
     return;
   }
   const char *text = variable(environment, "SERVICE_PORT");
@@ -236,5 +286,6 @@ __attribute__((constructor)) static void enter(int count, char **arguments, char
   if (why) say("cannot reach %s: it %s", arguments[0], why);
   if (!why) launch(htons(port));
   /* A program that cannot be reached must not serve the port by itself. */
+  if (why && variable(environment, PIPED_VARIABLE)) end_process(1);
   if (why && port > 0) take_port(htons(port), 0);
 }

@@ -50,7 +50,10 @@ static long adopt(const struct offer *offer) {
   long process = must(KERNEL(pidfd_open, offer->process), "find the server's process");
   int fd = must(KERNEL(pidfd_getfd, process, offer->fd), "take the listener's other end");
   KERNEL(close, process);
-  must(set_option(fd, SOL_SOCKET, SO_SNDBUFFORCE, QUEUE_BYTES), "size the listener's queue");
+  /* Only root can exceed the machine's limit, whose default has room for about 500 connections. */
+  long error = set_option(fd, SOL_SOCKET, SO_SNDBUFFORCE, QUEUE_BYTES);
+  if (error && server->is_piped) error = set_option(fd, SOL_SOCKET, SO_SNDBUF, QUEUE_BYTES);
+  must(error, "size the listener's queue");
   offer->stream->is_live = true;
   ends[count] = (struct pollfd){fd, 0, 0};
   listeners[count++] = offer->stream;

@@ -4,14 +4,15 @@
 #include <sys/stat.h>
 
 #include "calls.h"
+#include "piped.h"
 #include "scheduler.h"
 
-enum { VARIABLES_MAX = 1 << 14, ADDED_MAX = 4, STACK_UNIT = 1024 };
+enum { VARIABLES_MAX = 1 << 14, ADDED_MAX = 4, STACK_UNIT = 1024, ID_DIGITS = 10 };
 
 /* Only the thread that has the turn uses these, and a child of vfork can free nothing. */
 static char *variables[VARIABLES_MAX];
 static char preload[2 * PATH_MAX];
-static char padding[sizeof INSIDE_VARIABLE + STACK_UNIT + 1];
+static char padding[sizeof INSIDE_VARIABLE + STACK_UNIT + ID_DIGITS + 1];
 
 static bool has_name(const char *setting, const char *name) {
   return strncmp(setting, name, strlen(name)) == 0 && setting[strlen(name)] == '=';
@@ -42,6 +43,7 @@ char **preloading(const char *library, char *const environment[]) {
   for (char *const *each = environment; each && *each; each++) {
     if (count == VARIABLES_MAX - ADDED_MAX) give_up("a program has more than %zu variables", count);
     if (has_name(*each, "LD_PRELOAD") || has_name(*each, INSIDE_VARIABLE)) continue;
+    if (has_name(*each, PIPED_VARIABLE) || has_name(*each, "QUORATE_NAMESPACES")) continue;
     variables[count++] = *each;
   }
   variables[count++] = preload;
@@ -56,7 +58,7 @@ static size_t stack_bytes(char *const strings[]) {
 }
 
 char **inside_environment(char *const arguments[], char *const environment[], bool is_first) {
-  char **end = preloading(WORLD_LIBRARY, environment);
+  char **end = preloading(real_path(WORLD_LIBRARY), environment);
   for (; *end; end++) {
     if (is_first && has_name(*end, "SERVER_DIR")) *end = "SERVER_DIR=" WORLD_FILES;
     if (is_first && has_name(*end, "TMPDIR")) *end = "TMPDIR=" WORLD_TEMPORARY;
@@ -65,7 +67,8 @@ char **inside_environment(char *const arguments[], char *const environment[], bo
   *end = NULL;
   /* The hosts' names have different lengths. The padding gives the stack one address anyway. */
   int spare = STACK_UNIT - (stack_bytes(arguments) + stack_bytes(variables)) % STACK_UNIT;
-  snprintf(padding, sizeof padding, INSIDE_VARIABLE "=%0*d", spare, 0);
+  unsigned state = server->is_translated ? server->state_id + 1U : 0;
+  snprintf(padding, sizeof padding, INSIDE_VARIABLE "=%0*u", spare + ID_DIGITS, state);
   end[0] = padding;
   end[1] = NULL;
   return variables;
@@ -150,7 +153,8 @@ long on_execveat(int folder, const char *path, char *const arguments[], char *co
   snprintf(link, sizeof link, "/proc/self/fd/%d", folder);
   const char *name = !*path && flags & AT_EMPTY_PATH ? link : path;
   const char *why = obstacle(folder, name);
-  if (!why && KERNEL(access, WORLD_LIBRARY, R_OK) < 0) why = "runs in another root folder";
+  if (!why && KERNEL(access, real_path(WORLD_LIBRARY), R_OK) < 0)
+    why = "runs in another root folder";
   if (why && !server->was_bound) {
     snprintf(server->unreached, sizeof server->unreached, "cannot reach %.200s: it %s", name, why);
     say("%s", server->unreached);
@@ -189,6 +193,7 @@ void rejoin_order(void) {
     if (each != self && each->process == process) each->process = NULL;
   }
   self->id = process->id;
+  show_id_to_thread();
   self->call_number = -1;
   self->hidden_mask = process->mask_after_loading & LIBRARY_SIGNALS;
   memset(process->descriptors, 0, sizeof process->descriptors);

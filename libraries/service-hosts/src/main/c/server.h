@@ -4,6 +4,7 @@
  */
 #pragma once
 
+#include <netinet/in.h>
 #include <stdatomic.h>
 #include <ucontext.h>
 
@@ -12,6 +13,7 @@
 
 enum { THREADS_MAX = 4096, PROCESSES_MAX = 2048, TIMERS_MAX = 4096, STREAMS_MAX = 8192 };
 enum {
+  IDS_MAX = 1 << 22,
   FILES_MAX = 1 << 22,
   FILE_BUCKETS = 1 << 18,
   UNLINKED_MAX = 1 << 16,
@@ -119,6 +121,7 @@ struct process {
   ino_t former_program;            /* the one that has called execve */
   uint32_t *ending_thread;         /* a word that the kernel clears when that thread is gone */
   struct action hidden_actions[2]; /* what the server has set for SIGSYS and SIGSEGV */
+  void *handlers[NSIG];            /* of a translated server; see translated_ids.c */
   bool asks_for_stops;             /* it has handled SIGCHLD without SA_NOCLDSTOP */
   pid_t lock_holder;               /* the process for whose record lock it waits, or 0 */
   int next_timer_id;
@@ -227,6 +230,28 @@ struct server {
   uint64_t created_files, found_files, nameless_files, unlinks;
   struct file_id unlinked[UNLINKED_MAX];
   struct inode inodes[FILES_MAX];
+
+  /* Only a piped server uses the rest; see piped.h. */
+  bool is_piped, is_translated;
+  int state_id;         /* of this shared memory, if the server is translated */
+  char world[PATH_MAX]; /* the folder that a translated server sees as WORLD */
+  uint16_t relay_port;
+  size_t client_count;
+  struct client {
+    uint32_t address;
+    uint16_t port;
+  } clients[1 << 16];
+  unsigned unreachable_count, ipc_objects_used;
+  struct unreachable {
+    ino_t socket;
+    struct sockaddr_in6 address;
+  } unreachable[1024];
+  struct ipc_object {
+    int call, id;
+  } ipc_objects[1 << 16];
+  size_t sources_bytes;
+  char sources[4 << 20]; /* a path in each line */
+  pid_t last_id, real_ids[IDS_MAX], shown_ids[IDS_MAX];
 };
 
 /* A datagram in the outbox. */

@@ -7,6 +7,7 @@
  */
 #include "calls.h"
 #include "init.h"
+#include "piped.h"
 #include "scheduler.h"
 
 enum { HAS_RESTORER = 0x04000000, SIGNALS_MAX = 64 };
@@ -136,7 +137,7 @@ signal_set pending_signals(void) {
   if (!(pending & SIGNAL_BIT(SIGCONT)) || take_signal(SIGNAL_BIT(SIGCONT), &details) < 0) {
     return pending;
   }
-  if (details.si_pid == 0) return pending & ~SIGNAL_BIT(SIGCONT);
+  if (shown_id(details.si_pid) == 0) return pending & ~SIGNAL_BIT(SIGCONT);
   KERNEL(kill, ME->process->id, SIGCONT);
   return pending;
 }
@@ -220,7 +221,7 @@ static bool is_meant(const struct process *process, pid_t id) {
 
 /* Makes the caller's call, which sends a signal to processes as kill(2) names them. */
 static long send_signal(pid_t id, pid_t thread, int number) {
-  if (number == SIGKILL && (id == -1 || id == INIT_PROCESS))
+  if (number == SIGKILL && (id == -1 || shown_id(id) == INIT_PROCESS))
     return refuse("SIGKILL to init", EPERM);
   EACH_PROCESS (each) {
     if (is_stop_signal(number) && is_meant(each, id) && !has_handler(each->id, number)) {

@@ -5,6 +5,7 @@
 #include <sys/un.h>
 
 #include "calls.h"
+#include "piped.h"
 #include "scheduler.h"
 
 /* ---------------------------------------------------------------------------------- addresses */
@@ -32,6 +33,13 @@ bool is_loopback(uint32_t address) {
   return ntohl(address) >> 24 == IN_LOOPBACKNET;
 }
 
+union address address_of(int family, uint32_t ipv4, uint16_t port) {
+  union address address = {.six = {.sin6_family = family, .sin6_port = port}};
+  memcpy(ipv4_place(&address), &ipv4, sizeof ipv4);
+  if (family == AF_INET6 && ipv4) address.six.sin6_addr.s6_addr32[2] = htonl(0xffff);
+  return address;
+}
+
 long show_address(const union address *address, void *to, socklen_t *room) {
   if (!to || !room) return -EFAULT;
   socklen_t length = address->any.sa_family == AF_INET ? sizeof address->four : sizeof address->six;
@@ -43,11 +51,14 @@ long show_address(const union address *address, void *to, socklen_t *room) {
 long on_getsockname(int fd, void *own, socklen_t *room) {
   const struct descriptor *socket = descriptor_of(fd);
   if (socket->stream) return name_stream(socket->stream, false, own, room);
-  return socket->kind == UDP_SOCKET ? name_udp(fd, own, room) : forward();
+  if (socket->kind == UDP_SOCKET) return name_udp(fd, own, room);
+  union address shown;
+  return find_unreachable(fd, &shown) ? show_address(&shown, own, room) : forward();
 }
 
 long on_getpeername(int fd, void *peer, socklen_t *room) {
   const struct stream *stream = descriptor_of(fd)->stream;
+  if (kind_of(fd) == UDP_SOCKET) return name_udp_peer(fd, peer, room);
   return stream ? name_stream(stream, true, peer, room) : forward();
 }
 
@@ -80,10 +91,11 @@ long on_bind(int fd, const void *wanted, socklen_t length) {
   if (address.any.sa_family == AF_UNIX) return bind_unix(wanted, length);
   if (!is_ip) return forward();
   if (kind_of(fd) == UDP_SOCKET) return bind_udp(fd, &address, MIN(length, sizeof address));
-  if (!is_for_service(fd, &address)) return forward();
-  if (server->has_streams) return bind_listener(fd, &address);
-  server->has_tcp_in_vain = true;
-  return forward();
+  if (is_for_service(fd, &address)) {
+    if (server->has_streams) return bind_listener(fd, &address);
+    server->has_tcp_in_vain = true;
+  }
+  return server->is_translated ? bind_unreachable(fd, &address) : forward();
 }
 
 /* A client waits when TCP's backlog is full, so a listener takes all the service's connections. */
@@ -137,6 +149,8 @@ static void name_local_connection(const void *address, socklen_t length, long re
 long on_connect(int fd, const void *address, socklen_t length) {
   if (descriptor_of(fd)->stream) return -EISCONN;
   if (kind_of(fd) == UDP_SOCKET) return connect_udp(fd, address, length);
+  union address peer;
+  if (server->is_translated && copy_address(&peer, address, length)) return refuse_network();
   ns until = 0;
   long first = forward_in_haste(fd);
   long result = first;

@@ -32,6 +32,9 @@ uint32_t ipv4_of(const union address *address);
 void *ipv4_place(union address *address);
 bool is_loopback(uint32_t address);
 
+/* An address of IPv4, as a socket of this family has it. */
+union address address_of(int family, uint32_t ipv4, uint16_t port);
+
 /* Gives the caller an address as the kernel does. */
 long show_address(const union address *address, void *to, socklen_t *room);
 
@@ -46,6 +49,7 @@ uint16_t real_port(uint16_t shown);
 long bind_udp(int fd, union address *address, socklen_t length);
 long connect_udp(int fd, const void *address, socklen_t length);
 long name_udp(int fd, void *own, socklen_t *room);
+long name_udp_peer(int fd, void *peer, socklen_t *room);
 int real_udp_option(int level, int name);
 long set_udp_option(int fd, int level, int name, const void *value, socklen_t length);
 long send_udp(int fd, struct msghdr *message, int flags);

@@ -5,6 +5,7 @@
 #include <sys/socket.h>
 
 #include "init.h"
+#include "piped.h"
 #include "sockets.h"
 
 enum { MARK_BYTES = 4, LENGTH_BYTES = 2, QUEUE_BYTES = 4 << 20 };
@@ -38,13 +39,12 @@ static void keep_as(long fd, int place) {
   KERNEL(close, fd);
 }
 
-/* Only the switch sends from the service's port, which no other user of the host can bind. */
-static void admit_only_switch(int fd, uint16_t port, uint32_t service) {
+void admit_only_sender(int fd, uint16_t port, uint32_t address) {
   struct sock_filter code[] = {
       BPF_STMT(BPF_LD | BPF_H | BPF_ABS, offsetof(struct udphdr, source)),
       BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ntohs(port), 0, 3),
       BPF_STMT(BPF_LD | BPF_W | BPF_ABS, SKF_NET_OFF + (int)offsetof(struct iphdr, saddr)),
-      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ntohl(service), 0, service ? 1 : 0),
+      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ntohl(address), 0, address ? 1 : 0),
       BPF_STMT(BPF_RET | BPF_K, UINT_MAX),
       BPF_STMT(BPF_RET | BPF_K, 0),
   };
@@ -56,7 +56,8 @@ static void admit_only_switch(int fd, uint16_t port, uint32_t service) {
 bool take_port(uint16_t port, uint32_t service) {
   struct sockaddr_in any = {.sin_family = AF_INET, .sin_port = port};
   int steps = must(KERNEL(socket, AF_INET, SOCK_DGRAM), "open a socket");
-  admit_only_switch(steps, port, service);
+  /* Only the switch sends from the service's port, which no other user of the host can bind. */
+  admit_only_sender(steps, port, service);
   long result = KERNEL(bind, steps, &any, sizeof any);
   if (result == -EADDRINUSE || result == -EACCES) {
     KERNEL(close, steps);
@@ -90,6 +91,10 @@ static void add_to_bundle(const void *part, size_t bytes) {
 }
 
 static void tell(const void *report, size_t bytes) {
+  if (piped.folder) {
+    write_frame(report, bytes);
+    return;
+  }
   if (bundle_bytes + LENGTH_BYTES + bytes > BUNDLE_MAX) send_bundle();
   /* One step may have reports on a thousand connections. */
   bool is_bundled = incoming.is_bundle || (server && server->has_streams);
@@ -102,7 +107,7 @@ static void tell(const void *report, size_t bytes) {
   add_to_bundle(report, bytes);
 }
 
-static void refuse(uint32_t state) {
+static void tell_state(uint32_t state) {
   struct report report = {.state = htonl(state), .timer = htobe64(NEVER)};
   tell(&report, sizeof report);
 }
@@ -163,11 +168,12 @@ static bool is_start(const struct step *step) {
   return (ntohl(step->kind) & START_MASK) == START;
 }
 
-/* False if the socket is empty. */
+/* False if the socket is empty. A piped server waits for the next frame. */
 static bool receive_datagram(int flags) {
   socklen_t length = sizeof incoming.sender;
-  long got = KERNEL(recvfrom, STEPS_FD, incoming.bytes, DATAGRAM_MAX, flags | MSG_DONTWAIT,
-                    &incoming.sender, &length);
+  long got = piped.folder ? (long)read_frame(incoming.bytes, DATAGRAM_MAX)
+                          : KERNEL(recvfrom, STEPS_FD, incoming.bytes, DATAGRAM_MAX,
+                                   flags | MSG_DONTWAIT, &incoming.sender, &length);
   incoming.is_bundle =
       got >= MARK_BYTES && memcmp(incoming.bytes, &(uint32_t){htonl(BUNDLE)}, MARK_BYTES) == 0;
   incoming.next = incoming.is_bundle ? MARK_BYTES : 0;
@@ -209,9 +215,14 @@ int await_start(struct step *start, uint32_t *service) {
     if (is_step && is_start(start)) break;
     KERNEL(recvfrom, STEPS_FD, NULL, 0, MSG_DONTWAIT);
     incoming.is_bundle = false;
-    if (is_step) refuse(NOT_STARTED);
+    if (is_step) tell_state(NOT_STARTED);
   }
   *service = incoming.sender.sin_addr.s_addr;
+  return ntohl(start->kind) >> 8 & 0xff;
+}
+
+int await_piped_start(struct step *start) {
+  while (!receive_step(start) || !is_start(start)) tell_state(NOT_STARTED);
   return ntohl(start->kind) >> 8 & 0xff;
 }
 
@@ -225,7 +236,7 @@ static bool has_own_seed(const struct step *step) {
 bool take_step(void) {
   for (struct step step; receive_step(&step);) {
     if (!has_own_seed(&step)) {
-      refuse(FOREIGN);
+      tell_state(FOREIGN);
     } else if (is_start(&step) || be64toh(step.number) != be64toh(server->step.number) + 1) {
       tell_latest();
     } else {
@@ -237,7 +248,7 @@ bool take_step(void) {
 }
 
 void refuse_steps(void) {
-  for (struct step step; receive_step(&step);) refuse(NOT_STARTED);
+  for (struct step step; receive_step(&step);) tell_state(NOT_STARTED);
 }
 
 /* ----------------------------------------------------------------------------------- requests */
@@ -256,6 +267,10 @@ static void send_raw(uint32_t source, struct udphdr udp, uint32_t destination, s
 bool hand_over_datagram(void) {
   const struct step *step = &server->step;
   if (!isset(server->udp_ports, step->port)) return false;
+  if (server->is_translated) {
+    relay_request(real_port(step->port));
+    return true;
+  }
   struct udphdr udp = {.source = step->client_port, .dest = real_port(step->port)};
   uint32_t host = isset(server->first_host_ports, step->port) ? server->first_host : step->host;
   send_raw(step->client, udp, host, request);

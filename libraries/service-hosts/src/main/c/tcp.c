@@ -44,10 +44,8 @@ struct stream *find_stream(int fd) {
 long name_stream(const struct stream *stream, bool is_peer, void *to, socklen_t *room) {
   if (is_peer && (stream->is_listener || stream->is_broken)) return -ENOTCONN;
   uint32_t ipv4 = is_peer ? stream->client : stream->address;
-  union address shown = {.six = {.sin6_family = stream->family}};
-  shown.four.sin_port = is_peer ? stream->client_port : server->service_port;
-  memcpy(ipv4_place(&shown), &ipv4, sizeof ipv4);
-  if (stream->family == AF_INET6 && ipv4) shown.six.sin6_addr.s6_addr32[2] = htonl(0xffff);
+  uint16_t port = is_peer ? stream->client_port : server->service_port;
+  union address shown = address_of(stream->family, ipv4, port);
   return show_address(&shown, to, room);
 }
 

@@ -7,6 +7,7 @@
 
 #include "calls.h"
 #include "init.h"
+#include "piped.h"
 #include "scheduler.h"
 
 /* In these a process would have other ids, or would not find the shared state. */
@@ -18,6 +19,7 @@ struct process *new_process(struct process *parent) {
   *process = (struct process){.is_used = true, .parent = parent, .restores = server->restores};
   if (!parent) return process;
   memcpy(process->hidden_actions, parent->hidden_actions, sizeof parent->hidden_actions);
+  memcpy(process->handlers, parent->handlers, sizeof parent->handlers);
   process->asks_for_stops = parent->asks_for_stops;
   process->has_port = parent->has_port;
   process->parent_thread = ME;
@@ -112,6 +114,7 @@ long on_clone(long flags, char *stack, int *parent_id, int *child_id, long tls) 
                   : KERNEL(clone, flags & ~(CLONE_VFORK | CLONE_VM), 0, parent_id, child_id, tls);
   if (id == 0) {
     begin_thread(child);
+    if (flags & CLONE_CHILD_SETTID) show_id_to_thread();
     return 0;
   }
   if (id < 0) {
@@ -119,6 +122,7 @@ long on_clone(long flags, char *stack, int *parent_id, int *child_id, long tls) 
     return id;
   }
   child->id = id;
+  assign_id(id);
   if (is_thread) return id;
   process->id = id;
   process->holds_parent = flags & CLONE_VFORK;
@@ -172,7 +176,7 @@ void await_ended_thread(void) {
 
 /* A daemon sees that its parent has ended by the parent 1, and init adopts such processes. */
 long on_getppid(void) {
-  long parent = forward();
+  long parent = shown_id(forward());
   return parent == INIT_PROCESS ? 1 : parent;
 }
 

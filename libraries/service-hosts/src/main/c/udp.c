@@ -8,6 +8,7 @@
 
 #include "calls.h"
 #include "init.h"
+#include "piped.h"
 #include "scheduler.h"
 #include "sockets.h"
 
@@ -28,6 +29,7 @@ static void replace_address(void *place, uint32_t former, uint32_t address) {
 
 /* The server sees the service's address in the place of its host's. */
 static void show_service(void *place) {
+  if (server->is_translated) replace_address(place, loopback_of_copy(), server->service);
   replace_address(place, server->step.host, server->service);
   replace_address(place, server->first_host, server->service);
 }
@@ -47,6 +49,10 @@ static void admit_only(int fd, int field, uint32_t value) {
        "filter the server's socket");
 }
 
+static long bind_really(int fd, const union address *address, socklen_t length) {
+  return server->is_translated ? bind_relayed(fd, address) : KERNEL(bind, fd, address, length);
+}
+
 /* The kernel would choose another port on each host. */
 static long bind_to_chosen_port(int fd, union address *address, socklen_t length) {
   long result = -EADDRINUSE;
@@ -54,7 +60,7 @@ static long bind_to_chosen_port(int fd, union address *address, socklen_t length
     uint32_t drawn;
     draw(&drawn, sizeof drawn);
     address->four.sin_port = htons(CHOSEN_PORTS + drawn % (65536 - CHOSEN_PORTS));
-    result = KERNEL(bind, fd, address, length);
+    result = bind_really(fd, address, length);
   }
   return result;
 }
@@ -71,7 +77,7 @@ long bind_udp(int fd, union address *address, socklen_t length) {
     admit_only(fd, SKF_AD_HATYPE, ARPHRD_LOOPBACK);
   }
   address->four.sin_port = real_port(port);
-  long error = port ? KERNEL(bind, fd, address, length) : bind_to_chosen_port(fd, address, length);
+  long error = port ? bind_really(fd, address, length) : bind_to_chosen_port(fd, address, length);
   if (error) return error;
   if (!is_loopback(ipv4_of(address))) {
     uint16_t shown = port ? port : address->four.sin_port;
@@ -86,13 +92,29 @@ long bind_udp(int fd, union address *address, socklen_t length) {
 static union address real_name(int fd) {
   union address own = {0};
   socklen_t length = sizeof own;
-  KERNEL(getsockname, fd, &own, &length);
+  if (!find_unreachable(fd, &own)) KERNEL(getsockname, fd, &own, &length);
   return own;
+}
+
+long name_udp_peer(int fd, void *peer, socklen_t *room) {
+  union address real = {0};
+  long error = KERNEL(getpeername, fd, &real, &(socklen_t){sizeof real});
+  show_client(&real, sizeof real);
+  return error ? error : show_address(&real, peer, room);
+}
+
+/* A translated server's socket has one address, also if the server has asked for all. */
+static bool stands_for_wildcard(int fd, const union address *own) {
+  union address peer;
+  return server->is_translated && ipv4_of(own) == loopback_of_copy() &&
+         !isset(server->first_host_ports, own->four.sin_port) &&
+         name_udp_peer(fd, &peer, &(socklen_t){sizeof peer}) < 0;
 }
 
 static union address shown_name(int fd) {
   union address own = real_name(fd);
   if (own.four.sin_port == aside_port()) own.four.sin_port = server->service_port;
+  if (stands_for_wildcard(fd, &own)) return address_of(own.any.sa_family, 0, own.four.sin_port);
   show_service(ipv4_place(&own));
   return own;
 }
@@ -120,9 +142,11 @@ long connect_udp(int fd, const void *address, socklen_t length) {
       option_of(fd, IPPROTO_IP, IP_RECVERR) || option_of(fd, SOL_IPV6, IPV6_RECVERR);
   if (is_ip && peer.four.sin_port == htons(DNS_PORT) && wants_errors &&
       !real_name(fd).four.sin_port) {
+    if (server->is_piped) return -ENETUNREACH;
     descriptor_of(fd)->kind = OUTSIDE;
   } else if (is_ip) {
     port_of(fd);
+    if (server->is_translated) return connect_relayed(fd, &peer);
   }
   return forward();
 }
@@ -153,7 +177,7 @@ static bool find_client(int fd, const struct msghdr *message, union address *to)
   socklen_t length = sizeof *to;
   bool is_known = message->msg_name && message->msg_namelen
                       ? copy_address(to, message->msg_name, message->msg_namelen)
-                      : KERNEL(getpeername, fd, to, &length) == 0;
+                      : name_udp_peer(fd, to, &length) == 0;
   return is_known && ipv4_of(to) && !is_loopback(ipv4_of(to));
 }
 
@@ -166,7 +190,7 @@ long send_udp(int fd, struct msghdr *message, int flags) {
   union address to = {0};
   if (!server->was_bound || !find_client(fd, message, &to)) {
     port_of(fd);
-    return KERNEL(sendmsg, fd, message, flags);
+    return server->is_translated ? refuse_network() : KERNEL(sendmsg, fd, message, flags);
   }
   if (flags & MSG_MORE) return refuse("MSG_MORE on a UDP socket", EOPNOTSUPP);
   struct sent sent = {.bytes = bytes_in(message)};
@@ -206,8 +230,10 @@ static void restamp(struct cmsghdr *control) {
 }
 
 long receive_udp(int fd, struct msghdr *message, int flags) {
+  socklen_t room = message->msg_namelen;
   long got = KERNEL(recvmsg, fd, message, flags);
   if (got < 0) return got;
+  show_client(message->msg_name, MIN(room, message->msg_namelen));
   for (struct cmsghdr *each = CMSG_FIRSTHDR(message); each; each = CMSG_NXTHDR(message, each)) {
     restamp(each);
   }

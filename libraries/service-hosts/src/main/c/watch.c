@@ -4,6 +4,7 @@
 
 #include "calls.h"
 #include "init.h"
+#include "piped.h"
 #include "scheduler.h"
 
 /* A thread that keeps the turn for so long, without another call, is named. */
@@ -19,6 +20,10 @@
 enum { CALLS_AFTER_REFUSAL = 50 };
 
 static int exit_status;
+
+int status_of_command(void) {
+  return exit_status;
+}
 
 int exit_status_of(int status) {
   return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
@@ -39,7 +44,7 @@ static bool has_ended(const struct process *process, ns span) {
 static void collect_children(void) {
   int status = 0;
   for (long id; (id = KERNEL(wait4, -1, &status, WNOHANG | __WALL)) > 0;) {
-    if (id == FIRST_PROCESS) exit_status = exit_status_of(status);
+    if (shown_id(id) == FIRST_PROCESS) exit_status = exit_status_of(status);
   }
 }
 
@@ -110,10 +115,10 @@ void end_if_empty(void) {
 void forward_signals(void) {
   siginfo_t details;
   for (long number; (number = take_signal(ALL_SIGNALS, &details)) > 0;) {
-    bool is_from_outside = details.si_pid <= WARDEN_PROCESS;
+    bool is_from_outside = shown_id(details.si_pid) <= WARDEN_PROCESS;
     if (!is_from_outside || number == SIGCHLD || number == SIGCONT || number == SIGPIPE) continue;
     if (is_stop_signal(number)) continue;
-    KERNEL(kill, server->binder ? server->binder->id : -FIRST_PROCESS, number);
+    KERNEL(kill, server->binder ? server->binder->id : real_id(-FIRST_PROCESS), number);
   }
 }
 
@@ -135,7 +140,8 @@ static bool take_turn_from(struct thread *holder) {
 /* A crash happens on all hosts alike. After a kill from outside, this copy is no longer one. */
 static void notice_end(struct process *process, bool had_run) {
   if ((!had_run || was_killed(process)) && !process->is_ending) {
-    say("process %d of the server was killed from outside, so the server ends", process->id);
+    say("process %d of the server was killed from outside, so the server ends",
+        shown_id(process->id));
     end_process(128 + SIGKILL);
   }
   process->is_ending = true;

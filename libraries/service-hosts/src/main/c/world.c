@@ -6,9 +6,6 @@
 #include "calls.h"
 #include "init.h"
 
-/* Servers look their own name up, and this one needs no name server. */
-#define HOST_NAME "localhost"
-
 static long bind_mount(const char *source, const char *target, bool is_folder) {
   if (is_folder) {
     KERNEL(mkdir, target, 0755);
@@ -18,29 +15,48 @@ static long bind_mount(const char *source, const char *target, bool is_folder) {
   return KERNEL(mount, source, target, NULL, MS_BIND | MS_REC);
 }
 
-static void make_open_folder(const char *path) {
+void make_open_folder(const char *path) {
   must(KERNEL(mkdir, path), "make a folder in " WORLD);
   must(KERNEL(chmod, path, S_ISVTX | ACCESSPERMS), "open a folder in " WORLD);
 }
 
+/* Shows the entries of a folder that a mount has covered, and closes the folder's descriptor. */
+static void uncover(long former, const char *folder) {
+  _Alignas(struct dirent64) char entries[4096];
+  for (long bytes; (bytes = KERNEL(getdents64, former, entries, sizeof entries)) > 0;) {
+    for (long at = 0; at < bytes; at += ((struct dirent64 *)(entries + at))->d_reclen) {
+      const struct dirent64 *entry = (struct dirent64 *)(entries + at);
+      char source[NAME_MAX + 40], target[NAME_MAX + 40], link[PATH_MAX] = "";
+      if (!strcmp(entry->d_name, ".") || !strcmp(entry->d_name, "..")) continue;
+      snprintf(source, sizeof source, "/proc/self/fd/%ld/%s", former, entry->d_name);
+      snprintf(target, sizeof target, "%s/%s", folder, entry->d_name);
+      if (KERNEL(readlink, source, link, sizeof link - 1) > 0) {
+        KERNEL(symlink, link, target);
+      } else {
+        bind_mount(source, target, entry->d_type == DT_DIR); /* The entry may be gone by now. */
+      }
+    }
+  }
+  KERNEL(close, former);
+}
+
 /* The copies on one machine would choose the same names there. What is there stays visible. */
 static void separate_shared_memory(void) {
-  _Alignas(struct dirent64) char entries[4096];
   long former = KERNEL(open, "/dev/shm", O_RDONLY | O_DIRECTORY);
   if (former < 0) return;
   make_open_folder(WORLD_SHARED);
   must(bind_mount(WORLD_SHARED, "/dev/shm", true), "mount /dev/shm");
-  for (long bytes; (bytes = KERNEL(getdents64, former, entries, sizeof entries)) > 0;) {
-    for (long at = 0; at < bytes; at += ((struct dirent64 *)(entries + at))->d_reclen) {
-      const struct dirent64 *entry = (struct dirent64 *)(entries + at);
-      char source[NAME_MAX + 40], target[NAME_MAX + 40];
-      if (!strcmp(entry->d_name, ".") || !strcmp(entry->d_name, "..")) continue;
-      snprintf(source, sizeof source, "/proc/self/fd/%ld/%s", former, entry->d_name);
-      snprintf(target, sizeof target, "/dev/shm/%s", entry->d_name);
-      bind_mount(source, target, entry->d_type == DT_DIR); /* The entry may be gone by now. */
-    }
-  }
-  KERNEL(close, former);
+  uncover(former, "/dev/shm");
+}
+
+/* An ordinary user cannot write to the machine's /run, and gets a copy of that folder. */
+static void make_mount_point(void) {
+  long result = KERNEL(mkdir, WORLD, 0755);
+  if (result == 0 || result == -EEXIST) return;
+  long former = KERNEL(open, "/run", O_RDONLY | O_DIRECTORY);
+  must(KERNEL(mount, "quorate", "/run", "tmpfs", 0, "mode=755"), "mount /run");
+  uncover(former, "/run");
+  KERNEL(mkdir, WORLD, 0755);
 }
 
 /* A copy stays as it is when Quorate is upgraded, and every user can read it. */
@@ -76,8 +92,8 @@ void build_world(const char *library, const char *folder) {
   must(KERNEL(unshare, CLONE_NEWNS | CLONE_NEWUTS), "make namespaces");
   must(KERNEL(mount, NULL, "/", NULL, MS_REC | MS_SLAVE), "separate the server's mounts");
   must(KERNEL(mount, "proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC), "mount /proc");
-  must(KERNEL(sethostname, HOST_NAME, strlen(HOST_NAME)), "name the host");
-  KERNEL(mkdir, WORLD, 0755);
+  must(KERNEL(sethostname, WORLD_HOST, strlen(WORLD_HOST)), "name the host");
+  make_mount_point();
   must(KERNEL(mount, "quorate", WORLD, "tmpfs", 0, "mode=755"), "mount " WORLD);
   copy_library(library);
   if (folder) must(bind_mount(folder, WORLD_FILES, true), "mount $SERVER_DIR");

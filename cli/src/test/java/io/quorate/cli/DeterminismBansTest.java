@@ -33,6 +33,7 @@ final class DeterminismBansTest {
   private static final DescribedPredicate<JavaClass> DETERMINISTIC =
       resideInAnyPackage("io.quorate.paxos..", "io.quorate.fabric..")
           .and(DescribedPredicate.not(resideInAPackage("io.quorate.fabric.campaign..")))
+          .and(DescribedPredicate.not(resideInAPackage("io.quorate.fabric.process")))
           .or(resideInAnyPackage(MainClasses.STORE_LOGIC))
           .or(resideInAnyPackage(MainClasses.CONTROL_LOGIC))
           .or(resideInAPackage("io.quorate.control.sim.."))

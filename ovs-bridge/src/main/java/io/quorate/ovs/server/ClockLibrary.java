@@ -1,18 +1,14 @@
 package io.quorate.ovs.server;
 
 import io.quorate.fabric.hosts.Revision;
+import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,9 +22,6 @@ public final class ClockLibrary {
   private static final Pattern UNLOADABLE = Pattern.compile("[\\s:$]");
 
   private static final Pattern KERNEL_VERSION = Pattern.compile("(\\d+)\\.(\\d+)");
-
-  private static final Set<PosixFilePermission> ONLY_OWNER_WRITES =
-      PosixFilePermissions.fromString("rwxr-xr-x");
 
   private ClockLibrary() {}
 
@@ -107,7 +100,7 @@ public final class ClockLibrary {
     }
     try {
       UUID name = UUID.nameUUIDFromBytes(library.toString().getBytes(StandardCharsets.UTF_8));
-      Path link = ownFolder(temporary).resolve(name + ".so");
+      Path link = PreloadedLibrary.ownFolder(temporary).resolve(name + ".so");
       try {
         Files.createSymbolicLink(link, library);
       } catch (FileAlreadyExistsException earlier) {
@@ -121,25 +114,5 @@ public final class ClockLibrary {
               .formatted(library, e.getMessage()),
           e);
     }
-  }
-
-  /** Whoever can write to the folder chooses the code that the servers load. */
-  private static Path ownFolder(Path temporary) throws IOException {
-    Path self = Path.of("/proc/self");
-    Path folder = temporary.resolve("quorate-clock-" + Files.getAttribute(self, "unix:uid"));
-    try {
-      Files.createDirectory(folder, PosixFilePermissions.asFileAttribute(ONLY_OWNER_WRITES));
-      Files.setPosixFilePermissions(folder, ONLY_OWNER_WRITES);
-    } catch (FileAlreadyExistsException earlier) {
-      // It is checked below.
-    }
-    PosixFileAttributes found =
-        Files.readAttributes(folder, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-    if (!found.isDirectory()
-        || !found.owner().equals(Files.getOwner(self))
-        || !ONLY_OWNER_WRITES.containsAll(found.permissions())) {
-      throw new IOException("other users can write to " + folder);
-    }
-    return folder;
   }
 }

@@ -1,0 +1,12 @@
+/**
+ * Runs a user's real server under the preloaded library, without root and without a switch. The
+ * simulator, the test kit and {@code qualify} give the server its steps. Start with {@link
+ * io.quorate.fabric.process.ServerProcess}.
+ *
+ * <p>This package is a driver: it has processes, threads and the real clock, and decides nothing
+ * about a run.
+ */
+@NullMarked
+package io.quorate.fabric.process;
+
+import org.jspecify.annotations.NullMarked;
