@@ -33,8 +33,8 @@ final class HostBugs {
                   "all-unanswered-sent-again",
                   "After a loss, a host is sent again even the requests that it has read.")
               .in(
-                  "fabric/hosts/HostFeed",
-                  "if (count != read() || held.isAnyAhead()) {",
+                  "fabric/hosts/UnreadRequests",
+                  "if (count != registers.get(READ_NUMBER) || isAnyAnswered) {",
                   "if (false) {"),
           named(
                   "saved-state-not-loaded",
@@ -50,7 +50,7 @@ final class HostBugs {
           named("proof-never-fails", "A host that is fed again counts whatever it has answered.")
               .in(
                   "fabric/hosts/Proof",
-                  "return reply.digest.isBinding() && !isWaived && !site.mayDiffer(sent.request);",
+                  "return range.binds(sent.request, reply.digest);",
                   "return false;"),
           named(
                   "kept-socket-taken-for-empty",

@@ -54,14 +54,12 @@ final class Breakdowns {
    * way.
    */
   void add(Request first, long last, boolean isHang) {
-    // Without steps, nothing is known but the first request that had no reply.
-    long end = site.isStepped ? last : first.number();
     boolean wasFatal = fatalStep() == first.number();
     hasHung = isHang;
     waitingNs = Long.MAX_VALUE;
-    if (end != first.number() || !isSuspect(end)) {
+    if (last != first.number() || !isSuspect(last)) {
       firstSuspect = first.number();
-      lastSuspect = end;
+      lastSuspect = last;
       fatal = null;
       return;
     }
@@ -76,7 +74,7 @@ final class Breakdowns {
   /** Names the request, its client and the server's log. */
   String describe(Request request, boolean isHang) {
     String output = site.setup.keeper().outputOf(host);
-    String verb = isHang ? "hangs at" : site.isStepped ? "ends at" : "ends without a reply to";
+    String verb = isHang ? "hangs at" : site.mode.endsAt();
     return "the server of %s %s %s%s"
         .formatted(
             host.name(), verb, request.describe(), output.isEmpty() ? "" : " (see " + output + ")");

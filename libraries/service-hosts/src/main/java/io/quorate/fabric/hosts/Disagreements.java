@@ -53,7 +53,7 @@ final class Disagreements {
   /**
    * The host has failed its proof. The client's edge may still have the right reply, and is asked.
    */
-  void add(Note.Voter voter, Proof.Failure failure) {
+  void add(Note.Voter voter, Feed.Failure failure) {
     Request failed = failure.request();
     add(failed.offset(), null);
     refeedFails |= !voter.isOriginal();

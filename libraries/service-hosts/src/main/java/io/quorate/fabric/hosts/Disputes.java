@@ -205,7 +205,7 @@ final class Disputes {
 
   /** Shows a host that has failed its proof how its datagram differs from the client's. */
   void compare(Poll poll, Note.Unproven note) {
-    for (Round round : poll.rounds) {
+    for (Round round : site.mode.roundsOfFailure(poll)) {
       Option passed = round.passed;
       if (passed != null && !Arrays.equals(passed.payload, note.bytes())) {
         byte[] cut =
@@ -216,9 +216,6 @@ final class Disputes {
             new Note.Outvoted(
                 note.voter(), poll.request, false, false, site.difference(note.bytes(), cut)));
         return;
-      }
-      if (site.isStepped) {
-        return; // The note has the first datagram of its step.
       }
     }
   }
@@ -231,7 +228,7 @@ final class Disputes {
     BitSet witnesses = poll.sure(poll.rounds.getFirst().voted);
     boolean holds = !poll.differs && site.fabric.service().agree() == Service.MAJORITY;
     Option last = poll.agreed == 0 ? null : poll.rounds.get(poll.agreed - 1).agreed;
-    if (holds && site.isStepped && (last == null || !Outgoing.ends(last.payload))) {
+    if (holds && !site.mode.mayEndWith(last)) {
       return; // The votes on the rest of the step were lost.
     }
     for (int index = poll.agreed - 1; index >= 0; index--) {
@@ -265,7 +262,7 @@ final class Disputes {
     if ((isVaried ? ++variations : ++splits) <= REPORTS_MAX) {
       byte[] one = sure.getFirst().payload;
       byte[] two = sure.getLast().payload;
-      int at = Arrays.mismatch(site.shown(one, two), site.shown(two, one));
+      int at = Arrays.mismatch(site.mode.shown(one, two), site.mode.shown(two, one));
       String replies =
           sure.stream()
               .limit(REPORTS_MAX)
@@ -274,7 +271,7 @@ final class Disputes {
                       names(each)
                           + " "
                           + Request.excerpt(
-                              site.shown(
+                              site.mode.shown(
                                   each.payload, Arrays.equals(each.payload, one) ? two : one),
                               at))
               .collect(Collectors.joining(", "));
@@ -290,7 +287,7 @@ final class Disputes {
               HostEvent.Kind.UNCHECKED,
               "",
               "most replies have no majority, so nothing checks them: "
-                  + site.adviceOnDiffering()
+                  + site.mode.adviceOnDiffering()
                   + "; see "
                   + HostEvent.HELP,
               site.difference(sure.getFirst().payload, sure.getLast().payload)

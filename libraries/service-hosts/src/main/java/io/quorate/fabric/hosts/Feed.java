@@ -1,12 +1,58 @@
 package io.quorate.fabric.hosts;
 
+import static io.quorate.fabric.hosts.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.HostRegisters.Field.EPOCH;
+import static io.quorate.fabric.hosts.HostRegisters.Field.READ;
+import static io.quorate.fabric.hosts.HostRegisters.Field.READ_NUMBER;
+import static io.quorate.fabric.hosts.HostRegisters.Field.SENT_NUMBER;
+
+import io.quorate.fabric.Host;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the log to one host, and turns what its server sends into votes. Its {@link HostSupervisor}
  * says when, and acts on what it finds.
+ *
+ * <p>This class has what the feeds of both {@link Mode}s share: the position in the log, the port
+ * and the range of the proof. The position is in the host's registers. A server has read no more
+ * than it was sent: {@code READ <= sent()} and {@code READ_NUMBER <= SENT_NUMBER}.
  */
-sealed interface Feed permits HostFeed, StepFeed {
+abstract sealed class Feed permits HostFeed, StepFeed {
+
+  /** Unread requests: so few that the default socket buffer of a stalled server holds them. */
+  static final int WINDOW = 64;
+
+  static final int WINDOW_BYTES = 1 << 16;
+
+  /** A host that lacks more requests is far behind. */
+  static final int BEHIND_MAX = 16 * WINDOW;
+
+  /** The most entries that one call of {@link #send} handles. */
+  static final int ENTRIES_MAX = 1 << 10;
+
+  /** A request without a reply calls for a look after this time. */
+  static final long SUSPECT_NS = 10 * Site.MS;
+
+  /** What a member gives the feed of the service host with this index. */
+  record Parts(
+      Site site,
+      int index,
+      OrderedPackets packets,
+      HostRegisters registers,
+      LocalVotes votes,
+      ReplyDigests digests,
+      Breakdowns breakdowns) {}
+
+  /**
+   * A host has not repeated a reply; {@code sent} is its wrong datagram, or null if it has none.
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  record Failure(Request request, byte @Nullable [] sent) {
+    String describe() {
+      return (sent == null ? "did not answer %s as before" : "answered %s otherwise than before")
+          .formatted(request.describe());
+    }
+  }
 
   /** What is wrong with the host; {@code why} follows its name in a sentence. */
   record Finding(Kind kind, String why) {
@@ -30,23 +76,48 @@ sealed interface Feed permits HostFeed, StepFeed {
     NOT_EMPTY
   }
 
+  final Site site;
+  final Host host;
+  final OrderedPackets packets;
+  final PacketLog log;
+  final HostRegisters registers;
+  final Breakdowns breakdowns;
+  final HostPort port;
+  final ProofRange range;
+  private final int index;
+
+  Feed(Parts parts) {
+    this.site = parts.site();
+    this.index = parts.index();
+    this.host = site.hosts.get(index);
+    this.packets = parts.packets();
+    this.log = packets.log;
+    this.registers = parts.registers();
+    this.breakdowns = parts.breakdowns();
+    this.port = new HostPort(site, host);
+    this.range = new ProofRange(site, packets, parts.digests());
+  }
+
   // ---------------------------------------------------------------- a server's life
 
   /** Goes on after a restart of the switch; false if the log lacks what was under way. */
-  boolean resume();
+  abstract boolean resume();
+
+  /** True if a server says itself whether it is new, and a new server takes no request. */
+  abstract boolean detectsRestarts();
 
   /** Call for each look at a new server that is to begin with this state, until it is ready. */
-  default Readiness prepare(SavedStates.State state, HostKeeper.Look look) {
+  Readiness prepare(SavedStates.State state, HostKeeper.Look look) {
     return Readiness.READY;
   }
 
   /** When a new server last came closer to being ready, which calls for a look. */
-  default long newsNs() {
+  long newsNs() {
     return Long.MIN_VALUE;
   }
 
   /** Why a new server is not ready, for its status; empty if there is no reason. */
-  default String awaited() {
+  String awaited() {
     return "";
   }
 
@@ -55,100 +126,133 @@ sealed interface Feed permits HostFeed, StepFeed {
    *
    * @return true if it is fed again: others have served requests that it is to get
    */
-  boolean begin(SavedStates.State state, HostKeeper.Look look);
+  abstract boolean begin(SavedStates.State state, HostKeeper.Look look);
 
   /** Goes on with a server that was left alone, and may have read all that it was sent. */
-  void readmit(HostKeeper.Look look);
+  abstract void readmit(HostKeeper.Look look);
 
   /** Call when the switch starts with a host that has had other servers before. */
-  default void distrustReplies() {}
+  void distrustReplies() {}
 
-  /** The server has ended and no other listens, so all that came was its own. */
-  default void serverEnded() {}
+  /** The server has ended while it was fed. The look shows what has taken its place. */
+  abstract void serverEnded(HostKeeper.Look look);
 
   /** Drops all that came from a server whose state is wrong. */
-  void forget();
-
-  /** While this is on, no reply fails the proof. */
-  void waiveProof(boolean on);
+  abstract void forget();
 
   /** The server was saved; whatever its host has read for that does no harm. */
-  default void ignoreTrafficSoFar(HostKeeper.Look look) {}
+  void ignoreTrafficSoFar(HostKeeper.Look look) {}
 
   // ---------------------------------------------------------------- events
 
   /** Sends what may be sent; returns when to call again, if no reply or look comes first. */
-  long send();
+  abstract long send();
 
   /** What was sent may have been lost in the switch. */
-  void doubt();
+  abstract void doubt();
 
   /** Takes an intact datagram from the service's port. Only one that {@code isFed} may vote. */
-  void received(byte[] frame, int ip, int udp, boolean isFed);
+  abstract void received(byte[] frame, int ip, int udp, boolean isFed);
 
   /** Takes the news of a datagram from another port. */
-  default void countDatagram() {}
-
-  void received(int node, Note.DigestsPart part);
+  void countDatagram() {}
 
   /** Takes a look at the server's socket, which is still the same. */
-  @Nullable Finding looked(HostKeeper.Look look, Asked asked);
+  abstract @Nullable Finding looked(HostKeeper.Look look, Asked asked);
+
+  /** Call after each look at a server that has been fed since this time. */
+  void survived(long sinceNs) {}
 
   /** Takes a look that has found no gap. */
-  Proof.@Nullable Failure prove(HostKeeper.Look look, Asked asked);
+  abstract @Nullable Failure prove(HostKeeper.Look look, Asked asked);
 
   // ---------------------------------------------------------------- its state
 
-  Note.Voter voter();
+  final Note.Voter voter() {
+    return new Note.Voter(index, (int) registers.get(EPOCH));
+  }
+
+  /** True if the reply to the entry at this offset votes. */
+  final boolean counts(long offset) {
+    return offset >= registers.get(COUNTS_FROM);
+  }
+
+  /** The server has read all entries below this offset, and all requests up to this number. */
+  final void readUpTo(long offset, long number) {
+    assert offset <= sent() : host.name() + " has read an entry that was not sent";
+    assert number <= lastSent() : host.name() + " has read a request that was not sent";
+    registers.set(READ, offset);
+    registers.set(READ_NUMBER, number);
+  }
+
+  /** The number of the last request that was sent. */
+  final long lastSent() {
+    return registers.get(SENT_NUMBER);
+  }
 
   /** The offset of the next entry to send. */
-  long sent();
+  abstract long sent();
 
   /** The number of the last request that the server is known to have read, with all before it. */
-  long read();
+  final long read() {
+    return registers.get(READ_NUMBER);
+  }
 
   /**
    * The first request that was sent and that the server has not finished; null if there is none.
    */
-  @Nullable Request unfinished();
+  abstract @Nullable Request unfinished();
 
   /** How long the server has not come further in its present step. */
-  default long stalledNs() {
+  long stalledNs() {
     return 0;
   }
 
   /** How many datagrams have come from the host, if looks are compared with that. */
-  default long datagrams() {
+  long datagrams() {
     return 0;
   }
 
   /** True if the server has read all that it was sent, and no reply is still to be checked. */
-  boolean isIdle();
+  abstract boolean isIdle();
 
   /** True unless it is still being fed what others have served before it began. */
-  boolean hasCounted();
+  boolean hasCounted() {
+    return counts(registers.get(READ));
+  }
 
   /** True if its replies vote, and it is not far behind. */
-  boolean isInStep();
+  boolean isInStep() {
+    return hasCounted() && log.requests() - read() <= BEHIND_MAX;
+  }
 
   /** True if the last step that was sent has reset all connections. */
-  default boolean isAtCut() {
+  boolean isAtCut() {
     return false;
   }
 
-  boolean isPortFull();
+  final boolean isPortFull() {
+    return port.isFull();
+  }
+
+  /** When the server last came further, or had nothing to do. */
+  abstract long progressNs();
 
   /** True if the server cannot become idle unless more is sent. */
-  default boolean mustGoOn() {
+  boolean mustGoOn() {
     return isPortFull();
   }
 
   /** True if the port has long refused a request. */
-  boolean isCutOff();
+  final boolean isCutOff() {
+    return isPortFull() && site.nowNs() - progressNs() >= site.patienceNs;
+  }
 
   /** The time after which nothing that was sent is still under way. */
-  long quietNs();
+  final long quietNs() {
+    return port.sentNs() + site.patienceNs;
+  }
 
-  /** The time from which a look is needed; the longest if none is. */
-  long lookNs();
+  /** The time from which a look is needed; {@code Long.MAX_VALUE} if none is. */
+  abstract long lookNs();
 }

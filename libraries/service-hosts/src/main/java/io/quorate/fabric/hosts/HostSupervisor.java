@@ -1,6 +1,5 @@
 package io.quorate.fabric.hosts;
 
-import static io.quorate.fabric.hosts.HostRegisters.Field.SENT_NUMBER;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SOCKET;
 
 import io.quorate.fabric.Host;
@@ -43,22 +42,14 @@ final class HostSupervisor {
   /** The latest look. */
   private Look seen = new Look(-1, false, -1, 0, 0, false, false, "");
 
-  HostSupervisor(
-      Site site,
-      Host host,
-      Feed feed,
-      HostRegisters registers,
-      PacketLog log,
-      Breakdowns breakdowns,
-      Shelf shelf,
-      Runnable wake) {
-    this.site = site;
-    this.host = host;
+  HostSupervisor(Feed feed, Shelf shelf, Runnable wake) {
+    this.site = feed.site;
+    this.host = feed.host;
     this.feed = feed;
     this.keeper = site.setup.keeper();
-    this.registers = registers;
-    this.log = log;
-    this.breakdowns = breakdowns;
+    this.registers = feed.registers;
+    this.log = feed.log;
+    this.breakdowns = feed.breakdowns;
     this.states = shelf.states();
     this.copy = shelf.copy();
     this.calls = new KeeperCalls(site, host, wake);
@@ -101,8 +92,7 @@ final class HostSupervisor {
   /** Does what is due, and returns when to call again. The arguments are for {@link HostSaves}. */
   long pump(boolean maySave, Health local) {
     calls.runAnswers();
-    // A new server takes no step, so only requests must wait for a look.
-    boolean isSafe = site.isStepped || looks.isFresh(site.nowNs());
+    boolean isSafe = feed.detectsRestarts() || looks.isFresh(site.nowNs());
     long dueNs = standing.phase() == Phase.FED && isSafe ? feed(maySave, local) : Long.MAX_VALUE;
     pace.follow(feed.read(), isWorking() && !feed.isIdle(), site.nowNs());
     if (!calls.isBusy() && site.nowNs() >= lookNs()) {
@@ -165,13 +155,12 @@ final class HostSupervisor {
     }
   }
 
-  private void failed(Proof.Failure failure) {
+  private void failed(Feed.Failure failure) {
     Note.Voter voter = feed.voter();
     boolean hasCounted = feed.hasCounted();
     disagreements.add(voter, failure);
     saves.distrust();
-    String cause =
-        site.isStepped ? site.signs.likelyCause(host) : ", as if its server were not deterministic";
+    String cause = site.mode.causeOfFailure(host);
     standing.spoilOrKeep(Kind.UNPROVEN, failure.describe() + cause, !voter.isOriginal());
     if (standing.phase() == Phase.WRONG) {
       calls.backoff.extend();
@@ -191,11 +180,10 @@ final class HostSupervisor {
   private void looked(Look look, Asked asked) {
     long askedNs = asked.timeNs();
     boolean isSame = look.socket() == registers.get(SOCKET);
-    if (standing.phase() == Phase.FED && look.socket() == 0) {
-      feed.serverEnded();
+    if (isFed() && !isSame) {
+      feed.serverEnded(look);
     }
     if (!isSame) {
-      serverEnded();
       standing.discard(
           Kind.RESTARTED, look.socket() == 0 ? "has lost its server" : "has restarted its server");
     }
@@ -210,7 +198,7 @@ final class HostSupervisor {
         if (askedNs >= standing.phaseNs() && disagreements.confirm(isSame)) {
           standing.keep(
               "it has disagreed several times, and is not restarted again: "
-                  + site.adviceOnDiffering());
+                  + site.mode.adviceOnDiffering());
         } else {
           replacement.replace(look, seen, looks.seenNs());
         }
@@ -232,13 +220,13 @@ final class HostSupervisor {
         case SILENT -> standing.fallSilent(finding.why());
         case GAP -> standing.spoilOrKeep(Kind.MISSED, finding.why(), true);
         case RESTARTED -> {
-          serverEnded();
+          feed.serverEnded(look);
           standing.spoil(Kind.RESTARTED, finding.why());
         }
       }
     }
     followUnfinished();
-    Proof.Failure failure = standing.phase() == Phase.FED ? feed.prove(look, asked) : null;
+    Feed.Failure failure = standing.phase() == Phase.FED ? feed.prove(look, asked) : null;
     if (failure != null) {
       failed(failure);
     }
@@ -246,24 +234,14 @@ final class HostSupervisor {
 
   // ---------------------------------------------------------------- fatal requests
 
-  private void serverEnded() {
-    Request first = isFed() ? feed.unfinished() : null;
-    if (first != null) {
-      breakdowns.add(first, lastSent(), false);
-    }
-  }
-
   private void followUnfinished() {
     Request hung = hangsAt();
     if (hung != null && hung.number() != namedHang) {
       namedHang = hung.number();
       site.note(Kind.FATAL, "", describeHang(hung));
     }
-    if (!site.isStepped && isFed() && breakdowns.hasSuspects()) {
-      Request first = feed.unfinished();
-      // A request may need no reply, which a server shows by living on.
-      boolean livesOn = site.nowNs() - standing.phaseNs() >= site.lateNs && feed.isIdle();
-      breakdowns.passed(first == null || livesOn ? feed.read() : first.number() - 1);
+    if (isFed()) {
+      feed.survived(standing.phaseNs());
     }
   }
 
@@ -274,7 +252,7 @@ final class HostSupervisor {
   }
 
   long lastSent() {
-    return registers.get(SENT_NUMBER);
+    return feed.lastSent();
   }
 
   /** The first unfinished step of a server that has exceeded the timeout; otherwise null. */
@@ -331,7 +309,7 @@ final class HostSupervisor {
   void trust() {
     disagreements.forgive();
     calls.backoff.end();
-    feed.waiveProof(!standing.reason().isEmpty());
+    feed.range.waive(!standing.reason().isEmpty());
     replacement.allowKeptFiles();
     if (standing.phase() == Phase.KEPT) {
       standing.readmit(seen);

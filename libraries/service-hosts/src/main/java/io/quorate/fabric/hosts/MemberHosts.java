@@ -34,7 +34,7 @@ final class MemberHosts {
   private boolean isServing = true;
   private boolean hasNamedPort;
 
-  /** When the digests are next written, under the log's clock. Looks see to the last ones. */
+  /** When the digests are next written. Looks see to the last ones. */
   private long keepNs = Long.MIN_VALUE;
 
   private boolean hasNamedOption;
@@ -59,13 +59,9 @@ final class MemberHosts {
       HostRegisters registers =
           new HostRegisters(site.output, firstRegister + index * HostRegisters.COUNT);
       Breakdowns breakdowns = new Breakdowns(site, site.hosts.get(index));
-      Feed feed =
-          site.isStepped
-              ? new StepFeed(site, index, packets, registers, votes, digests, breakdowns)
-              : new HostFeed(site, index, packets, registers, votes, digests);
-      byIndex[index] =
-          new HostSupervisor(
-              site, site.hosts.get(index), feed, registers, packets.log, breakdowns, shelf, wake);
+      Feed.Parts parts =
+          new Feed.Parts(site, index, packets, registers, votes, digests, breakdowns);
+      byIndex[index] = new HostSupervisor(site.mode.feed(parts), shelf, wake);
       local.add(byIndex[index]);
     }
     List<HostRegisters> all = local.stream().map(each -> each.registers).toList();
@@ -117,9 +113,8 @@ final class MemberHosts {
     if (!usesStates()) {
       shelf.states().deleteUnused();
     }
-    // Each step adds a digest, and a write for each would slow the switch down.
-    if (!site.isStepped || site.nowNs() >= keepNs) {
-      keepNs = site.nowNs() + LookTimes.LOOK_NS / 2;
+    if (site.nowNs() >= keepNs) {
+      keepNs = site.nowNs() + site.mode.digestsEveryNs();
       digests.keep();
     }
     retention.pump(!local.isEmpty(), fatal != null && fatal.troubles.isHalted());
@@ -252,7 +247,7 @@ final class MemberHosts {
       case Note.DigestsWanted wanted when isPeer -> digests.serve(node, wanted);
       case Note.DigestsPart part when isPeer -> {
         digests.add(part);
-        local.forEach(each -> each.feed.received(node, part));
+        local.forEach(each -> each.feed.range.received(node, part));
       }
       default -> {
         return false;

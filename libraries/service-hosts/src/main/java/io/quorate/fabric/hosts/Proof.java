@@ -1,5 +1,6 @@
 package io.quorate.fabric.hosts;
 
+import io.quorate.fabric.hosts.Feed.Failure;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -14,17 +15,6 @@ import org.jspecify.annotations.Nullable;
  * have arrived: the link has then lost it.
  */
 final class Proof {
-
-  /**
-   * A host has not repeated a reply; {@code sent} is its wrong datagram, or null if it has none.
-   */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  record Failure(Request request, byte @Nullable [] sent) {
-    String describe() {
-      return (sent == null ? "did not answer %s as before" : "answered %s otherwise than before")
-          .formatted(request.describe());
-    }
-  }
 
   private static final int EXPECTED_MAX = 1 << 10;
 
@@ -43,16 +33,10 @@ final class Proof {
   }
 
   private final Site site;
-  private final ReplyDigests digests;
-  private DigestFetch fetch;
+  private final ProofRange range;
 
   /** The requests whose replies are still to be checked, oldest first. */
   private final LinkedHashMap<SentRequest, Expected> expected = new LinkedHashMap<>();
-
-  /** The number of the last request to check. */
-  private long last;
-
-  private boolean isWaived;
 
   /** True if no datagram has come since one was excused, so that the next need not be awaited. */
   private boolean isLosing;
@@ -60,43 +44,22 @@ final class Proof {
   /** The host's datagrams that are known not to have come, and that excuse nothing more. */
   private long lost = Long.MAX_VALUE;
 
-  Proof(Site site, ReplyDigests digests) {
+  Proof(Site site, ProofRange range) {
     this.site = site;
-    this.digests = digests;
-    this.fetch = new DigestFetch(site);
-  }
-
-  /** Checks the replies to the requests up to this one too. */
-  void extendTo(long number) {
-    last = Math.max(last, number);
-  }
-
-  boolean covers(long number) {
-    return number <= last;
-  }
-
-  /** While this is on, requests are still paced, but no reply is wrong. */
-  void waive(boolean on) {
-    isWaived = on;
+    this.range = range;
   }
 
   void forget() {
     expected.clear();
-    last = 0;
-    fetch = new DigestFetch(site);
-  }
-
-  void received(int node, Note.DigestsPart part) {
-    fetch.received(node, part);
+    range.forget();
   }
 
   /**
    * Returns the present time if this request may be sent, and otherwise when to ask again, unless a
    * reply or a look comes first.
-   *
-   * @param insists as in {@link DigestFetch#knownNs}
    */
-  long allowsNs(long number, boolean insists) {
+  long allowsNs(long number, boolean isWithheld) {
+    range.extendFor(number, isWithheld);
     for (Map.Entry<SentRequest, Expected> each : expected.entrySet()) {
       SentRequest earlier = each.getKey();
       if (earlier.isAwaited
@@ -107,7 +70,7 @@ final class Proof {
     if (expected.size() == EXPECTED_MAX) {
       return Long.MAX_VALUE;
     }
-    return covers(number) ? fetch.knownNs(number, last, insists && !isWaived) : site.nowNs();
+    return range.knownNs(number, isWithheld);
   }
 
   private static int overlap(ReplyDigest digest) {
@@ -115,17 +78,16 @@ final class Proof {
   }
 
   void sent(SentRequest sent) {
-    long number = sent.request.number();
-    ReplyDigest digest = covers(number) ? digests.of(number) : ReplyDigest.NONE;
+    ReplyDigest digest = range.agreed(sent.request.number());
     if (digest.source() != ReplyDigest.Source.NOBODY) {
       expected.put(sent, new Expected(digest));
       sent.isAwaited = !digest.isLate() || overlap(digest) == 0;
     }
   }
 
-  /** The request was lost, and will be sent again. */
-  void unsent(SentRequest sent) {
-    expected.remove(sent);
+  /** The requests from this offset on were lost, and will be sent again. */
+  void forgetFrom(long offset) {
+    expected.keySet().removeIf(each -> each.request.offset() >= offset);
   }
 
   /** Takes a datagram that {@code sent} has counted. */
@@ -153,7 +115,7 @@ final class Proof {
   }
 
   private boolean isChecked(SentRequest sent, Expected reply) {
-    return reply.digest.isBinding() && !isWaived && !site.mayDiffer(sent.request);
+    return range.binds(sent.request, reply.digest);
   }
 
   /** True while the reply to this request, or to an earlier one, is still to be checked. */

@@ -80,7 +80,9 @@ final class Replacement {
       }
       // A socket may outlive its server, and the next one then reads what waits in it.
       // One that takes steps says itself whether it has had any.
-      if (site.isStepped || isUnread || (wasQuiet && !seen.hasQueue() && !look.hasQueue())) {
+      if (feed.detectsRestarts()
+          || isUnread
+          || (wasQuiet && !seen.hasQueue() && !look.hasQueue())) {
         standing.enter(Phase.EMPTY);
         return;
       }
@@ -109,7 +111,7 @@ final class Replacement {
     if (look.socket() == 0 || origin == null) {
       return;
     }
-    if (look.socket() != registers.get(SOCKET) && site.isStepped) {
+    if (look.socket() != registers.get(SOCKET) && feed.detectsRestarts()) {
       feed.forget(); // Another server may have answered the start.
     }
     registers.set(SOCKET, look.socket());

@@ -1,16 +1,11 @@
 package io.quorate.fabric.hosts;
 
-import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import io.quorate.fabric.hosts.Note.Vote;
 import io.quorate.fabric.hosts.Note.Voter;
 import io.quorate.fabric.hosts.Poll.Option;
 import io.quorate.fabric.hosts.Poll.Round;
-import io.quorate.fabric.packet.Ethernet;
-import io.quorate.fabric.packet.Ipv4;
-import io.quorate.fabric.packet.Udp;
-import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.stream.StreamEdge;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -36,7 +31,6 @@ final class ReplyVotes {
 
   private static final int POLLS_MAX = 1 << 12;
   private static final long BYTES_MAX = 32 << 20;
-  private static final int ASKS_PER_PATIENCE = 4;
 
   /** Gets the segments among the replies; null unless clients of this switch may use TCP. */
   final @Nullable StreamEdge streams;
@@ -47,6 +41,7 @@ final class ReplyVotes {
   private final Service service;
   private final Electorate electorate;
   private final Disputes disputes;
+  private final ReplyOutlet outlet;
 
   /** By the request's offset, oldest first. */
   private final LinkedHashMap<Long, Poll> polls = new LinkedHashMap<>();
@@ -64,22 +59,14 @@ final class ReplyVotes {
 
   private long bytes;
 
-  /** When a client last got a datagram of a minority, and one from a poll with an unsure vote. */
-  private long minorityNs = Long.MIN_VALUE;
-
-  private long unsureNs = Long.MIN_VALUE;
-
-  /** For replies in fragments; it begins where a former process is unlikely to have ended. */
-  private long identification;
-
   ReplyVotes(Site site, int answeredRegister) {
     this.site = site;
     this.service = site.fabric.service();
     this.electorate = new Electorate(site.hosts.size());
     this.mark = new AnsweredMark(site, answeredRegister);
     this.disputes = new Disputes(site, electorate, this::withdraw);
-    this.identification = site.output.register(answeredRegister);
-    this.streams = Streams.edge(site, answeredRegister);
+    this.outlet = new ReplyOutlet(site, answeredRegister);
+    this.streams = outlet.streams;
   }
 
   /** Takes a vote on the request with this number, of the client at this socket. */
@@ -196,33 +183,8 @@ final class ReplyVotes {
         site.output.count(Count.UNDECIDED_REPLY);
       }
     }
-    long dueNs =
-        Math.min(
-            disputes.pump(),
-            site.isStepped ? Math.min(askForVotes(), mark.pump()) : Long.MAX_VALUE);
+    long dueNs = Math.min(disputes.pump(), Math.min(site.mode.askForVotes(timed), mark.pump()));
     return timed.isEmpty() ? dueNs : Math.min(dueNs, timed.getFirst().openedNs + site.patienceNs);
-  }
-
-  /**
-   * Hosts do not vote here on a step that has nothing for this edge, so the members are asked about
-   * the open polls. Otherwise a lone host's datagram would make the others count as silent.
-   */
-  private long askForVotes() {
-    long everyNs = site.patienceNs / ASKS_PER_PATIENCE;
-    long dueNs = Long.MAX_VALUE;
-    for (Poll poll : timed) {
-      if (poll.isOpen()) {
-        if (site.nowNs() - poll.askedNs >= everyNs) {
-          poll.askedNs = site.nowNs();
-          site.toAllMembers(new Note.VotesWanted(poll.request, poll.socket));
-        }
-        dueNs = Math.min(dueNs, poll.askedNs + everyNs);
-        if (site.nowNs() - poll.openedNs < everyNs) {
-          break; // The rest are younger still.
-        }
-      }
-    }
-    return dueNs;
   }
 
   // ---------------------------------------------------------------- one poll
@@ -321,83 +283,14 @@ final class ReplyVotes {
     return best;
   }
 
-  /**
-   * True if the client has got this datagram from other hosts, which took it for the reply to
-   * another request. That needs a minority that was enough, and an unsure or a later match.
-   */
-  private boolean isCopy(Poll poll, Option option) {
-    long nowNs = site.nowNs();
-    minorityNs = 2 * option.hosts.cardinality() > site.hosts.size() ? minorityNs : nowNs;
-    unsureNs = poll.unsure.isEmpty() ? unsureNs : nowNs;
-    if (minorityNs < nowNs - site.lateNs) {
-      return false;
-    }
-    boolean isUnsure = poll.sure(option.hosts).isEmpty();
-    for (Poll each : polls.sequencedValues().reversed()) {
-      if (nowNs - each.openedNs > site.lateNs || (each == poll && unsureNs < nowNs - site.lateNs)) {
-        break;
-      }
-      if (each != poll
-          && each.socket == poll.socket
-          && each.absorbs(option, isUnsure || each.request > poll.request)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   private void pass(Poll poll, Option option) {
-    boolean isRepeated = !site.isStepped && (poll.repeats(option) || isCopy(poll, option));
+    boolean isRepeated = site.mode.isRepeated(poll, option, polls.sequencedValues());
     poll.rounds.get(poll.passed++).passed = option;
     if (isRepeated) {
       site.output.count(Count.LATE_REPLY);
       return;
     }
     mark.answered(poll.request);
-    Outgoing sent = site.isStepped ? Outgoing.decode(option.payload) : reply(poll, option);
-    Host client = sent == null ? null : site.client(sent.client());
-    if (sent == null || client == null || !client.attachedTo().equals(site.switchName)) {
-      return; // The step has no datagram, or this one is another edge's.
-    }
-    Segment segment = sent.segment();
-    if (segment != null) {
-      pass(poll, segment);
-      return;
-    }
-    byte[] frame =
-        Udp.frame(
-            client.mac(),
-            service.mac(),
-            service.ipv4(),
-            sent.address(),
-            sent.sourcePort(),
-            sent.port(),
-            sent.payload());
-    Ipv4.setTos(frame, Ethernet.HEADER_BYTES, option.tos);
-    site.fitted(frame, ++identification).forEach(site.output::toClient);
-  }
-
-  /**
-   * Without a majority, only a parcel that may differ passes. Hosts may also differ over another
-   * connection of the step, and then the edge asks for this one's segment again.
-   */
-  private void pass(Poll poll, Segment segment) {
-    if (streams == null) {
-      site.output.count(Count.OPTION_DIFFERS);
-    } else if (poll.passed <= poll.agreed
-        || service.agree() != Service.MAJORITY
-        || segment.has(Segment.MAY_DIFFER)) {
-      streams.take(segment);
-    } else if (poll.passed == poll.agreed + 1
-        && poll.rounds.get(poll.agreed).options.stream()
-            .anyMatch(each -> Outgoing.contradicts(each.payload, segment))) {
-      streams.dispute(segment);
-    }
-  }
-
-  private Outgoing reply(Poll poll, Option option) {
-    int client = Request.address(poll.socket);
-    return new Outgoing(
-        option.payload, client, client, Request.port(poll.socket), service.udpPort(), 0, true);
+    outlet.send(poll, option);
   }
 }

@@ -30,12 +30,13 @@ final class Site {
   /** The service's hosts; notes name them by their index here. */
   final List<Host> hosts;
 
-  /** True if the servers run under the log's clock. */
+  /** True in deterministic mode. Votes and logs carry this flag; behaviour is up to the mode. */
   final boolean isStepped;
 
   /** True if clients may use TCP too. */
   final boolean hasStreams;
 
+  final Mode mode;
   final Signs signs;
 
   /** 0 if the switch is no member. */
@@ -68,6 +69,7 @@ final class Site {
     HostSetup.Deterministic sources = setup.deterministic();
     this.isStepped = sources != null;
     this.hasStreams = sources != null && sources.hasStreams();
+    this.mode = isStepped ? new StepMode(this) : new GuessingMode(this);
     this.signs = new Signs(this);
     this.node = fabric.group().node(switchName);
     this.members = fabric.group().members().size();
@@ -130,20 +132,8 @@ final class Site {
         : !request.isTick() && Payloads.matches(setup.mayDiffer(), request.payload());
   }
 
-  /** What people are shown of one vote beside another. */
-  byte[] shown(byte[] vote, byte[] other) {
-    return isStepped ? Outgoing.shown(vote, other) : vote;
-  }
-
   Difference difference(byte[] own, byte[] other) {
-    return Difference.of(shown(own, other), shown(other, own));
-  }
-
-  /** What to think and do about servers that keep differing. */
-  String adviceOnDiffering() {
-    return isStepped
-        ? "something outside the log changes the server's replies; try `quorate qualify`"
-        : "the server is probably not deterministic; try --deterministic or `quorate qualify`";
+    return Difference.of(mode.shown(own, other), mode.shown(other, own));
   }
 
   void note(HostEvent.Kind kind, String host, String text) {

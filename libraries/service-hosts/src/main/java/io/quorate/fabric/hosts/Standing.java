@@ -105,7 +105,7 @@ final class Standing {
     if (reason.isEmpty() || isSilent() || !feed.isInStep()) {
       return false;
     }
-    feed.waiveProof(false);
+    feed.range.waive(false);
     disagreements.back();
     reason = "";
     site.note(

@@ -2,13 +2,11 @@ package io.quorate.fabric.hosts;
 
 import static io.quorate.fabric.hosts.HostRegisters.FINISHED;
 import static io.quorate.fabric.hosts.HostRegisters.Field.COUNTS_FROM;
-import static io.quorate.fabric.hosts.HostRegisters.Field.EPOCH;
 import static io.quorate.fabric.hosts.HostRegisters.Field.READ;
 import static io.quorate.fabric.hosts.HostRegisters.Field.READ_NUMBER;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SENT_NUMBER;
 import static io.quorate.fabric.hosts.HostRegisters.TIMER;
 
-import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
@@ -23,15 +21,13 @@ import org.jspecify.annotations.Nullable;
  * is under way. If no report comes and no queue stands, all of them are sent again. A report also
  * shows that the steps before its own are done, even if their reports were lost.
  */
-final class StepFeed implements Feed {
+final class StepFeed extends Feed {
 
   /**
    * A host that is far behind gets more steps in a turn than busy clients add, or it would never
    * catch up.
    */
-  static final int REPLAY_WINDOW = 4 * HostFeed.WINDOW;
-
-  private static final long SUSPECT_NS = 10 * Site.MS;
+  static final int REPLAY_WINDOW = 4 * WINDOW;
 
   /** A step may take so long before its host is called silent; the edges do not wait for that. */
   private static final int SILENT_PATIENCES = 5;
@@ -40,16 +36,9 @@ final class StepFeed implements Feed {
   private record Sent(long offset, LogEntry entry) {}
 
   final StepVotes votes;
-  private final Site site;
-  private final Host host;
-  private final int index;
-  private final OrderedPackets packets;
-  private final PacketLog log;
-  private final HostRegisters registers;
-  private final StepPort port;
+  private final StepPort steps;
   private final StepProof proof;
   private final StepStart start;
-  private final Breakdowns breakdowns;
 
   /** The steps that are not known to be done, oldest first. */
   private final ArrayDeque<Sent> open = new ArrayDeque<>();
@@ -77,59 +66,51 @@ final class StepFeed implements Feed {
   /** What reports have shown. It stops the feed, and is told at the look that it calls for. */
   private @Nullable Finding finding;
 
-  private Proof.@Nullable Failure failure;
+  private @Nullable Failure failure;
   private long foundNs = Long.MAX_VALUE;
 
-  StepFeed(
-      Site site,
-      int index,
-      OrderedPackets packets,
-      HostRegisters registers,
-      LocalVotes votes,
-      ReplyDigests digests,
-      Breakdowns breakdowns) {
-    this.breakdowns = breakdowns;
-    this.site = site;
-    this.host = site.hosts.get(index);
-    this.index = index;
-    this.packets = packets;
-    this.log = packets.log;
-    this.registers = registers;
-    this.port = new StepPort(site, host);
-    this.proof = new StepProof(site, digests, log);
-    this.start = new StepStart(site, host, log, port);
-    this.votes = new StepVotes(site, host, votes, digests, packets.retryReachBytes());
+  StepFeed(Parts parts) {
+    super(parts);
+    this.steps = new StepPort(site, host, port);
+    this.proof = new StepProof(site, range);
+    this.start = new StepStart(site, host, log, steps);
+    this.votes =
+        new StepVotes(site, host, parts.votes(), parts.digests(), packets.retryReachBytes());
     this.next = registers.get(READ);
     this.progressNs = site.nowNs();
     this.resentNs = progressNs;
   }
 
   @Override
-  public boolean resume() {
-    proof.fallBehind();
+  boolean resume() {
+    range.fallBehind();
     return next >= log.start() && next <= log.end();
   }
 
   @Override
-  public Readiness prepare(SavedStates.State state, HostKeeper.Look look) {
+  boolean detectsRestarts() {
+    return true;
+  }
+
+  @Override
+  Readiness prepare(SavedStates.State state, HostKeeper.Look look) {
     return start.prepare(state, look);
   }
 
   @Override
-  public long newsNs() {
+  long newsNs() {
     return start.newsNs();
   }
 
   @Override
-  public String awaited() {
+  String awaited() {
     return start.awaited();
   }
 
   @Override
-  public boolean begin(SavedStates.State state, HostKeeper.Look look) {
+  boolean begin(SavedStates.State state, HostKeeper.Look look) {
     // Other hosts' timers fill the log while a slow server starts.
-    boolean isFirst =
-        voter().epoch() == 0 && state.offset() == 0 && log.requests() <= HostFeed.BEHIND_MAX;
+    boolean isFirst = voter().epoch() == 0 && state.offset() == 0 && log.requests() <= BEHIND_MAX;
     // A load may have set timers, which the next tick brings to light.
     registers.set(TIMER, state.offset() == 0 ? start.timerNs() : 0);
     registers.set(READ, state.offset());
@@ -142,16 +123,24 @@ final class StepFeed implements Feed {
   }
 
   @Override
-  public void readmit(HostKeeper.Look look) {
+  void readmit(HostKeeper.Look look) {
     registers.set(COUNTS_FROM, log.end());
     forget();
   }
 
   @Override
-  public void forget() {
+  void serverEnded(HostKeeper.Look look) {
+    Request first = unfinished();
+    if (first != null) {
+      breakdowns.add(first, lastSent(), false);
+    }
+  }
+
+  @Override
+  void forget() {
     goBack();
     start.forget();
-    proof.forget();
+    range.forget();
     votes.forget();
     reported = 0;
     finding = null;
@@ -168,28 +157,23 @@ final class StepFeed implements Feed {
     resentNs = site.nowNs();
   }
 
-  @Override
-  public void waiveProof(boolean on) {
-    proof.waive(on);
-  }
-
   // ---------------------------------------------------------------- steps
 
   @Override
-  public long send() {
+  long send() {
     long nowNs = site.nowNs();
     if (isIdle()) {
       progressNs = nowNs;
     }
-    long dueNs = port.flush() ? offerEntries(nowNs) : Long.MAX_VALUE;
-    return !port.isFull() && port.flush() ? dueNs : nowNs + HostFeed.PORT_RETRY_NS;
+    long dueNs = steps.flush() ? offerEntries(nowNs) : Long.MAX_VALUE;
+    return !port.isFull() && steps.flush() ? dueNs : nowNs + HostPort.RETRY_NS;
   }
 
   private long offerEntries(long nowNs) {
-    for (int left = HostFeed.STEPS_MAX; left > 0; left--) {
+    for (int left = ENTRIES_MAX; left > 0; left--) {
       LogEntry entry = foundNs == Long.MAX_VALUE ? log.writtenAt(next) : null;
       if (entry == null) {
-        proof.reachedEnd(!packets.hasGap());
+        range.reachedEnd();
         return Long.MAX_VALUE;
       }
       long untilNs = offer(entry);
@@ -225,11 +209,11 @@ final class StepFeed implements Feed {
       if (untilNs > site.nowNs()) {
         return untilNs;
       }
-      registers.set(SENT_NUMBER, Math.max(registers.get(SENT_NUMBER), entry.number()));
+      registers.set(SENT_NUMBER, Math.max(lastSent(), entry.number()));
       LogEntry given = packets.rulings.skips(entry) ? Rulings.substitute(site, entry) : entry;
       open.add(new Sent(next, given));
       openBytes += given.length();
-      port.add(given.step(host.ipv4()));
+      steps.add(given.step(host.ipv4()));
     }
     return site.nowNs();
   }
@@ -238,33 +222,27 @@ final class StepFeed implements Feed {
   private long allowsNs(LogEntry step) {
     long number = step.number();
     boolean goesAlone = breakdowns.isSuspect(number) || breakdowns.isSuspect(number - 1);
-    int window =
-        log.requests() - read() > HostFeed.BEHIND_MAX / 2 ? REPLAY_WINDOW : HostFeed.WINDOW;
+    int window = log.requests() - read() > BEHIND_MAX / 2 ? REPLAY_WINDOW : WINDOW;
     boolean isFull =
         open.size() >= window
-            || (!open.isEmpty()
-                && (goesAlone || openBytes + step.length() > HostFeed.WINDOW_BYTES));
+            || (!open.isEmpty() && (goesAlone || openBytes + step.length() > WINDOW_BYTES));
     return isFull
         ? Long.MAX_VALUE
         : Math.max(proof.allowsNs(number, !counts(next)), breakdowns.allowsNs(number));
   }
 
-  private boolean counts(long offset) {
-    return offset >= registers.get(COUNTS_FROM);
-  }
-
   private void advance() {
-    registers.set(READ, open.isEmpty() ? next : open.element().offset());
+    readUpTo(open.isEmpty() ? next : open.element().offset(), read());
   }
 
   /** Lost steps are found by their missing reports. */
   @Override
-  public void doubt() {}
+  void doubt() {}
 
   // ---------------------------------------------------------------- reports
 
   @Override
-  public void received(byte[] frame, int ip, int udp, boolean isFed) {
+  void received(byte[] frame, int ip, int udp, boolean isFed) {
     for (byte[] part : Bundle.split(Udp.payload(frame, udp))) {
       received(StepReport.decode(part), isFed);
     }
@@ -279,7 +257,7 @@ final class StepFeed implements Feed {
       found(Finding.Kind.RESTARTED, "has restarted its server");
     } else if (report.state() == StepReport.State.FOREIGN) {
       found(Finding.Kind.GAP, "has a server that another fabric has started");
-    } else if (report.number() > registers.get(SENT_NUMBER)) {
+    } else if (report.number() > lastSent()) {
       found(Finding.Kind.GAP, "has had steps that its switch has not sent");
     } else if (report.number() > read() && !packets.consents.holdsBack(report)) {
       take(report);
@@ -330,15 +308,10 @@ final class StepFeed implements Feed {
     votes.cast(voter(), outcome, failure == null && counts(step.offset()));
   }
 
-  @Override
-  public void received(int node, Note.DigestsPart part) {
-    proof.received(node, part);
-  }
-
   // ---------------------------------------------------------------- looks
 
   @Override
-  public long lookNs() {
+  long lookNs() {
     if (foundNs != Long.MAX_VALUE || open.isEmpty()) {
       return foundNs;
     }
@@ -347,7 +320,7 @@ final class StepFeed implements Feed {
   }
 
   @Override
-  public @Nullable Finding looked(HostKeeper.Look look, Asked asked) {
+  @Nullable Finding looked(HostKeeper.Look look, Asked asked) {
     if (foundNs != Long.MAX_VALUE || asked.timeNs() < lookNs()) {
       return finding;
     }
@@ -367,7 +340,7 @@ final class StepFeed implements Feed {
   }
 
   @Override
-  public Proof.@Nullable Failure prove(HostKeeper.Look look, Asked asked) {
+  @Nullable Failure prove(HostKeeper.Look look, Asked asked) {
     return failure;
   }
 
@@ -384,70 +357,42 @@ final class StepFeed implements Feed {
   }
 
   @Override
-  public Note.Voter voter() {
-    return new Note.Voter(index, (int) registers.get(EPOCH));
-  }
-
-  @Override
-  public long sent() {
+  long sent() {
     return next;
   }
 
   @Override
-  public long read() {
-    return registers.get(READ_NUMBER);
+  @Nullable Request unfinished() {
+    return read() < lastSent() ? log.stepAfter(registers.get(READ), read()) : null;
   }
 
   @Override
-  public @Nullable Request unfinished() {
-    return read() < registers.get(SENT_NUMBER) ? log.stepAfter(registers.get(READ), read()) : null;
-  }
-
-  @Override
-  public long stalledNs() {
+  long stalledNs() {
     return isIdle() || isPortFull() ? 0 : site.nowNs() - progressNs;
   }
 
   @Override
-  public boolean isIdle() {
-    return read() >= registers.get(SENT_NUMBER) && foundNs == Long.MAX_VALUE;
+  boolean isIdle() {
+    return read() >= lastSent() && foundNs == Long.MAX_VALUE;
   }
 
   @Override
-  public boolean hasCounted() {
-    return counts(registers.get(READ));
+  boolean isInStep() {
+    return super.isInStep() && breakdowns.fatalStep() == 0 && foundNs == Long.MAX_VALUE;
   }
 
   @Override
-  public boolean isInStep() {
-    return hasCounted()
-        && breakdowns.fatalStep() == 0
-        && foundNs == Long.MAX_VALUE
-        && log.requests() - read() <= HostFeed.BEHIND_MAX;
+  boolean isAtCut() {
+    return cut == lastSent();
   }
 
   @Override
-  public boolean isAtCut() {
-    return cut == registers.get(SENT_NUMBER);
-  }
-
-  @Override
-  public boolean isPortFull() {
-    return port.isFull();
-  }
-
-  @Override
-  public boolean mustGoOn() {
+  boolean mustGoOn() {
     return isPortFull() || (open.isEmpty() && !isIdle());
   }
 
   @Override
-  public boolean isCutOff() {
-    return isPortFull() && site.nowNs() - progressNs >= site.patienceNs;
-  }
-
-  @Override
-  public long quietNs() {
-    return port.sentNs() + site.patienceNs;
+  long progressNs() {
+    return progressNs;
   }
 }

@@ -8,9 +8,10 @@
  * against the {@code ReplyDigests}. The replies travel as votes to the client's edge switch, where
  * {@code ReplyVotes} passes on what a majority has sent.
  *
- * <p>Servers under the log's clock have a {@code StepFeed} instead. It sends each entry as a {@code
- * Step}, and {@code StepVotes} makes votes of their reports; the {@code Ticker} moves the clock.
- * Clients' TCP connections travel as such requests and replies; see {@code fabric.stream}.
+ * <p>{@code Mode} and {@code Feed} separate that way of feeding from deterministic mode, in which a
+ * server has a {@code StepFeed} instead. It sends each entry as a {@code Step}, and {@code
+ * StepVotes} makes votes of their reports; the {@code Ticker} moves the clock. Clients' TCP
+ * connections travel as such requests and replies; see {@code fabric.stream}.
  *
  * <p>{@code HostSaves} saves a server now and then, and {@code Retention} lets the log forget what
  * the saved states hold. {@code FatalSteps} skips a request that ends all servers.

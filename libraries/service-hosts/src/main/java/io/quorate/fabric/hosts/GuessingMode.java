@@ -1,0 +1,107 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.Poll.Option;
+import java.util.List;
+import java.util.SequencedCollection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The default mode. A server gets the clients' own packets, and its switch infers which requests it
+ * has read and answered. A vote is the payload of one datagram.
+ */
+final class GuessingMode implements Mode {
+
+  private final Site site;
+
+  /** When a client last got a datagram of a minority, and one from a poll with an unsure vote. */
+  private long minorityNs = Long.MIN_VALUE;
+
+  private long unsureNs = Long.MIN_VALUE;
+
+  GuessingMode(Site site) {
+    this.site = site;
+  }
+
+  @Override
+  public Feed feed(Feed.Parts parts) {
+    return new HostFeed(parts);
+  }
+
+  @Override
+  public long digestsEveryNs() {
+    return 0;
+  }
+
+  @Override
+  public @Nullable Outgoing outgoing(Poll poll, byte[] vote) {
+    int client = Request.address(poll.socket);
+    int port = site.fabric.service().udpPort();
+    return new Outgoing(vote, client, client, Request.port(poll.socket), port, 0, true);
+  }
+
+  @Override
+  public boolean mayEndWith(@Nullable Option last) {
+    return true;
+  }
+
+  @Override
+  public boolean isRepeated(Poll poll, Option option, SequencedCollection<Poll> polls) {
+    return poll.repeats(option) || isCopy(poll, option, polls);
+  }
+
+  /**
+   * True if the client has got this datagram from other hosts, which took it for the reply to
+   * another request. That needs a minority that was enough, and an unsure or a later match.
+   */
+  private boolean isCopy(Poll poll, Option option, SequencedCollection<Poll> polls) {
+    long nowNs = site.nowNs();
+    minorityNs = 2 * option.hosts.cardinality() > site.hosts.size() ? minorityNs : nowNs;
+    unsureNs = poll.unsure.isEmpty() ? unsureNs : nowNs;
+    if (minorityNs < nowNs - site.lateNs) {
+      return false;
+    }
+    boolean isUnsure = poll.sure(option.hosts).isEmpty();
+    for (Poll each : polls.reversed()) {
+      if (nowNs - each.openedNs > site.lateNs || (each == poll && unsureNs < nowNs - site.lateNs)) {
+        break;
+      }
+      if (each != poll
+          && each.socket == poll.socket
+          && each.absorbs(option, isUnsure || each.request > poll.request)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public long askForVotes(Iterable<Poll> timed) {
+    return Long.MAX_VALUE; // Every reply votes at the edge of its request.
+  }
+
+  @Override
+  public List<Poll.Round> roundsOfFailure(Poll poll) {
+    return poll.rounds;
+  }
+
+  @Override
+  public byte[] shown(byte[] vote, byte[] other) {
+    return vote;
+  }
+
+  @Override
+  public String adviceOnDiffering() {
+    return "the server is probably not deterministic; try --deterministic or `quorate qualify`";
+  }
+
+  @Override
+  public String causeOfFailure(Host host) {
+    return ", as if its server were not deterministic";
+  }
+
+  @Override
+  public String endsAt() {
+    return "ends without a reply to";
+  }
+}
