@@ -2,6 +2,7 @@
 
 Arguments: `master` keeps the socket while it replaces its worker, `connected` gives each client a
 socket, `journal` starts from the file of that name, and `six` listens on IPv6 alone.
+`header` notes each start in the journal, and `one-client` connects its only socket.
 If its working directory has a file named `tcp`, it listens on TCP alone.
 """
 
@@ -32,7 +33,15 @@ def bound():
 class Counter:
     def __init__(self):
         self.journal = Path("journal") if "journal" in HABITS else None
-        self.count = len(self.journal.read_text()) if self.journal and self.journal.exists() else 0
+        kept = self.journal.read_text() if self.journal and self.journal.exists() else ""
+        self.count = kept.count(".")
+        if "header" in HABITS:
+            self.note("started")
+
+    def note(self, text: str) -> None:
+        if self.journal:
+            with self.journal.open("a") as journal:
+                journal.write(text)
 
     def answer(self, name, verb, argument=""):
         """`until FILE` adds while that file is absent, as a signature is valid for a time."""
@@ -40,8 +49,7 @@ class Counter:
             return "expired"
         if verb in ("add", "quiet", "until"):
             self.count += 1
-            if self.journal:
-                self.journal.write_text("." * self.count)
+            self.note(".")
         elif verb == "slow":
             time.sleep(float(argument))
         elif verb == "files":
@@ -61,12 +69,22 @@ def serve(listening):
             ready = bound()
             ready.connect(client)
             sockets.append(ready)
+        if "one-client" in HABITS:
+            ready.connect(client)
         words = request.decode().split()
         reply = f"{words[0]} {counter.answer(*words)}".encode()
         if words[1] == "later":
             threading.Timer(1, ready.sendto, (b"- rejected", client)).start()
         elif words[1] == "aside":
             socket.socket(socket.AF_INET, socket.SOCK_DGRAM).sendto(reply, client)
+        elif words[1] == "list":
+            for entry in ["first", *Path(words[2]).read_text().split()]:
+                ready.sendto(f"{words[0]} {entry}".encode(), client)
+        elif words[1] == "reopen" and not Path("reopened").exists():
+            Path("reopened").touch()
+            ready.close()
+            counter, sockets = Counter(), [bound()]
+            sockets[0].sendto(f"{words[0]} empty".encode(), client)
         elif words[1] != "quiet":
             ready.sendto(reply, client)
 

@@ -212,9 +212,14 @@ public final class ServedPort implements DatagramHandler {
     return restart();
   }
 
+  /** Identifies the present server; 0 if none listens. */
+  long socket() {
+    return isBound() ? socket : 0;
+  }
+
   HostKeeper.Look look() {
     return new HostKeeper.Look(
-        isBound() ? socket : 0,
+        socket(),
         !queue.isEmpty(),
         read,
         sent,

@@ -168,6 +168,14 @@ public final class SimulatedKeeper implements HostKeeper {
   }
 
   @Override
+  public boolean stillRuns(Host host, long socket) {
+    ServedPort server = servers.apply(host);
+    return !habits.contains(ServerHabit.NO_QUICK_CHECK)
+        && server != null
+        && server.socket() == socket;
+  }
+
+  @Override
   public boolean canRestart() {
     return !habits.contains(ServerHabit.OWN);
   }

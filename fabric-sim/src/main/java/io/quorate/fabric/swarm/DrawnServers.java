@@ -125,7 +125,7 @@ public final class DrawnServers {
           BATCHES,
           ODD_STREAMS ->
           4;
-      case CLOCK, RANDOM, KEPT_FILES -> 6;
+      case CLOCK, RANDOM, KEPT_FILES, NO_QUICK_CHECK -> 6;
       case DETERMINISTIC, ON_DISK, IMAGES, DAMAGED_IMAGES, FATAL_REQUESTS -> 8;
     };
   }
@@ -136,7 +136,7 @@ public final class DrawnServers {
       case OWN, UNSAVED, SHORT_LOG, SLOW_LOOKS, SLOW, KEPT_SOCKET, BATCHES, DETERMINISTIC -> true;
       // Each request without a reply costs a look.
       case QUIET -> protocol == Protocol.KEY_VALUE && !others.contains(ServerHabit.SLOW_LOOKS);
-      case CONNECTED -> !others.contains(ServerHabit.SLOW_LOOKS);
+      case CONNECTED, NO_QUICK_CHECK -> !others.contains(ServerHabit.SLOW_LOOKS);
       // Without an id, hosts that are fed again could give a client an old late reply once more.
       case LATE -> !others.contains(ServerHabit.SLOW_LOOKS) && RetryIds.of(protocol) != null;
       case GREETING, TRAILER -> protocol == Protocol.KEY_VALUE;

@@ -30,6 +30,13 @@ final class HostBugs {
                   "A server that has restarted empty is taken for the one before it.")
               .in("fabric/hosts/HostSupervisor", "if (!isSame) {", "if (false) {"),
           named(
+                  "reply-of-a-new-server-votes",
+                  "A reply votes before its switch has seen that the server is still the same.")
+              .in(
+                  "fabric/hosts/HostFeed",
+                  "&& site.setup.keeper().stillRuns(host, registers.get(SOCKET))",
+                  ""),
+          named(
                   "all-unanswered-sent-again",
                   "After a loss, a host is sent again even the requests that it has read.")
               .in(

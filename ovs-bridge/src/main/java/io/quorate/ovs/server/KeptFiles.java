@@ -6,8 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It knows the files that a server has open for writing, and those in a working directory that
  * the server has chosen. Their times tell the rest, because the first read after a write sets the
- * time of access, unless the file system is mounted with {@code noatime}. Not thread-safe.
+ * time of access, unless the file system is mounted with {@code noatime}.
+ *
+ * <p>A new server may write to the file at once, which hides the time of the former write. So the
+ * files are also remembered as the former server left them. Not thread-safe.
  */
 final class KeptFiles {
 
@@ -43,6 +49,15 @@ final class KeptFiles {
   private Instant formerFirst = Instant.MAX;
   private Instant formerLast = Instant.MIN;
 
+  /** A file's size when it was first seen with a server, and its latest attributes. */
+  private record Trace(long firstBytes, BasicFileAttributes latest) {}
+
+  private Map<Path, Trace> traces = Map.of();
+  private boolean isTraceDue;
+
+  /** The former server's files, except those that were since seen shorter or missing. */
+  private Map<Path, Trace> formerTraces = new LinkedHashMap<>();
+
   /** What the last search has found, and what two in a row have. */
   private String suspect = "";
 
@@ -60,6 +75,7 @@ final class KeptFiles {
     process.written().stream()
         .filter(each -> !each.equals(output) && places.size() < FILES_MAX)
         .forEach(places::add);
+    isTraceDue = true;
   }
 
   /** The present server has ended, and the next one may already run. */
@@ -68,7 +84,9 @@ final class KeptFiles {
       formerPlaces = List.copyOf(places);
       formerFirst = first;
       formerLast = last;
+      formerTraces = new LinkedHashMap<>(traces);
     }
+    traces = Map.of();
     places.clear();
     first = null;
     suspect = "";
@@ -78,6 +96,19 @@ final class KeptFiles {
   /** No next server has begun, so all that was written until now is the former one's. */
   void nothingRuns() {
     formerLast = Instant.now().minusMillis(CLOCK_TICK_MS);
+    formerTraces = traced(formerPlaces, formerTraces);
+  }
+
+  private static Map<Path, Trace> traced(Collection<Path> places, Map<Path, Trace> before) {
+    Map<Path, Trace> now = new LinkedHashMap<>();
+    for (Path file : places.stream().flatMap(KeptFiles::filesAt).toList()) {
+      BasicFileAttributes latest = attributes(file);
+      Trace known = before.get(file);
+      if (latest != null) {
+        now.put(file, new Trace(known == null ? latest.size() : known.firstBytes(), latest));
+      }
+    }
+    return now;
   }
 
   /**
@@ -88,6 +119,10 @@ final class KeptFiles {
   String found(boolean searches) {
     last = Instant.now();
     first = first == null ? last : first;
+    if (isTraceDue) {
+      isTraceDue = false;
+      traces = traced(places, traces);
+    }
     if (searches && found.isEmpty()) {
       // A server reads a former one's process id, and then replaces the file.
       String now =
@@ -111,16 +146,42 @@ final class KeptFiles {
     }
   }
 
-  private boolean isKept(Path file) {
+  /** Null unless it is a regular file. */
+  private static @Nullable BasicFileAttributes attributes(Path file) {
     try {
-      BasicFileAttributes times = Files.readAttributes(file, BasicFileAttributes.class);
-      Instant written = times.lastModifiedTime().toInstant();
-      return times.isRegularFile()
-          && written.isAfter(formerFirst)
-          && written.isBefore(formerLast)
-          && times.lastAccessTime().toInstant().isAfter(formerLast);
+      BasicFileAttributes all = Files.readAttributes(file, BasicFileAttributes.class);
+      return all.isRegularFile() ? all : null;
     } catch (IOException gone) {
+      return null;
+    }
+  }
+
+  private boolean isKept(Path file) {
+    BasicFileAttributes now = attributes(file);
+    Trace former = formerTraces.get(file);
+    if (now == null || (former != null && now.size() < former.latest().size())) {
+      formerTraces.remove(file); // A replay may fill the file again.
+      former = null;
+    }
+    if (now == null || !now.lastAccessTime().toInstant().isAfter(formerLast)) {
       return false;
     }
+    Instant written = now.lastModifiedTime().toInstant();
+    return (written.isAfter(formerFirst) && written.isBefore(formerLast))
+        || (former != null && isContinued(former, now));
+  }
+
+  /**
+   * True if the new server has written to a file that still has the former server's data. A file
+   * that never grows may be rewritten at each start. A file that was read while the former server
+   * ran may be a log that somebody follows.
+   */
+  private boolean isContinued(Trace former, BasicFileAttributes now) {
+    BasicFileAttributes left = former.latest();
+    return now.creationTime().equals(left.creationTime())
+        && left.size() > 0
+        && now.size() > former.firstBytes()
+        && left.lastModifiedTime().toInstant().isAfter(formerFirst)
+        && !left.lastAccessTime().toInstant().isAfter(formerFirst);
   }
 }

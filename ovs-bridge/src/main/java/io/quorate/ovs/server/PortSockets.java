@@ -2,6 +2,7 @@ package io.quorate.ovs.server;
 
 import io.quorate.fabric.hosts.HostKeeper;
 import io.quorate.ovs.port.NetworkNamespace;
+import io.quorate.ovs.port.UdpLookup;
 import io.quorate.ovs.topology.Deployment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -54,28 +55,38 @@ public final class PortSockets implements AutoCloseable {
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(8_192);
   private final Supplier<ServerFacts> facts;
   private @Nullable FileChannel counters;
+  private final QuickCheck quickCheck;
   private long known;
 
-  private PortSockets(Supplier<ServerFacts> facts) {
+  /** The connected sockets that were last seen beside one that listens. */
+  private List<Long> ofClients = List.of();
+
+  private PortSockets(Supplier<ServerFacts> facts, @Nullable UdpLookup lookup) {
     this.facts = facts;
+    this.quickCheck = new QuickCheck(lookup);
   }
 
   /** On a host that is gone, no socket is ever found. */
   public static PortSockets open(Deployment live, ServicePort of) {
-    Path facts = ServerFacts.file(live.runDirectory(), of);
-    PortSockets sockets = new PortSockets(() -> ServerFacts.read(facts));
+    Path file = ServerFacts.file(live.runDirectory(), of);
+    Supplier<ServerFacts> facts = () -> ServerFacts.read(file);
     Path namespace = live.hostNamespace(of.host().name());
     if (live.isShared()) {
       // Anybody may read a process's tables, but entering its namespace needs more.
-      return sockets.open(namespace.resolve("../../net").normalize(), of);
+      return openIn(namespace.resolve("../../net").normalize(), of, facts);
     }
-    return NetworkNamespace.callIn(
-        namespace, () -> sockets.open(Path.of("/proc/thread-self/net"), of));
+    return NetworkNamespace.callIn(namespace, () -> openHere(of, facts));
+  }
+
+  /** Reads the tables of the calling thread's namespace. */
+  static PortSockets openHere(ServicePort of, Supplier<ServerFacts> facts) {
+    return new PortSockets(facts, new UdpLookup(of.host().ipv4(), of.port()))
+        .open(Path.of("/proc/thread-self/net"), of);
   }
 
   /** Reads the tables in this folder. */
   static PortSockets openIn(Path tables, ServicePort of, Supplier<ServerFacts> facts) {
-    return new PortSockets(facts).open(tables, of);
+    return new PortSockets(facts, null).open(tables, of);
   }
 
   private PortSockets open(Path tables, ServicePort of) {
@@ -132,8 +143,12 @@ public final class PortSockets implements AutoCloseable {
       }
       String counts = counters == null ? "" : read(counters);
       int restarts = facts.restartsByNow();
+      long socket = known == 0 ? 0 : known + ((long) restarts << Integer.SIZE);
+      quickCheck.looked(
+          new QuickCheck.Seen(
+              socket, listening, facts.sockets().contains(known) ? facts.holders() : List.of()));
       return new HostKeeper.Look(
-          known == 0 ? 0 : known + ((long) restarts << Integer.SIZE),
+          socket,
           sockets.stream().anyMatch(Socket::hasQueue),
           counter(counts, "Udp", "InDatagrams"),
           counter(counts, "Udp", "OutDatagrams"),
@@ -146,27 +161,44 @@ public final class PortSockets implements AutoCloseable {
     }
   }
 
-  /** The sockets that get the datagrams of a new client. */
-  private static List<Long> listening(List<Socket> sockets, ServerFacts facts) {
-    return sockets.stream()
-        .filter(each -> !each.isConnected())
+  /** As {@link HostKeeper#stillRuns}. One thread may call this while another takes a look. */
+  public boolean stillRuns(long socket) {
+    return quickCheck.stillRuns(socket);
+  }
+
+  /**
+   * The sockets that stand for the server: those that get the datagrams of a new client. A server
+   * may also connect its only socket, as {@code nc -ul} does. The clients' own sockets do not
+   * count, since they may outlive the server in its children.
+   */
+  private Stream<Socket> ofServer(List<Socket> sockets) {
+    if (sockets.stream().allMatch(Socket::isConnected)) {
+      return sockets.stream().filter(each -> !ofClients.contains(each.inode()));
+    }
+    ofClients = sockets.stream().filter(Socket::isConnected).map(Socket::inode).toList();
+    return sockets.stream().filter(each -> !each.isConnected());
+  }
+
+  /** The inodes of the server's sockets that take IPv4. */
+  private List<Long> listening(List<Socket> sockets, ServerFacts facts) {
+    return ofServer(sockets)
         .filter(each -> !each.isIpv6Wildcard() || facts.dualStack().contains(each.inode()))
         .map(Socket::inode)
         .toList();
   }
 
-  /** The sockets that may take the service's datagrams, and are not connected. */
+  /** The inodes of the server's sockets, whether or not they take IPv4. */
   Set<Long> listeningInodes() {
-    return unconnected().map(Socket::inode).collect(Collectors.toSet());
+    return ofServer().map(Socket::inode).collect(Collectors.toSet());
   }
 
   boolean hasWildcardOfIpv6() {
-    return unconnected().anyMatch(Socket::isIpv6Wildcard);
+    return ofServer().anyMatch(Socket::isIpv6Wildcard);
   }
 
-  private Stream<Socket> unconnected() {
+  private Stream<Socket> ofServer() {
     try {
-      return sockets().stream().filter(each -> !each.isConnected());
+      return ofServer(sockets());
     } catch (IOException hostIsGone) {
       return Stream.empty();
     }
@@ -226,6 +258,11 @@ public final class PortSockets implements AutoCloseable {
 
   @Override
   public void close() {
+    quickCheck.close();
+    closeAll(files);
+  }
+
+  static void closeAll(List<FileChannel> files) {
     for (FileChannel each : files) {
       try {
         each.close();

@@ -37,7 +37,7 @@ record ServerFacts(
     return RunFile.SERVERS.in(runDirectory).resolve(of.host().name() + ".json");
   }
 
-  /** A built-in server has no such file. */
+  /** A built-in server may have no such file. */
   static ServerFacts read(Path file) {
     try {
       return file.toFile().exists() ? JsonRecords.of(ServerFacts.class, JsonText.read(file)) : NONE;

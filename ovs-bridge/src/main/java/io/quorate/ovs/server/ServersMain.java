@@ -142,8 +142,10 @@ public final class ServersMain {
         new DatagramLog(
             RunFile.HOSTS.in(live.runDirectory()), name, () -> live.isShared() || isChecked);
     if (command == null && !options.ownServers()) {
+      BuiltInFacts facts = new BuiltInFacts(live, port);
       Supplier<Server> builtIn =
           () -> {
+            facts.withdraw();
             log.clear(false);
             return new KeyValueServer(
                 namespace,
@@ -151,10 +153,12 @@ public final class ServersMain {
                 options.isDeterministic()
                     ? KeyValueServer.stepped(new SteppedServer(program(application, port)), log)
                     : KeyValueServer.plain(application.service(), log),
-                () ->
-                    Placement.SERVERS.join(
-                        live.switches().size(),
-                        line -> System.err.println(LogLine.of(name + " " + line))));
+                () -> {
+                  facts.publish();
+                  Placement.SERVERS.join(
+                      live.switches().size(),
+                      line -> System.err.println(LogLine.of(name + " " + line)));
+                });
           };
       return new Served(port, keep(port, builtIn), log, () -> log.clear(true));
     }

@@ -51,6 +51,11 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
   }
 
   @Override
+  public boolean stillRuns(Host host, long socket) {
+    return Objects.requireNonNull(sockets.get(host.name()), host.name()).stillRuns(socket);
+  }
+
+  @Override
   public boolean canRestart() {
     return !options.ownServers();
   }

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers with the habits of those that people run, on a live fabric with three hosts. */
 @Live(openVSwitch = true, programs = "python3")
@@ -207,15 +209,19 @@ final class OrdinaryServersLiveTest {
   }
 
   @Tag("long")
-  @Test
-  void aServerThatStartsFromItsJournalIsKeptOutAlthoughItsRepliesAreTheSame() throws IOException {
-    TestFabric fabric = start("journal");
+  @ParameterizedTest
+  @ValueSource(strings = {"journal", "journal header"})
+  void aServerThatStartsFromItsJournalIsKeptOutAlthoughItsRepliesAreTheSame(String habits)
+      throws IOException {
+    TestFabric fabric = start(habits);
     // Only what a server writes once it has been seen to listen counts as its state.
     Path facts = fabric.live.runDirectory().resolve("servers/h2.json");
     Patience.until("h2 is not watched", () -> Files.exists(facts) && read(facts).contains("pid"));
+    long bytes = folder.resolve("h2/journal").toFile().length();
     ask(client(fabric), "add");
     // The other two hosts are enough for that answer.
-    Patience.until("h2 keeps no journal", () -> folder.resolve("h2/journal").toFile().length() > 0);
+    Patience.until(
+        "h2 keeps no journal", () -> folder.resolve("h2/journal").toFile().length() > bytes);
 
     crash(fabric, "h2");
     Patience.until("h2 is not kept out", () -> status(fabric, "h2").state() == State.KEPT_OUT);
@@ -332,5 +338,50 @@ final class OrdinaryServersLiveTest {
   @Test
   void aServerThatTakesOnlyIpv6IsNamedAtTheStart() {
     assertThatThrownBy(() -> start("six")).hasMessageContaining("takes only IPv6");
+  }
+
+  @Tag("long")
+  @Test
+  void serversThatAllRestartBetweenTwoLooksAnswerNoClient() throws IOException {
+    TestFabric fabric = start("");
+    DatagramSocket client = client(fabric);
+    ask(client, "add");
+
+    send(client, "reopen");
+    Patience.until("the hosts are not back", () -> count(fabric, Kind.BACK) >= HOSTS.size());
+
+    assertThat(ask(client, "get")).isEqualTo("1");
+  }
+
+  @Tag("long")
+  @Test
+  void aServerThatConnectsItsOnlySocketIsNotRestarted() throws IOException {
+    TestFabric fabric = start("one-client");
+    DatagramSocket client = client(fabric);
+    ask(client, "add");
+
+    ask(client, "slow 0.5"); // Meanwhile the switches look at their hosts.
+
+    assertThat(ask(client, "get")).isEqualTo("1");
+    assertThat(count(fabric, Kind.RESTARTED)).isZero();
+  }
+
+  @Tag("long")
+  @Test
+  void aLongerReplyWithAnotherDatagramFailsTheProof() throws IOException {
+    TestFabric fabric = start("");
+    DatagramSocket client = client(fabric);
+    Path entries = Files.writeString(folder.resolve("entries"), "blue");
+    for (int round = 0; round < 3; round++) {
+      assertThat(List.of(ask(client, "list " + entries), receive(client)))
+          .containsExactly("first", "blue");
+      ask(client, "slow 0.2");
+    }
+    HOSTS.forEach(host -> Patience.until(host + " lags", () -> status(fabric, host).hasAll()));
+    Files.writeString(entries, "stale blue");
+
+    crash(fabric, "h2");
+
+    Patience.until("h2 is not kept out", () -> status(fabric, "h2").state() == State.KEPT_OUT);
   }
 }

@@ -9,6 +9,7 @@ import io.quorate.fabric.hosts.HostKeeper;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.ReservedPorts;
+import io.quorate.ovs.port.UdpLookup;
 import io.quorate.ovs.run.TestFabric;
 import io.quorate.ovs.topology.RunningProcess;
 import java.io.IOException;
@@ -173,6 +174,57 @@ final class PortSocketsTest {
       for (DatagramChannel each : all) {
         each.close();
       }
+    }
+  }
+
+  @Test
+  void aServerThatConnectsItsOnlySocketStaysTheSame() throws IOException {
+    try (DatagramChannel server = shared(0);
+        PortSockets sockets = sockets(server.socket().getLocalPort());
+        DatagramChannel client = shared(0)) {
+      long before = sockets.look().socket();
+
+      server.connect(new InetSocketAddress(LOOPBACK, client.socket().getLocalPort()));
+
+      assertThat(sockets.look().socket()).isNotZero().isEqualTo(before);
+    }
+  }
+
+  @Test
+  void theQuickCheckFindsANewSocketWithoutALook() throws IOException {
+    int port = ReservedPorts.take();
+    try (PortSockets sockets = PortSockets.openHere(service(port), () -> facts);
+        UdpLookup lookup = new UdpLookup(service(port).host().ipv4(), port)) {
+      long first;
+      try (DatagramChannel _ = shared(port)) {
+        assumeTrue(lookup.inode() != 0, "this kernel lacks udp_diag");
+        first = sockets.look().socket();
+        assertThat(sockets.stillRuns(first)).isTrue();
+      }
+      try (DatagramChannel _ = shared(port)) {
+        assertThat(sockets.stillRuns(first)).isFalse();
+        assertThat(sockets.stillRuns(sockets.look().socket())).isTrue();
+        assertThat(sockets.stillRuns(first)).isFalse();
+      }
+    }
+  }
+
+  @Test
+  void withoutTheLookupTheQuickCheckFollowsTheProcesses() throws Exception {
+    Process holder = new ProcessBuilder("cat").start();
+    try (DatagramChannel server = shared(0);
+        PortSockets sockets = sockets(server.socket().getLocalPort())) {
+      long socket = sockets.look().socket();
+      assertThat(sockets.stillRuns(socket)).as("no process is known").isFalse();
+      List<RunningProcess> holders = List.of(RunningProcess.of("", holder.pid()));
+      facts = new ServerFacts(0, List.of(socket), holders, List.of(), List.of(), "");
+      assertThat(sockets.stillRuns(sockets.look().socket())).isTrue();
+
+      holder.destroyForcibly().waitFor();
+
+      assertThat(sockets.stillRuns(socket)).isFalse();
+    } finally {
+      holder.destroyForcibly();
     }
   }
 }

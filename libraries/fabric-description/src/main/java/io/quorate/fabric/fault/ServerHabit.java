@@ -92,7 +92,10 @@ public enum ServerHabit {
    * In deterministic mode, a few requests make servers end or hang: always, at first, or in a
    * replay.
    */
-  FATAL_REQUESTS;
+  FATAL_REQUESTS,
+
+  /** A switch cannot tell at once that a server still runs, so each reply waits for a look. */
+  NO_QUICK_CHECK;
 
   /** True if a server with this habit may fail to repeat its replies, and is then kept out. */
   public boolean breaksConditions() {

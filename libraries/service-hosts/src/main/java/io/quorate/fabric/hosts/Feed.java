@@ -134,8 +134,8 @@ abstract sealed class Feed permits HostFeed, StepFeed {
   /** Call when the switch starts with a host that has had other servers before. */
   void distrustReplies() {}
 
-  /** The server has ended while it was fed. The look shows what has taken its place. */
-  abstract void serverEnded(HostKeeper.Look look);
+  /** The server has ended while it was fed. */
+  abstract void serverEnded(HostKeeper.Look look, Asked asked);
 
   /** Drops all that came from a server whose state is wrong. */
   abstract void forget();
@@ -147,6 +147,9 @@ abstract sealed class Feed permits HostFeed, StepFeed {
 
   /** Sends what may be sent; returns when to call again, if no reply or look comes first. */
   abstract long send();
+
+  /** Call after datagrams have come. Lets those vote that no other server can have sent. */
+  void checkSender() {}
 
   /** What was sent may have been lost in the switch. */
   abstract void doubt();

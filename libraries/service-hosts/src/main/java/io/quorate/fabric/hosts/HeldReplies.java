@@ -10,12 +10,17 @@ import java.util.List;
 
 /**
  * One host's replies from their arrival to their vote and their digest. A reply votes once the
- * requests before its own are known to be read, and are proved. Its digest is kept once a look has
- * shown that no new server can have sent it.
+ * requests before its own are known to be read, and are proved. Its digest is kept at the next
+ * look.
+ *
+ * <p>A server may restart at any moment, and then answers from an empty state. No vote protects
+ * clients if most of the counting hosts do that. So a reply also waits until the keeper has seen
+ * the same server <em>after</em> the reply came: by its quick check, or else by a look.
  */
 final class HeldReplies {
 
-  private record Held(SentRequest sent, Reply reply) {}
+  /** {@code serial} numbers the datagrams that have come from the host. */
+  private record Held(SentRequest sent, Reply reply, long serial, long cameNs) {}
 
   private final Site site;
   private final HostRegisters registers;
@@ -27,7 +32,10 @@ final class HeldReplies {
   /** Replies that have yet to vote, and those that have voted since the last look; oldest first. */
   private final ArrayDeque<Held> held = new ArrayDeque<>();
 
-  private final ArrayDeque<Held> unconfirmed = new ArrayDeque<>();
+  private final ArrayDeque<Held> voted = new ArrayDeque<>();
+
+  /** The datagrams up to this serial number are known to come from the server that is fed. */
+  private long verified;
 
   HeldReplies(
       Site site,
@@ -50,9 +58,25 @@ final class HeldReplies {
   }
 
   /** Takes the datagram that {@code sent} has just counted. */
-  void add(SentRequest sent, int tos, byte[] payload) {
+  void add(SentRequest sent, int tos, byte[] payload, long serial) {
     boolean mayDiffer = sent.isUnsure || site.mayDiffer(sent.request);
-    held.add(new Held(sent, new Reply(sent.request, sent.datagrams - 1, tos, payload, mayDiffer)));
+    Reply reply = new Reply(sent.request, sent.datagrams - 1, tos, payload, mayDiffer);
+    held.add(new Held(sent, reply, serial, site.nowNs()));
+  }
+
+  /** The keeper has seen the same server after the datagram with this serial number. */
+  void verify(long serial) {
+    verified = Math.max(verified, serial);
+  }
+
+  /** True if a new server may have sent the latest reply. */
+  boolean hasUnverified() {
+    return !held.isEmpty() && held.getLast().serial() > verified;
+  }
+
+  /** When that reply came; {@code Long.MAX_VALUE} if all replies are verified. */
+  long unverifiedNs() {
+    return hasUnverified() ? held.getLast().cameNs() : Long.MAX_VALUE;
   }
 
   /** True if a request has been answered that is not known to be read, or follows such a one. */
@@ -67,11 +91,15 @@ final class HeldReplies {
 
   /** Lets the replies go that need wait no longer. */
   void release(Note.Voter voter) {
+    if (held.isEmpty() || held.element().serial() > verified) {
+      return;
+    }
     for (int left = held.size(); left > 0; left--) {
       Held each = held.remove();
       long offset = each.sent().request.offset();
       // Replies that do not vote need not wait for the proof.
-      if (offset < registers.get(READ)
+      if (each.serial() <= verified
+          && offset < registers.get(READ)
           && (offset < registers.get(COUNTS_FROM) || !proof.isOpenAt(offset))) {
         release(voter, each);
       } else {
@@ -93,7 +121,7 @@ final class HeldReplies {
       site.output.count(Count.WITHHELD_REPLY);
     } else {
       votes.add(voter, reply);
-      unconfirmed.add(each);
+      voted.add(each);
     }
   }
 
@@ -111,21 +139,22 @@ final class HeldReplies {
     }
   }
 
-  /**
-   * Keeps the digests of the replies that were whole before a look which has shown no other server.
-   */
-  void confirm(long askedNs) {
-    while (!unconfirmed.isEmpty()
-        && unconfirmed.element().sent().activeNs <= askedNs - ReplyMatcher.LINGER_NS) {
-      Held each = unconfirmed.remove();
-      digests.add(each.sent().request.number(), each.sent().digest(each.reply().mayDiffer()));
+  /** Keeps the digests of the replies that were whole before this time. */
+  void keepDigests(long askedNs) {
+    while (!voted.isEmpty()
+        && voted.element().sent().activeNs <= askedNs - ReplyMatcher.LINGER_NS) {
+      Held each = voted.remove();
+      SentRequest sent = each.sent();
+      digests.add(
+          sent.request.number(),
+          sent.digest(each.reply().mayDiffer(), proof.isLosslessSince(sent.sentNs)));
     }
   }
 
   /** Drops all replies, because the server's state is wrong. */
   void clear() {
     firstReplies.clear();
-    unconfirmed.clear();
+    voted.clear();
     held.forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
     held.clear();
   }

@@ -6,6 +6,7 @@ import static io.quorate.fabric.hosts.HostRegisters.Field.READ;
 import static io.quorate.fabric.hosts.HostRegisters.Field.READ_NUMBER;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SENT;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SENT_NUMBER;
+import static io.quorate.fabric.hosts.HostRegisters.Field.SOCKET;
 import static io.quorate.fabric.hosts.HostRegisters.Field.UNANSWERED;
 
 import io.quorate.fabric.hosts.HostOutput.Count;
@@ -138,10 +139,9 @@ final class HostFeed extends Feed {
   }
 
   @Override
-  void serverEnded(HostKeeper.Look look) {
-    if (look.socket() == 0) {
-      held.confirm(Long.MAX_VALUE); // No other server can have sent these replies.
-    }
+  void serverEnded(HostKeeper.Look look, Asked asked) {
+    proof.lostAtMost(look.sent() - asked.datagrams());
+    held.keepDigests(Long.MAX_VALUE);
     Request first = unfinished();
     if (first != null) {
       breakdowns.add(first, first.number(), false);
@@ -175,12 +175,15 @@ final class HostFeed extends Feed {
 
   @Override
   boolean isIdle() {
-    return unread.isEmpty() && !port.isFull() && !proof.isOpenAt(Long.MAX_VALUE);
+    return unread.isEmpty()
+        && !port.isFull()
+        && !held.hasUnverified()
+        && !proof.isOpenAt(Long.MAX_VALUE);
   }
 
   @Override
   long lookNs() {
-    return Math.min(doubtNs(), proof.doubtNs());
+    return Math.min(held.unverifiedNs(), Math.min(doubtNs(), proof.doubtNs()));
   }
 
   @Override
@@ -314,8 +317,16 @@ final class HostFeed extends Feed {
     answeredAt = Math.max(answeredAt, sent.request.offset());
     answered = Math.max(answered, sent.request.number());
     proof.replied(sent, payload);
-    held.add(sent, tos, payload);
+    held.add(sent, tos, payload, datagrams);
     advance();
+  }
+
+  @Override
+  void checkSender() {
+    if (held.hasUnverified() && site.setup.keeper().stillRuns(host, registers.get(SOCKET))) {
+      held.verify(datagrams);
+      held.release(voter());
+    }
   }
 
   /** Moves past the requests that are known to be read, and lets their replies go. */
@@ -342,8 +353,9 @@ final class HostFeed extends Feed {
     boolean isQuiet = unread.isEmpty() && askedNs >= quietNs();
     Failure failure = proof.looked(look.sent() - datagrams, askedNs, registers.get(READ), isQuiet);
     if (failure == null) {
+      held.verify(asked.datagrams());
       advance();
-      held.confirm(askedNs);
+      held.keepDigests(askedNs);
     }
     return failure;
   }
@@ -361,10 +373,10 @@ final class HostFeed extends Feed {
           new Finding(
               Finding.Kind.SILENT,
               "does not read its socket, where " + unread.describeFirst() + " waits");
-      case MISSING -> unreached();
+      case MISSING -> unreached(look);
       case LOST -> {
         sendAgain();
-        yield unreached();
+        yield unreached(look);
       }
       case GAP ->
           new Finding(
@@ -373,8 +385,12 @@ final class HostFeed extends Feed {
     };
   }
 
-  private Finding unreached() {
-    return new Finding(Finding.Kind.SILENT, "has not received request " + (read() + 1));
+  private Finding unreached(HostKeeper.Look look) {
+    String cause =
+        look.isConnected()
+            ? "; its server may have connected its only socket to another client"
+            : "";
+    return new Finding(Finding.Kind.SILENT, "has not received request " + (read() + 1) + cause);
   }
 
   private void sendAgain() {

@@ -45,6 +45,15 @@ public interface HostKeeper {
   /** Takes a look that is no older than this call. */
   void look(Host host, Consumer<Look> seen);
 
+  /**
+   * The quick check, which answers at once and takes microseconds. True if the server that a look
+   * has named by this {@link Look#socket} has not been replaced. False if it has been, or if only a
+   * look can tell.
+   */
+  default boolean stillRuns(Host host, long socket) {
+    return false;
+  }
+
   /** False if the user starts the servers. */
   boolean canRestart();
 

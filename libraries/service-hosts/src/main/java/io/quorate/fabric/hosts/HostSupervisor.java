@@ -181,7 +181,7 @@ final class HostSupervisor {
     long askedNs = asked.timeNs();
     boolean isSame = look.socket() == registers.get(SOCKET);
     if (isFed() && !isSame) {
-      feed.serverEnded(look);
+      feed.serverEnded(look, asked);
     }
     if (!isSame) {
       standing.discard(
@@ -220,7 +220,7 @@ final class HostSupervisor {
         case SILENT -> standing.fallSilent(finding.why());
         case GAP -> standing.spoilOrKeep(Kind.MISSED, finding.why(), true);
         case RESTARTED -> {
-          feed.serverEnded(look);
+          feed.serverEnded(look, asked);
           standing.spoil(Kind.RESTARTED, finding.why());
         }
       }

@@ -91,6 +91,9 @@ final class MemberHosts {
 
   /** Returns when to call again. */
   long pump() {
+    for (HostSupervisor each : local) {
+      each.feed.checkSender();
+    }
     long dueNs = packets.merge() ? site.nowNs() : repair.pump();
     if (fatal != null) {
       dueNs = Math.min(dueNs, fatal.pump(isServing));

@@ -44,6 +44,9 @@ final class Proof {
   /** The host's datagrams that are known not to have come, and that excuse nothing more. */
   private long lost = Long.MAX_VALUE;
 
+  /** When a look last left open whether the link has lost a datagram. */
+  private long lossNs = Long.MIN_VALUE;
+
   Proof(Site site, ProofRange range) {
     this.site = site;
     this.range = range;
@@ -99,8 +102,10 @@ final class Proof {
     }
     ReplyDigest digest = reply.digest;
     reply.hasFirst |= ReplyDigest.hash(datagram) == digest.first();
-    // The digest may be of a reply that lacked a datagram, so only an equal count can differ.
-    boolean isRight = sent.datagrams > digest.datagrams() || sent.sum == digest.sum();
+    // A longer reply must begin with the agreed one, unless that has gaps or this has foreign
+    // datagrams.
+    boolean mayHaveMore = !digest.isGapless() || sent.isUnsure;
+    boolean isRight = sent.datagrams > digest.datagrams() ? mayHaveMore : sent.sum == digest.sum();
     if (sent.datagrams >= digest.datagrams()
         && (!isChecked(sent, reply) || (reply.hasFirst && isRight))) {
       expected.remove(sent);
@@ -109,7 +114,7 @@ final class Proof {
       }
       sent.isAwaited = false;
       sent.isComplete = true;
-    } else if (reply.suspect == null || reply.hasFirst) {
+    } else if (reply.suspect == null || (reply.hasFirst && sent.datagrams <= digest.datagrams())) {
       reply.suspect = datagram;
     }
   }
@@ -140,7 +145,13 @@ final class Proof {
 
   /** At most so many datagrams are missing. Some that were taken for lost may have come late. */
   void lostAtMost(long unseen) {
+    lossNs = lost == Long.MAX_VALUE || unseen > lost ? site.nowNs() : lossNs;
     lost = lost == Long.MAX_VALUE ? lost : Math.min(lost, unseen);
+  }
+
+  /** True if all datagrams have come that the host has sent from this time to the last look. */
+  boolean isLosslessSince(long timeNs) {
+    return timeNs > lossNs;
   }
 
   /**

@@ -11,9 +11,18 @@ import java.util.zip.CRC32C;
  * @param overlap how many later requests had been ordered when it came
  * @param isLate true if some of it may be long in coming, or never: the server took half a second,
  *     or hosts have sent different numbers of datagrams
+ * @param isGapless true if no datagram before the last one was lost; only for a binding digest of
+ *     several datagrams
  */
-@SuppressWarnings("EnumOrdinal") // The stored form; sources are only added.
-record ReplyDigest(Source source, int first, int sum, int datagrams, int overlap, boolean isLate) {
+@SuppressWarnings("EnumOrdinal") // The stored form.
+record ReplyDigest(
+    Source source,
+    int first,
+    int sum,
+    int datagrams,
+    int overlap,
+    boolean isLate,
+    boolean isGapless) {
 
   /** Who says so. A later one overrules an earlier one. */
   enum Source {
@@ -38,6 +47,19 @@ record ReplyDigest(Source source, int first, int sum, int datagrams, int overlap
   private static final int DATAGRAMS_MAX = (1 << DATAGRAMS_BITS) - 1;
   private static final int LATE = 0x8000;
   private static final Source[] SOURCES = Source.values();
+
+  /** The stored sources of gapless digests. Release 0.5.0 ignores such a digest. */
+  private static final int GAPLESS_HOST = 6;
+
+  private static final int GAPLESS_EDGE = 7;
+
+  ReplyDigest {
+    isGapless &= datagrams > 1 && (source == Source.HOST || source == Source.EDGE);
+  }
+
+  ReplyDigest(Source source, int first, int sum, int datagrams, int overlap, boolean isLate) {
+    this(source, first, sum, datagrams, overlap, isLate, false);
+  }
 
   static int hash(byte[] datagram) {
     CRC32C crc = new CRC32C();
@@ -68,25 +90,40 @@ record ReplyDigest(Source source, int first, int sum, int datagrams, int overlap
         better.sum,
         better.datagrams,
         Math.min(overlap, other.overlap),
-        isLate || other.isLate || (source == other.source && order != 0));
+        isLate || other.isLate || (source == other.source && order != 0),
+        better.isGapless || (sum == other.sum && (isGapless || other.isGapless)));
   }
 
   ByteBuffer put(ByteBuffer out) {
-    int kind = source.ordinal() << DATAGRAMS_BITS | Math.min(datagrams, DATAGRAMS_MAX);
+    int gapless = source == Source.HOST ? GAPLESS_HOST : GAPLESS_EDGE;
+    int kind =
+        (isGapless ? gapless : source.ordinal()) << DATAGRAMS_BITS
+            | Math.min(datagrams, DATAGRAMS_MAX);
     out.putShort((short) kind).putShort((short) (overlap | (isLate ? LATE : 0)));
     return out.putInt(first).putInt(sum);
   }
 
-  /** A digest from an unknown source is {@link #NONE}. */
   static ReplyDigest get(ByteBuffer in) {
     int kind = Short.toUnsignedInt(in.getShort());
     int timing = Short.toUnsignedInt(in.getShort());
     int first = in.getInt();
     int sum = in.getInt();
-    int source = kind >> DATAGRAMS_BITS;
-    return source == 0 || source >= SOURCES.length
+    int stored = kind >> DATAGRAMS_BITS;
+    Source source =
+        switch (stored) {
+          case GAPLESS_HOST -> Source.HOST;
+          case GAPLESS_EDGE -> Source.EDGE;
+          default -> SOURCES[stored];
+        };
+    return source == Source.NOBODY
         ? NONE
         : new ReplyDigest(
-            SOURCES[source], first, sum, kind & DATAGRAMS_MAX, timing & ~LATE, timing >= LATE);
+            source,
+            first,
+            sum,
+            kind & DATAGRAMS_MAX,
+            timing & ~LATE,
+            timing >= LATE,
+            stored >= GAPLESS_HOST);
   }
 }

@@ -52,9 +52,10 @@ final class SentRequest {
     activeNs = nowNs;
   }
 
-  ReplyDigest digest(boolean mayDiffer) {
+  /** {@code isLossless} is true if the host's link has lost nothing since the request. */
+  ReplyDigest digest(boolean mayDiffer, boolean isLossless) {
     ReplyDigest.Source source =
         isUnsure || mayDiffer ? ReplyDigest.Source.UNSURE_HOST : ReplyDigest.Source.HOST;
-    return new ReplyDigest(source, first, sum, datagrams, overlap, isLate);
+    return new ReplyDigest(source, first, sum, datagrams, overlap, isLate, isLossless);
   }
 }

@@ -129,7 +129,7 @@ final class StepFeed extends Feed {
   }
 
   @Override
-  void serverEnded(HostKeeper.Look look) {
+  void serverEnded(HostKeeper.Look look, Asked asked) {
     Request first = unfinished();
     if (first != null) {
       breakdowns.add(first, lastSent(), false);

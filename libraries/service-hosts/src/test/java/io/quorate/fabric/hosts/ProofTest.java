@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.HostEvent.Kind;
 import io.quorate.fabric.hosts.HostStatus.State;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -452,5 +454,41 @@ class ProofTest {
     }
 
     assertThat(rack.events(Kind.LOG_FULL).getLast()).contains("has overflowed", "--save");
+  }
+
+  @Test
+  void aLongerReplyMustBeginWithTheAgreedOne() {
+    Rack lists =
+        new Rack(
+            "majority",
+            _ -> _ -> hasExpired ? List.of("list", "stale", "blue") : List.of("list", "blue"));
+    lists.started().ask("show");
+    hasExpired = true;
+
+    lists.server("h2").restart();
+    lists.run(15_000);
+
+    assertThat(lists.status("h2").state()).isEqualTo(State.KEPT_OUT);
+  }
+
+  @Test
+  void aDatagramThatAllLinksLostAtFirstFailsNoProof() {
+    List<Server> all = List.of(rack.server("h1"), rack.server("h2"), rack.server("h3"));
+    all.forEach(each -> each.loses = "=0.1"::equals);
+    assertThat(rack.started().ask("parts 3")).containsExactly("=0.0", "=0.2");
+    all.forEach(each -> each.loses = _ -> false);
+
+    restartAndWait("h2");
+
+    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    assertThat(rack.status("h2").hasAll()).isTrue();
+  }
+
+  @Test
+  void aDigestOfFormatOneStillBindsAndMayHaveGaps() {
+    ByteBuffer stored = ByteBuffer.wrap(HexFormat.of().parseHex("400200030000000500000009"));
+
+    assertThat(ReplyDigest.get(stored))
+        .isEqualTo(new ReplyDigest(ReplyDigest.Source.HOST, 5, 9, 2, 3, false, false));
   }
 }

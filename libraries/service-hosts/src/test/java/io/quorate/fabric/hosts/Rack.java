@@ -89,6 +89,7 @@ final class Rack {
 
   LongSupplier noteDelayNs = () -> 0;
   long lookDelayNs;
+  boolean hasQuickCheck = true;
 
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final Map<String, Server> servers = new LinkedHashMap<>();
@@ -461,6 +462,11 @@ final class Rack {
       } else {
         after(lookDelayNs, look);
       }
+    }
+
+    @Override
+    public boolean stillRuns(Host host, long socket) {
+      return hasQuickCheck && server(host.name()).socket == socket;
     }
 
     @Override
