@@ -34,6 +34,7 @@ static bool is_port_free_for(const struct stream *stream) {
   forget_closed_listeners();
   for (size_t i = 0; i < count; i++) {
     const struct stream *other = listeners[i];
+    if (!stream->is_service || !other->is_service) continue;
     if (other == stream || both_have(stream, other, SO_REUSEPORT)) continue;
     if (other->is_listening || !both_have(stream, other, SO_REUSEADDR)) return false;
   }
@@ -71,7 +72,7 @@ static int next_listener(void) {
   forget_closed_listeners();
   for (size_t tries = 0; tries < count; tries++) {
     size_t index = turn++ % count;
-    if (listeners[index]->is_listening) return index;
+    if (listeners[index]->is_listening && listeners[index]->is_service) return index;
   }
   return -1;
 }

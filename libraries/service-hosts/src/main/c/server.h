@@ -146,6 +146,7 @@ struct stream {
   int mark;     /* which the server's Unix socket has too; see sockets.h */
   bool is_live; /* init has the other end, so the place is not free */
   bool is_listener, is_listening, is_accepted;
+  bool is_service; /* false for a listener that gets no connections; see translated_sockets.c */
   bool has_input_ended, is_broken, has_error; /* the error is a reset that no call has returned */
   bool has_output_ended, has_written_after_end, resets_on_close;
   pid_t user; /* the process that has last looked the socket up, and its descriptor */

@@ -50,10 +50,10 @@ long show_address(const union address *address, void *to, socklen_t *room) {
 
 long on_getsockname(int fd, void *own, socklen_t *room) {
   const struct descriptor *socket = descriptor_of(fd);
-  if (socket->stream) return name_stream(socket->stream, false, own, room);
   if (socket->kind == UDP_SOCKET) return name_udp(fd, own, room);
   union address shown;
-  return find_unreachable(fd, &shown) ? show_address(&shown, own, room) : forward();
+  if (find_unreachable(fd, &shown)) return show_address(&shown, own, room);
+  return socket->stream ? name_stream(socket->stream, false, own, room) : forward();
 }
 
 long on_getpeername(int fd, void *peer, socklen_t *room) {
@@ -92,7 +92,7 @@ long on_bind(int fd, const void *wanted, socklen_t length) {
   if (!is_ip) return forward();
   if (kind_of(fd) == UDP_SOCKET) return bind_udp(fd, &address, MIN(length, sizeof address));
   if (is_for_service(fd, &address)) {
-    if (server->has_streams) return bind_listener(fd, &address);
+    if (server->has_streams) return bind_listener(fd, &address, true);
     server->has_tcp_in_vain = true;
   }
   return server->is_translated ? bind_unreachable(fd, &address) : forward();

@@ -72,7 +72,7 @@ bool is_for_service(int fd, const union address *address);
 /* Gives init a new listener's other end or, without a descriptor, lets the listener listen. */
 long offer_listener(struct stream *stream, int fd);
 
-long bind_listener(int fd, const union address *address);
+long bind_listener(int fd, const union address *address, bool is_service);
 long accept_stream(int listener, void *peer, socklen_t *room, int flags);
 long name_stream(const struct stream *stream, bool is_peer, void *to, socklen_t *room);
 long send_stream(int fd, struct msghdr *message, int flags);

@@ -119,10 +119,8 @@ static void tell_latest(void) {
 static void send_report(uint32_t state, ns timer) {
   latest.report.state = htonl(state);
   latest.report.index = htons(latest.index++);
-  latest.report.signs |= server->signs;
   latest.report.number = server->step.number;
   latest.report.timer = htobe64(timer);
-  server->signs = 0;
   tell_latest();
 }
 
@@ -158,7 +156,10 @@ void report_outbox(void) {
   server->outbox_bytes = 0;
 }
 
+/* The last report has the signs, since only the last report is repeated after a loss. */
 void report_rest(ns timer) {
+  latest.report.signs |= server->signs;
+  server->signs = 0;
   send_report(AT_REST, timer);
 }
 

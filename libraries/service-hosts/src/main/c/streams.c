@@ -220,7 +220,8 @@ bool take_segment(void) {
   memcpy(&segment, request.iov_base, sizeof segment);
   uint64_t number = be64toh(segment.connection);
   if (segment.kind < OPEN || segment.kind > CUT) return false;
-  if (ntohs(segment.edge) >= EDGES_MAX || number > INT64_MAX) return false;
+  if (ntohs(segment.edge) >= EDGES_MAX) return false;
+  if (be64toh(segment.connection | segment.offset | segment.parcel) > INT64_MAX) return false;
   if (segment.kind == CUT) {
     EACH_CONNECTION (each) reset(each);
     memset(edges, 0, sizeof edges);

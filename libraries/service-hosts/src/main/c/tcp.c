@@ -114,11 +114,12 @@ long offer_listener(struct stream *stream, int fd) {
   return server->offer.result;
 }
 
-long bind_listener(int fd, const union address *address) {
+long bind_listener(int fd, const union address *address, bool is_service) {
   int ends[2];
   long error = KERNEL(socketpair, AF_UNIX, SOCK_STREAM, 0, ends);
   if (error) return error;
   struct stream listener = {.is_listener = true,
+                            .is_service = is_service,
                             .family = address->any.sa_family,
                             .address = ipv4_of(address) ? server->service : 0};
   keep_options(&listener, fd);
@@ -127,7 +128,7 @@ long bind_listener(int fd, const union address *address) {
   error = offer_listener(stream, ends[1]);
   if (!error) {
     replace_copies(fd, ends[0]);
-    become_binder();
+    if (is_service) become_binder();
   }
   KERNEL(close, ends[0]);
   KERNEL(close, ends[1]);

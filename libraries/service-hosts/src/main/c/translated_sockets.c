@@ -17,14 +17,20 @@ static long admit_nothing(int fd) {
   return KERNEL(setsockopt, fd, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter);
 }
 
-long bind_unreachable(int fd, const union address *address) {
-  enum { FIRST_CHOSEN_PORT = 32768 };
+static long bind_filtered(int fd, const union address *address) {
   union address any = {.six = {.sin6_family = address->any.sa_family}};
   long error = admit_nothing(fd);
   /* With these options, Linux might choose a port that another program has. */
   set_option(fd, SOL_SOCKET, SO_REUSEADDR, false);
   set_option(fd, SOL_SOCKET, SO_REUSEPORT, false);
-  if (!error) error = KERNEL(bind, fd, &any, sizeof any);
+  return error ? error : KERNEL(bind, fd, &any, sizeof any);
+}
+
+/* A TCP socket becomes a listener of tcp.c, to which init passes no connection. */
+long bind_unreachable(int fd, const union address *address) {
+  enum { FIRST_CHOSEN_PORT = 32768 };
+  bool is_tcp = option_of(fd, SOL_SOCKET, SO_TYPE) == SOCK_STREAM;
+  long error = is_tcp ? bind_listener(fd, address, false) : bind_filtered(fd, address);
   if (error) return error;
   unsigned index = server->unreachable_count++ % COUNT(server->unreachable);
   struct unreachable *entry = &server->unreachable[index];
@@ -103,7 +109,6 @@ long bind_relayed(int fd, const union address *address) {
 }
 
 long connect_relayed(int fd, const union address *client) {
-  if (!ipv4_of(client) || is_loopback(ipv4_of(client))) return refuse_network();
   uint32_t alias = alias_of(ipv4_of(client), client->four.sin_port);
   union address real = address_of(client->any.sa_family, alias, server->relay_port);
   return KERNEL(connect, fd, &real, sizeof real);

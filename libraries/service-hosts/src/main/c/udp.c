@@ -89,11 +89,18 @@ long bind_udp(int fd, union address *address, socklen_t length) {
   return 0;
 }
 
+static bool is_connected(int fd) {
+  union address peer;
+  return KERNEL(getpeername, fd, &peer, &(socklen_t){sizeof peer}) == 0;
+}
+
 static union address real_name(int fd) {
-  union address own = {0};
+  union address own = {0}, wanted;
   socklen_t length = sizeof own;
-  if (!find_unreachable(fd, &own)) KERNEL(getsockname, fd, &own, &length);
-  return own;
+  KERNEL(getsockname, fd, &own, &length);
+  if (!find_unreachable(fd, &wanted)) return own;
+  own.four.sin_port = wanted.four.sin_port;
+  return is_connected(fd) ? own : wanted;
 }
 
 long name_udp_peer(int fd, void *peer, socklen_t *room) {
@@ -105,10 +112,8 @@ long name_udp_peer(int fd, void *peer, socklen_t *room) {
 
 /* A translated server's socket has one address, also if the server has asked for all. */
 static bool stands_for_wildcard(int fd, const union address *own) {
-  union address peer;
   return server->is_translated && ipv4_of(own) == loopback_of_copy() &&
-         !isset(server->first_host_ports, own->four.sin_port) &&
-         name_udp_peer(fd, &peer, &(socklen_t){sizeof peer}) < 0;
+         !isset(server->first_host_ports, own->four.sin_port) && !is_connected(fd);
 }
 
 static union address shown_name(int fd) {
@@ -122,6 +127,10 @@ static union address shown_name(int fd) {
 long name_udp(int fd, void *own, socklen_t *room) {
   union address shown = shown_name(fd);
   return show_address(&shown, own, room);
+}
+
+static bool is_client(const union address *peer) {
+  return ipv4_of(peer) && !is_loopback(ipv4_of(peer));
 }
 
 /* The port that clients see. A socket that has none gets one. */
@@ -144,6 +153,10 @@ long connect_udp(int fd, const void *address, socklen_t length) {
       !real_name(fd).four.sin_port) {
     if (server->is_piped) return -ENETUNREACH;
     descriptor_of(fd)->kind = OUTSIDE;
+  } else if (is_ip && server->is_translated && !is_client(&peer)) {
+    /* getaddrinfo connects to local addresses only to sort them. send_udp sends nothing there. */
+    union address own = address_of(real_name(fd).any.sa_family, htonl(INADDR_LOOPBACK), 0);
+    if (!real_name(fd).four.sin_port) bind_udp(fd, &own, sizeof own);
   } else if (is_ip) {
     port_of(fd);
     if (server->is_translated) return connect_relayed(fd, &peer);
@@ -178,7 +191,7 @@ static bool find_client(int fd, const struct msghdr *message, union address *to)
   bool is_known = message->msg_name && message->msg_namelen
                       ? copy_address(to, message->msg_name, message->msg_namelen)
                       : name_udp_peer(fd, to, &length) == 0;
-  return is_known && ipv4_of(to) && !is_loopback(ipv4_of(to));
+  return is_known && is_client(to);
 }
 
 static void append_to_outbox(const void *bytes, size_t count) {
@@ -194,7 +207,10 @@ long send_udp(int fd, struct msghdr *message, int flags) {
   }
   if (flags & MSG_MORE) return refuse("MSG_MORE on a UDP socket", EOPNOTSUPP);
   struct sent sent = {.bytes = bytes_in(message)};
-  if (sent.bytes > REPORTED_BYTES_MAX) return -EMSGSIZE;
+  if (sent.bytes > REPORTED_BYTES_MAX) {
+    server->signs |= DROPPED;
+    return -EMSGSIZE;
+  }
   sent.report = (struct report){.tos = option_of(fd, IPPROTO_IP, IP_TOS),
                                 .address = ipv4_of(&to),
                                 .port = to.four.sin_port,
