@@ -32,6 +32,7 @@ nav:
       - test/view.md
       - test/trace.md
       - test/testkit.md
+      - test/servers.md
       - test/protocols.md
       - test/explore.md
       - test/campaigns.md

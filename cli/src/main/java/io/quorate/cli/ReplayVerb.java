@@ -3,11 +3,13 @@ package io.quorate.cli;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
+import io.quorate.fabric.run.SavedServer;
 import io.quorate.fabric.run.SimulatedReport;
 import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.run.LiveReport;
 import io.quorate.ovs.run.LiveRunDirectory;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replay",
     description = {
-      "Reads the fabric, faults, workload and seed from a run directory, repeats the run and compares the digests. Exits with 1 if they differ or the run has a violation, and with 3 if a run recorded by another version differs.",
+      "Reads the fabric, faults, workload and seed from a run directory, repeats the run and compares the digests. Exits with 1 if they differ or the run has a violation, and with 3 if a run recorded by another version, of Quorate or of its real server, differs.",
       "For a live run, replays each replica from its recorded inputs and compares the digests of all effects."
     },
     footer = {
@@ -44,6 +46,8 @@ final class ReplayVerb implements Callable<Integer> {
 
   @Mixin private TrialClasses classes = new TrialClasses();
 
+  @Mixin private ServerOptions server = new ServerOptions();
+
   @Option(names = "--json", description = "Print the summary as JSON, without progress.")
   private boolean json;
 
@@ -54,9 +58,10 @@ final class ReplayVerb implements Callable<Integer> {
   @Override
   public Integer call() {
     if (LiveRunDirectory.isOne(run)) {
+      server.requireNone("the replay of a live run starts no server");
       return live();
     }
-    RunDirectory.Recorded recorded = classes.read(run);
+    RunDirectory.Recorded recorded = server.read(run, classes);
     SimulatedRuns runs = new SimulatedRuns(console, check.budget());
     RunResult result =
         out == null
@@ -65,7 +70,8 @@ final class ReplayVerb implements Callable<Integer> {
     if (out != null) {
       TrialClasses.copyOrigin(run, out);
     }
-    return console.print(SimulatedReport.ofReplay(recorded, result), json);
+    List<String> changes = SavedServer.changes(run, recorded.scenario().application());
+    return console.print(SimulatedReport.ofReplay(recorded, result, changes), json);
   }
 
   /** Replays every replica of a live run from its recorded inputs. */

@@ -63,7 +63,7 @@ final class RunVerb implements Callable<Integer> {
               + " --faults random.")
   private boolean knobs;
 
-  @Mixin private ScenarioOptions options = new SimulatorOptions();
+  @Mixin private SimulatorOptions options = new SimulatorOptions();
 
   @ArgGroup private Place where = new Place();
 
@@ -124,6 +124,8 @@ final class RunVerb implements Callable<Integer> {
             ? runs.runNumbered(scenario, !json)
             : runs.run(scenario, where.out, !json);
     return console.print(
-        SimulatedReport.of(scenario, saved.result()).plus(runs.footer(saved)), json);
+        SimulatedReport.of(scenario, saved.result())
+            .plus(runs.footer(saved, options.server.asArguments())),
+        json);
   }
 }

@@ -7,6 +7,7 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.FabricScenarios;
 import io.quorate.fabric.fault.FaultFile;
@@ -19,6 +20,7 @@ import io.quorate.fabric.plan.ReachabilityCheck;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.run.ProvidedController;
+import io.quorate.fabric.run.RealServerRuns;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.server.ServiceSource;
 import io.quorate.fabric.swarm.DrawnServers;
@@ -96,6 +98,16 @@ sealed class ScenarioOptions permits SimulatorOptions {
 
   boolean isLasting() {
     return false;
+  }
+
+  /** Null unless the simulator is to run a real server. */
+  @Nullable RealServer realServer(Workload asked) {
+    return null;
+  }
+
+  /** The options that name that server and its requests. */
+  List<String> serverWords(boolean isAbsolute) {
+    return List.of();
   }
 
   Budget budget() {
@@ -204,6 +216,17 @@ sealed class ScenarioOptions permits SimulatorOptions {
   }
 
   private Application application(Fabric fabric, Workload asked) {
+    RealServer server = realServer(asked);
+    if (server != null) {
+      if (service != null || model != null) {
+        throw BadFile.whole(
+            "--server",
+            "does not go with --service or --model",
+            "check a real server against your model with the test kit (docs/test/servers.md)");
+      }
+      RealServerRuns.requireAnswers(fabric, asked, server);
+      return server;
+    }
     if (service == null) {
       if (model != null) {
         throw BadFile.whole(
@@ -297,6 +320,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
     if (isLasting()) {
       words.add(LASTING);
     }
+    words.addAll(serverWords(true));
     return words;
   }
 
@@ -312,6 +336,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
     if (model != null) {
       text.append(" --model ").append(ShellText.word(model));
     }
+    serverWords(false).forEach(each -> text.append(' ').append(ShellText.word(each)));
     if (durationNs != defaultNs) {
       text.append(" --duration ").append(Units.time(durationNs));
     }

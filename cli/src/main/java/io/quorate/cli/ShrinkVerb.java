@@ -1,13 +1,16 @@
 package io.quorate.cli;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunOutcome;
+import io.quorate.fabric.run.RealServerRuns;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
+import io.quorate.fabric.run.SavedServer;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.run.SimulatedReport;
 import io.quorate.fabric.shrink.FaultsNeeded;
@@ -80,6 +83,8 @@ final class ShrinkVerb implements Callable<Integer> {
 
   @Mixin private TrialClasses classes = new TrialClasses();
 
+  @Mixin private ServerOptions server = new ServerOptions();
+
   @Option(names = "--json", description = "Print only the shrunk run, as JSON, without progress.")
   private boolean json;
 
@@ -92,7 +97,7 @@ final class ShrinkVerb implements Callable<Integer> {
     if (runsMax != null && runsMax < 1) {
       throw BadFile.whole("--runs " + runsMax, "is not positive", "give a number such as 5000");
     }
-    RunDirectory.Recorded recorded = LiveRunDirectory.isOne(run) ? null : classes.read(run);
+    RunDirectory.Recorded recorded = LiveRunDirectory.isOne(run) ? null : server.read(run, classes);
     Scenario original =
         recorded == null ? simulated(LiveRunDirectory.scenario(run)) : recorded.scenario();
     if (!original.fabric().hasPaxos()) {
@@ -104,6 +109,10 @@ final class ShrinkVerb implements Callable<Integer> {
     Budget budget = budgetNs == null ? countedBudget() : Budget.of(Duration.ofNanos(budgetNs));
     SimulatedRuns runs = new SimulatedRuns(console, budget);
     RunResult result = runs.run(original, !json);
+    SavedServer.changes(run, original.application())
+        .forEach(
+            each ->
+                console.complain("warning: another version of the server made the run: " + each));
     if (result.outcome() != RunResult.Outcome.VIOLATION) {
       throw recorded == null
           ? BadFile.whole(
@@ -127,7 +136,7 @@ final class ShrinkVerb implements Callable<Integer> {
         json
             ? SimulatedReport.of(shrunk.scenario(), saved.result())
             : Report.indented(RunOutcome.VIOLATION, Line.rows(List.of("")));
-    List<Line> footer = runs.footer(saved, classes.asArguments());
+    List<Line> footer = runs.footer(saved, classes.asArguments() + server.asArguments());
     var _ = console.print(report.plus(lines(shrunk)).plus(footer), json);
     return ExitCode.VIOLATION;
   }
@@ -137,9 +146,15 @@ final class ShrinkVerb implements Callable<Integer> {
     return Shrinker.inSteps(Budget.of(Duration.ofSeconds(10)));
   }
 
-  private static Scenario simulated(LiveScenario live) {
-    return new Scenario(
-        live.fabric(), live.workload(), live.faults(), live.seed(), live.durationNs());
+  private Scenario simulated(LiveScenario live) {
+    Scenario scenario =
+        new Scenario(live.fabric(), live.workload(), live.faults(), live.seed(), live.durationNs());
+    RealServer real = server.read(live.workload(), null);
+    if (real == null) {
+      return scenario;
+    }
+    RealServerRuns.requireAnswers(live.fabric(), live.workload(), real);
+    return scenario.with(real);
   }
 
   private List<Line> lines(Shrunk shrunk) {

@@ -30,8 +30,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 final class ManualExamplesTest {
 
-  /** Pages whose commands need classes that their own tests compile. */
-  private static final List<String> WITH_PROGRAMS = List.of("tutorial.md", "switch-apps.md");
+  /** Pages whose commands need programs that their own tests compile. */
+  private static final List<String> WITH_PROGRAMS =
+      List.of("tutorial.md", "switch-apps.md", "servers.md");
 
   private static final Pattern FILE = Pattern.compile("(?s)```yaml\n(# (\\S+\\.yaml)\n.*?)```");
   private static final Pattern SIMULATED =

@@ -23,6 +23,7 @@ final class ReadmeIT {
     List<String> commands =
         Files.readAllLines(Invocation.ROOT.resolve("README.md")).stream()
             .filter(line -> line.startsWith("    ./quorate "))
+            .filter(line -> !line.contains("--server")) // RealRedisIT runs that command.
             .toList();
 
     assertThat(commands).isNotEmpty();

@@ -9,6 +9,7 @@ import io.quorate.fabric.cause.CauseText;
 import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
@@ -138,6 +139,9 @@ final class FailedRun {
     Violation first = result.violations().getFirst();
     boolean isOwn = first.invariant().equals(Invariant.SERVICE_ANSWERS.name());
     String text = isOwn ? first.what() : result.problems().getFirst();
+    if (result.counts().containsKey(Figure.SERVER_STEPS)) {
+      text += "\n" + String.join("\n", result.troubles());
+    }
     return text.lines().map(Printable::visible).collect(Collectors.joining("\n  "));
   }
 

@@ -5,6 +5,7 @@ import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
@@ -31,7 +32,7 @@ final class FirstException {
     return switch (tried) {
       case OwnService service -> watch(service);
       case OwnMachine machine -> machine.reportingTo(this::note);
-      case Protocol _, ProvidedStore _ -> tried;
+      case Protocol _, ProvidedStore _, RealServer _ -> tried;
     };
   }
 

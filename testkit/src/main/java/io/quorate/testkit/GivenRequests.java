@@ -1,10 +1,14 @@
 package io.quorate.testkit;
 
 import io.quorate.fabric.app.ListedRequest;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.client.ScriptRequests;
+import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.RequestList;
 import io.quorate.fabric.run.Scenario;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Assigns the requests that a test lists to the clients and times of a run. */
@@ -25,11 +29,17 @@ final class GivenRequests {
         withProcesses(
             Math.min(PROCESSES_PER_HOST_MAX, Math.ceilDiv(requests.size(), hosts)), scenario);
     List<String> clients = RequestList.clients(sized);
+    UnaryOperator<String> text =
+        scenario.application() instanceof RealServer server
+            ? new ScriptRequests(server, new SeededRandom(scenario.seed()).split("marks"))::marked
+            : UnaryOperator.identity();
     long gapNs = scenario.durationNs() / requests.size();
     List<ListedRequest> listed =
         IntStream.range(0, requests.size())
             .mapToObj(
-                i -> new ListedRequest(clients.get(i % clients.size()), i * gapNs, requests.get(i)))
+                i ->
+                    new ListedRequest(
+                        clients.get(i % clients.size()), i * gapNs, text.apply(requests.get(i))))
             .toList();
     return sized.with(sized.workload().listing(listed));
   }

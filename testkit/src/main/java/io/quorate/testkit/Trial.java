@@ -2,7 +2,9 @@ package io.quorate.testkit;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
+import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.FabricScenarios;
 import io.quorate.fabric.campaign.Knobs;
@@ -12,12 +14,14 @@ import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.run.Figure;
+import io.quorate.fabric.run.RealServerRuns;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.paxos.Configuration;
 import io.quorate.spi.Feature;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.TextService;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -50,7 +54,20 @@ public final class Trial extends TrialSettings<Trial> {
   private Fabric fabric = ShippedFabrics.read("wan-three");
   private @Nullable Function<? super RandomGenerator, String> requests;
 
+  private @Nullable Server server;
+  private @Nullable Path requestFile;
+
   private Trial() {}
+
+  /**
+   * Tests a real server process. A run fails if the server crashes or hangs, if two copies of it
+   * differ, or if an answer does not fit the model. The trial needs {@code requests}.
+   */
+  public static Trial server(Server program) {
+    Trial trial = new Trial();
+    trial.server = program;
+    return trial;
+  }
 
   /**
    * Tests a service. The fabric orders client requests and delivers them to an instance on each
@@ -113,6 +130,18 @@ public final class Trial extends TrialSettings<Trial> {
   /** Sets the request generator; the default is {@link TextService#request}. */
   public Trial requests(Function<? super RandomGenerator, String> draw) {
     requests = draw;
+    requestFile = null;
+    givenRequests = List.of();
+    return this;
+  }
+
+  /**
+   * Makes the clients of a {@link #server} send the requests of a file, which no model checks.
+   *
+   * @param file lines, or the recording of a client ({@code docs/test/servers.md})
+   */
+  public Trial requests(Path file) {
+    requestFile = file;
     givenRequests = List.of();
     return this;
   }
@@ -131,6 +160,7 @@ public final class Trial extends TrialSettings<Trial> {
       throw new IllegalArgumentException("a trial needs at least 1 request, but the list is empty");
     }
     givenRequests = List.copyOf(list);
+    requestFile = null;
     return this;
   }
 
@@ -141,8 +171,7 @@ public final class Trial extends TrialSettings<Trial> {
    *     if the trial is inconclusive, for example because no request was answered
    */
   public TrialReport check() {
-    OwnService application = application();
-    application.requireClock(fabric);
+    Application application = server == null ? ownService() : realServer(server);
     SoakReport report = new TrialCheck(this, application, scenarios(application)).check();
     requireFeaturesUsed(application, report);
     return new TrialReport(
@@ -150,7 +179,7 @@ public final class Trial extends TrialSettings<Trial> {
   }
 
   /** Every run demands an answer to a read, but snapshots and changes need the right faults. */
-  private void requireFeaturesUsed(OwnService application, SoakReport report) {
+  private void requireFeaturesUsed(Application application, SoakReport report) {
     if (!faults || schedule != null || report.done() < RUNS_FOR_FEATURES) {
       return;
     }
@@ -167,7 +196,32 @@ public final class Trial extends TrialSettings<Trial> {
     }
   }
 
-  private OwnService application() {
+  private RealServer realServer(Server program) {
+    if (protocol != null) {
+      throw new IllegalArgumentException("a real server needs Paxos; leave out orderedBy");
+    }
+    RealServerRuns.requireHosts(fabric);
+    if (requestFile != null) {
+      if (model != null) {
+        throw new IllegalArgumentException(
+            "a model needs requests from a function or a list, since a file does not say where answers end");
+      }
+      return program.sending(requestFile);
+    }
+    List<String> given = givenRequests;
+    if (!given.isEmpty()) {
+      return program.asking(random -> given.get(random.nextInt(given.size())), model);
+    }
+    if (requests == null) {
+      throw new IllegalArgumentException("a trial of a real server needs requests");
+    }
+    return program.asking(requests, model);
+  }
+
+  private OwnService ownService() {
+    if (requestFile != null) {
+      throw new IllegalArgumentException("only a trial of a real server takes a file of requests");
+    }
     if (protocol != null && fabric.service().delivery() != Service.Delivery.PACKETS) {
       throw new IllegalArgumentException(
           "fabric %s has no service hosts, which execute what a protocol orders: use one with"
@@ -188,11 +242,14 @@ public final class Trial extends TrialSettings<Trial> {
             ? copies
             : specification == null ? RequestCounter::new : () -> new ModelService<>(specification);
     TextService first = services.get();
-    return new OwnService(
-        services, requests == null ? first::request : requests, specification, protocol, null);
+    OwnService service =
+        new OwnService(
+            services, requests == null ? first::request : requests, specification, protocol, null);
+    service.requireClock(fabric);
+    return service;
   }
 
-  private LongFunction<Scenario> scenarios(OwnService application) {
+  private LongFunction<Scenario> scenarios(Application application) {
     long longestNs = longestRun.toNanos();
     LongFunction<Scenario> drawn;
     if (schedule != null && faults) {
@@ -240,6 +297,9 @@ public final class Trial extends TrialSettings<Trial> {
 
   @Override
   String subject() {
+    if (server != null) {
+      return "a real server on " + fabric.name();
+    }
     return (copies == null ? "a model" : className(copies.get()))
         + (protocol == null ? "" : " ordered by " + className(protocol.get()))
         + " on "

@@ -4,12 +4,15 @@ import static io.quorate.fabric.report.Line.counted;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.RealServer;
+import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.campaign.Soak;
 import io.quorate.fabric.campaign.SoakReport;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
+import io.quorate.fabric.run.RealServerRuns;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
@@ -55,7 +58,13 @@ final class TrialCheck {
     if (only == null && trial.givenRequests.isEmpty()) {
       saved.all().forEach(this::rerun);
     }
-    DeterminismCheck.check(scenarios.apply(seeds.first()));
+    Scenario first = scenarios.apply(seeds.first());
+    if (first.application() instanceof RealServer server) {
+      // Each run compares two copies, and a difference between them can be shrunk.
+      RealServerRuns.requireAnswers(first.fabric(), Workload.DEFAULT, server);
+    } else {
+      DeterminismCheck.check(first);
+    }
     SoakReport report =
         Soak.run(
             scenarios,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -12,6 +13,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TestkitPageTest {
 
   private static final Path ROOT = Path.of(System.getProperty("quorate.root", ".."));
+
+  @Test
+  void thePageOnRealServersShowsItsExample() throws IOException {
+    String source =
+        Files.readString(
+            ROOT.resolve("testkit/src/test/java/io/quorate/testkit/example/RedisCounterTest.java"));
+
+    assertThat(Files.readString(ROOT.resolve("docs/test/servers.md")))
+        .contains(source.substring(source.indexOf("  static final Server")) + "```");
+  }
 
   @ParameterizedTest
   @ValueSource(

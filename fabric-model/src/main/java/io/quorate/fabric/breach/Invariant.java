@@ -256,6 +256,14 @@ public record Invariant(String name, String demand, List<Evidence> evidence) {
       known(
           "same packets in the same order",
           "every service host gets the log's packets in the log's order");
+  public static final Invariant SERVER_DOES_NOT_CRASH =
+      known(
+          "the server does not crash", "no request or timer ends a real server", Evidence.REQUESTS);
+  public static final Invariant SERVER_DOES_NOT_HANG =
+      known(
+          "the server does not hang",
+          "a real server finishes each step, and goes on serving",
+          Evidence.REQUESTS);
   public static final Invariant SERVICE_ANSWERS =
       known("every request gets an answer", "", Evidence.REQUESTS);
   public static final Invariant SESSIONS_KEPT =

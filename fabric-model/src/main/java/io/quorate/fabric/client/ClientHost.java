@@ -12,6 +12,15 @@ public interface ClientHost {
   void listen(int port, DatagramHandler handler);
 
   /**
+   * Closes a UDP port, and opens one that has not been used for long. Only simulated hosts can.
+   *
+   * @param former 0 for none
+   */
+  default int listenAnew(int former, DatagramHandler handler) {
+    throw new UnsupportedOperationException("this host's clients keep their ports");
+  }
+
+  /**
    * Sends a datagram.
    *
    * @return false if it is too long to be sent

@@ -9,6 +9,7 @@ import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.time.Agenda;
@@ -51,11 +52,12 @@ public final class ClientProcesses {
       String name = processName(host, number);
       SeededRandom own = random.split("client/" + name);
       RequestSource requests =
-          switch (application) {
+          switch (RealServer.spokenBy(application, number)) {
             case Protocol.DNS -> new DnsRequests(workload.keys(), own.split("requests"));
             case Protocol _ ->
                 new KeyValueRequests(name, workload, onlyReads, own.split("requests"));
             case ProvidedStore store -> store.requests(workload, onlyReads, own.split("requests"));
+            case RealServer server -> new ScriptRequests(server, own.split("requests"));
             case OwnService service -> service.requests(own.split("requests"));
             case OwnMachine machine -> machine.asService().requests(own.split("requests"));
           };
@@ -107,7 +109,11 @@ public final class ClientProcesses {
         random,
         host,
         i ->
-            switch (application) {
+            switch (RealServer.spokenBy(application, i)) {
+              case RealServer server when server.hasStreams() ->
+                  new ScriptStreamChannel(
+                      agenda, host, processName(host, i), service, server, workload);
+              case RealServer server -> new ScriptDatagramChannel(agenda, host, service, server);
               case Protocol.MEMCACHED -> new MemcachedChannel(host, FIRST_PORT + i, service, false);
               case Protocol.MEMCACHED_RETRY ->
                   new MemcachedChannel(host, FIRST_PORT + i, service, true);

@@ -141,9 +141,11 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     return invokedNs;
   }
 
-  /** When the pending request was first sent; {@code Long.MAX_VALUE} if there is none. */
+  /**
+   * When the pending request was first sent; {@code Long.MAX_VALUE} if none must be answered soon.
+   */
   long waitingSinceNs() {
-    return pending == null ? Long.MAX_VALUE : invokedNs;
+    return pending == null || !channel.isPrompt() ? Long.MAX_VALUE : invokedNs;
   }
 
   /** Schedules the next request, if any, after the think time or at its listed time. */

@@ -46,6 +46,13 @@ interface RequestChannel {
     return false;
   }
 
+  /**
+   * False if the client or the server may take their time, which is then not the fabric's fault.
+   */
+  default boolean isPrompt() {
+    return true;
+  }
+
   /** The client will send nothing more, and waits for nothing. May be called again. */
   default void close() {}
 

@@ -2,6 +2,7 @@ package io.quorate.fabric.client;
 
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.hosts.RequestId;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,8 @@ public final class RetryIds {
 
   /** Null if the application's clients never repeat a request, or its servers notice that. */
   public static @Nullable RequestId of(Application application) {
-    boolean needsOne = application == Protocol.MEMCACHED_RETRY || application == Protocol.DNS;
+    Application spoken = RealServer.spokenBy(application);
+    boolean needsOne = spoken == Protocol.MEMCACHED_RETRY || spoken == Protocol.DNS;
     return needsOne ? RequestId.FIRST_TWO_BYTES : null;
   }
 }

@@ -9,6 +9,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.cause.Requests.Request;
+import io.quorate.fabric.script.ScriptLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -76,6 +77,13 @@ final class RequestStory {
 
   /** The function of a user's service is always the same. */
   private static String words(Call call) {
+    if (call.f().equals(ScriptLine.SEND)) {
+      // These texts have their escapes already.
+      return "\""
+          + call.input()
+          + (call.outcome() == Outcome.OK ? "\" -> \"" + call.output() : "")
+          + "\"";
+    }
     if (!call.f().equals(OwnService.REQUEST)) {
       return call.toString();
     }

@@ -2,9 +2,12 @@ package io.quorate.fabric.cause;
 
 import io.quorate.check.history.History;
 import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.script.ScriptLine;
 import io.quorate.fabric.trace.TraceEvent;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
@@ -19,6 +22,22 @@ final class ServiceCause {
 
   private ServiceCause() {}
 
+  /**
+   * By operation, when the service ran it. Requests that share a segment have one name in the
+   * timeline, that of the last. So a request to a real server counts with its client's next one.
+   */
+  private static int[] places(History history, RequestStory story) {
+    int[] places = new int[history.size()];
+    Map<Integer, Integer> nextOfProcess = new TreeMap<>();
+    for (int id = history.size() - 1; id >= 0; id--) {
+      places[id] = story.executedAt(id);
+      if (history.operation(id).call().f().equals(ScriptLine.SEND)) {
+        places[id] = nextOfProcess.merge(history.processOf(id), places[id], Math::min);
+      }
+    }
+    return places;
+  }
+
   static Cause of(SavedRun run, SavedRun.CheckedHistory checked) {
     Violation violation = run.violations().getFirst();
     Suspects suspects = Suspects.none(run.fabric(), checked.group(), violation.timeNs());
@@ -29,12 +48,18 @@ final class ServiceCause {
     List<Integer> failed =
         new Requests(history, graph)
             .operations(new TreeSet<>(subjects == null ? List.of() : subjects.requests()));
-    int failedAt = failed.isEmpty() ? Integer.MAX_VALUE : story.executedAt(failed.getFirst());
+    int[] places = places(history, story);
+    int failedAt = failed.isEmpty() ? Integer.MAX_VALUE : places[failed.getFirst()];
     List<Integer> earlier =
         IntStream.range(0, history.size())
-            .filter(id -> story.executedAt(id) < failedAt)
+            .filter(
+                id ->
+                    places[id] < failedAt
+                        || (places[id] == failedAt
+                            && failedAt < Integer.MAX_VALUE
+                            && id < failed.getFirst()))
             .boxed()
-            .sorted(Comparator.comparingInt(story::executedAt))
+            .sorted(Comparator.comparingInt(id -> places[id]))
             .toList();
     int skipped = Math.max(0, earlier.size() - EARLIER_MAX);
     if (skipped > 0) {

@@ -103,7 +103,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
 
   @Override
   public Scenario apply(long seed) {
-    return draw(seed).scenario();
+    return draw(seed).drop();
   }
 
   /**
@@ -185,7 +185,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   /** A copy of what this pilot and those before it have covered. */
   private Coverage covered(long pilotSeed) {
     synchronized (pilots) {
-      var _ = pilotRun(pilotSeed);
+      var _ = pilotRun(pilotSeed).drop();
       return Objects.requireNonNull(pilots.get(pilotSeed)).covered().copy();
     }
   }

@@ -9,6 +9,7 @@ import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.plan.RoundTrips;
@@ -97,7 +98,7 @@ public final class Knobs {
   static Scenario tight(
       Fabric fabric, Workload workload, long seed, long durationNs, Application application) {
     Knobs knobs = new Knobs(new SeededRandom(seed).split("knobs"), true);
-    Fabric turned = knobs.fabric(fabric, application instanceof Protocol);
+    Fabric turned = knobs.fabric(fabric, RealServer.imitationOf(application) instanceof Protocol);
     Workload paced =
         isDefault(workload) ? knobs.slowCrowd(fabric).withProtocol(workload.protocol()) : workload;
     Scenario calm = new Scenario(turned, paced, FaultSchedule.NONE, seed, durationNs, application);
@@ -142,8 +143,10 @@ public final class Knobs {
       Fabric fabric, Workload workload, long seed, long durationNs, Application application) {
     SeededRandom random = new SeededRandom(seed);
     Knobs knobs = new Knobs(random.split("knobs"), false);
-    Fabric turned = knobs.fabric(fabric, application instanceof Protocol);
-    Workload paced = knobs.pace(fabric, workload);
+    Fabric turned = knobs.fabric(fabric, RealServer.imitationOf(application) instanceof Protocol);
+    Workload paced =
+        knobs.pace(
+            fabric, workload, application instanceof RealServer real ? real.processesMin() : 1);
     long lengthNs = knobs.lengthNs(durationNs);
     FaultSchedule faults = Swarm.drawFor(application, turned, random.split("faults"), lengthNs);
     return withServers(
@@ -167,7 +170,7 @@ public final class Knobs {
     boolean hasHosts =
         drawn.fabric().services().stream()
             .allMatch(each -> each.service().delivery() == Service.Delivery.PACKETS);
-    if (drawn.application() == Protocol.REDIS && isDefault(written)) {
+    if (RealServer.spokenBy(drawn.application()) == Protocol.REDIS && isDefault(written)) {
       SeededRandom random = this.random.split("segments");
       return random.nextInt(FRAGMENTING_ONE_IN) == 0
           ? drawn.with(drawn.workload().withLongValues(random.nextInt(LONGEST_VALUE_BYTES)))
@@ -310,14 +313,14 @@ public final class Knobs {
     return fits ? drawn : written.quorums();
   }
 
-  private Workload pace(Fabric fabric, Workload written) {
+  private Workload pace(Fabric fabric, Workload written, int processesMin) {
     SeededRandom random = this.random.split("pace");
     if (!isDefault(written) || random.nextInt(8) == 0) {
       return written;
     }
     Workload paced =
         written.withPace(
-            1 + random.nextInt(PROCESSES_MAX),
+            Math.max(processesMin, 1 + random.nextInt(PROCESSES_MAX)),
             readers(fabric),
             1 + random.nextInt(KEYS_MAX),
             THINK_NS_LEAST << random.nextInt(THINK_SCALES),

@@ -5,6 +5,8 @@ import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.RealServer;
+import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
@@ -31,7 +33,9 @@ final class LastingService {
   private LastingService() {}
 
   static boolean suits(Fabric fabric, Application application) {
-    return (application == Protocol.KEY_VALUE || application == Protocol.REDIS)
+    return (application == Protocol.KEY_VALUE
+            || application == Protocol.REDIS
+            || (application instanceof RealServer && RetryIds.of(application) == null))
         && fabric.services().stream()
             .allMatch(
                 each ->

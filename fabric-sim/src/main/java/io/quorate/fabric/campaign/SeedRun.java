@@ -23,6 +23,14 @@ public record SeedRun(Scenario scenario, @Nullable Rehearsal rehearsal) {
         : new SeedRun(scenarios.apply(seed), null);
   }
 
+  /** Returns the scenario of a run that will not be executed. */
+  Scenario drop() {
+    if (rehearsal != null) {
+      rehearsal.drop();
+    }
+    return scenario;
+  }
+
   /** The result of the scenario; the budget is for the check of its history. */
   public RunResult execute(Budget budget) {
     return rehearsal == null

@@ -9,6 +9,7 @@ import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.run.Figure;
+import io.quorate.fabric.run.RealServerRuns;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.SimulatedReport;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ public final class SoakSummary {
 
   /** {@code command} gives the command line that runs one seed. */
   public static Report of(SoakReport soak, LongFunction<String> command) {
-    RunOutcome outcome = SimulatedReport.outcome(soak.outcome());
+    RunOutcome outcome = RealServerRuns.outcome(soak.outcome(), soak.totals());
     boolean controller = soak.totals().containsKey(Figure.COMMITS);
     boolean paxos = !controller && !soak.totals().containsKey(Figure.PACKET_INS);
     List<Line> other =
@@ -41,6 +42,7 @@ public final class SoakSummary {
             : SimulatedReport.networkTraffic(soak::total);
     return Report.indented(outcome, RunLines.outcome(outcome), seeds(soak))
         .plus(paxos ? paxos(soak) : other)
+        .plus(RealServerRuns.lines(soak.outcome(), soak.totals(), soak.done()))
         .plus(
             paxos && soak.totals().containsKey(Figure.PROBES)
                 ? SimulatedReport.probes(soak::total)

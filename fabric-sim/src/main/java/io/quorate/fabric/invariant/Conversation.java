@@ -118,6 +118,16 @@ public final class Conversation implements SimulatedConnection.Watcher {
   // ---------------------------------------------------------------- at the client
 
   @Override
+  public boolean isInputTaken() {
+    return !openings.isEmpty() && (input.isEmpty() || openings.getLast().isPaused);
+  }
+
+  @Override
+  public boolean isOutputWritten() {
+    return openings.stream().allMatch(each -> each.output.isEmpty() || each.isDropped);
+  }
+
+  @Override
   public void clientWrote(byte[] bytes) {
     input.append(text(bytes));
   }

@@ -104,6 +104,17 @@ public final class RightStreams {
     Objects.requireNonNull(conversations.get(name(connection))).hasStrayed = true;
   }
 
+  Conversation conversationOf(StreamService.Connection connection) {
+    String client = name(connection);
+    Conversation conversation = conversations.get(client);
+    if (conversation == null) {
+      throw new BrokenRule(
+          Invariant.INPUT_ONCE.broken(
+              "the server gets a connection that " + client + " never made"));
+    }
+    return conversation;
+  }
+
   private static String name(StreamService.Connection connection) {
     return connection.client().getHostString() + ":" + connection.client().getPort();
   }
@@ -147,13 +158,7 @@ public final class RightStreams {
 
     @Override
     public void opened(Connection connection) {
-      String client = name(connection);
-      Conversation conversation = conversations.get(client);
-      if (conversation == null) {
-        throw new BrokenRule(
-            Invariant.INPUT_ONCE.broken(
-                "the server gets a connection that " + client + " never made"));
-      }
+      Conversation conversation = conversationOf(connection);
       openings.put(connection, conversation.opened((ResettableConnection) connection));
       copy.opened(of(connection));
     }

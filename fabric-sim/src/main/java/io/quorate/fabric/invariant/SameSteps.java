@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ public final class SameSteps implements HostAgreement.Listener {
 
   private record First(String host, Step step, List<StepReport> reports) {}
 
-  private final SteppedServer reference;
+  private final Function<Step, List<StepReport>> reference;
   private final RightAnswers answers;
   private final WallClocks clocks;
   private final ViolationSink report;
@@ -51,11 +52,11 @@ public final class SameSteps implements HostAgreement.Listener {
   private long idleTicks;
 
   public SameSteps(
-      SteppedServer.Program reference,
+      Function<Step, List<StepReport>> reference,
       RightAnswers answers,
       WallClocks clocks,
       ViolationSink report) {
-    this.reference = new SteppedServer(reference);
+    this.reference = reference;
     this.answers = answers;
     this.clocks = clocks;
     this.report = report;
@@ -177,7 +178,7 @@ public final class SameSteps implements HostAgreement.Listener {
       return wrong(host, step, "gets " + text(step) + ", which is not the log's next request");
     }
     idleTicks += step.kind() == Step.Kind.TICK && step.timeNs() < timerNs() ? 1 : 0;
-    List<StepReport> reports = reference.take(step);
+    List<StepReport> reports = reference.apply(step);
     steps.add(new First(host, step, reports));
     answers.sent(reports, next != null);
     return reports;

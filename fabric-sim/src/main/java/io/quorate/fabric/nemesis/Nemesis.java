@@ -45,7 +45,9 @@ public final class Nemesis {
    * @param coverage of earlier rehearsals; this one is added
    */
   public static Scenario aim(Scenario scenario, int tactics, Coverage coverage) {
-    return rehearse(scenario, tactics, coverage).result();
+    Rehearsal rehearsal = rehearse(scenario, tactics, coverage);
+    rehearsal.drop();
+    return rehearsal.result();
   }
 
   /** As {@link #aim}, but gives the rehearsal, which can go on as the run. */

@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.breach.ServiceFailure;
@@ -12,11 +13,15 @@ import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.StepTaker;
 import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.invariant.ReportedStreams;
 import io.quorate.fabric.invariant.RightAnswers;
 import io.quorate.fabric.invariant.SameSteps;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.real.RealCopies;
+import io.quorate.fabric.real.RepeatingHost;
 import io.quorate.fabric.server.AnsweringProgram;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.sim.ClockedServer;
@@ -29,6 +34,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +56,9 @@ final class ClockedHosts {
 
   /** Null unless clients use TCP. */
   final @Nullable StreamsRun streams;
+
+  /** Null unless the server is a real one. */
+  final @Nullable RealCopies real;
 
   private final RunContext context;
   private final Application application;
@@ -84,12 +93,12 @@ final class ClockedHosts {
     this.answers = new RightAnswers(fabric.service(), () -> !context.isUndisturbed(), report);
     this.streams =
         application.hasStreams() ? new StreamsRun(context, fabric, serviceIndex, report) : null;
-    SteppedServer.Program reference =
-        streams == null
-            ? program(service -> service, () -> false)
-            : AnsweringProgram.of(
-                streams.checks.watching(streams.server(() -> false)), fabric.service().udpPort());
-    this.steps = new SameSteps(reference, answers, context.clocks, report);
+    this.real =
+        application instanceof RealServer server
+            ? new RealCopies(server, fabric, context.requests::of)
+            : null;
+    this.steps =
+        new SameSteps(real == null ? javaCopy() : realCopy(real), answers, context.clocks, report);
     this.serviceIndex = serviceIndex;
     this.fatal =
         habits.contains(ServerHabit.FATAL_REQUESTS)
@@ -102,6 +111,33 @@ final class ClockedHosts {
         habits.contains(ServerHabit.STRAY)
             && fabric.service().agree() != 1
             && fabric.hosts().stream().filter(fabric::serves).count() > 2;
+  }
+
+  /** The single copy, which says what clients may get. */
+  private Function<Step, List<StepReport>> javaCopy() {
+    SteppedServer.Program program =
+        streams == null
+            ? program(service -> service, () -> false)
+            : AnsweringProgram.of(
+                streams.checks.watching(streams.server(() -> false)), fabric.service().udpPort());
+    return new SteppedServer(program)::take;
+  }
+
+  private Function<Step, List<StepReport>> realCopy(RealCopies copies) {
+    StepTaker copy = new RepeatingHost(copies).get();
+    if (streams == null) {
+      return copy::take;
+    }
+    ReportedStreams reported = new ReportedStreams(streams.checks);
+    return step -> {
+      List<StepReport> reports = copy.take(step);
+      reported.took(step, reports);
+      return reports;
+    };
+  }
+
+  private static Supplier<StepTaker> takers(SteppedServer.Program program) {
+    return () -> new SteppedServer(program);
   }
 
   /**
@@ -122,7 +158,7 @@ final class ClockedHosts {
           return does;
         };
     return new ClockedServer(
-        program(ofHost, strays),
+        real == null ? takers(program(ofHost, strays)) : new RepeatingHost(real),
         this::getsTick,
         habits.contains(ServerHabit.IMAGES),
         step -> fatal == null ? SimulatedServer.Fate.RUNS : fatal.fateOf(host, step),
@@ -182,7 +218,7 @@ final class ClockedHosts {
       steppedNs = steps.count() > known ? context.simulator.nowNs() : steppedNs;
       List<StepReport> reports = runner.get();
       boolean isCompared = streams == null ? !(application instanceof Protocol) : !hasStrayed;
-      if (isCompared && !expected.isEmpty()) {
+      if (isCompared && real == null && !expected.isEmpty()) {
         EqualAnswers.compare(host, step, expected, reports, report);
       }
       return reports;

@@ -143,9 +143,14 @@ public enum Figure {
   CONNECTIONS_BROKEN("connections of the workload that broke"),
   CUTS("times that all connections were reset for a save"),
 
-  /** The last figures are counted only with the habits of servers that cause them. */
+  /** The next figures are counted only with the habits of servers that cause them. */
   REQUESTS_SKIPPED("fatal requests that were skipped"),
-  IMAGES_REFUSED("times that a host was refused a damaged image");
+  IMAGES_REFUSED("times that a host was refused a damaged image"),
+  /** The figures from here on are counted only with a real server. */
+  SERVER_STEPS("steps that both copies of a real server ran"),
+  SERVER_REFUSALS("connections and datagrams for which a real server had no socket"),
+  FILE_REQUESTS("different requests in the file of requests"),
+  FILE_REQUESTS_SENT("of these, requests that were sent");
 
   private final String meaning;
 

@@ -4,6 +4,7 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientProcesses;
+import io.quorate.fabric.real.RealCopies;
 import io.quorate.fabric.sim.ProtocolReaders;
 import io.quorate.fabric.sim.Simulator;
 import java.util.List;
@@ -97,6 +98,7 @@ final class PaxosRun implements Simulation {
         limitFrames();
       }
       if (context.simulator.nowNs() >= sinceNs + patienceNs || isStorming()) {
+        context.realServers().forEach(RealCopies::requireService);
         context.violated(unanswered());
       } else {
         loop.runUntil(loop.nowNs() + SLICE_NS);
@@ -115,6 +117,9 @@ final class PaxosRun implements Simulation {
     }
     if (context.networkChecks != null && loop.goesOn()) {
       context.networkChecks.checkRecovery();
+    }
+    if (loop.goesOn()) {
+      context.realServers().forEach(RealCopies::requireService);
     }
   }
 
@@ -259,8 +264,14 @@ final class PaxosRun implements Simulation {
 
   @Override
   public RunResult result(Budget budget) {
+    context.realServers().forEach(RealCopies::requireStarted);
     context.deliverWrongReply();
     return new RunEvaluator(context, drainedNs, caughtUpNs).judge(budget);
+  }
+
+  @Override
+  public void close() {
+    context.realServers().forEach(RealCopies::close);
   }
 
   private boolean isPending() {

@@ -165,13 +165,21 @@ public final class Rehearsal {
    */
   public RunResult finish(Budget budget) {
     Scenario whole = result();
-    RunResult first = canGoOn() ? goOn(budget) : null;
+    RunResult first;
+    try (run) {
+      first = canGoOn() ? goOn(budget) : null;
+    }
     if (first != null && first.outcome() != RunResult.Outcome.VIOLATION) {
       return first;
     }
     RunResult again = Run.execute(whole, Outputs.NONE, Progress.NONE, budget);
     // A user's service that is not deterministic may fail only once.
     return first == null || again.outcome() == RunResult.Outcome.VIOLATION ? again : first;
+  }
+
+  /** Ends a rehearsal that will not be finished, with the processes of its real servers. */
+  public void drop() {
+    run.close();
   }
 
   /** True if all that has happened would happen in the run of {@link #result}, in this order. */

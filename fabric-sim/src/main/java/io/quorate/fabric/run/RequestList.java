@@ -2,10 +2,13 @@ package io.quorate.fabric.run;
 
 import io.quorate.check.history.Operation;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.client.KeyValueRequests;
+import io.quorate.fabric.script.ScriptLine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +37,9 @@ public final class RequestList {
       for (int id = 0; id < service.history().size(); id++) {
         Operation each = service.history().operation(id);
         String text =
-            scenario.application() instanceof Protocol shipped && shipped != Protocol.DNS
+            RealServer.spokenBy(scenario.application()) instanceof Protocol shipped
+                    && shipped != Protocol.DNS
+                    && !each.call().f().equals(ScriptLine.SEND)
                 ? KeyValueRequests.command(each.call())
                 : String.valueOf(each.call().input());
         requests.add(new ListedRequest(clients.get(each.process()), each.invokedNs(), text));
@@ -66,6 +71,12 @@ public final class RequestList {
                 IntStream.range(0, many)
                     .mapToObj(i -> host.name() + "." + (serviceIndex * many + i)))
         .toList();
+  }
+
+  /** What a client process speaks, by its name. */
+  public static Application spokenBy(Scenario scenario, String client) {
+    return RealServer.spokenBy(
+        scenario.application(), Integer.parseInt(client.substring(client.lastIndexOf('.') + 1)));
   }
 
   /** True if a scenario file can hold the list. */

@@ -1,16 +1,19 @@
 package io.quorate.fabric.run;
 
+import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.client.KeyValueRequests;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
 import io.quorate.fabric.file.Nearest;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.Units;
+import io.quorate.fabric.script.ScriptLine;
 import io.quorate.fabric.server.DnsZone;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -61,10 +64,11 @@ final class RequestListText {
             "a request", scenario.application() instanceof OwnMachine ? KEYS_OF_NODES : KEYS);
     Entry node = fields.get("node");
     Entry deadline = fields.get("deadline");
+    String client = oneOf(fields.need("client", "client: c1.0"), "client", clients);
     return new ListedRequest(
-        oneOf(fields.need("client", "client: c1.0"), "client", clients),
+        client,
         Units.timeNs(fields.need("at", "at: 5ms"), 0, ScenarioFile.DURATION_NS_MAX),
-        text(fields.need("request", "request: get k0"), scenario),
+        text(fields.need("request", "request: get k0"), RequestList.spokenBy(scenario, client)),
         node == null ? "" : oneOf(node, "node", scenario.fabric().group().members()),
         deadline == null ? 0 : Units.timeNs(deadline, 1, ScenarioFile.DURATION_NS_MAX));
   }
@@ -79,10 +83,14 @@ final class RequestListText {
     return name;
   }
 
-  private static String text(Entry entry, Scenario scenario) {
+  private static String text(Entry entry, Application spoken) {
     String text = entry.text("a request");
     String remedy =
-        switch (scenario.application()) {
+        switch (spoken) {
+          case RealServer _ -> {
+            var _ = ScriptLine.parse(text, entry::bad);
+            yield "";
+          }
           case OwnService _ -> "";
           case ProvidedStore store ->
               store.isRequest(text) ? "" : "docs/files/workload.md lists them";

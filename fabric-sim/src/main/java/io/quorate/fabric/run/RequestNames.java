@@ -1,6 +1,8 @@
 package io.quorate.fabric.run;
 
+import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.observe.HostAgreement;
+import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.switchprogram.PaxosFrame;
@@ -56,7 +58,14 @@ final class RequestNames implements TraceLog {
   /** By the session of a connection, the request that its client waits for. */
   private final Map<Long, Supplier<String>> connections = new LinkedHashMap<>();
 
-  RequestNames(TraceLog timeline) {
+  /** True if different requests may have the same bytes, as those of a user's file do. */
+  private final boolean namesBySender;
+
+  /** With {@link #namesBySender}: by sender and payload, the latest request that had both. */
+  private final Map<String, String> ofSteps = new LinkedHashMap<>();
+
+  RequestNames(TraceLog timeline, boolean namesBySender) {
+    this.namesBySender = namesBySender;
     this.timeline = timeline;
   }
 
@@ -86,6 +95,11 @@ final class RequestNames implements TraceLog {
       if (value != null) {
         remember(key(value), latest);
       }
+    } else if (namesBySender && Udp.at(frame) >= 0) {
+      connected(
+          SessionId.ofPacket(
+              Ipv4.source(frame, Ipv4.at(frame)), Udp.sourcePort(frame, Udp.at(frame))),
+          () -> latest);
     } else if (Udp.at(frame) >= 0) {
       remember(key(Udp.payload(frame, Udp.at(frame))), latest);
     }
@@ -128,6 +142,12 @@ final class RequestNames implements TraceLog {
             payload, 0, Math.min(payload.length, KEY_BYTES_MAX), StandardCharsets.ISO_8859_1);
   }
 
+  /** The request that a real server gets in a step; empty for none. */
+  String of(Step step) {
+    return ofSteps.getOrDefault(
+        SessionId.ofPacket(step.client(), step.clientPort()) + key(step.payload()), "");
+  }
+
   /** The requests that a message carries or answers; empty for none. */
   String of(Message message) {
     Value value = PaxosLabels.value(message);
@@ -156,6 +176,9 @@ final class RequestNames implements TraceLog {
     String name = names.getOrDefault(key(value), ofSegment(value));
     if (!name.isEmpty()) {
       recent[place] = new Named(value, name);
+      if (namesBySender) {
+        ofSteps.put(SessionId.ofSender(value.session(), value.bytes()) + key(value), name);
+      }
       remember(Long.toHexString(value.session()) + ":" + value.sequence(), name);
     }
     return name;

@@ -25,7 +25,8 @@ public final class Run {
    * run is a violation too, so that the run's records are kept.
    *
    * @param budget for the check of the history
-   * @throws io.quorate.fabric.file.BadFile if a flow in the fabric file is wrong
+   * @throws io.quorate.fabric.file.BadFile if a flow in the fabric file is wrong, or a real server
+   *     cannot start
    * @throws UncheckedIOException if an output cannot be written
    */
   public static RunResult execute(
@@ -41,8 +42,9 @@ public final class Run {
           .execute(scenario, outputs, progress, budget, endNs);
     }
     long cutNs = scenario.fabric().hasPaxos() ? endNs : Long.MAX_VALUE;
-    return new RunLoop(simulation(scenario, outputs), progress, cutNs)
-        .execute(scenario.durationNs(), budget);
+    try (Simulation simulation = simulation(scenario, outputs)) {
+      return new RunLoop(simulation, progress, cutNs).execute(scenario.durationNs(), budget);
+    }
   }
 
   private static Simulation simulation(Scenario scenario, Outputs outputs) {

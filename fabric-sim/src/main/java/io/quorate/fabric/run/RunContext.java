@@ -8,6 +8,7 @@ import io.quorate.fabric.Sampling;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
@@ -27,6 +28,7 @@ import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.real.RealCopies;
 import io.quorate.fabric.sim.Cable;
 import io.quorate.fabric.sim.FabricNode;
 import io.quorate.fabric.sim.FaultInjection;
@@ -50,6 +52,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -125,7 +128,7 @@ final class RunContext {
     Supplier<? extends OrderingProtocol> protocols = scenario.application().protocol();
     this.protocol = protocols == null ? null : new Labels(protocols.get());
     this.timeline = outputs.timeline();
-    this.requests = new RequestNames(timeline);
+    this.requests = new RequestNames(timeline, scenario.application() instanceof RealServer);
     for (Fabric serviceFabric : scenario.fabric().perService()) {
       serviceRuns.add(new ServiceRun(this, serviceFabric, serviceRuns.size()));
     }
@@ -179,8 +182,9 @@ final class RunContext {
    * window also fills the log and saves hosts.
    */
   private SimulatedKeeper.Settings hostSettings() {
+    Application spoken = RealServer.spokenBy(scenario.application(), 1);
     boolean areShort =
-        (scenario.application() == Protocol.KEY_VALUE || scenario.application() == Protocol.REDIS)
+        (spoken == Protocol.KEY_VALUE || spoken == Protocol.REDIS)
             && scenario.workload().valueBytes() == 0;
     long streamBytes =
         habits().contains(ServerHabit.IMAGES) ? IMAGE_LOG_BYTES : STREAM_LOG_BYTES_MIN;
@@ -210,7 +214,10 @@ final class RunContext {
   Set<ServerHabit> habits() {
     Application application = scenario.application();
     return ServerHabit.in(
-        scenario.faults(), application.hasStreams() || OwnService.isTimed(application));
+        scenario.faults(),
+        application.hasStreams()
+            || OwnService.isTimed(application)
+            || application instanceof RealServer);
   }
 
   /** True if no link is lossy or has overflowed, and no fault has begun but the servers' habits. */
@@ -347,6 +354,14 @@ final class RunContext {
         host.receive(1, wrongReply);
       }
     }
+  }
+
+  /** The real server of each service; none for a service in Java. */
+  List<RealCopies> realServers() {
+    return serviceRuns.stream()
+        .map(each -> each.hosts.clocked == null ? null : each.hosts.clocked.real)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /** What all clients did so far. */

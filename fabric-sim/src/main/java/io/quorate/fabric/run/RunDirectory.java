@@ -5,6 +5,7 @@ import io.quorate.check.history.HistoryWriter;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.cause.VerdictFile;
 import io.quorate.fabric.cause.ViolationFile;
 import io.quorate.fabric.export.DatagramSink;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *   scenario.yaml    version, seed, duration, workload, and the digest that came out
  *   fabric.yaml      the fabric as it was
  *   faults.yaml      the fault schedule, whether written or drawn
+ *   server.yaml      a real server's command and version; requests.txt has the user's requests
  *   history.edn      the clients' requests and answers, as Jepsen's tools read it
  *   history.jsonl    the same, a JSON object a line; history-2.edn and so on of a further group
  *   verdict.json     what the check of the history found, if the model is the user's own
@@ -185,6 +187,9 @@ public final class RunDirectory implements AutoCloseable {
         HistoryWriter.writeJsonLines(service.history(), draft.file("history" + name + ".jsonl"));
       }
       ViolationFile.write(draft.file(ViolationFile.NAME), breaches, 0);
+      if (scenario.application() instanceof RealServer server) {
+        SavedServer.write(server, draft);
+      }
       draft.write(SCENARIO, ScenarioFile.write(scenario, result));
       Report report = SimulatedReport.of(scenario, result);
       draft.write(SUMMARY, report.text());

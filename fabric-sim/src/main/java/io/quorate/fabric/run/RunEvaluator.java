@@ -67,6 +67,7 @@ final class RunEvaluator {
     List<String> all =
         new ArrayList<>(context.serviceRuns.stream().flatMap(ServiceRun::troubles).toList());
     context.serviceRuns.stream().flatMap(each -> each.hosts.findings()).forEach(all::add);
+    context.realServers().forEach(each -> all.addAll(each.findings()));
     if (context.networkChecks != null) {
       all.addAll(context.networkChecks.warnings());
     }
@@ -161,6 +162,7 @@ final class RunEvaluator {
     figures.put(Figure.REPEATED, context.counted(each -> each.tally().repeated()));
     figures.put(Figure.BATCHED, context.counted(each -> each.tally().batched()));
     context.serviceRuns.forEach(each -> each.hosts.addFigures(figures));
+    RealServerRuns.addFigures(context, verdicts, figures);
     figures.put(Figure.EVENTS, context.simulator.eventCount());
     figures.put(Figure.END_NS, context.simulator.nowNs());
     long lastNs = verdicts.stream().mapToLong(each -> lastAnswerNs(each.history())).max().orElse(0);

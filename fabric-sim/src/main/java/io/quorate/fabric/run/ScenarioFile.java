@@ -8,6 +8,7 @@ import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -32,6 +33,9 @@ final class ScenarioFile {
 
   /** The same for a state machine that ran in nodes on the hosts. */
   private static final String GIVEN_FOR_NODES = "of a program, in nodes";
+
+  /** Marks a server that {@link SavedServer} describes. */
+  private static final String REAL = "a real server";
 
   private static final List<String> KEYS =
       List.of(
@@ -81,6 +85,7 @@ final class ScenarioFile {
     return switch (application) {
       case Protocol _, ProvidedStore _ -> "";
       case OwnService own -> sourceText(own.source());
+      case RealServer server -> SERVICE + ": " + (server.dialect() == null ? REAL : GIVEN) + "\n";
       case OwnMachine _ -> SERVICE + ": " + GIVEN_FOR_NODES + "\n";
     };
   }
@@ -136,6 +141,9 @@ final class ScenarioFile {
       return ProvidedStore.orProtocol(fabric, workload);
     }
     String text = service.text("a service");
+    if (text.equals(REAL)) {
+      throw service.bad("the run needs its real server", "name the server with --server");
+    }
     if (text.equals(GIVEN) || text.equals(GIVEN_FOR_NODES)) {
       throw service.bad(
           "the service was passed as an object by a program",

@@ -11,6 +11,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.plan.RoundTrips;
+import io.quorate.fabric.real.RealCopies;
 import io.quorate.fabric.scenario.HealthyQuorum;
 import io.quorate.fabric.scenario.ServiceBound;
 import io.quorate.fabric.sim.Aftereffects;
@@ -119,6 +120,8 @@ final class ServedClients {
     }
     boolean isLed = nowNs - Math.max(sinceNs, ledSinceNs) > bound.withLeaderNs();
     if (isLed || nowNs - sinceNs > bound.ns()) {
+      // A real server that hangs is not the fabric's fault.
+      context.realServers().forEach(RealCopies::requireService);
       report.violation(
           Invariant.A_MINORITY_STOPS_NOBODY
               .broken(

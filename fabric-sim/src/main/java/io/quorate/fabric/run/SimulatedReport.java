@@ -7,6 +7,7 @@ import static io.quorate.fabric.report.RunLines.ms;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.report.Label;
@@ -48,8 +49,18 @@ public final class SimulatedReport {
 
   /** The report of a repeated run, which also compares its digest with the recorded one. */
   public static Report ofReplay(RunDirectory.Recorded recorded, RunResult result) {
+    return ofReplay(recorded, result, List.of());
+  }
+
+  /** As above, with the ways in which a real server differs from the recorded one. */
+  public static Report ofReplay(
+      RunDirectory.Recorded recorded, RunResult result, List<String> serverChanges) {
+    boolean isSameServer = serverChanges.isEmpty();
     boolean same = result.digestText().equals(recorded.digest());
-    RunOutcome compared = same ? RunOutcome.FINE : RunOutcome.ofDifference(recorded.version());
+    RunOutcome compared =
+        same
+            ? RunOutcome.FINE
+            : isSameServer ? RunOutcome.ofDifference(recorded.version()) : RunOutcome.UNKNOWN;
     String differs = "the recorded digest is " + recorded.digest();
     Line replay =
         switch (compared) {
@@ -58,10 +69,21 @@ public final class SimulatedReport {
           case UNKNOWN ->
               replay(
                   "unknown",
-                  "unknown: " + differs + ", but " + RunLines.versions(recorded.version()));
+                  "unknown: "
+                      + differs
+                      + ", but "
+                      + (isSameServer
+                          ? RunLines.versions(recorded.version())
+                          : "another version of the server made the run"));
         };
     Report run = of(recorded.scenario(), result);
     return new Report(run.outcome().worse(compared), run.indented(), run.lines())
+        .plus(
+            Line.of(
+                    Label.REAL_SERVER,
+                    "another version than recorded: " + String.join("; ", serverChanges))
+                .with("server-changes", serverChanges)
+                .when(!isSameServer))
         .plus(Line.field("recorded-digest", recorded.digest()))
         .plus(Line.field("recorded-version", recorded.version()), replay);
   }
@@ -79,7 +101,7 @@ public final class SimulatedReport {
   }
 
   private Report report() {
-    RunOutcome outcome = outcome(result.outcome());
+    RunOutcome outcome = RealServerRuns.outcome(result.outcome(), result.counts());
     double seconds = result.count(Figure.END_NS) / NS_PER_S;
     String how =
         String.format(Locale.ROOT, "seed %d, %.1f s of virtual time", scenario.seed(), seconds);
@@ -90,6 +112,7 @@ public final class SimulatedReport {
             RunLines.outcome(outcome),
             Line.fields(byWord(result.counts(), Figure::word)))
         .plus(figures())
+        .plus(RealServerRuns.lines(result.outcome(), result.counts(), 1))
         .plus(leftOut())
         .plus(samplers(), Line.of(Label.INVARIANTS, "all held").when(held()), violations())
         .plus(histories())
@@ -335,6 +358,13 @@ public final class SimulatedReport {
   private List<Line> histories() {
     if (result.services().isEmpty()) {
       return List.of();
+    }
+    if (scenario.application() instanceof RealServer server && !server.hasModel()) {
+      return List.of(
+          RunLines.history(
+                  null,
+                  ": these requests have no model, so answers are compared with a single server's")
+              .with("history", RunLines.NOT_CHECKED));
     }
     boolean several = result.services().size() > 1;
     List<Line> lines = new ArrayList<>(List.of(Line.field("history", word(result.verdict()))));

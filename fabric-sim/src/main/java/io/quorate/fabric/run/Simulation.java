@@ -5,7 +5,7 @@ import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.sim.Simulator;
 
 /** What a {@link RunLoop} runs: switches with Paxos, nodes, or a plain network. */
-interface Simulation {
+interface Simulation extends AutoCloseable {
 
   Simulator simulator();
 
@@ -30,4 +30,8 @@ interface Simulation {
 
   /** Checks the history, and collects the counters. */
   RunResult result(Budget budget);
+
+  /** Ends the processes that the run has started. */
+  @Override
+  default void close() {}
 }

@@ -3,6 +3,7 @@ package io.quorate.fabric.run;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.OwnService;
+import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.BrokenConnection;
 import io.quorate.fabric.client.ClientProcesses;
@@ -52,7 +53,7 @@ final class StreamsRun {
     this.checks = new RightStreams(fabric, () -> !context.isUndisturbed(), report);
     this.hasOddOnes =
         context.habits().contains(ServerHabit.ODD_STREAMS)
-            && !(context.scenario.application() instanceof OwnService);
+            && context.scenario.application() instanceof Protocol;
     this.random = new SeededRandom(context.scenario.seed()).split("streams/" + serviceIndex);
   }
 

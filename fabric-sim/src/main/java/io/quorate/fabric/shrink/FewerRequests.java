@@ -1,5 +1,6 @@
 package io.quorate.fabric.shrink;
 
+import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.run.RequestList;
 import io.quorate.fabric.run.Scenario;
@@ -70,6 +71,12 @@ final class FewerRequests {
   }
 
   private boolean moves(Predicate<String> from, String to) {
+    Application spoken = RequestList.spokenBy(search.best(), to);
+    if (clients(search.best()).stream()
+        .filter(from)
+        .anyMatch(each -> !RequestList.spokenBy(search.best(), each).equals(spoken))) {
+      return false;
+    }
     List<ListedRequest> moved =
         of(search.best()).stream()
             .map(each -> from.test(each.client()) ? each.moved(to, each.atNs()) : each)

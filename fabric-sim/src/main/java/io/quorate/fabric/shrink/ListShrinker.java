@@ -71,6 +71,7 @@ final class ListShrinker {
     lower(SmallerLimits.windows(search.best()));
     lower(SmallerLimits.others(search.best()));
     FewerRequests.REMOVAL.in(search, acceptance);
+    FewerMarks.REMOVAL.in(search, ShrinkSearch::acceptIfFailing);
     FewerRequests requests = new FewerRequests(search, acceptance);
     requests.removePair();
     requests.mergeClients();

@@ -1,6 +1,8 @@
 package io.quorate.fabric.shrink;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.app.RealServer;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.run.Outputs;
@@ -43,6 +45,8 @@ public final class Shrinker {
   /** Seeds with which a run is tried that has one fault less. */
   private static final int SEEDS_MAX = 50;
 
+  private static final Duration HASTY_TIMEOUT = Duration.ofMillis(100);
+
   private static final Budget NOT_CHECKED = Budget.of(Duration.ZERO);
 
   private final ShrinkSearch search;
@@ -75,6 +79,35 @@ public final class Shrinker {
       Budget time) {
     Failure failure =
         Failure.of(result).orElseThrow(() -> new IllegalArgumentException("the run did not fail"));
+    if (original.application() instanceof RealServer server
+        && failure.invariant().equals(Invariant.SERVER_DOES_NOT_HANG.name())) {
+      // Each run that hangs costs a whole step timeout. So the search uses a short one, and the
+      // full one confirms the result.
+      Shrunk hasty =
+          search(
+              original.with(server.withStepTimeout(HASTY_TIMEOUT)),
+              result,
+              failure,
+              run,
+              runsMax,
+              time);
+      Scenario found = hasty.scenario().with(server);
+      RunResult confirmed = run.apply(found);
+      if (failure.isIn(confirmed)) {
+        return new Shrunk(
+            found, confirmed, failure, hasty.odds(), hasty.runs(), hasty.isFinished());
+      }
+    }
+    return search(original, result, failure, run, runsMax, time);
+  }
+
+  private static Shrunk search(
+      Scenario original,
+      RunResult result,
+      Failure failure,
+      Function<Scenario, RunResult> run,
+      int runsMax,
+      Budget time) {
     ShrinkSearch search = new ShrinkSearch(run, failure, original, result, runsMax, time);
     new Shrinker(search).shrink();
     boolean isFinished = !search.isOver();

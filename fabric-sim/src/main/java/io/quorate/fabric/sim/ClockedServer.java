@@ -3,6 +3,7 @@ package io.quorate.fabric.sim;
 import io.quorate.fabric.hosts.Bundle;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.StepTaker;
 import io.quorate.fabric.hosts.SteppedServer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -27,25 +28,26 @@ public final class ClockedServer implements SimulatedServer {
     List<StepReport> run(Step step, long before, Supplier<List<StepReport>> runner);
   }
 
-  private final SteppedServer.Program program;
+  private final Supplier<StepTaker> program;
   private final boolean hasImages;
   private final Function<Step, Fate> fates;
   private final LongPredicate getsTick;
   private final Watcher watcher;
 
-  private SteppedServer server;
+  private StepTaker server;
   private Fate fate = Fate.RUNS;
 
   /** The start of the log, and the steps after it. */
   private final List<Step> state = new ArrayList<>();
 
   /**
+   * @param program gives servers that wait for a start, and that all share one service's state
    * @param getsTick false for the time of a late timer, so that a run with periodic ones can end
    * @param hasImages true if a saved state holds the connections and timers too
    * @param fates says whether the server survives its next step
    */
   public ClockedServer(
-      SteppedServer.Program program,
+      Supplier<StepTaker> program,
       LongPredicate getsTick,
       boolean hasImages,
       Function<Step, Fate> fates,
@@ -53,7 +55,7 @@ public final class ClockedServer implements SimulatedServer {
     this.hasImages = hasImages;
     this.fates = fates;
     this.program = program;
-    this.server = new SteppedServer(program);
+    this.server = program.get();
     this.getsTick = getsTick;
     this.watcher = watcher;
   }
@@ -118,7 +120,7 @@ public final class ClockedServer implements SimulatedServer {
       return false;
     }
     state.clear();
-    SteppedServer loader = new SteppedServer(program);
+    StepTaker loader = program.get();
     for (ByteBuffer in = ByteBuffer.wrap(saved); in.hasRemaining(); ) {
       byte[] bytes = new byte[in.getInt()];
       in.get(bytes);

@@ -21,8 +21,10 @@ import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,14 @@ public final class HostNode implements FabricNode, ClientHost {
 
   /** What fits the longest IPv4 packet. */
   private static final int DATAGRAM_BYTES_MAX = 65_507;
+
+  private static final int EPHEMERAL_PORT_MIN = 10_000;
+  private static final int EPHEMERAL_PORT_MAX = 65_535;
+
+  /** The port that {@link #listenAnew} has last opened. */
+  private int latestPort = EPHEMERAL_PORT_MAX;
+
+  private final Map<Integer, DatagramHandler> ephemeralPorts = new TreeMap<>();
 
   private final Simulator simulator;
   private final Host host;
@@ -162,6 +172,16 @@ public final class HostNode implements FabricNode, ClientHost {
   }
 
   @Override
+  public int listenAnew(int former, DatagramHandler handler) {
+    ephemeralPorts.remove(former);
+    do {
+      latestPort = latestPort == EPHEMERAL_PORT_MAX ? EPHEMERAL_PORT_MIN : latestPort + 1;
+    } while (isOpen(latestPort));
+    ephemeralPorts.put(latestPort, handler);
+    return latestPort;
+  }
+
+  @Override
   public ClientStream connect(
       int destinationIp, int destinationPort, ClientStream.Handler handler) {
     return Objects.requireNonNull(routes.get(endpoint(destinationIp, destinationPort)))
@@ -171,6 +191,11 @@ public final class HostNode implements FabricNode, ClientHost {
   /** Says who makes the connections to a service. They use no frames. */
   public void route(int ipv4, int port, Function<ClientStream.Handler, ClientStream> dialler) {
     routes.put(endpoint(ipv4, port), dialler);
+  }
+
+  private @Nullable DatagramHandler handler(int port) {
+    DatagramHandler fixed = ports.get(port);
+    return fixed == null ? ephemeralPorts.get(port) : fixed;
   }
 
   private static long endpoint(int ipv4, int port) {
@@ -183,7 +208,7 @@ public final class HostNode implements FabricNode, ClientHost {
 
   /** True if {@link #listen} has opened the UDP port. */
   public boolean isOpen(int port) {
-    return ports.get(port) != null;
+    return handler(port) != null;
   }
 
   /** Opens a session of our own protocol: its REPLYs go to the handler. */
@@ -378,7 +403,7 @@ public final class HostNode implements FabricNode, ClientHost {
       count(HostCount.BAD_DATAGRAM, 1);
       return;
     }
-    DatagramHandler handler = ports.get(Udp.destinationPort(frame, udp));
+    DatagramHandler handler = handler(Udp.destinationPort(frame, udp));
     if (handler != null) {
       count(HostCount.DATAGRAMS_IN, 1);
       handler.received(Ipv4.source(frame, ip), Udp.sourcePort(frame, udp), Udp.payload(frame, udp));

@@ -1,6 +1,7 @@
 package io.quorate.fabric.sim;
 
 import io.quorate.fabric.client.ClientStream;
+import io.quorate.fabric.client.WatchedStream;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.stream.ClientSocket;
 import io.quorate.fabric.stream.StreamEdge;
@@ -13,7 +14,7 @@ import java.util.Objects;
  * A client's TCP connection to its edge. In a live fabric two kernels keep it, so it is no TCP
  * stack here: two {@link Pipe}s, and a socket at each end.
  */
-public final class SimulatedConnection implements ClientStream {
+public final class SimulatedConnection implements WatchedStream {
   /** The edge's kernel gives up a silent client after so long; a real one takes longer. */
   private static final long VANISHED_NS = 300_000_000;
 
@@ -29,6 +30,12 @@ public final class SimulatedConnection implements ClientStream {
 
     /** The edge has reset a connection whose client it did not know to be gone. */
     void edgeReset();
+
+    /** True if the server's socket has taken all that the client has written, or is full. */
+    boolean isInputTaken();
+
+    /** True if the edge has written all that the server has sent so far. */
+    boolean isOutputWritten();
   }
 
   private final Simulator simulator;
@@ -89,7 +96,7 @@ public final class SimulatedConnection implements ClientStream {
     up.send(bytes, socket::arrived);
   }
 
-  /** The client sends no more, and may still read. */
+  @Override
   public void shutdownOutput() {
     if (!hasEnded) {
       hasEnded = true;
@@ -98,7 +105,7 @@ public final class SimulatedConnection implements ClientStream {
     }
   }
 
-  /** The client stops reading, or goes on. */
+  @Override
   public void pause(boolean on) {
     down.hold(on && !isClosed);
   }
@@ -110,7 +117,17 @@ public final class SimulatedConnection implements ClientStream {
     down.hold(false);
   }
 
-  /** The client resets the connection or, if {@code isSilent}, is gone without a word. */
+  @Override
+  public boolean isInputTaken() {
+    return watcher.isInputTaken();
+  }
+
+  @Override
+  public boolean isOutputRead() {
+    return socket.room == socket.bufferBytes && watcher.isOutputWritten();
+  }
+
+  @Override
   public void abort(boolean isSilent) {
     isClosed = true;
     down.hold(true);
@@ -143,6 +160,7 @@ public final class SimulatedConnection implements ClientStream {
   private final class Socket implements ClientSocket {
     private final ArrayDeque<ByteBuffer> unread = new ArrayDeque<>();
     private final Runnable onDeath = this::died;
+    private final int bufferBytes;
     private Runnable wake = () -> {};
     private int room;
     private boolean hasEndArrived;
@@ -150,8 +168,9 @@ public final class SimulatedConnection implements ClientStream {
     private boolean isShutDown;
     private boolean isGone;
 
-    Socket(int room) {
-      this.room = room;
+    Socket(int bufferBytes) {
+      this.bufferBytes = bufferBytes;
+      this.room = bufferBytes;
     }
 
     void accept() {

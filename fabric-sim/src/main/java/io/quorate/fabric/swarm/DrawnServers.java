@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -44,7 +45,7 @@ public final class DrawnServers {
     boolean hasHosts =
         fabric.services().stream()
             .anyMatch(each -> each.service().delivery() == Service.Delivery.PACKETS);
-    if (!hasHosts || !(application instanceof Protocol protocol)) {
+    if (!hasHosts || !(RealServer.imitationOf(application) instanceof Protocol protocol)) {
       return faults;
     }
     boolean isPlain = random.nextBoolean();
@@ -55,7 +56,8 @@ public final class DrawnServers {
           isClock ? new SeededRandom(seed).split("ticks") : random.split(habit.word());
       if ((isClock || !isPlain)
           && own.nextInt(oneIn(habit)) == 0
-          && suits(habit, protocol, habits)) {
+          && suits(habit, protocol, habits)
+          && !(application instanceof RealServer && habit.breaksConditions())) {
         habits.add(habit);
       }
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Runs a Java program under the log's clock, as the preloaded library runs other servers: it takes
  * {@link Step}s and returns {@link StepReport}s. One thread uses it.
  */
-public final class SteppedServer {
+public final class SteppedServer implements StepTaker {
 
   /** The time of the next timer if there is none. */
   public static final long NEVER = Long.MAX_VALUE;
@@ -68,7 +68,7 @@ public final class SteppedServer {
         .toList();
   }
 
-  /** True if {@link #take} would run this request or tick. */
+  @Override
   public boolean isNext(Step step) {
     return step.kind() != Step.Kind.START
         && random != null
@@ -77,7 +77,7 @@ public final class SteppedServer {
         && step.number() == last.number() + 1;
   }
 
-  /** Returns the reports for the step's sender, at least one. */
+  @Override
   public List<StepReport> take(Step step) {
     if (random == null || last == null) {
       if (step.kind() != Step.Kind.START) {

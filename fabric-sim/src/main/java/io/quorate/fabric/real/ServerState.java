@@ -1,0 +1,99 @@
+package io.quorate.fabric.real;
+
+import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.stream.Segment;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A state of a real server, known by the steps that lead to it. The states of a run form a tree,
+ * since a host may run a request that the log then skips.
+ */
+final class ServerState {
+  /** Null after the start. */
+  final @Nullable ServerState before;
+
+  final Step step;
+  final List<StepReport> reports;
+
+  /** For how many steps in a row the server has computed without sending anything. */
+  final int busySteps;
+
+  final List<ServerState> successors = new ArrayList<>(1);
+
+  ServerState(@Nullable ServerState before, Step step, List<StepReport> reports) {
+    this.before = before;
+    this.step = step;
+    this.reports = reports;
+    this.busySteps =
+        before != null && reports.getLast().has(StepReport.BUSY) && output().findAny().isEmpty()
+            ? before.busySteps + 1
+            : 0;
+  }
+
+  /** True if this state's step is the given one, whichever host has got it. */
+  boolean isAfter(Step other) {
+    return step.kind() == other.kind()
+        && step.timeNs() == other.timeNs()
+        && step.seed().equals(other.seed())
+        && step.client() == other.client()
+        && step.clientPort() == other.clientPort()
+        && step.port() == other.port()
+        && Arrays.equals(step.payload(), other.payload());
+  }
+
+  /** The states from the start to this one. */
+  List<ServerState> path() {
+    List<ServerState> path = new ArrayList<>();
+    for (ServerState each = this; each != null; each = each.before) {
+      path.add(each);
+    }
+    return path.reversed();
+  }
+
+  /** What the server itself has sent in the step, without the library's acknowledgements. */
+  Stream<StepReport.Datagram> output() {
+    return reports.stream()
+        .map(StepReport::datagram)
+        .filter(Objects::nonNull)
+        .filter(
+            each -> {
+              Segment segment = segment(each);
+              return segment == null || segment.bytes().length > 0 || segment.has(Segment.END);
+            });
+  }
+
+  /** The bytes that clients get from the step. */
+  byte[] outputBytes() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    output()
+        .forEach(
+            each -> {
+              Segment segment = segment(each);
+              bytes.writeBytes(segment == null ? each.payload() : segment.bytes());
+            });
+    return bytes.toByteArray();
+  }
+
+  /** True if the server had no socket for the step's datagram or connection. */
+  boolean isRefusal() {
+    StepReport last = reports.getLast();
+    return last.has(StepReport.NO_SOCKET)
+        || reports.stream()
+            .map(each -> segment(each.datagram()))
+            .anyMatch(
+                each ->
+                    each != null && each.kind() == Segment.Kind.CLOSE && each.has(Segment.REFUSED));
+  }
+
+  private static @Nullable Segment segment(StepReport.@Nullable Datagram of) {
+    return of != null && of.sourcePort() == Segment.PORT ? Segment.decode(of.payload()) : null;
+  }
+}
