@@ -84,7 +84,7 @@ final class AttachRunOptions {
     return json;
   }
 
-  /** Random faults kill only replicas that have disks, so those of such a run get them. */
+  /** The replicas of a run with random faults get disks, so that those can fail too. */
   boolean drawsFaults() {
     return faults.equals(ScenarioOptions.RANDOM);
   }

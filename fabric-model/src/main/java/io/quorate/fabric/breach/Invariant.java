@@ -142,6 +142,11 @@ public record Invariant(String name, String demand, List<Evidence> evidence) {
           "fed as first",
           "requests that did not overlap do not overlap for a host that is fed again",
           Evidence.ALL_HOSTS);
+  public static final Invariant SAVES_TAKE_TURNS =
+      known(
+          "saves take turns",
+          "while all hosts are healthy, images pause only one host at a time",
+          Evidence.ALL_HOSTS);
   public static final Invariant FINISHED_STEPS_STAY =
       known(
           "finished steps stay",

@@ -49,6 +49,7 @@ final class DeliveryProgress {
   private Position reported;
 
   private boolean wasForeign;
+  private Position reportedOfOwnGroup;
 
   /**
    * @param replica gives the member's present replica
@@ -64,12 +65,14 @@ final class DeliveryProgress {
     this.registers = registers;
     this.delivery = delivery;
     this.reported = served();
+    this.reportedOfOwnGroup = reported;
   }
 
   /** The replica has read its store. If that ends earlier than before, reports resume there. */
   void booted() {
     // What a replica of another group has delivered says nothing about this one.
-    reported = wasForeign ? served() : reported;
+    reported = wasForeign ? reportedOfOwnGroup : reported;
+    reportedOfOwnGroup = reported;
     wasForeign = isForeign() && replica.get().clusterId() != Envelope.NO_CLUSTER_ID;
     if (!isForeign()) {
       Registers.joinCluster(registers, replica.get().clusterId());
@@ -141,6 +144,8 @@ final class DeliveryProgress {
   }
 
   private void serveFrom(Position next) {
+    // A member that began with an empty disk has learned its cluster since the boot.
+    Registers.joinCluster(registers, replica.get().clusterId());
     registers.set(Registers.Places.NEXT_SLOT, next.slot());
     registers.set(Registers.Places.NEXT_INDEX, next.index());
   }

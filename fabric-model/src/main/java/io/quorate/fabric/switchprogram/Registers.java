@@ -45,6 +45,7 @@ public interface Registers {
    */
   static void succeed(Registers registers, int hosts, long sequence, int epoch) {
     registers.set(Places.STAMPED, sequence);
+    registers.set(Places.HOSTS, ServiceHosts.setBack(0)); // The lost edge has passed replies on.
     for (int host = 0; host < hosts; host++) {
       registers.set(Places.HOSTS + ServiceHosts.epochRegister(host), epoch);
     }
@@ -92,7 +93,7 @@ public interface Registers {
   final class Places {
 
     /** Highest sequence stamped on a client's packet. */
-    static final int STAMPED = 0;
+    public static final int STAMPED = 0;
 
     /** The next slot to hand to service hosts, and the next value in it. */
     static final int NEXT_SLOT = 1;

@@ -54,9 +54,6 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
   /** A host's proof and its client's retry may each wait for a late reply. */
   private static final long LATE_WAITS = 50;
 
-  /** Each of a few fatal requests needs several restarts, with growing pauses between them. */
-  private static final long FATAL_WAITS = 600;
-
   public long ns() {
     return (ELECTIONS_MAX * fabric.group().electionTicksMax() + ticksSetBack())
             * fabric.group().tickNs()
@@ -80,7 +77,6 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
   private long hostWaits() {
     Set<ServerHabit> habits = ServerHabit.in(faults);
     return HOST_WAITS_MAX
-        + (habits.contains(ServerHabit.FATAL_REQUESTS) ? FATAL_WAITS : 0)
         + (habits.stream().anyMatch(ServerHabit::breaksConditions) ? TRIES_WAITS : 0)
         + (habits.contains(ServerHabit.LATE) ? LATE_WAITS : 0)
         + (habits.contains(ServerHabit.OWN) ? USER_WAITS : 0)

@@ -9,6 +9,34 @@ package io.quorate.fabric.scenario;
  * breaks a stated assumption, or no user can meet the fault.
  */
 public enum Spared {
+  DISKS_OF_A_QUORUM(
+      "lost, restored or damaged disks of so many members that the rest are no quorum. Random changes of the group could have that effect, so beside a change only a replacement is drawn",
+      "Paxos assumes that a quorum keeps what it has synced. Otherwise the only copy of a request may be gone, and the operator must [rebuild the group](../guarantees/recovery.md#a-lost-quorum)."),
+
+  SILENT_WITNESSES(
+      "faults that may silence or restart a member just when `disk-set-back` restores an old copy, except in scripts that leave a witness",
+      "Paxos assumes that a disk never goes back. [Only the other members can notice](../guarantees/recovery.md#an-older-copy-of-a-disk) that it has."),
+
+  SKIPS_OF_ANSWERED_REQUESTS(
+      "`live skip` of a request that some server survives",
+      "A client may have the reply. With that command the operator gives up the guarantee for this request."),
+
+  RETRIES_BEYOND_REACH(
+      "with request ids: a packet log so short that a retry comes more than half a log after its request",
+      "Such a datagram [is a new request](../guarantees/replication.md#retries) by definition. The simulator's short logs are also below the least `--host-log`."),
+
+  HOSTS_OF_A_USERS_PROTOCOL(
+      "with a user's ordering protocol: faults of service hosts, of log files, and of the data plane",
+      "Such a protocol runs only in the simulator, which keeps its records and never feeds a host again."),
+
+  LIVE_LOSS_OF_MEMORY(
+      "in a live run: the restart of a volatile member within six seconds of another",
+      "A volatile group assumes that [enough members keep their state](../guarantees/recovery.md#volatile-groups). The simulator draws such restarts, and checks that the members report the loss."),
+
+  LIVE_WITHOUT_MEANS(
+      "in a live run: `messages`, `disk-foreign`, `servers`, and faults of links that are not emulated",
+      "A live fabric has no means to inject these faults. The simulator draws them."),
+
   CLOCKS_BEYOND_DRIFT(
       "clocks that jump or exceed `drift`, with `reads: lease`",
       "Leases assume that bound. Beyond it, a former leader can answer a read with an old value."),

@@ -118,13 +118,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
    */
   public Scenario lasting(long seed) {
     Scenario calm = Knobs.tight(fabric, workload, seed, Math.ceilDiv(durationNs, 2), application);
-    // A client that retries with a request id would never get an answer to a skipped request.
-    Scenario own =
-        calm.application().equals(application)
-            ? calm
-            : calm.with(calm.workload().withLongValues(0).withProtocol(workload.protocol()))
-                .with(application);
-    return withClock(LastingService.of(own));
+    return withClock(LastingService.of(calm));
   }
 
   SeedRun draw(long seed) {

@@ -6,26 +6,34 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.RealServer;
-import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.scenario.DiskTolerance;
 import io.quorate.fabric.swarm.DrawnServers;
 import io.quorate.fabric.swarm.Swarm;
 import io.quorate.paxos.Durability;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A scenario of what a service on disks meets in a year: power cuts of all machines, trimmed logs,
- * damaged images and fatal requests. Half of these scenarios have the usual random faults as well.
+ * lost disks, damaged files and fatal requests. Half of these scenarios have the usual random
+ * faults as well.
  */
 final class LastingService {
 
   private static final long MS = 1_000_000;
   private static final int POWER_CUTS_MAX = 3;
+  private static final int LOST_DISK_ONE_IN = 6;
+
+  /** A member is away for most of such a run, so only the operator can skip a fatal request. */
+  private static final int ABSENCE_ONE_IN = 5;
 
   /** An outage lasts up to 1 ms, or twice that, and so on up to half a second. */
   private static final int OUTAGE_SCALES = 10;
@@ -35,7 +43,7 @@ final class LastingService {
   static boolean suits(Fabric fabric, Application application) {
     return (application == Protocol.KEY_VALUE
             || application == Protocol.REDIS
-            || (application instanceof RealServer && RetryIds.of(application) == null))
+            || application instanceof RealServer)
         && fabric.services().stream()
             .allMatch(
                 each ->
@@ -51,17 +59,59 @@ final class LastingService {
       faults.addAll(
           Swarm.drawFor(calm.application(), calm.fabric(), random, calm.durationNs()).faults());
     }
-    // These would take synced data too, and the other members must be up to make up for that.
-    faults.removeIf(
-        each ->
-            each.fault() instanceof Fault.DiskLost || each.fault() instanceof Fault.DiskSetBack);
     for (int left = 1 + random.nextInt(POWER_CUTS_MAX); left > 0; left--) {
       long atNs = random.nextLong(calm.durationNs());
       for (Switch each : calm.fabric().switches()) {
         long outageNs = 1 + random.nextLong(MS << random.nextInt(OUTAGE_SCALES));
         faults.add(new TimedFault(atNs, outageNs, new Fault.Crash(each.name())));
       }
+      List<String> spare = DiskTolerance.dispensable(calm.fabric(), faults);
+      if (!spare.isEmpty() && random.nextInt(LOST_DISK_ONE_IN) == 0) {
+        faults.add(new TimedFault(atNs, 0, new Fault.DiskLost(pick(spare, random))));
+      }
     }
-    return calm.with(DrawnServers.lasting(FaultSchedule.inOrder(faults), calm.seed()));
+    if (random.nextInt(ABSENCE_ONE_IN) == 0) {
+      Fault away = new Fault.Crash(pick(calm.fabric().group().members(), random));
+      faults.add(
+          new TimedFault(
+              random.nextLong(1 + calm.durationNs() / 8), TimedFault.UNTIL_HEALED, away));
+    }
+    List<TimedFault> drawn = List.copyOf(faults);
+    faults.removeIf(
+        each ->
+            drawn.stream().anyMatch(other -> DiskTolerance.mayHide(calm.fabric(), each, other)));
+    return calm.with(DrawnServers.with(habits(calm, faults), FaultSchedule.inOrder(faults)));
+  }
+
+  /** The logs are short, and mostly kept so by images. */
+  private static Set<ServerHabit> habits(Scenario calm, List<TimedFault> faults) {
+    SeededRandom random = new SeededRandom(calm.seed()).split("lasting servers");
+    Set<ServerHabit> habits =
+        EnumSet.of(ServerHabit.DETERMINISTIC, ServerHabit.ON_DISK, ServerHabit.SHORT_LOG);
+    switch (random.nextInt(8)) {
+      case 0 -> habits.add(ServerHabit.UNSAVED);
+      case 1 -> {} // The user's commands save the servers.
+      case 2 -> habits.add(ServerHabit.IMAGES);
+      case 3 -> habits.add(ServerHabit.SLOW_IMAGES);
+      case 4 -> habits.addAll(List.of(ServerHabit.SLOW_IMAGES, ServerHabit.DAMAGED_IMAGES));
+      default -> habits.add(ServerHabit.DAMAGED_IMAGES);
+    }
+    if (random.nextInt(4) > 0) {
+      habits.add(ServerHabit.FATAL_REQUESTS);
+    }
+    if (random.nextInt(4) == 0) {
+      habits.add(ServerHabit.SLOW);
+    }
+    if (random.nextBoolean()) {
+      habits.add(ServerHabit.UNLIMITED_LOG);
+    }
+    if (random.nextInt(3) == 0 && !DiskTolerance.dispensable(calm.fabric(), faults).isEmpty()) {
+      habits.add(ServerHabit.BAD_DISK);
+    }
+    return habits;
+  }
+
+  private static String pick(List<String> members, SeededRandom random) {
+    return members.get(random.nextInt(members.size()));
   }
 }

@@ -68,6 +68,9 @@ public final class LostDisks implements Observer {
   @Override
   public void diskExchanged(int node, long nextSlot) {
     next.goesOn(node, nextSlot);
+    if (nextSlot > 0) {
+      lost.clear(node); // A copy of the lost disk has its promises again.
+    }
     askers.put(node, new Asker(lost.get(node)));
   }
 

@@ -7,6 +7,7 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Rehearsal;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.scenario.Spared;
 import io.quorate.fabric.swarm.DrawnServers;
 import io.quorate.fabric.swarm.HostFaults;
 import io.quorate.spi.Feature;
@@ -65,7 +66,8 @@ public final class Nemesis {
 
   /** Hosts get their habits, and fail at random times while the tactics are played. */
   private static Scenario withHostFaults(Scenario scenario) {
-    if (scenario.application().protocol() != null || tacticsEndNs(scenario) == 0) {
+    if (Spared.HOSTS_OF_A_USERS_PROTOCOL.when(scenario.application().protocol() != null)
+        || tacticsEndNs(scenario) == 0) {
       return scenario;
     }
     SeededRandom random = new SeededRandom(scenario.seed()).split("hosts");
@@ -174,6 +176,7 @@ public final class Nemesis {
     if (handsOver) {
       add(2, paxos::handOver);
       add(2, paxos::script);
+      add(paxos.canRenewAVote() ? 2 : 0, paxos::renewAVote);
       add(stage.hasDisks() ? 1 : 3, paxos::storm);
     }
     paxos.addNoise();

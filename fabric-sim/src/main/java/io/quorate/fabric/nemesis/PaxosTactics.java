@@ -9,8 +9,9 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.FrameHarm;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.scenario.DiskTolerance;
+import io.quorate.fabric.scenario.Spared;
 import io.quorate.fabric.swarm.Swarm;
-import io.quorate.paxos.Configuration;
 import io.quorate.paxos.message.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.random.RandomGenerator;
 /** Tactics with what only the shipped protocol has: hand-overs, reads, changes, and lost disks. */
 final class PaxosTactics {
   private static final int DRAWS_MAX = 64;
+  private static final int RENEWAL_SLOTS_MAX = 128;
   private static final int COPIES = 8;
   private static final int LOSSES = 6;
   private static final String PREPARE = Message.Prepare.class.getSimpleName();
@@ -32,6 +34,9 @@ final class PaxosTactics {
   private final SeededRandom random;
   private final Fabric fabric;
   private final PaxosGroup group;
+
+  /** True if a member that has lost its disk may not have got a new vote. */
+  private boolean lacksAVote;
 
   PaxosTactics(StagedRun stage) {
     this.stage = stage;
@@ -146,16 +151,34 @@ final class PaxosTactics {
     restoreTheGroup();
   }
 
+  /** A change of the group fills its window with no-ops, so a large window would take too long. */
+  boolean canRenewAVote() {
+    return fabric.others().isEmpty()
+        && group.windowSlots() <= RENEWAL_SLOTS_MAX
+        && DiskTolerance.dispensable(fabric, List.of()).containsAll(group.acceptors());
+  }
+
+  /**
+   * A member loses its disk, and the operator takes its vote away and gives it a new one. Another
+   * member can then lose its disk too.
+   */
+  void renewAVote() {
+    if (Spared.DISKS_OF_A_QUORUM.when(lacksAVote) || stage.isReconfiguring()) {
+      return;
+    }
+    String member = pick(group.acceptors());
+    stage.begin(new Fault.DiskLost(member));
+    stage.pass(random.nextLong(2 * stage.timeoutNs()));
+    lacksAVote = !change(DiskTolerance.renewal(group, member));
+  }
+
   /** Returns true once the first configuration is in force again. */
   private boolean restoreTheGroup() {
-    Configuration first = group.initial();
-    Change back =
-        new Change.Whole(
-            group.acceptors(),
-            first.learners().stream().map(stage::name).toList(),
-            first.quorums().phase1(),
-            first.quorums().phase2());
-    stage.begin(new Fault.Reconfigure(group.id(), back));
+    return change(List.of(DiskTolerance.firstConfiguration(group)));
+  }
+
+  private boolean change(List<Change> changes) {
+    changes.forEach(each -> stage.begin(new Fault.Reconfigure(group.id(), each)));
     stage.pass(group.tickNs());
     return stage.await(_ -> !stage.isReconfiguring()) != null;
   }
@@ -237,7 +260,8 @@ final class PaxosTactics {
    * silence them, and lose writes that no protocol can keep.
    */
   private boolean mayExchangeADisk() {
-    return !stage.isReconfiguring() && stage.isLedBy(group.node(group.leader()));
+    return !Spared.SILENT_WITNESSES.when(
+        lacksAVote || stage.isReconfiguring() || !stage.isLedBy(group.node(group.leader())));
   }
 
   private static boolean exchangesADisk(TimedFault timed) {

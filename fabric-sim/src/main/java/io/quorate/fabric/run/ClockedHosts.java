@@ -258,7 +258,11 @@ final class ClockedHosts {
     if (!hasTimer() || !(isCalm || isHealed)) {
       return;
     }
-    long quietNs = nowNs - (isCalm ? steppedNs : Math.max(steppedNs, context.drainingSinceNs()));
+    long quietNs =
+        nowNs
+            - (isCalm
+                ? steppedNs
+                : Math.max(steppedNs, context.setbacks.after(context.drainingSinceNs())));
     long lateNs = Math.min(quietNs, context.clocks.earliestNs() - steps.timerNs());
     long boundNs = isCalm ? ServiceHosts.patienceNs(fabric.group()) : context.scenario.patienceNs();
     if (lateNs > boundNs) {

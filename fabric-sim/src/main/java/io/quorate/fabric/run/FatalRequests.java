@@ -4,6 +4,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.scenario.Spared;
 import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.SimulatedServer.Fate;
 import io.quorate.fabric.stream.Segment;
@@ -17,7 +18,16 @@ final class FatalRequests {
 
   private static final int REQUESTS_MAX = 2;
   private static final int HANGS_ONE_IN = 4;
-  private static final long OPERATOR_NS = 1_000_000_000;
+  private static final long OPERATOR_NS = 250_000_000;
+
+  /**
+   * A server that hangs is ended after a second, and one that has ended is replaced after a second.
+   * The operator may have to allow that, or the skip.
+   */
+  private static final long STRIKE_NS = 1_000_000_000 + OPERATOR_NS;
+
+  /** So many failures of a host show the fatal request. Further ones earn the fabric no time. */
+  private static final int STRIKES_NEEDED = 2;
 
   private enum Kind {
     /** Every server fails. */
@@ -51,6 +61,9 @@ final class FatalRequests {
   private final Excuse otherFaults;
   private final TreeMap<Long, Fatal> bySteps = new TreeMap<>();
 
+  /** By host and step, the failures since the healing. */
+  private final Map<String, Integer> lateStrikes = new TreeMap<>();
+
   /** The last step that any server has got, and when the next fatal request is due. */
   private long latest;
 
@@ -79,11 +92,17 @@ final class FatalRequests {
     }
     latest = Math.max(latest, step.number());
     Fatal fatal = bySteps.get(step.number());
-    return fatal != null
-            && Arrays.equals(fatal.step().payload(), step.payload())
-            && fatal.strikes(host)
-        ? fatal.fate()
-        : Fate.RUNS;
+    if (fatal == null
+        || !Arrays.equals(fatal.step().payload(), step.payload())
+        || !fatal.strikes(host)) {
+      return Fate.RUNS;
+    }
+    long nowNs = context.simulator.nowNs();
+    if (nowNs < context.scenario.durationNs()
+        || lateStrikes.merge(host + " " + step.number(), 1, Integer::sum) <= STRIKES_NEEDED) {
+      context.setbacks.add(nowNs + STRIKE_NS);
+    }
+    return fatal.fate();
   }
 
   /** True if the step is fatal, or if faults may have made it look so. */
@@ -100,29 +119,27 @@ final class FatalRequests {
   }
 
   /**
-   * The operator reads the status now and then. If that asks for a skip because a machine has
-   * restarted, the operator gives the command, but only for a request that is sure to be fatal.
+   * The operator reads the status now and then, and gives the command for which the members wait.
    */
   private void attend() {
-    List<SimulatedInstance> members = context.fabric.members(serviceIndex);
-    if (members.stream().allMatch(SimulatedInstance::isRunning)
-        && members.stream().anyMatch(this::asksForSkip)) {
-      members.forEach(SimulatedInstance::skip);
+    List<SimulatedInstance> running =
+        context.fabric.members(serviceIndex).stream().filter(SimulatedInstance::isRunning).toList();
+    if (running.stream().anyMatch(this::asksForSkip)) {
+      running.forEach(SimulatedInstance::skip);
     }
     context.simulator.after(OPERATOR_NS, this::attend);
   }
 
   private boolean asksForSkip(SimulatedInstance member) {
     LogStatus status = member.logStatus();
-    String halt = status == null ? "" : status.halt();
-    return halt.contains("machine restarted")
-        && bySteps.values().stream()
-            .filter(each -> each.kind() == Kind.ALWAYS)
-            .anyMatch(
-                each ->
-                    halt.contains(
-                        each.fate() == Fate.HANGS
-                            ? "hangs at"
-                            : "request " + each.step().number() + " "));
+    if (status == null || status.stance() == null || !status.stance().awaitsCommand()) {
+      return false;
+    }
+    Map.Entry<Long, Fatal> next = bySteps.ceilingEntry(status.haltStep());
+    boolean isSureToBeFatal =
+        next != null
+            && next.getValue().kind() == Kind.ALWAYS
+            && (next.getKey() == status.haltStep() || next.getValue().fate() == Fate.HANGS);
+    return !Spared.SKIPS_OF_ANSWERED_REQUESTS.when(!isSureToBeFatal);
   }
 }

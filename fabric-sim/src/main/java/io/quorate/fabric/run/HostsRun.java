@@ -55,6 +55,8 @@ final class HostsRun {
   /** Null unless the servers run under the log's clock. */
   final @Nullable ClockedHosts clocked;
 
+  final SaveWatch saves;
+
   private final List<Observer> observers = new ArrayList<>();
   private final List<ServedPort> servers = new ArrayList<>();
   private final List<HostEvent> events = new ArrayList<>();
@@ -72,6 +74,7 @@ final class HostsRun {
     this.serviceIndex = serviceIndex;
     this.isLearner = isLearner;
     this.report = report;
+    this.saves = new SaveWatch(context, servers, report);
     this.equalAnswers = new EqualAnswers(report);
     Service service = serviceFabric.service();
     boolean hasHosts = service.delivery() == Service.Delivery.PACKETS;

@@ -72,6 +72,7 @@ final class PaxosRun implements Simulation {
   /** Under load, this is due after each slice and before the healing. */
   void checkService() {
     context.serviceRuns.forEach(each -> each.served.check());
+    context.serviceRuns.forEach(each -> each.hosts.saves.check());
     context.serviceRuns.forEach(ServiceRun::checkAnswers);
     clocked().forEach(each -> each.checkTimer(false));
   }
@@ -97,7 +98,8 @@ final class PaxosRun implements Simulation {
         sinceNs = context.drainingSinceNs();
         limitFrames();
       }
-      if (context.simulator.nowNs() >= sinceNs + patienceNs || isStorming()) {
+      if (context.simulator.nowNs() >= context.setbacks.after(sinceNs) + patienceNs
+          || isStorming()) {
         context.realServers().forEach(RealCopies::requireService);
         context.violated(unanswered());
       } else {
@@ -130,7 +132,7 @@ final class PaxosRun implements Simulation {
   private void awaitClosing(RunLoop loop, long patienceNs) {
     for (ServiceRun each : context.serviceRuns) {
       while (loop.goesOn() && each.leftOver().isPresent()) {
-        if (loop.nowNs() >= drainedNs + patienceNs) {
+        if (loop.nowNs() >= context.setbacks.after(drainedNs) + patienceNs) {
           each.leftOver()
               .orElseThrow()
               .broken(Invariant.CONNECTIONS_END, "is gone, but the servers still have it");
@@ -174,7 +176,8 @@ final class PaxosRun implements Simulation {
     long before = slotsThatEnd();
     while (loop.goesOn() && !(calm && context.simulator.nowNs() - caughtUpNs >= CALM_NS)) {
       long graceNs = calm ? CALM_NS : 0;
-      if (context.simulator.nowNs() >= sinceNs + patienceNs + graceNs || (!calm && isStorming())) {
+      if (context.simulator.nowNs() >= context.setbacks.after(sinceNs) + patienceNs + graceNs
+          || (!calm && isStorming())) {
         context.violated(lagging());
         return;
       }

@@ -7,18 +7,15 @@ import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnService;
-import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
-import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.invariant.RecoverySilence;
 import io.quorate.fabric.link.DropReason;
 import io.quorate.fabric.network.Network;
@@ -38,7 +35,6 @@ import io.quorate.fabric.sim.Lane;
 import io.quorate.fabric.sim.ProcessOptions;
 import io.quorate.fabric.sim.SimulatedController;
 import io.quorate.fabric.sim.SimulatedFabric;
-import io.quorate.fabric.sim.SimulatedKeeper;
 import io.quorate.fabric.sim.SimulatedSampling;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.sim.WallClocks;
@@ -49,7 +45,6 @@ import io.quorate.fabric.trace.TraceLog;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.Traceable;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -68,21 +63,13 @@ import org.jspecify.annotations.Nullable;
 final class RunContext {
 
   private static final int ROUNDS_MIN = 8;
-  private static final int LOG_BYTES_PER_SLOT = 1 << 12;
-  private static final int SHORT_LOG_SLOTS = 4;
-
-  /** A log must hold more than the segments that an edge may have under way. */
-  private static final int STREAM_LOG_BYTES_MIN = 1 << 18;
-
-  /** A short log with images, for streams and long requests. */
-  private static final int IMAGE_LOG_BYTES = 1 << 17;
-
   private static final long LATENCY_MAX_NS = 3_600_000_000_000L;
 
   /** A rehearsal that goes on as the run replaces its faults and its duration. */
   Scenario scenario;
 
   final Simulator simulator = new Simulator();
+  final Setbacks setbacks = new Setbacks();
   final WallClocks clocks;
   final TraceDigest digest = new TraceDigest();
   final List<Violation> violations = new ArrayList<>();
@@ -143,7 +130,7 @@ final class RunContext {
                 watches,
                 scenario.application()::machine,
                 protocols,
-                hostSettings(),
+                HostSettings.of(scenario, habits(), clocks),
                 apps,
                 processOptions());
     this.network = scenario.fabric().hasNetwork() ? network(random, build) : null;
@@ -177,35 +164,6 @@ final class RunContext {
         : ProcessOptions.of(scenario.seed());
   }
 
-  /**
-   * Short requests get a log in proportion to the window, so that a campaign which draws a small
-   * window also fills the log and saves hosts.
-   */
-  private SimulatedKeeper.Settings hostSettings() {
-    Application spoken = RealServer.spokenBy(scenario.application(), 1);
-    boolean areShort =
-        (spoken == Protocol.KEY_VALUE || spoken == Protocol.REDIS)
-            && scenario.workload().valueBytes() == 0;
-    long streamBytes =
-        habits().contains(ServerHabit.IMAGES) ? IMAGE_LOG_BYTES : STREAM_LOG_BYTES_MIN;
-    long leastBytes = scenario.application().hasStreams() ? streamBytes : 0;
-    Set<ServerHabit> habits = habits();
-    long slots =
-        habits.contains(ServerHabit.SHORT_LOG)
-            ? SHORT_LOG_SLOTS
-            : scenario.fabric().group().windowSlots();
-    long otherBytes =
-        habits.containsAll(EnumSet.of(ServerHabit.SHORT_LOG, ServerHabit.IMAGES))
-            ? IMAGE_LOG_BYTES
-            : HostSetup.LOG_BYTES_DEFAULT;
-    return new SimulatedKeeper.Settings(
-        areShort ? Math.max(leastBytes, LOG_BYTES_PER_SLOT * slots) : otherBytes,
-        RetryIds.of(scenario.application()),
-        habits,
-        isDeterministic() ? clocks : null,
-        scenario.application().hasStreams());
-  }
-
   /** True if the servers run under the log's clock. */
   boolean isDeterministic() {
     return habits().contains(ServerHabit.DETERMINISTIC);
@@ -220,12 +178,15 @@ final class RunContext {
             || application instanceof RealServer);
   }
 
-  /** True if no link is lossy or has overflowed, and no fault has begun but the servers' habits. */
+  /**
+   * True if no link is lossy or has overflowed, no fault has begun but the servers' habits, and
+   * those habits have harmed nothing yet.
+   */
   boolean isUndisturbed() {
     long habits =
         scenario.faults().faults().stream().filter(e -> e.fault() instanceof Fault.Servers).count();
     return faults.begunCount() <= habits
-        && !habits().contains(ServerHabit.FATAL_REQUESTS)
+        && setbacks.isEmpty()
         && scenario.fabric().links().stream().allMatch(link -> link.loss() == 0)
         && overflows() == 0;
   }

@@ -83,6 +83,9 @@ public final class ServedPort implements DatagramHandler {
   private int crashes;
   private int pauses;
 
+  /** The images that are being taken of the server. */
+  int images;
+
   /** Runs an action once the server has spent the time of one datagram; null if that takes none. */
   private @Nullable Consumer<Runnable> pace;
 
@@ -232,6 +235,10 @@ public final class ServedPort implements DatagramHandler {
   /** True unless the server has crashed, hangs or is paused. */
   public boolean isRunning() {
     return crashes == 0 && pauses == 0 && server.fate() == SimulatedServer.Fate.RUNS;
+  }
+
+  public boolean isBeingImaged() {
+    return images > 0;
   }
 
   /** False if the server cannot take a state now. */

@@ -192,35 +192,50 @@ public final class SimulatedDisk implements LogDisk, EventTarget {
 
   /** Replaces the disk with an empty one, which has the same owner and the same faults. */
   public void clear() {
-    replace(new MemoryDisk(this::beginSync));
+    replaceOwn(new MemoryDisk(this::beginSync));
   }
 
   /** Remembers what is durable. */
   void takeImage() {
-    image = content.copy();
+    image = Objects.requireNonNullElse(aside, content).copy();
   }
 
   /** Goes back to the image. The writer has stopped. */
   void putImageBack() {
     if (image != null) {
-      replace(image);
+      replaceOwn(image);
       image = null;
     }
   }
 
   /**
-   * Puts the disk aside with what is durable, and goes on with an empty one. The writer has
-   * stopped.
+   * Puts the disk aside with what is durable, and goes on with one that {@code prepare} has
+   * written. The writer has stopped.
    */
-  void setAside() {
-    aside = content.copy();
+  void setAside(Runnable prepare) {
+    MemoryDisk own = content.copy();
+    int fillsNow = fills;
     clear();
+    fill(-fillsNow);
+    prepare.run();
+    cut(end());
+    fill(fillsNow);
+    aside = own;
   }
 
   /** Goes back to the disk that was put aside. The writer has stopped. */
   void takeBack() {
     replace(Objects.requireNonNull(aside));
     aside = null;
+  }
+
+  /** A fault strikes the owner's own disk, also while that is put aside. */
+  private void replaceOwn(MemoryDisk other) {
+    if (aside == null) {
+      replace(other);
+    } else {
+      aside = other;
+    }
   }
 
   private void replace(MemoryDisk other) {

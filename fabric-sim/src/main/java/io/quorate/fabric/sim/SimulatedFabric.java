@@ -231,6 +231,7 @@ public final class SimulatedFabric {
     return SimulatedKeeper.setup(
         simulator,
         hostSettings,
+        switchName,
         random.split("switch/" + switchName + "/keeper"),
         host -> Objects.requireNonNull(hosts.get(host.name())).server(),
         () -> Objects.requireNonNull(switches.get(switchName)).wake());

@@ -20,12 +20,14 @@ final class SimulatedFiles implements HostFiles {
   private static final long SYNC_NS = 250_000;
 
   private static final int SYNC_SCALES = 10;
+  private static final int DAMAGES_MAX = 4;
 
   /** A power cut may lose a change that is one sector's write, and yet keep later changes. */
   private record Change(boolean isSector, Consumer<HostFiles> effect) {}
 
   private final Simulator simulator;
   private final SeededRandom random;
+  private final boolean isBad;
   private final Runnable answered;
 
   private final MemoryFiles durable = new MemoryFiles();
@@ -34,8 +36,12 @@ final class SimulatedFiles implements HostFiles {
   private long changes;
   private int fills;
 
-  /** {@code answered} runs after the callback of a sync. */
-  SimulatedFiles(Simulator simulator, SeededRandom random, Runnable answered) {
+  /**
+   * A disk that {@code isBad} damages synced bytes. {@code answered} runs after the callback of a
+   * sync.
+   */
+  SimulatedFiles(Simulator simulator, SeededRandom random, boolean isBad, Runnable answered) {
+    this.isBad = isBad;
     this.simulator = simulator;
     this.random = random;
     this.answered = answered;
@@ -117,6 +123,29 @@ final class SimulatedFiles implements HostFiles {
     fills += on ? 1 : -1;
   }
 
+  /** Replaces the disk by an empty one. */
+  void lose() {
+    durable.names().forEach(durable::delete);
+    unsynced.clear();
+    present = new MemoryFiles();
+  }
+
+  /** Changes a synced byte of any file, or cuts the file short there. */
+  private void damage() {
+    List<String> names = durable.names().stream().filter(each -> durable.size(each) > 0).toList();
+    if (names.isEmpty()) {
+      return;
+    }
+    String name = names.get(random.nextInt(names.size()));
+    long at = random.nextLong(durable.size(name));
+    if (random.nextInt(4) == 0) {
+      durable.truncate(name, at);
+    } else {
+      durable.write(name, at, new byte[] {(byte) ~durable.read(name, at, 1)[0]});
+    }
+  }
+
+  /** Damage shows only now, since the kernel had the files in its cache. */
   void cutPower() {
     int lostOneIn = 1 << random.nextInt(4);
     for (int left = random.nextBoolean() ? unsynced.size() : random.nextInt(unsynced.size() + 1);
@@ -128,6 +157,9 @@ final class SimulatedFiles implements HostFiles {
       }
     }
     unsynced.clear();
+    for (int left = isBad ? random.nextInt(1 + DAMAGES_MAX) : 0; left > 0; left--) {
+      damage();
+    }
     present = new MemoryFiles();
     durable.names().forEach(name -> present.append(name, durable.read(name, 0, Integer.MAX_VALUE)));
   }

@@ -26,16 +26,14 @@ final class SimulatedImages {
     return Arrays.equals(seal(state), files.read(name, 0, Integer.MAX_VALUE)) ? state : null;
   }
 
-  /**
-   * May change a byte of a new image. A member can bear one damaged image, so it gets no second
-   * one.
-   */
+  static boolean isAnyDamaged(HostFiles files) {
+    return files.names().stream()
+        .anyMatch(each -> each.startsWith("image") && open(files, each) == null);
+  }
+
+  /** May change a byte of a new image. */
   static void mayDamage(HostFiles files, String name, SeededRandom random) {
-    if (files.size(name) > 0
-        && random.nextInt(DAMAGED_ONE_IN) == 0
-        && files.names().stream()
-            .filter(each -> each.startsWith("image"))
-            .allMatch(each -> open(files, each) != null)) {
+    if (files.size(name) > 0 && random.nextInt(DAMAGED_ONE_IN) == 0) {
       long at = random.nextLong(files.size(name));
       files.write(name, at, new byte[] {(byte) ~files.read(name, at, 1)[0]});
     }

@@ -11,6 +11,7 @@ import io.quorate.fabric.hosts.Revision;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.Upkeep;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.scenario.Spared;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ public final class SimulatedKeeper implements HostKeeper {
   private static final long LOOK_NS = 100_000;
   private static final long COMMAND_NS = 3_000_000;
   private static final long IMAGE_NS_MAX = 40_000_000;
+  private static final long SLOW_IMAGE_NS_MAX = 800_000_000;
+  private static final long IMAGE_INTERVAL_BYTES = 1 << 15;
 
   /** With fatal requests, a step times out so soon that runs stay short. */
   private static final long STEP_TIMEOUT_NS = 1_000_000_000;
@@ -43,19 +46,22 @@ public final class SimulatedKeeper implements HostKeeper {
    * What a live fabric takes as options (see {@link HostSetup}), and how its servers are.
    *
    * @param clocks null unless the servers run under the log's clock
+   * @param badDisk the member whose files are damaged; empty for none
    */
   public record Settings(
       long logBytes,
       @Nullable RequestId requestId,
       Set<ServerHabit> habits,
       @Nullable WallClocks clocks,
-      boolean hasStreams) {
+      boolean hasStreams,
+      String badDisk) {
     static final Settings DEFAULT =
-        new Settings(HostSetup.LOG_BYTES_DEFAULT, null, Collections.emptySet(), null, false);
+        new Settings(HostSetup.LOG_BYTES_DEFAULT, null, Collections.emptySet(), null, false, "");
   }
 
   private final Simulator simulator;
   private final Set<ServerHabit> habits;
+  private final boolean hasBadDisk;
   private final SeededRandom random;
   private final long slowLookNs;
   private final Function<Host, @Nullable ServedPort> servers;
@@ -70,10 +76,12 @@ public final class SimulatedKeeper implements HostKeeper {
   private SimulatedKeeper(
       Simulator simulator,
       Set<ServerHabit> habits,
+      boolean hasBadDisk,
       SeededRandom random,
       Function<Host, @Nullable ServedPort> servers,
       Runnable answered) {
     this.habits = habits;
+    this.hasBadDisk = hasBadDisk;
     this.random = random;
     this.slowLookNs = SLOW_LOOKS_NS.get(random.nextInt(SLOW_LOOKS_NS.size()));
     this.simulator = simulator;
@@ -81,7 +89,7 @@ public final class SimulatedKeeper implements HostKeeper {
     this.answered = answered;
     this.files =
         habits.contains(ServerHabit.ON_DISK)
-            ? new SimulatedFiles(simulator, random.split("files"), answered)
+            ? new SimulatedFiles(simulator, random.split("files"), hasBadDisk, answered)
             : new MemoryFiles();
   }
 
@@ -89,11 +97,18 @@ public final class SimulatedKeeper implements HostKeeper {
   static HostSetup setup(
       Simulator simulator,
       Settings settings,
+      String switchName,
       SeededRandom random,
       Function<Host, @Nullable ServedPort> servers,
       Runnable answered) {
     SimulatedKeeper keeper =
-        new SimulatedKeeper(simulator, settings.habits(), random, servers, answered);
+        new SimulatedKeeper(
+            simulator,
+            settings.habits(),
+            settings.badDisk().equals(switchName),
+            random,
+            servers,
+            answered);
     WallClocks clocks = settings.clocks();
     SeededRandom own = random.split("clock");
     HostSetup.Deterministic sources =
@@ -115,7 +130,10 @@ public final class SimulatedKeeper implements HostKeeper {
   }
 
   private Upkeep upkeep() {
-    Upkeep.Storage disk = canSave() ? Upkeep.Storage.LIMITED_DISK : Upkeep.Storage.DISK;
+    Upkeep.Storage disk =
+        canSave() && !habits.contains(ServerHabit.UNLIMITED_LOG)
+            ? Upkeep.Storage.LIMITED_DISK
+            : Upkeep.Storage.DISK;
     return new Upkeep(
         habits.contains(ServerHabit.ON_DISK) ? disk : Upkeep.Storage.MEMORY,
         true,
@@ -200,13 +218,21 @@ public final class SimulatedKeeper implements HostKeeper {
 
   @Override
   public void save(Host host, String file, Consumer<String> done) {
+    ServedPort port = Objects.requireNonNull(servers.apply(host));
+    int images = hasImages() ? 1 : 0;
+    port.images += images;
     command(
         host,
-        done,
+        commandNs()
+            + (habits.contains(ServerHabit.SLOW_IMAGES) ? random.nextLong(SLOW_IMAGE_NS_MAX) : 0),
+        failure -> {
+          port.images -= images;
+          done.accept(failure);
+        },
         server -> {
           byte[] state = server.server().save();
           files.delete(file);
-          return files.append(file, hasImages() ? SimulatedImages.seal(state) : state)
+          return files.append(file, hasChecksums() ? SimulatedImages.seal(state) : state)
               ? ""
               : "the disk is full";
         });
@@ -218,7 +244,9 @@ public final class SimulatedKeeper implements HostKeeper {
       done.accept("");
       return;
     }
-    if (habits.contains(ServerHabit.DAMAGED_IMAGES)) {
+    if (hasBadDisk
+        || (habits.contains(ServerHabit.DAMAGED_IMAGES)
+            && !Spared.DISKS_OF_A_QUORUM.when(SimulatedImages.isAnyDamaged(files)))) {
       SimulatedImages.mayDamage(files, file, random);
     }
     answer(commandNs(), done, () -> "");
@@ -228,14 +256,22 @@ public final class SimulatedKeeper implements HostKeeper {
   public void load(Host host, String file, Consumer<String> done) {
     command(
         host,
+        commandNs(),
         done,
         server -> {
           byte[] state =
-              hasImages()
+              hasChecksums()
                   ? SimulatedImages.open(files, file)
                   : files.read(file, 0, Integer.MAX_VALUE);
           return state == null ? DAMAGED : server.load(state) ? "" : STOPPED;
         });
+  }
+
+  @Override
+  public long imageIntervalBytes() {
+    return habits.contains(ServerHabit.SHORT_LOG)
+        ? IMAGE_INTERVAL_BYTES
+        : HostKeeper.super.imageIntervalBytes();
   }
 
   /** So short that the replays of a run are often longer. */
@@ -244,16 +280,22 @@ public final class SimulatedKeeper implements HostKeeper {
     return COMMAND_NS;
   }
 
+  /** On a bad disk, the user's commands must notice a damaged state, as those of Redis do. */
+  private boolean hasChecksums() {
+    return hasImages() || habits.contains(ServerHabit.BAD_DISK);
+  }
+
   private long commandNs() {
     return COMMAND_NS + (hasImages() ? random.nextLong(IMAGE_NS_MAX) : 0);
   }
 
-  private void command(Host host, Consumer<String> done, Function<ServedPort, String> action) {
+  private void command(
+      Host host, long takesNs, Consumer<String> done, Function<ServedPort, String> action) {
     assert canSave() : "the switch saves or loads a server, and has no command for that";
     ServedPort server = servers.apply(host);
     inTurn(
         host,
-        commandNs(),
+        takesNs,
         done,
         () -> server != null && server.isRunning() ? action.apply(server) : STOPPED);
   }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedMachine implements Registers {
 
   private static final long SYNC_NS = 1_000_000_000;
+  private static final int LEAP = 1 << 22;
 
   private final Simulator simulator;
   private final SwitchInstance.Setup setup;
@@ -21,6 +22,7 @@ final class SimulatedMachine implements Registers {
   private long[] values;
   private long[] synced;
   private long syncNs = 1;
+  private int generation;
 
   private SimulatedMachine(
       Simulator simulator,
@@ -77,6 +79,22 @@ final class SimulatedMachine implements Registers {
       Registers.afterPowerFailure(this, setup.directory().serviceHosts().size());
       synced = values.clone();
     }
+    stopServers(on);
+  }
+
+  /** Replaces the machine by one that has no files, and numbers beyond those of the old machine. */
+  void replace() {
+    long sequence = values[Places.STAMPED];
+    files.lose();
+    values = new long[values.length];
+    Registers.succeed(
+        this, setup.directory().serviceHosts().size(), sequence + LEAP, ++generation * LEAP);
+    synced = values.clone();
+    stopServers(true);
+    stopServers(false);
+  }
+
+  private void stopServers(boolean on) {
     setup.directory().serviceHosts().stream()
         .filter(each -> each.attachedTo().equals(setup.at().name()))
         .forEach(each -> keeper.cutPower(each, on));

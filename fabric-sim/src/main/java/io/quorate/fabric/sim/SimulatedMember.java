@@ -9,6 +9,7 @@ import io.quorate.paxos.store.Recovered;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +114,7 @@ final class SimulatedMember implements DiskOwner {
     if (logic.journal() == null) {
       recovering = before != null;
       watcher.started(instance, incarnation);
-    } else if (exchanged) {
+    } else if (exchanged && !instance.isForeign) {
       exchanged = false;
       watcher.diskExchanged(instance, found);
     }
@@ -122,7 +123,7 @@ final class SimulatedMember implements DiskOwner {
 
   /** The count of starts goes with the disk, which is the harder case for the protocol. */
   private int countStart(Recovered found) {
-    if (exchanged) {
+    if (exchanged && !instance.isForeign) {
       incarnation = found.incarnation() + 1;
     }
     return incarnation;
@@ -151,9 +152,26 @@ final class SimulatedMember implements DiskOwner {
     logic.stop();
   }
 
-  /** The member, which has stopped, has another disk. */
-  void diskExchanged() {
-    exchanged = disk != null;
+  /**
+   * The member, which has stopped, gets an empty disk. In a fabric on disks, all files are gone.
+   */
+  void loseDisk() {
+    exchange(SimulatedDisk::clear);
+    if (instance.machine != null) {
+      instance.machine.replace();
+    }
+  }
+
+  /** The member, which has stopped, gets the older copy of its disk. */
+  void putImageBack() {
+    exchange(SimulatedDisk::putImageBack);
+  }
+
+  private void exchange(Consumer<SimulatedDisk> change) {
+    if (disk != null) {
+      change.accept(disk);
+      exchanged = true;
+    }
   }
 
   /** The member, which has stopped, gets the disk of another group, or its own back. */
@@ -164,8 +182,7 @@ final class SimulatedMember implements DiskOwner {
     }
     instance.isForeign = on;
     if (on) {
-      disk.setAside();
-      ForeignLog.write(disk, replica.config());
+      disk.setAside(() -> ForeignLog.write(disk, replica.config()));
     } else {
       disk.takeBack();
     }
@@ -240,8 +257,7 @@ final class SimulatedMember implements DiskOwner {
   private void erase() {
     instance.conditionChanged("has the wrong disk, which is erased");
     stop();
-    Objects.requireNonNull(disk).clear();
-    diskExchanged();
+    exchange(SimulatedDisk::clear);
     restart();
   }
 

@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -343,7 +342,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   @Override
   public void loseDisk() {
-    exchangeDisks(SimulatedDisk::clear);
+    whileStopped(() -> members.forEach(SimulatedMember::loseDisk));
   }
 
   @Override
@@ -351,16 +350,8 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     if (on) {
       disks().forEach(SimulatedDisk::takeImage);
     } else {
-      exchangeDisks(SimulatedDisk::putImageBack);
+      whileStopped(() -> members.forEach(SimulatedMember::putImageBack));
     }
-  }
-
-  private void exchangeDisks(Consumer<SimulatedDisk> action) {
-    whileStopped(
-        () -> {
-          disks().forEach(action);
-          members.forEach(SimulatedMember::diskExchanged);
-        });
   }
 
   private void whileStopped(Runnable change) {

@@ -80,29 +80,8 @@ public final class DrawnServers {
         : with(EnumSet.of(ServerHabit.ODD_STREAMS), faults);
   }
 
-  /**
-   * Returns the faults with servers on disks, whose logs are mostly short and kept so by images.
-   */
-  public static FaultSchedule lasting(FaultSchedule faults, long seed) {
-    SeededRandom random = new SeededRandom(seed).split("lasting servers");
-    Set<ServerHabit> habits =
-        EnumSet.of(ServerHabit.DETERMINISTIC, ServerHabit.ON_DISK, ServerHabit.SHORT_LOG);
-    switch (random.nextInt(8)) {
-      case 0 -> habits.add(ServerHabit.UNSAVED);
-      case 1 -> {} // The user's commands save the servers.
-      case 2 -> habits.add(ServerHabit.IMAGES);
-      default -> habits.add(ServerHabit.DAMAGED_IMAGES);
-    }
-    if (random.nextInt(4) > 0) {
-      habits.add(ServerHabit.FATAL_REQUESTS);
-    }
-    if (random.nextInt(4) == 0) {
-      habits.add(ServerHabit.SLOW);
-    }
-    return with(habits, faults);
-  }
-
-  private static FaultSchedule with(Set<ServerHabit> habits, FaultSchedule faults) {
+  /** Returns the faults with servers that have these habits too. */
+  public static FaultSchedule with(Set<ServerHabit> habits, FaultSchedule faults) {
     List<TimedFault> all = new ArrayList<>();
     habits.stream()
         .filter(habit -> !ServerHabit.in(faults).contains(habit))
@@ -128,7 +107,15 @@ public final class DrawnServers {
           ODD_STREAMS ->
           4;
       case CLOCK, RANDOM, KEPT_FILES, NO_QUICK_CHECK -> 6;
-      case DETERMINISTIC, ON_DISK, IMAGES, DAMAGED_IMAGES, FATAL_REQUESTS -> 8;
+      case DETERMINISTIC,
+          ON_DISK,
+          IMAGES,
+          DAMAGED_IMAGES,
+          FATAL_REQUESTS,
+          UNLIMITED_LOG,
+          SLOW_IMAGES,
+          BAD_DISK ->
+          8;
     };
   }
 
@@ -147,7 +134,8 @@ public final class DrawnServers {
               && others.stream()
                   .noneMatch(each -> each.breaksConditions() || HIDING.contains(each));
       case ODD_STREAMS -> false; // It is drawn by itself, for aimed runs too.
-      case ON_DISK, IMAGES, DAMAGED_IMAGES, FATAL_REQUESTS -> false; // See lasting.
+      case ON_DISK, IMAGES, DAMAGED_IMAGES, FATAL_REQUESTS, UNLIMITED_LOG, SLOW_IMAGES, BAD_DISK ->
+          false; // See LastingService.
       case STRAY ->
           (protocol.hasStreams()
                   || (protocol == Protocol.KEY_VALUE && others.contains(ServerHabit.DETERMINISTIC)))

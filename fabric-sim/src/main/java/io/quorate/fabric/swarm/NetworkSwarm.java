@@ -3,6 +3,7 @@ package io.quorate.fabric.swarm;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
@@ -82,7 +83,23 @@ final class NetworkSwarm {
     if (!monitored.isEmpty()) {
       kinds.add(() -> new Fault.Loss(random.pick(monitored).name(), 1));
     }
+    kinds.add(Fault.DataPlaneDown::new);
+    if (!fabric.switchLinks().isEmpty()) {
+      kinds.add(this::partition);
+    }
     return Spared.CORRUPTION_IN_PLAIN_NETWORKS.beyond(kinds);
+  }
+
+  /** Splits the switches into two sides, between which there is at least one link. */
+  private Fault partition() {
+    Link cut = random.pick(fabric.switchLinks());
+    List<String> from = new ArrayList<>();
+    List<String> to = new ArrayList<>();
+    for (Switch each : fabric.switches()) {
+      String name = each.name();
+      (name.equals(cut.a()) || (!name.equals(cut.b()) && random.oneIn(2)) ? from : to).add(name);
+    }
+    return new Fault.Partition(from, to, random.oneIn(3));
   }
 
   private TimedFault timed(Fault fault) {

@@ -42,12 +42,10 @@ final class RareFaults {
     if (!ofClients.isEmpty()) {
       rare.perhaps("client's link", () -> new Fault.LinkDown(draws.pick(ofClients).name()));
     }
-    if (fabric.perService().stream().noneMatch(each -> new Targets(each, draws).forget())) {
+    if (!targets.forget()) {
       rare.perhaps("torn log", () -> new Fault.LogTorn(draws.pick(targets.members())));
-      // Restoring a log would undo the loss of its disk.
-      if (others.stream().noneMatch(each -> each.fault() instanceof Fault.DiskLost)) {
-        rare.perhaps("lost log", () -> new Fault.LogLost(draws.pick(targets.members())));
-      }
+      rare.perhaps("lost log", () -> new Fault.LogLost(draws.pick(targets.members())));
+      rare.perhaps("foreign disk", () -> new Fault.DiskForeign(draws.pick(targets.members())));
     }
     return times.faults();
   }

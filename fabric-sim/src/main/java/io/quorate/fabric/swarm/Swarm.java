@@ -5,6 +5,7 @@ import io.quorate.fabric.app.Application;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.scenario.Spared;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +18,9 @@ import java.util.random.RandomGenerator;
  * how strong and where are drawn too.
  *
  * <p>Drawn schedules are hard but fair: safety must hold without a majority, and progress return
- * with it. docs/files/fault-file.md lists what is not drawn. This class draws the common faults of
- * switches and of the links between them. {@link ScriptedScenarios} replaces them in some runs, and
- * {@link RareFaults} and {@link HostFaults} add to them.
+ * with it. {@link Spared} lists what is not drawn. This class draws the common faults of switches
+ * and of the links between them. {@link ScriptedScenarios} replaces them in some runs, and {@link
+ * RareFaults}, {@link DiskLosses} and {@link HostFaults} add to them.
  *
  * <ul>
  *   <li>Most single crashes, pauses and isolations hit the initial leader. Several members, or all,
@@ -31,15 +32,16 @@ import java.util.random.RandomGenerator;
  *   <li>Members restart alone and in turn. In a volatile group usually no more restart at once than
  *       can recover, and sometimes one too many.
  *   <li>In a durable group disks fill up, and slow down by up to 256 times. If the group tolerates
- *       it, one member loses its disk; in a few runs the only fault is a restored disk image.
+ *       it, members lose their disks, or get older copies.
  *   <li>Some runs play a scripted sequence instead: the initial leader is isolated, or slow and
  *       then cut off (with {@code controller-cut}, so that its clients stay); all members stop
  *       while disks are slow; a lagging or restored member is needed for a quorum.
  *   <li>With standby members or learners, the group is reconfigured, mostly by replacing one
  *       member, even while the leader is down or another change is pending. In a few runs, a member
  *       gets an empty, restored or foreign disk during a replacement.
- *   <li>{@code log-torn}, {@code log-lost}, {@code controller-cut}, {@code data-plane-down} and
- *       {@code link-down} of a client each come in one of twelve runs without a script.
+ *   <li>{@code log-torn}, {@code log-lost}, {@code disk-foreign}, {@code controller-cut}, {@code
+ *       data-plane-down} and {@code link-down} of a client each come in one of twelve runs without
+ *       a script.
  *   <li>With {@code delivery: packets}, service hosts fail in about half of the runs: one, those of
  *       one switch, several or all. They crash and pause, and their links lose, corrupt and delay
  *       frames or go down. They also reboot, beside any other fault.
@@ -125,6 +127,9 @@ public final class Swarm {
       Fabric fabric, RandomGenerator random, long startNs, long endNs) {
     FaultRandom draws = new FaultRandom(random);
     List<TimedFault> drawn = drawSwitches(fabric, draws, startNs, endNs, true);
+    if (fabric.hasPaxos() && new Swarm(fabric, draws, startNs, endNs).script(fabric).isEmpty()) {
+      drawn = DiskLosses.addTo(drawn, fabric, draws, startNs, endNs);
+    }
     drawn.addAll(new HostFaults(fabric, draws, startNs, endNs).beside(drawn));
     return FaultSchedule.inOrder(drawn);
   }
@@ -143,12 +148,12 @@ public final class Swarm {
         drawSwitches(fabric, new FaultRandom(random), startNs, endNs, false));
   }
 
-  /** The faults that suit an application: a user's ordering protocol brings no host back. */
+  /** The faults that suit an application. */
   public static FaultSchedule drawFor(
       Application application, Fabric fabric, RandomGenerator random, long endNs) {
-    return application.protocol() == null
-        ? draw(fabric, random, 0, endNs)
-        : drawCommon(fabric, random, 0, endNs);
+    return Spared.HOSTS_OF_A_USERS_PROTOCOL.when(application.protocol() != null)
+        ? drawCommon(fabric, random, 0, endNs)
+        : draw(fabric, random, 0, endNs);
   }
 
   private static List<TimedFault> drawSwitches(
@@ -159,11 +164,9 @@ public final class Swarm {
     if (!fabric.hasPaxos()) {
       return new ArrayList<>(new NetworkSwarm(fabric, draws, startNs, endNs).draw().faults());
     }
-    List<TimedFault> drawn =
-        new Swarm(fabric, draws, startNs, endNs).draw(fabric, withRare && !fabric.hasNetwork());
-    // Only the others can tell that a disk is an old copy, so nothing may silence them meanwhile.
+    List<TimedFault> drawn = new Swarm(fabric, draws, startNs, endNs).draw(fabric, withRare);
     boolean setsBack = drawn.stream().anyMatch(each -> each.fault() instanceof Fault.DiskSetBack);
-    if (fabric.hasNetwork() && !setsBack) {
+    if (fabric.hasNetwork() && !Spared.SILENT_WITNESSES.when(setsBack)) {
       draws.turnTo("network");
       drawn = new NetworkSwarm(fabric, draws, startNs, endNs).beside(drawn);
     }
@@ -208,7 +211,7 @@ public final class Swarm {
     if (!changes.arePossible()) {
       possible.remove(Kind.RECONFIGURE);
     }
-    if (!canSpareOne()) {
+    if (Spared.DISKS_OF_A_QUORUM.when(!canSpareOne())) {
       possible.remove(Kind.DISK_LOST);
     }
     if (!targets.hasSwitchLinks()) {
@@ -307,10 +310,7 @@ public final class Swarm {
     }
   }
 
-  /**
-   * Only one member, since its vote is lost permanently; and not during startup, when an empty disk
-   * looks like a new member's.
-   */
+  /** One loss after the startup; {@link DiskLosses} draws earlier and further ones. */
   private void loseDisk() {
     long atNs = someTime();
     Fault.DiskLost lost = (Fault.DiskLost) drawOne(Kind.DISK_LOST);

@@ -3,12 +3,18 @@ package io.quorate.fabric.run;
 import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.check.history.History;
+import io.quorate.check.history.Operation;
+import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.client.ClientCounts;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each habit of servers shows in a run, and the fabric copes with it. */
 @Tag("slow")
 final class ServerHabitsTest {
+
+  private static final int WRITERS = 2;
+
+  /** So many that the writers are still busy when the power fails. */
+  private static final int WRITES = 1_000;
 
   private static final Fabric SMALL =
       TestFabrics.parse(
@@ -160,17 +171,45 @@ final class ServerHabitsTest {
     for (String machine : List.of("S1", "S2", "S3")) {
       story.at("250ms", "crash: " + machine, "for: 10ms");
     }
-    RunResult run = story.lasting("0.7s").run();
+    Scenario cut = story.lasting("2s").scenario();
+    RunResult run =
+        Run.execute(
+            cut.with(cut.workload().listing(writesAndThenReads())),
+            Outputs.NONE,
+            Progress.NONE,
+            Budget.unlimitedTime());
+    List<Operation> all =
+        IntStream.range(0, run.history().size()).mapToObj(run.history()::operation).toList();
+    List<Operation> unanswered =
+        all.stream().filter(each -> each.returnedAt() == History.NEVER).toList();
 
     assertThat(run.violations()).isEmpty();
-    assertThat(run.verdict()).isInstanceOf(Verdict.Valid.class);
-    assertThat(run.count(Figure.OPERATIONS) - run.count(Figure.ANSWERED))
-        .as("a connection breaks with its edge, and loses the request that it had under way")
-        .isLessThanOrEqualTo(run.count(Figure.CONNECTIONS_BROKEN));
-
+    assertThat(all).hasSize(2 * WRITES);
+    assertThat(unanswered)
+        .as("a connection breaks with its edge, and with it the write that was under way")
+        .hasSize(workload.equals("redis") ? WRITERS : 0)
+        .allMatch(each -> each.call().f().equals("put") && each.invokedNs() <= 250_000_000);
+    assertThat(run.verdict())
+        .as("each acknowledged write is read back")
+        .isInstanceOf(Verdict.Valid.class);
     assertThat(run.count(Figure.CHECKPOINTS)).isPositive();
     assertThat(run.count(Figure.HOSTS_SAVED)).isPositive();
     assertThat(run.count(Figure.CUTS)).isZero();
+  }
+
+  /** Each key is written once and read at the end, so no later write can hide a lost one. */
+  private static List<ListedRequest> writesAndThenReads() {
+    return Stream.of("put k%d kept", "get k%d")
+        .flatMap(
+            text ->
+                IntStream.range(0, WRITES)
+                    .mapToObj(
+                        key ->
+                            new ListedRequest(
+                                "c1." + key % WRITERS,
+                                text.startsWith("put") ? 0 : 1_000_000_000,
+                                text.formatted(key))))
+        .toList();
   }
 
   @Test

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.campaign.FabricScenarios;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.random.SeededRandom;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -40,10 +43,13 @@ final class DrawnServersTest {
   @Test
   void everyHabitIsDrawnAndAboutHalfOfTheRunsHaveNone() {
     List<FaultSchedule> drawn = drawn(WAN_THREE);
+    FabricScenarios campaign =
+        new FabricScenarios(WAN_THREE, Workload.DEFAULT, 1_000_000_000, Protocol.KEY_VALUE);
+    SeededRandom seeds = new SeededRandom(1);
 
     assertThat(drawn)
         .map(each -> DrawnServers.ofStreams(each, drawn.indexOf(each)))
-        .flatMap(each -> List.of(each, DrawnServers.lasting(each, each.faults().size())))
+        .flatMap(each -> List.of(each, campaign.lasting(seeds.nextLong()).faults()))
         .flatMap(ServerHabit::in)
         .containsOnly(ServerHabit.values());
     assertThat(drawn).filteredOn(FaultSchedule.NONE::equals).hasSizeBetween(70, 120);

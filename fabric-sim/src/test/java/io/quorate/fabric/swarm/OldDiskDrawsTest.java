@@ -7,25 +7,32 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** An older copy of a disk is safe only while a witness answers, so draws must leave it able to. */
 final class OldDiskDrawsTest {
 
   @Test
-  void noSwitchLosesItsControllerInARunWithAnOldCopy() {
+  void noSwitchLosesItsControllerWhileAnOldCopyReturns() {
     var campus = TestFabrics.shipped("campus-paxos");
 
-    List<List<Fault>> withOldCopy =
-        IntStream.range(0, 1_000)
-            .mapToObj(seed -> Swarm.draw(campus, new SeededRandom(seed), 0, 1_000_000_000))
-            .map(schedule -> schedule.faults().stream().map(TimedFault::fault).toList())
-            .filter(faults -> faults.stream().anyMatch(Fault.DiskSetBack.class::isInstance))
-            .toList();
+    int pairs = 0;
+    for (int seed = 0; seed < 500; seed++) {
+      List<TimedFault> faults =
+          Swarm.draw(campus, new SeededRandom(seed), 0, 1_000_000_000).faults();
+      for (TimedFault copy : faults) {
+        for (TimedFault cut : faults) {
+          if (copy.fault() instanceof Fault.DiskSetBack
+              && cut.fault() instanceof Fault.ControllerCut) {
+            assertThat(cut.endNs() < copy.endNs() || cut.atNs() > copy.endNs())
+                .as("seed %d", seed)
+                .isTrue();
+            pairs++;
+          }
+        }
+      }
+    }
 
-    assertThat(withOldCopy).hasSizeGreaterThanOrEqualTo(5);
-    assertThat(withOldCopy.stream().flatMap(List::stream))
-        .doesNotHaveAnyElementsOfTypes(Fault.ControllerCut.class, Fault.ControllerDelay.class);
+    assertThat(pairs).as("runs have both faults, at different times").isPositive();
   }
 }

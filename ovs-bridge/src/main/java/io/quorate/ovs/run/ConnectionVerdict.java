@@ -70,7 +70,8 @@ record ConnectionVerdict(
     return broken.hadWrongBytes() || !mayCutOff(lasting, edge);
   }
 
-  private static boolean restarts(Fault fault) {
+  /** True if the fault ends the process of its target. */
+  static boolean restarts(Fault fault) {
     return switch (fault) {
       case Fault.Crash _,
           Fault.Reboot _,

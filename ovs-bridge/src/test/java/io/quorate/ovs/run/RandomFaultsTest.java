@@ -6,11 +6,18 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
+import io.quorate.fabric.fault.FaultKinds;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.ovs.topology.LinkMode;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RandomFaultsTest {
 
@@ -38,7 +45,7 @@ final class RandomFaultsTest {
   }
 
   @Test
-  void whatCarriesNoFrameOfTheServiceIsSpared() {
+  void mostFaultsStrikeWhatCarriesTheService() {
     String detour =
         """
         fabric: detour
@@ -57,7 +64,48 @@ final class RandomFaultsTest {
 
     FaultSchedule drawn = RandomFaults.draw(fabric, LinkMode.EMULATED, 1, DURATION_NS);
 
-    assertThat(FaultFile.write(drawn)).contains("near-S3", "pause: near").doesNotContain("far");
+    assertThat(FaultFile.write(drawn)).contains("near-S3", ": near,");
+    assertThat(drawn.faults())
+        .filteredOn(
+            each -> !(each.fault() instanceof Fault.Partition) && each.describe().contains("far"))
+        .hasSizeBetween(1, drawn.faults().size() / 8);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"wan-three-standby", "wan-three-volatile", "wan-three-kv-leases"})
+  void faultsOfSwitchesOverlapAndEveryScheduleReadsBack(String name) {
+    Fabric fabric = FabricFile.read(TestFabric.SHIPPED.resolve(name + ".yaml"));
+    FaultSchedule drawn = RandomFaults.draw(fabric, LinkMode.EMULATED, 1, DURATION_NS);
+    List<TimedFault> ofSwitches =
+        drawn.faults().stream().filter(each -> each.fault() instanceof Fault.OfSwitch).toList();
+
+    assertThat(ofSwitches).map(each -> each.fault().kind()).contains("crash", "reboot");
+    assertThat(IntStream.range(1, ofSwitches.size()))
+        .anyMatch(i -> ofSwitches.get(i).atNs() < ofSwitches.get(i - 1).endNs());
+    assertThat(FaultFile.parse(new TextFile("faults.yaml", FaultFile.write(drawn)), fabric))
+        .isEqualTo(drawn);
+  }
+
+  @Test
+  void everyKindThatALiveFabricPlaysIsDrawn() {
+    Set<String> missing = new TreeSet<>();
+    FaultKinds.ALL.forEach(each -> missing.add(each.word()));
+    for (long seed = 0; seed < 20; seed++) {
+      RandomFaults.draw(FABRIC, LinkMode.EMULATED, seed, DURATION_NS / 10)
+          .faults()
+          .forEach(each -> missing.remove(each.fault().kind()));
+    }
+
+    assertThat(missing)
+        .as("those of the simulator or of plain networks, and special cases of drawn kinds")
+        .containsOnly(
+            "messages",
+            "disk-foreign",
+            "servers",
+            "reload",
+            "controller-delay",
+            "frames",
+            "isolate");
   }
 
   @Test

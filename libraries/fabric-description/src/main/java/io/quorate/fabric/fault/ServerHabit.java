@@ -95,7 +95,16 @@ public enum ServerHabit {
   FATAL_REQUESTS,
 
   /** A switch cannot tell at once that a server still runs, so each reply waits for a look. */
-  NO_QUICK_CHECK;
+  NO_QUICK_CHECK,
+
+  /** On disks, the packet log has no limit, as without {@code --host-log}. */
+  UNLIMITED_LOG,
+
+  /** An image pauses its server for several reply timeouts. */
+  SLOW_IMAGES,
+
+  /** On disks, one member's packet log and any of its images are damaged now and then. */
+  BAD_DISK;
 
   /** True if a server with this habit may fail to repeat its replies, and is then kept out. */
   public boolean breaksConditions() {
@@ -120,7 +129,10 @@ public enum ServerHabit {
         habits.add(habit);
       }
     }
-    if (habits.contains(DAMAGED_IMAGES)) {
+    if (habits.contains(UNLIMITED_LOG) || habits.contains(BAD_DISK)) {
+      habits.add(ON_DISK);
+    }
+    if (habits.contains(DAMAGED_IMAGES) || habits.contains(SLOW_IMAGES)) {
       habits.add(IMAGES);
     }
     if (needsClock

@@ -239,8 +239,10 @@ final class FatalSteps {
     return step >= forcedFrom && step <= forcedUpTo;
   }
 
-  /** What will happen, or what to do, about a host that fails at this step. */
-  String advice(long step, boolean isFatal) {
+  /** What will happen, or what to do, about a host that fails at a step. */
+  Stance stanceOn(HostSupervisor host) {
+    boolean isFatal = host.breakdowns.fatalStep() > 0;
+    long step = isFatal ? host.breakdowns.fatalStep() : host.lastSent();
     Stance stance = stanceOfAll(step);
     if (!isFatal && stance == Stance.UNDECIDED) {
       stance =
@@ -248,6 +250,6 @@ final class FatalSteps {
               ? Stance.TURNED_OFF
               : step <= finished.perhaps() ? Stance.UNSURE : stance;
     }
-    return stance.advice;
+    return stance;
   }
 }

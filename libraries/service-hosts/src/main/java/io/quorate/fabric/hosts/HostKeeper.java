@@ -102,4 +102,9 @@ public interface HostKeeper {
   default long imageTripNs(long bytes) {
     return 3_000 * Site.MS + 60 * bytes;
   }
+
+  /** The log between two images of a small server. So much is replayed in a few seconds. */
+  default long imageIntervalBytes() {
+    return 16 << 20;
+  }
 }

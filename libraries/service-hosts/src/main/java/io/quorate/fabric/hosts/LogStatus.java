@@ -1,5 +1,7 @@
 package io.quorate.fabric.hosts;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * What one member keeps for its service hosts.
  *
@@ -13,6 +15,8 @@ package io.quorate.fabric.hosts;
  * @param skipped how many fatal requests the member knows to be skipped
  * @param halt names the request at which the local servers fail, and says what to do; empty if
  *     there is none
+ * @param haltStep the number of that request, or 0. A server that hangs may be at a later request
+ * @param stance why that request is not skipped yet; null without a halt or deterministic mode
  */
 public record LogStatus(
     long bytes,
@@ -22,4 +26,6 @@ public record LogStatus(
     long replayNs,
     boolean isDiskFull,
     long skipped,
-    String halt) {}
+    String halt,
+    long haltStep,
+    @Nullable Stance stance) {}

@@ -321,12 +321,9 @@ final class MemberHosts {
     SavedStates.State origin = shelf.states().origin();
     long steps = origin == null ? 0 : Math.max(0, log.requests() - origin.requests());
     long stepNs = local.stream().mapToLong(each -> each.pace.requestNs()).max().orElse(0);
-    String halt =
-        local.stream()
-            .map(this::halt)
-            .filter(each -> isServing && !each.isEmpty())
-            .findFirst()
-            .orElse("");
+    HostSupervisor halted =
+        local.stream().filter(each -> isServing && haltedAt(each) != null).findFirst().orElse(null);
+    Request step = halted == null ? null : haltedAt(halted);
     return new LogStatus(
         log.end() - log.start(),
         shelf.states().bytes(),
@@ -335,23 +332,25 @@ final class MemberHosts {
         steps * stepNs,
         packets.isDiskFull(),
         packets.rulings.skipped(),
-        halt);
+        halted == null || step == null ? "" : halt(halted, step),
+        step == null ? 0 : step.number(),
+        halted == null || fatal == null ? null : fatal.stanceOn(halted));
   }
 
-  private String halt(HostSupervisor host) {
+  private static @Nullable Request haltedAt(HostSupervisor host) {
     Request ended = host.breakdowns.fatal();
-    Request step = ended == null ? host.hangsAt() : ended;
-    if (step == null) {
-      return "";
-    }
+    return ended == null ? host.hangsAt() : ended;
+  }
+
+  private String halt(HostSupervisor host, Request step) {
     return "%s. %s; see %s"
         .formatted(
-            ended == null
+            host.breakdowns.fatal() == null
                 ? host.describeHang(step)
                 : host.breakdowns.describe(step, host.breakdowns.hasHung()),
             fatal == null
                 ? "Only a fabric with --deterministic can skip a request"
-                : fatal.advice(ended == null ? host.lastSent() : step.number(), ended != null),
+                : fatal.stanceOn(host).advice,
             FatalSteps.HELP);
   }
 

@@ -5,9 +5,6 @@ import io.quorate.fabric.hosts.SavedStates.State;
 /** Decides when a member needs a new saved state. */
 final class SaveTimes {
 
-  /** So much log is replayed in a few seconds. */
-  private static final long IMAGE_INTERVAL_BYTES_MIN = 16 << 20;
-
   /**
    * Images are at most so many times as large as the log between them, unless the user limits that.
    */
@@ -114,7 +111,8 @@ final class SaveTimes {
       return bytes / (site.setup.logBytes() / 16 * (5 + site.node % 4));
     }
     measureNewestImage();
-    long intervalBytes = Math.max(IMAGE_INTERVAL_BYTES_MIN, imageBytes / IMAGE_BYTES_PER_LOG_BYTE);
+    long intervalBytes =
+        Math.max(site.setup.keeper().imageIntervalBytes(), imageBytes / IMAGE_BYTES_PER_LOG_BYTE);
     if (site.setup.upkeep().storage() != Upkeep.Storage.DISK) {
       intervalBytes = Math.min(intervalBytes, site.setup.logBytes() / 3);
     }

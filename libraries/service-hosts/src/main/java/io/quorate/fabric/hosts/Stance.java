@@ -1,7 +1,7 @@
 package io.quorate.fabric.hosts;
 
 /** Whether a member lets a fatal step be skipped, and why not. A later constant weighs more. */
-enum Stance {
+public enum Stance {
   CONSENTS("The members are about to skip the request"),
   UNDECIDED("Other hosts have not failed there, so the request is tried again"),
   ABSENT(
@@ -18,6 +18,11 @@ enum Stance {
       "The cause is a timer or a closed connection, which cannot be skipped. Remove the cause, or take the data out"),
   FINISHED(
       "A server has finished this step before, so it is never skipped. Look for a change on the host, such as too little memory");
+
+  /** True if the members wait for the operator's command to skip the request. */
+  public boolean awaitsCommand() {
+    return this == ABSENT || this == TURNED_OFF || this == UNSURE || this == TOO_MANY;
+  }
 
   /** For the operator. */
   final String advice;
