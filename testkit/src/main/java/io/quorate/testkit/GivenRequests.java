@@ -33,13 +33,17 @@ final class GivenRequests {
         scenario.application() instanceof RealServer server
             ? new ScriptRequests(server, new SeededRandom(scenario.seed()).split("marks"))::marked
             : UnaryOperator.identity();
-    long gapNs = scenario.durationNs() / requests.size();
+    // The log drops what comes before its first tick, and a real server's clients do not retry.
+    long firstNs = scenario.application() instanceof RealServer ? scenario.durationNs() / 4 : 0;
+    long gapNs = (scenario.durationNs() - firstNs) / requests.size();
     List<ListedRequest> listed =
         IntStream.range(0, requests.size())
             .mapToObj(
                 i ->
                     new ListedRequest(
-                        clients.get(i % clients.size()), i * gapNs, text.apply(requests.get(i))))
+                        clients.get(i % clients.size()),
+                        firstNs + i * gapNs,
+                        text.apply(requests.get(i))))
             .toList();
     return sized.with(sized.workload().listing(listed));
   }

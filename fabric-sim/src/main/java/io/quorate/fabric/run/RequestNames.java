@@ -5,6 +5,7 @@ import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.server.DuplicateRequestCache;
+import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.fabric.trace.PaxosLabels;
@@ -64,6 +65,9 @@ final class RequestNames implements TraceLog {
   /** With {@link #namesBySender}: by sender and payload, the latest request that had both. */
   private final Map<String, String> ofSteps = new LinkedHashMap<>();
 
+  /** The same for datagrams that are only sent yet, since a client may have several under way. */
+  private final Map<String, String> datagrams = new LinkedHashMap<>();
+
   RequestNames(TraceLog timeline, boolean namesBySender) {
     this.namesBySender = namesBySender;
     this.timeline = timeline;
@@ -96,10 +100,11 @@ final class RequestNames implements TraceLog {
         remember(key(value), latest);
       }
     } else if (namesBySender && Udp.at(frame) >= 0) {
-      connected(
+      long session =
           SessionId.ofPacket(
-              Ipv4.source(frame, Ipv4.at(frame)), Udp.sourcePort(frame, Udp.at(frame))),
-          () -> latest);
+              Ipv4.source(frame, Ipv4.at(frame)), Udp.sourcePort(frame, Udp.at(frame)));
+      connected(session, () -> latest);
+      datagrams.put(session + key(Udp.payload(frame, Udp.at(frame))), latest);
     } else if (Udp.at(frame) >= 0) {
       remember(key(Udp.payload(frame, Udp.at(frame))), latest);
     }
@@ -114,10 +119,24 @@ final class RequestNames implements TraceLog {
 
   private String ofSegment(Value value) {
     Supplier<String> request = connections.get(SessionId.ofSender(value.session(), value.bytes()));
-    return request == null
+    return request == null || (namesBySender && isOpening(value))
         ? ""
         : names.getOrDefault(
-            Long.toHexString(value.session()) + ":" + value.sequence(), request.get());
+            identity(value), datagrams.getOrDefault(value.session() + key(value), request.get()));
+  }
+
+  /** A vote on a reply may have the session and sequence of a later datagram. */
+  private String identity(Value value) {
+    return Long.toHexString(value.session())
+        + ":"
+        + value.sequence()
+        + (namesBySender ? " " + key(value) : "");
+  }
+
+  /** An explanation orders requests by their first values, and an opening runs no request yet. */
+  private static boolean isOpening(Value value) {
+    Segment segment = Segment.decode(HostAgreement.payload(value));
+    return segment != null && segment.kind() == Segment.Kind.OPEN;
   }
 
   private void remember(String key, String name) {
@@ -177,6 +196,7 @@ final class RequestNames implements TraceLog {
     if (!name.isEmpty()) {
       recent[place] = new Named(value, name);
       if (namesBySender) {
+        remember(identity(value), name);
         ofSteps.put(SessionId.ofSender(value.session(), value.bytes()) + key(value), name);
       }
       remember(Long.toHexString(value.session()) + ":" + value.sequence(), name);
