@@ -25,8 +25,11 @@ import java.util.stream.Stream;
  * Counts what runs with a real server have tested, and keeps those that test nothing from passing.
  */
 public final class RealServerRuns {
-  private static final long SHORT_NS = 20_000_000;
-  private static final long LONG_NS = 4_000_000_000L;
+  private static final long SHORT_NS = 75_000_000;
+  private static final int GROWTH = 4;
+  private static final long LONG_NS = 5_000_000_000L;
+
+  private static final int REFUSALS_MAX = 100;
 
   private RealServerRuns() {}
 
@@ -38,10 +41,15 @@ public final class RealServerRuns {
    */
   public static void requireAnswers(Fabric fabric, Workload workload, RealServer server) {
     requireHosts(fabric);
-    if (answersOrFails(calm(fabric, workload, server, SHORT_NS))) {
-      return;
+    RunResult result = calm(fabric, workload, server, SHORT_NS);
+    // A refusal comes at once, so a longer run would only repeat it thousands of times.
+    for (long ns = GROWTH * SHORT_NS;
+        ns <= LONG_NS
+            && !answersOrFails(result)
+            && result.count(Figure.SERVER_REFUSALS) < REFUSALS_MAX;
+        ns *= GROWTH) {
+      result = calm(fabric, workload, server, ns);
     }
-    RunResult result = calm(fabric, workload, server, LONG_NS);
     if (answersOrFails(result)) {
       return;
     }

@@ -63,6 +63,7 @@ import org.jspecify.annotations.Nullable;
 final class RunContext {
 
   private static final int ROUNDS_MIN = 8;
+  private static final long SERVER_POLL_NS = 1_000_000;
   private static final long LATENCY_MAX_NS = 3_600_000_000_000L;
 
   /** A rehearsal that goes on as the run replaces its faults and its duration. */
@@ -215,7 +216,22 @@ final class RunContext {
       network.powerOn();
     }
     faults.schedule(scenario.faults());
-    serviceRuns.forEach(each -> each.clients.forEach(ClientProcesses::start));
+    startClients();
+  }
+
+  /**
+   * The log drops what comes before its first tick, and a short run would spend its time on the
+   * timeout. So the clients of a real server wait up to two heartbeats for that server's start.
+   */
+  private void startClients() {
+    PaxosGroup group = scenario.fabric().group();
+    if (scenario.workload().listed() == null
+        && simulator.nowNs() < 2 * group.tickNs() * group.heartbeatTicks()
+        && realServers().stream().anyMatch(each -> each.steps() == 0)) {
+      simulator.after(SERVER_POLL_NS, this::startClients);
+    } else {
+      serviceRuns.forEach(each -> each.clients.forEach(ClientProcesses::start));
+    }
   }
 
   private void watchLanes(Outputs outputs) {
