@@ -54,6 +54,9 @@ void assign_id(pid_t real);
 /* The C library keeps the id that the kernel has written to the calling thread's memory. */
 void show_id_to_thread(void);
 
+/* The kernel releases a robust mutex of an ending thread only if the mutex has the real id. */
+void prepare_robust_mutexes(const struct process *ending);
+
 /* Answers a call with real ids in its arguments, and shown ids in its results. */
 long dispatch_with_ids(struct call *call);
 

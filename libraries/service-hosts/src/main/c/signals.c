@@ -69,6 +69,7 @@ void run_hidden_action(int number, siginfo_t *details, void *context) {
   bool is_sent = details->si_code <= 0;
   if (action.handler == SIG_IGN && is_sent) return;
   if (action.handler == SIG_DFL || action.handler == SIG_IGN) {
+    prepare_robust_mutexes(ME->process);
     change_action(number, &(struct action){0}, NULL);
     KERNEL(tkill, ME->id, number);
     return;
@@ -231,6 +232,7 @@ static long send_signal(pid_t id, pid_t thread, int number) {
   EACH_PROCESS (each) {
     if (!number || !is_meant(each, id) || KERNEL(kill, each->id) < 0) continue;
     each->is_ending |= number == SIGKILL;
+    if (number == SIGKILL) prepare_robust_mutexes(each);
     notice_signal(each, thread);
   }
   long result = forward();

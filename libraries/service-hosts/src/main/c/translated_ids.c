@@ -131,17 +131,32 @@ static void show_senders_in_read(int fd, struct signalfd_siginfo *signals, size_
 
 /* -------------------------------------------------------------------------------------- calls */
 
-/* The kernel releases a robust mutex of an ending thread only if the mutex has the real id. */
+/* `call` reads or writes the memory of the thread's process. */
+static bool access_memory(long call, const struct thread *of, uintptr_t at, void *own,
+                          size_t bytes) {
+  struct iovec local = {own, bytes}, remote = {(void *)at, bytes};
+  return system_call(call, of->id, (long)&local, 1, (long)&remote, 1, 0) > 0;
+}
+
 static void reveal_owner_of_mutexes(const struct thread *owner) {
-  struct robust_list_head *head = NULL;
-  size_t bytes;
-  KERNEL(get_robust_list, owner->id, &head, &bytes);
-  struct robust_list *each = head ? head->list.next : NULL;
-  for (int count = 0; each && each != &head->list && count < ROBUST_LIST_LIMIT; count++) {
-    each = (struct robust_list *)((uintptr_t)each & ~1UL);
-    uint32_t *word = (uint32_t *)((char *)each + head->futex_offset);
-    *word = (*word & ~FUTEX_TID_MASK) | owner->id;
-    each = each->next;
+  struct robust_list_head head = {0};
+  uintptr_t first = 0;
+  KERNEL(get_robust_list, owner->id, &first, &(size_t){0});
+  access_memory(SYS_process_vm_readv, owner, first, &head, sizeof head);
+  uintptr_t each = (uintptr_t)head.list.next;
+  for (int count = 0; each != first && count < ROBUST_LIST_LIMIT; count++) {
+    uintptr_t entry = each & ~1UL, place = entry + head.futex_offset;
+    uint32_t word = 0;
+    if (!access_memory(SYS_process_vm_readv, owner, place, &word, sizeof word)) return;
+    word = (word & ~FUTEX_TID_MASK) | owner->id;
+    access_memory(SYS_process_vm_writev, owner, place, &word, sizeof word);
+    access_memory(SYS_process_vm_readv, owner, entry, &each, sizeof each);
+  }
+}
+
+void prepare_robust_mutexes(const struct process *ending) {
+  EACH_THREAD (each) {
+    if (server->is_translated && each->process == ending) reveal_owner_of_mutexes(each);
   }
 }
 
@@ -181,11 +196,10 @@ static void reveal_ids(long number, long *with, union copy *copy) {
     copy->header = *(struct __user_cap_header_struct *)with[0];
     copy->header.pid = real_id(copy->header.pid);
     with[0] = (long)copy;
-  } else if (number == SYS_exit || number == SYS_exit_group) {
-    EACH_THREAD (each) {
-      bool ends = number == SYS_exit ? each == ME : each->process == ME->process;
-      if (ends) reveal_owner_of_mutexes(each);
-    }
+  } else if (number == SYS_exit) {
+    reveal_owner_of_mutexes(ME);
+  } else if (number == SYS_exit_group) {
+    prepare_robust_mutexes(ME->process);
   }
 }
 

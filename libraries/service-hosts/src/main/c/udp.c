@@ -203,7 +203,9 @@ long send_udp(int fd, struct msghdr *message, int flags) {
   union address to = {0};
   if (!server->was_bound || !find_client(fd, message, &to)) {
     port_of(fd);
-    return server->is_translated ? refuse_network() : KERNEL(sendmsg, fd, message, flags);
+    bool has_receiver = message->msg_namelen >= sizeof to.four || is_connected(fd);
+    return server->is_translated && has_receiver ? refuse_network()
+                                                 : KERNEL(sendmsg, fd, message, flags);
   }
   if (flags & MSG_MORE) return refuse("MSG_MORE on a UDP socket", EOPNOTSUPP);
   struct sent sent = {.bytes = bytes_in(message)};

@@ -2,6 +2,7 @@ package io.quorate.ovs.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.quorate.fabric.process.ServerFailure;
 import io.quorate.fixture.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,6 +90,18 @@ final class CaseBench implements AutoCloseable {
       return new Run(lines(output), server.reports());
     } catch (IOException | AssertionError e) {
       return new Run(lines(output, STOPPED + e.getMessage()), List.of());
+    }
+  }
+
+  /** The lines of a case that gets no namespaces from the library. */
+  List<String> translated(String name) throws IOException {
+    PipedServer server =
+        hosts.getFirst().onHost(() -> new PipedServer("exec " + program + " " + name));
+    try (server) {
+      new EdgeClient(server.start()).play();
+      return server.process.output().lines().toList();
+    } catch (ServerFailure | AssertionError e) {
+      return (server.process.output() + STOPPED + e.getMessage()).lines().toList();
     }
   }
 

@@ -3,6 +3,7 @@ package io.quorate.ovs.server;
 import io.quorate.fabric.hosts.StepReport;
 import io.quorate.fabric.hosts.StepReport.Datagram;
 import io.quorate.fabric.stream.ClientSocket;
+import io.quorate.ovs.record.Input;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ final class EdgeClient implements CaseClient {
   private final PreloadedEdge edge;
   private final List<PreloadedEdge.Client> connections = new ArrayList<>();
 
-  EdgeClient(PreloadedServer server) {
+  EdgeClient(PreloadedEdge.Stepped server) {
     edge = new PreloadedEdge(server);
   }
 

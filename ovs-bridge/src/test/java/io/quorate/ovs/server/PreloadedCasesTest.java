@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,8 +42,19 @@ final class PreloadedCasesTest {
       PreloadedServer.ROOT.resolve("libraries/service-hosts/src/main/c/calls.c");
   private static final String CHOSEN = System.getProperty("cases", "");
 
+  /**
+   * The loader writes the end of a line separately, so the bindings of threads can share a line.
+   */
   private static final Pattern BINDING =
-      Pattern.compile("binding file \\S+/cases(?:\\.so)? .*symbol `(\\w+)'");
+      Pattern.compile("binding file \\S+/cases(?:\\.so)? .*?symbol `(\\w+)'");
+
+  /**
+   * Without namespaces a server has no loopback and no POSIX queues, and sees real ids in System
+   * V's objects. A piped server also has other variables, which move the addresses of their texts.
+   */
+  private static final String NEED_NAMESPACES =
+      ".*_on_loopback|connection_to_its_own_port|question_to_a_name_server|posix_queue.*"
+          + "|system_v_memory|addresses";
 
   /** Cases on plain Linux mostly sleep. */
   private static final int BENCHES = 4;
@@ -98,12 +110,32 @@ final class PreloadedCasesTest {
     Differences intended = new Differences(SOURCES.resolve("differences.txt"));
     assertThat(names).containsAll(intended.cases());
     List<DynamicTest> tests = new ArrayList<>();
-    for (String name :
-        names.stream().filter(each -> CHOSEN.isEmpty() || each.matches(CHOSEN)).toList()) {
+    for (String name : chosen()) {
       Future<List<String>> faults = submit(bench -> faults(bench, name, intended));
       tests.add(DynamicTest.dynamicTest(name, () -> demandNone(name, faults.get())));
     }
     return tests;
+  }
+
+  @TestFactory
+  @Tag("long")
+  List<DynamicTest> aCaseSeesTheSameWithoutNamespaces() {
+    List<DynamicTest> tests = new ArrayList<>();
+    for (String name : chosen().stream().filter(each -> !each.matches(NEED_NAMESPACES)).toList()) {
+      Future<List<String>> faults =
+          submit(
+              bench ->
+                  titled(
+                      "With (-) and without (+) namespaces, the lines differ:",
+                      Differences.between(
+                          bench.underLibrary(name, 0).lines(), bench.translated(name))));
+      tests.add(DynamicTest.dynamicTest(name, () -> demandNone(name, faults.get())));
+    }
+    return tests;
+  }
+
+  private static List<String> chosen() {
+    return names.stream().filter(each -> CHOSEN.isEmpty() || each.matches(CHOSEN)).toList();
   }
 
   private static List<String> faults(CaseBench bench, String name, Differences intended)
@@ -191,7 +223,7 @@ final class PreloadedCasesTest {
         new ArrayList<>(matches("(?m)^\\d+ +(\\w+)\\(", calls.substring(calls.indexOf(" chdir("))));
     for (String line : bench.onLinux(name, List.of("env", "LD_DEBUG=bindings")).lines()) {
       Matcher binding = BINDING.matcher(line);
-      if (binding.find()) {
+      while (binding.find()) {
         made.add(binding.group(1) + "()");
       }
     }

@@ -20,6 +20,17 @@ final class PreloadedEdge implements StreamEdge.Output {
 
   static final long SECOND_NS = 1_000_000_000;
 
+  /** A server that takes steps. The times count from its start. */
+  interface Stepped {
+    List<StepReport> datagram(byte[] bytes, int from, int to, long afterNs) throws IOException;
+
+    List<StepReport> tick(long afterNs) throws IOException;
+
+    default List<StepReport> segment(Segment segment, int from, long afterNs) throws IOException {
+      return datagram(segment.encode(), from, Segment.PORT, afterNs);
+    }
+  }
+
   private record Ordered(int port, Segment segment) {}
 
   final List<StreamEdge.Trouble> troubles = new ArrayList<>();
@@ -32,7 +43,7 @@ final class PreloadedEdge implements StreamEdge.Output {
 
   boolean isCutOff;
 
-  private final List<PreloadedServer> servers;
+  private final List<Stepped> servers;
   private final List<Ordered> log = new ArrayList<>();
   private final Random random = new Random(1);
   private StreamEdge edge;
@@ -41,7 +52,7 @@ final class PreloadedEdge implements StreamEdge.Output {
   private int port = 4_000;
 
   /** All servers must give the same reports. */
-  PreloadedEdge(PreloadedServer... servers) {
+  PreloadedEdge(Stepped... servers) {
     this.servers = List.of(servers);
     this.edge = start(false);
   }
@@ -113,12 +124,12 @@ final class PreloadedEdge implements StreamEdge.Output {
   }
 
   private interface StepOf {
-    List<StepReport> run(PreloadedServer server) throws IOException;
+    List<StepReport> run(Stepped server) throws IOException;
   }
 
   private StepReport run(StepOf step) throws IOException {
     List<StepReport> first = step.run(servers.getFirst());
-    for (PreloadedServer other : servers.subList(1, servers.size())) {
+    for (Stepped other : servers.subList(1, servers.size())) {
       List<StepReport> reports = step.run(other);
       if (!Arrays.deepEquals(encoded(first), encoded(reports))) {
         throw new AssertionError(

@@ -9,7 +9,6 @@ import io.quorate.fabric.hosts.Bundle;
 import io.quorate.fabric.hosts.Revision;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
-import io.quorate.fabric.stream.Segment;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.Programs;
 import java.io.IOException;
@@ -27,7 +26,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** A command under the preloaded library, in a network of its own. The test plays its switch. */
-final class PreloadedServer implements AutoCloseable {
+final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
 
   static final int PORT = 7000;
   static final long START_NS = 2_000_000_000_000_000_000L;
@@ -131,17 +130,15 @@ final class PreloadedServer implements AutoCloseable {
     send(Step.start(host, 0, START_NS, seed, 0, revision), socket);
   }
 
-  /** Gives the server a segment of the client at this port, so long after the start. */
-  List<StepReport> segment(Segment segment, int port, long afterNs) throws IOException {
-    return datagram(segment.encode(), port, Segment.PORT, afterNs);
-  }
-
-  List<StepReport> datagram(byte[] bytes, int from, int to, long afterNs) throws IOException {
+  @Override
+  public List<StepReport> datagram(byte[] bytes, int from, int to, long afterNs)
+      throws IOException {
     long timeNs = START_NS + afterNs;
     return take(new Step(Step.Kind.REQUEST, host, ++number, timeNs, seed, CLIENT, from, to, bytes));
   }
 
-  List<StepReport> tick(long afterNs) throws IOException {
+  @Override
+  public List<StepReport> tick(long afterNs) throws IOException {
     return take(Step.without(Step.Kind.TICK, host, ++number, START_NS + afterNs, seed));
   }
 

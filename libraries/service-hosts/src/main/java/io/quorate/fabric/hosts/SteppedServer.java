@@ -91,12 +91,16 @@ public final class SteppedServer implements StepTaker {
     }
     random.begin(step.number());
     fireTimersUpTo(Math.max(nowNs, step.timeNs()));
+    boolean staysDue = program.timerNs() <= nowNs;
     Segment segment = step.segment();
     if (streams != null && segment != null) {
       streams.take(
           segment, step.client(), step.clientPort(), step.number(), nowNs, program.streams(this));
     } else if (step.kind() == Step.Kind.REQUEST && !program.received(step, this)) {
       signs |= StepReport.NO_SOCKET;
+    }
+    if (!staysDue) {
+      fireTimersUpTo(nowNs); // The request may have set a timer that is due at once.
     }
     if (streams != null) {
       streams.finishStep(nowNs, program.streams(this));

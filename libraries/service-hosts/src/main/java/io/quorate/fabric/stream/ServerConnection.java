@@ -17,6 +17,7 @@ public final class ServerConnection {
 
   final int edge;
   final long number;
+  final int place;
   private final int address;
   private final int port;
   private final long token;
@@ -52,7 +53,8 @@ public final class ServerConnection {
   private long stamp;
   private boolean mayDiffer;
 
-  ServerConnection(Segment open, int address, int port, long token) {
+  ServerConnection(Segment open, int address, int port, long token, int place) {
+    this.place = place;
     this.edge = open.edge();
     this.number = open.connection();
     this.address = address;
@@ -102,11 +104,9 @@ public final class ServerConnection {
     ending |= Segment.END | Segment.CLOSED;
   }
 
-  /** As {@link #close}, but the client gets a reset in place of the end. */
+  /** As {@link #close}, but the client gets a reset in place of an end that was not sent yet. */
   public void reset() {
-    if ((ending & Segment.CLOSED) == 0) {
-      ending = Segment.END | Segment.CLOSED | Segment.RESET;
-    }
+    ending |= Segment.END | Segment.CLOSED | (ending == 0 ? Segment.RESET : 0);
   }
 
   // ---------------------------------------------------------------- its segments
@@ -180,7 +180,8 @@ public final class ServerConnection {
             && unsentBytes <= Segment.UNCUT_BYTES_MAX
             && windowBytes + unsentBytes < Segment.WINDOW_BYTES;
     int most = isUncut ? Segment.UNCUT_BYTES_MAX : Segment.PARCEL_BYTES_MAX;
-    while (unsentBytes > 0 ? windowBytes < Segment.WINDOW_BYTES : ending != toldEnding) {
+    // The library finds the end by a read, which needs room in the window.
+    while (windowBytes < Segment.WINDOW_BYTES && (unsentBytes > 0 || ending != toldEnding)) {
       int room = Math.min(most, Segment.WINDOW_BYTES - windowBytes);
       byte[] bytes = new byte[(int) Math.min(room, unsentBytes)];
       for (int at = 0; at < bytes.length; ) {
@@ -192,7 +193,7 @@ public final class ServerConnection {
       }
       unsentBytes -= bytes.length;
       windowBytes += bytes.length;
-      toldEnding = unsentBytes == 0 ? ending : 0;
+      toldEnding = unsentBytes == 0 && windowBytes < Segment.WINDOW_BYTES ? ending : 0;
       int flags = toldEnding | (isUncut ? Segment.MAY_DIFFER : 0);
       window.add(new Parcel(++parcels, flags, bytes));
     }

@@ -60,7 +60,7 @@ public final class ServerStreams {
   private final Output output;
   private final Map<Integer, Edge> edges = new TreeMap<>();
 
-  /** Oldest first. */
+  /** In the order of their places. A new connection takes the first free place, as in streams.c. */
   private final List<ServerConnection> connections = new ArrayList<>();
 
   public ServerStreams(Output output) {
@@ -99,9 +99,13 @@ public final class ServerStreams {
     if (segment.kind() == Kind.CLOSE) {
       drop(isMeant, program);
     } else if (isNew && program != null && connections.size() < Segment.CONNECTIONS_MAX) {
-      ServerConnection opened = new ServerConnection(segment, address, port, step);
+      int place = 0;
+      while (place < connections.size() && connections.get(place).place == place) {
+        place++;
+      }
+      ServerConnection opened = new ServerConnection(segment, address, port, step, place);
       if (program.opened(opened)) {
-        connections.add(opened);
+        connections.add(place, opened);
       }
     }
     ServerConnection connection = connections.stream().filter(isMeant).findFirst().orElse(null);
