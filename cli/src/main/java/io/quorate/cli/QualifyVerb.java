@@ -1,16 +1,26 @@
 package io.quorate.cli;
 
+import io.quorate.base.disk.AtomicFile;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.qualify.Recording;
 import io.quorate.fabric.qualify.Verdict;
 import io.quorate.ovs.port.PortException;
-import io.quorate.ovs.qualify.NamespaceLab;
+import io.quorate.ovs.qualify.Enclosure;
+import io.quorate.ovs.qualify.RealLab;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.topology.TopologyException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code quorate qualify}: whether a server can be replicated, and if not, why. */
 @Command(
@@ -18,16 +28,21 @@ import picocli.CommandLine.Option;
     description = {
       "Runs your client against one copy of the server, feeds its requests to other copies, and"
           + " names the first reply that differs, the likely cause and what helps"
-          + " (docs/run/qualify.md). Needs root, but no fabric. Exits with 1 if the server cannot"
+          + " (docs/run/qualify.md). Also runs the client against the server on plain Linux."
+          + " Needs no root and no fabric. Exits with 1 if the server cannot"
           + " be replicated with these options, and with 3 if the experiments do not tell."
     },
     footer = {
-      "  sudo ./quorate qualify --port 53 --server 'dnsmasq -k -C dns.conf' \\",
+      "  ./quorate qualify --tcp --port 7000 --server examples/servers/redis/serve \\",
+      "      --client 'redis-cli -h $SERVICE_ADDRESS -p $SERVICE_PORT incr a'",
+      "  ./quorate qualify --port 53 --server 'dnsmasq -k -C dns.conf' \\",
       "      --client 'dig @$SERVICE_ADDRESS www.example.test'"
     })
 final class QualifyVerb implements Callable<Integer> {
 
   private final Console console;
+
+  @Spec private @Nullable CommandSpec spec;
 
   @Mixin private final ServicePortOption port = new ServicePortOption();
 
@@ -55,6 +70,18 @@ final class QualifyVerb implements Callable<Integer> {
   private boolean deterministic;
 
   @Option(
+      names = "--tcp",
+      description =
+          "Qualify the server for a fabric with this option, which implies --deterministic.")
+  private boolean tcp;
+
+  @Option(
+      names = "--record",
+      paramLabel = "FILE",
+      description = "Save what the client has sent, for --requests of run and soak. Default: none.")
+  private @Nullable Path record;
+
+  @Option(
       names = "--may-differ",
       paramLabel = "REGEX",
       description =
@@ -74,21 +101,56 @@ final class QualifyVerb implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
     Pattern spared =
         mayDiffer == null ? null : HostOptions.pattern(ServiceHostOptions.pattern(mayDiffer));
-    NamespaceLab lab =
-        new NamespaceLab(new NamespaceLab.Subject(server, client, port.read(), budgetNs));
-    Verdict verdict;
-    ShutdownWork interruption = new ShutdownWork(lab::close);
-    try (lab) {
-      verdict = lab.qualify(deterministic, spared);
+    RealLab.Subject subject =
+        new RealLab.Subject(
+            server, client, port.read(), tcp, tcp || deterministic, spared, budgetNs);
+    try {
+      return Enclosure.canEnter() ? runEnclosed() : report(qualify(RealLab.of(subject)));
     } catch (TopologyException | PortException e) {
-      interruption.pass();
       console.complain("qualify: " + e.getMessage());
       return ExitCode.BAD_INPUT;
     }
+  }
+
+  /** The second JVM prints a few lines, which fit its pipes. */
+  private int runEnclosed() throws IOException {
+    List<String> words =
+        Objects.requireNonNull(spec).root().commandLine().getParseResult().originalArgs();
+    Process jvm = Enclosure.start(Main.class, words);
+    ShutdownWork interruption =
+        new ShutdownWork(
+            () -> {
+              jvm.toHandle().destroy();
+              var _ = jvm.onExit().join();
+            });
+    jvm.errorReader().lines().forEach(each -> console.err().print(each + "\n"));
+    jvm.inputReader().lines().forEach(each -> console.out().print(each + "\n"));
+    int code = jvm.onExit().join().exitValue();
     interruption.pass();
+    return code;
+  }
+
+  private Verdict qualify(RealLab lab) {
+    Path file = record;
+    ShutdownWork interruption = new ShutdownWork(lab::close);
+    try (lab) {
+      return lab.qualify(file == null ? null : recording -> save(recording.text(), file));
+    } finally {
+      interruption.pass();
+    }
+  }
+
+  private static void save(String recording, Path file) {
+    if (recording.length() > Recording.CHARS_MAX) {
+      throw BadFile.whole("--record " + file, "would exceed 64 MiB", "let the client do less");
+    }
+    AtomicFile.write(file, out -> out.write(recording));
+  }
+
+  private int report(Verdict verdict) {
     if (verdict.answer() == Verdict.Answer.BAD_INPUT) {
       verdict.lines().forEach(console::complain);
     } else {

@@ -10,7 +10,7 @@ final class ServicePortOption {
       names = "--port",
       required = true,
       paramLabel = "PORT",
-      description = "The service's UDP port, which commands find in $SERVICE_PORT.")
+      description = "The service's port, which commands find in $SERVICE_PORT.")
   private int port;
 
   int read() {

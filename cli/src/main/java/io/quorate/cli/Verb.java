@@ -19,7 +19,7 @@ enum Verb {
   SHRINK(Job.SCHEDULES, "Minimize a failed run."),
   ATTACH(Job.SWITCHES, "Attach to a running Mininet, order its packets, and clean up afterwards."),
   LIVE(Job.SWITCHES, "Build, run, break and remove a fabric on real Open vSwitch."),
-  QUALIFY(Job.SWITCHES, "Find out whether a UDP server can be replicated, and with which option."),
+  QUALIFY(Job.SWITCHES, "Find out whether a server can be replicated, and with which option."),
   PRELOAD(Job.SWITCHES, "Start a server of your own under the log's clock."),
   DOCTOR(Job.SWITCHES, "Check that this machine can run live fabrics, and suggest fixes."),
   EXPLAIN(Job.RUNS, "Tell why a run failed: the steps that led to it, and the rule that broke."),

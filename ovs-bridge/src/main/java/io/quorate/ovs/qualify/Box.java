@@ -3,6 +3,7 @@ package io.quorate.ovs.qualify;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.text.Printable;
 import io.quorate.ovs.port.NetworkNamespace;
+import io.quorate.ovs.server.ClockLibrary;
 import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
@@ -13,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,15 +23,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network, process ids and mounts of its own, for one {@code sh} command. Its first process ends
- * when its standard input does, and the kernel then ends all others; so nothing is left even if
- * this process is killed.
+ * Encloses one {@code sh} command. The box's first process ends when its standard input does, and
+ * all other processes end with the first; so nothing is left even if this process is killed.
  */
 final class Box implements AutoCloseable {
 
   /** Its arguments are the command, what to preload, the process ids to use up, and a folder. */
   private static final String FIRST_PROCESS =
       """
+      unset QUORATE_TETHERED LD_PRELOAD
       echo ready
       read -r go || exit
       for each in $(seq "$3"); do env true; done
@@ -47,12 +50,23 @@ final class Box implements AutoCloseable {
 
   private static final String LIBRARY = "quorate: ";
 
+  /** What the command has to itself. */
+  enum Walls {
+    /** A network, process ids and mounts. */
+    ALL,
+    /** Process ids and mounts. */
+    PROCESSES,
+    /** No namespace. The preloaded library ends the processes, and changes nothing else. */
+    NONE
+  }
+
   /**
    * @param preload a library for the command; empty for none
    * @param machine boxes with different numbers give the command different process ids
    * @param onlyWritable the one folder to which it can write; empty if it can to all
    */
   record Job(
+      Walls walls,
       String command,
       Map<String, String> variables,
       String preload,
@@ -67,24 +81,16 @@ final class Box implements AutoCloseable {
   /** Returns when the namespaces exist; the command waits for {@link #run}. */
   Box(Job job, Path output) {
     SystemPrograms programs = SystemPrograms.ofThisProcess();
-    ProcessBuilder builder =
-        new ProcessBuilder(
-                programs.demand("setsid").toString(),
-                programs.demand("unshare").toString(),
-                "--net",
-                "--pid",
-                "--mount-proc",
-                "--fork",
-                "--kill-child",
-                "sh",
-                "-c",
-                FIRST_PROCESS,
-                "quorate-qualify",
-                job.command(),
-                job.preload(),
-                Integer.toString(job.machine()),
-                job.onlyWritable())
-            .redirectError(output.toFile());
+    List<String> words = new ArrayList<>(List.of(programs.demand("setsid").toString()));
+    words.addAll(
+        switch (job.walls()) {
+          case ALL -> List.of("unshare", "--net", "--pid", "--mount-proc", "--kill-child");
+          case PROCESSES -> List.of("unshare", "--pid", "--mount-proc", "--kill-child");
+          case NONE -> List.of("env", "QUORATE_TETHERED=1", "LD_PRELOAD=" + ClockLibrary.find());
+        });
+    words.addAll(List.of("sh", "-c", FIRST_PROCESS, "quorate-qualify", job.command()));
+    words.addAll(List.of(job.preload(), Integer.toString(job.machine()), job.onlyWritable()));
+    ProcessBuilder builder = new ProcessBuilder(words).redirectError(output.toFile());
     builder.environment().putAll(job.variables());
     builder.environment().put("PATH", programs.path());
     this.output = output;
@@ -92,10 +98,10 @@ final class Box implements AutoCloseable {
       this.process = builder.start();
       this.answers = process.inputReader(StandardCharsets.UTF_8);
       if (answers.readLine() == null) {
-        throw new TopologyException("cannot make namespaces (" + lastWords() + "); run it as root");
+        throw new TopologyException("cannot start a command: " + lastWords());
       }
     } catch (IOException e) {
-      throw new TopologyException("cannot start unshare: " + e.getMessage(), e);
+      throw new TopologyException("cannot start a command: " + e.getMessage(), e);
     }
   }
 
@@ -163,9 +169,14 @@ final class Box implements AutoCloseable {
 
   /** The first line that the library has printed; empty for none. */
   String warning() {
-    return printed(lines -> lines.filter(each -> each.startsWith(LIBRARY)).findFirst())
-        .map(each -> each.substring(LIBRARY.length()))
-        .orElse("");
+    return printed(Box::warningIn).orElse("");
+  }
+
+  static Optional<String> warningIn(Stream<String> lines) {
+    return lines
+        .filter(each -> each.startsWith(LIBRARY))
+        .findFirst()
+        .map(each -> each.substring(LIBRARY.length()));
   }
 
   String lastWords() {

@@ -108,7 +108,7 @@ final class Cable implements AutoCloseable {
                     Ipv4.tos(frame, ip),
                     Udp.payload(frame, udp))));
       } else if (ip >= 0 && Ipv4.protocol(frame, ip) == Ipv4.PROTOCOL_TCP) {
-        refused += Ipv4.destination(frame, ip) == NamespaceLab.SERVICE ? 1 : 0;
+        refused += Ipv4.destination(frame, ip) == RealLab.SERVICE ? 1 : 0;
         send(Icmp.portUnreachable(frame, ip));
       }
     }

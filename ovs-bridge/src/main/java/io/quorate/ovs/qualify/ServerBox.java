@@ -4,12 +4,58 @@ import io.quorate.base.text.Printable;
 import io.quorate.base.unit.TimeUnits;
 import io.quorate.fabric.qualify.LabFailure;
 import io.quorate.fabric.qualify.Transcript;
+import io.quorate.ovs.topology.Wait;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/**
- * A copy's box and cable, with the limits that hold for plain servers and those under the library.
- */
-record ServerBox(NamespaceLab lab, Box box, Cable cable, int address) implements AutoCloseable {
+/** A copy's box, with the limits that hold for plain servers and those under the library. */
+record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
+
+  private static final int LOOK_MS = 10;
+
+  /** Servers bind their port before they have loaded their data, so they must also be idle. */
+  private static final int IDLE_LOOKS = 5;
+
+  private static final int BUSY_LOOKS_MAX = 200;
+
+  /** Returns when a plain server listens on the service's port. */
+  void awaitPort() {
+    boolean isTcp = lab.subject.isTcp();
+    String wanted = isTcp ? "tcp" : "udp";
+    // The tables write an address as a number of this machine, which may be of either byte order.
+    Pattern socket =
+        Pattern.compile(
+            " *\\d+: (0{8}|0{32}|\\w*(%08X|%08X)):%04X 0+:0000 .*"
+                .formatted(address, Integer.reverseBytes(address), lab.subject.port()));
+    // A server may open its sockets for UDP and TCP at different times.
+    long patienceEndNs = lab.nowNs() + lab.startLimitNs() / 2;
+    awaitStart(
+        () -> {
+          Wait.sleep(LOOK_MS);
+          if (lab.nowNs() > patienceEndNs
+              && has(socket, isTcp ? "udp" : "tcp")
+              && !has(socket, wanted)) {
+            throw new LabFailure(
+                LabFailure.Kind.NO_START,
+                isTcp
+                    ? "the server listens only on UDP; leave out --tcp"
+                    : "the server listens only on TCP; add --tcp");
+          }
+          return has(socket, wanted);
+        });
+    for (int idle = 0, looks = 0; idle < IDLE_LOOKS && looks < BUSY_LOOKS_MAX; looks++) {
+      Wait.sleep(LOOK_MS);
+      idle = box.isIdle() ? idle + 1 : 0;
+    }
+    requireAlive(LabFailure.Kind.NO_START);
+  }
+
+  private boolean has(Pattern socket, String protocol) {
+    return Stream.of(protocol, protocol + "6")
+        .flatMap(box::table)
+        .anyMatch(socket.asMatchPredicate());
+  }
 
   /** Returns when the server listens, which {@code listens} is asked without a pause. */
   void awaitStart(BooleanSupplier listens) {
@@ -52,7 +98,6 @@ record ServerBox(NamespaceLab lab, Box box, Cable cable, int address) implements
 
   @Override
   public void close() {
-    cable.close();
     lab.end(box);
   }
 }

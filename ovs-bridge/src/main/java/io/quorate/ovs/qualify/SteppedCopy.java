@@ -16,21 +16,19 @@ final class SteppedCopy implements Copy {
   private static final long LOOK_NS = 20_000_000;
 
   private final ServerBox host;
+  private final Cable cable;
   private final int port;
-  private final Step.Seed seed;
   private final Transcript transcript;
   private long number;
   private int reports;
   private long timerNs;
 
-  SteppedCopy(ServerBox host, Conditions conditions, int port) {
+  SteppedCopy(ServerBox host, Cable cable, Conditions conditions, int port) {
     this.host = host;
+    this.cable = cable;
     this.port = port;
-    // The lab's servers keep no secrets, and fixed seeds make its experiments repeatable.
-    this.seed = new Step.Seed(conditions.seed(), ~conditions.seed());
     this.transcript = new Transcript(conditions, conditions.startNs());
-    Step start =
-        Step.start(host.address(), 0, conditions.startNs(), seed, 0, ClockLibrary.newestRevision());
+    Step start = transcript.start(host.address(), 0, ClockLibrary.newestRevision());
     host.awaitStart(
         () -> {
           send(start);
@@ -46,35 +44,16 @@ final class SteppedCopy implements Copy {
 
   @Override
   public void take(long timeNs, @Nullable Datagram request) {
-    if (request != null && request.payload().length > Step.PAYLOAD_BYTES_MAX) {
-      throw new LabFailure(
-          LabFailure.Kind.UNFINISHED,
-          "under the library a request has at most " + Step.PAYLOAD_BYTES_MAX + " bytes");
-    }
-    transcript.got(timeNs, request);
     number++;
     reports = 0;
-    long nowNs = transcript.nowNs();
-    send(
-        request == null
-            ? Step.without(Step.Kind.TICK, host.address(), number, nowNs, seed)
-            : new Step(
-                Step.Kind.REQUEST,
-                host.address(),
-                number,
-                nowNs,
-                seed,
-                request.address(),
-                request.port(),
-                request.sourcePort(),
-                request.payload()));
+    send(transcript.nextStep(host.address(), timeNs, request));
     long sentNs = host.lab().nowNs();
     host.lab().requireTime();
     while (!comesToRest()) {
-      host.requireAlive(LabFailure.Kind.UNFINISHED);
+      host.requireAlive(LabFailure.Kind.BREAKDOWN);
       if (host.lab().nowNs() - sentNs > host.lab().startLimitNs()) {
         throw new LabFailure(
-            LabFailure.Kind.UNFINISHED,
+            LabFailure.Kind.BREAKDOWN,
             "the server did not come to rest after a %s: %s"
                 .formatted(request == null ? "tick" : "request", host.words()));
       }
@@ -82,14 +61,14 @@ final class SteppedCopy implements Copy {
   }
 
   private void send(Step step) {
-    host.cable().send(NamespaceLab.SERVICE, port, host.address(), port, step.encode());
+    cable.send(RealLab.SERVICE, port, host.address(), port, step.encode());
   }
 
   /** Waits a moment for reports; true if the step's last one has come. */
   private boolean comesToRest() {
     boolean rests = false;
-    for (Cable.Sent each : host.cable().receive(LOOK_NS)) {
-      boolean isOurs = each.datagram().address() == NamespaceLab.SERVICE;
+    for (Cable.Sent each : cable.receive(LOOK_NS)) {
+      boolean isOurs = each.datagram().address() == RealLab.SERVICE;
       StepReport report = isOurs ? StepReport.decode(each.datagram().payload()) : null;
       if (report == null) {
         transcript.showed(StepReport.DROPPED_DATAGRAM); // It has passed the library by.
@@ -126,6 +105,7 @@ final class SteppedCopy implements Copy {
   public void close() {
     transcript.warned(host.box().warning());
     host.lookAtFiles(transcript);
+    cable.close();
     host.close();
   }
 }

@@ -81,7 +81,8 @@ final class StepMode implements Mode {
 
   @Override
   public String adviceOnDiffering() {
-    return "something outside the log changes the server's replies; try `quorate qualify`";
+    return "something outside the log changes the server's replies; try `quorate qualify "
+        + (site.hasStreams ? "--tcp`" : "--deterministic`");
   }
 
   @Override

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One copy of a real server in deterministic mode. The copy takes steps as a {@link
@@ -222,6 +223,11 @@ public final class ServerProcess implements AutoCloseable {
     return signal >= 1 && signal <= SIGNALS.size()
         ? "was ended by SIG" + SIGNALS.get(signal - 1)
         : "exited with " + status;
+  }
+
+  /** The processes of the server and of the library. */
+  public Stream<ProcessHandle> processes() {
+    return process.descendants();
   }
 
   /** The end of what the server and the library have printed, also after the server's end. */

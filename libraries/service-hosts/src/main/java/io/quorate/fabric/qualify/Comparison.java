@@ -5,6 +5,7 @@ import io.quorate.fabric.hosts.StepReport.Datagram;
 import io.quorate.fabric.qualify.Transcript.Output;
 import io.quorate.fabric.qualify.Transcript.Request;
 import io.quorate.fabric.qualify.Transcript.Talk;
+import io.quorate.fabric.stream.Segment;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -32,7 +33,8 @@ final class Comparison {
 
   /** How many datagrams are compared. */
   int count() {
-    return binding(first).size();
+    return (int)
+        binding(first).stream().map(Output::datagram).filter(Transcript::hasContent).count();
   }
 
   /** For copies that got the same steps: each step must cause the same datagrams, in order. */
@@ -95,14 +97,18 @@ final class Comparison {
   }
 
   private List<Output> binding(Transcript of) {
-    return of.outputs.stream().filter(each -> isBinding(answered(each))).toList();
+    return of.outputs.stream().filter(each -> isBinding(each, answered(each))).toList();
   }
 
   private List<Output> bindingByStep(Transcript of) {
-    return of.outputs.stream().filter(each -> isBinding(of.causeOf(each))).toList();
+    return of.outputs.stream().filter(each -> isBinding(each, of.causeOf(each))).toList();
   }
 
-  private boolean isBinding(@Nullable Request request) {
+  private boolean isBinding(Output output, @Nullable Request request) {
+    Segment segment = Transcript.segmentOf(output.datagram());
+    if (segment != null) {
+      return !segment.has(Segment.MAY_DIFFER);
+    }
     return request == null || !Payloads.matches(mayDiffer, request.datagram().payload());
   }
 

@@ -27,4 +27,11 @@ public interface Lab {
    * Passes all datagrams between a new client and the copy, in real time, until the client ends.
    */
   ClientRun runClient(Copy copy);
+
+  /** Runs the client against a new server on plain Linux. */
+  default ClientRun runOnLinux() {
+    try (Copy copy = start(Conditions.PLAIN)) {
+      return runClient(copy);
+    }
+  }
 }

@@ -8,7 +8,9 @@ public final class LabFailure extends RuntimeException {
   public enum Kind {
     /** The server did not come to listen. */
     NO_START,
-    /** The server has ended or hangs, or the experiment has outgrown its time or memory. */
+    /** The server has ended or hangs. */
+    BREAKDOWN,
+    /** The experiment has outgrown its time or memory. */
     UNFINISHED
   }
 

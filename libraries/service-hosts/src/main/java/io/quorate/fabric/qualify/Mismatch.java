@@ -3,6 +3,7 @@ package io.quorate.fabric.qualify;
 import io.quorate.fabric.hosts.Difference;
 import io.quorate.fabric.hosts.StepReport.Datagram;
 import io.quorate.fabric.qualify.Transcript.Request;
+import io.quorate.fabric.stream.Segment;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,17 +25,28 @@ record Mismatch(
 
   /** Both datagrams, around the first byte that differs. */
   List<String> shown() {
-    if (first == null || second == null || Arrays.equals(first.payload(), second.payload())) {
+    if (first == null
+        || second == null
+        || Arrays.equals(Transcript.contentOf(first), Transcript.contentOf(second))) {
       return List.of("first   " + envelope(first), "second  " + envelope(second));
     }
-    return Difference.of(first.payload(), second.payload()).dump("first", "second");
+    return Difference.of(Transcript.contentOf(first), Transcript.contentOf(second))
+        .dump("first", "second");
   }
 
   private static String envelope(@Nullable Datagram of) {
+    Segment segment = of == null ? null : Transcript.segmentOf(of);
+    if (segment != null) {
+      return "sent %s%s, and had read %s"
+          .formatted(
+              Findings.count(segment.bytes().length, "byte"),
+              segment.has(Segment.END) ? " and the end" : "",
+              Findings.count(segment.offset(), "byte"));
+    }
     return of == null
         ? "sent nothing"
         : "sent "
-            + Findings.count(of.payload().length, "byte")
+            + Findings.count(Transcript.contentOf(of).length, "byte")
             + (" from port " + of.sourcePort() + " to " + Transcript.socket(of));
   }
 }

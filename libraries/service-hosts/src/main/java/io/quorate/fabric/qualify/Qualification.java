@@ -5,7 +5,11 @@ import io.quorate.fabric.qualify.Feeds.Pace;
 import io.quorate.fabric.qualify.Lab.ClientRun;
 import io.quorate.fabric.qualify.Verdict.Answer;
 import io.quorate.fabric.qualify.Verdict.Cause;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +26,15 @@ public final class Qualification {
 
   private static final String FINE = ", as far as this client shows";
 
-  private record Recording(Transcript transcript, ClientRun client) {}
+  private record Trial(Transcript transcript, ClientRun client) {}
 
   private final Lab lab;
   private final int port;
   private final @Nullable Pattern mayDiffer;
   private final long patienceNs;
+
+  /** Null if no recording is wanted, or once it is made. */
+  private @Nullable Consumer<Recording> recordings;
 
   /**
    * @param port the service's
@@ -41,7 +48,12 @@ public final class Qualification {
     this.patienceNs = patienceNs;
   }
 
-  /** For a fabric with {@code --deterministic}. */
+  /** Asks for a recording of the client's first run. */
+  public void recordTo(@Nullable Consumer<Recording> wanted) {
+    recordings = wanted;
+  }
+
+  /** For a fabric with {@code --tcp} or {@code --deterministic}. */
   public Verdict underLibrary() {
     return concluded(findings -> underLibrary(findings, false));
   }
@@ -68,40 +80,74 @@ public final class Qualification {
     return findings.end(Answer.CANNOT, "cannot be replicated as it is");
   }
 
-  private Recording record(Conditions conditions) {
+  /** A server's breakdown counts as a failure of the client's run. */
+  private Trial record(Conditions conditions, Findings findings) {
     try (Copy copy = lab.start(conditions)) {
-      ClientRun client = lab.runClient(copy);
-      return new Recording(copy.transcript(), client);
+      ClientRun client = orBreakdown(() -> lab.runClient(copy));
+      if (recordings != null && !copy.transcript().requests.isEmpty()) {
+        Recorder recorder = new Recorder(copy.transcript(), port);
+        recordings.accept(recorder.recording());
+        recordings = null;
+        if (recorder.leftOut() > 0) {
+          findings.say(
+              "note",
+              "the recording lacks %s beside TCP or to further ports"
+                  .formatted(Findings.count(recorder.leftOut(), "datagram")));
+        }
+      }
+      return new Trial(copy.transcript(), client);
+    }
+  }
+
+  private static ClientRun orBreakdown(Supplier<ClientRun> run) {
+    try {
+      return run.get();
+    } catch (LabFailure failure) {
+      if (failure.kind() != LabFailure.Kind.BREAKDOWN) {
+        throw failure;
+      }
+      return new ClientRun("was cut off, since " + failure.line(), 0);
+    }
+  }
+
+  /** Says how the client fares on plain Linux; true if the client succeeds. */
+  private boolean succeedsOnLinux(Findings findings) {
+    try {
+      String failure = orBreakdown(lab::runOnLinux).failure();
+      findings.say(
+          "plain", "on plain Linux the client " + (failure == null ? "succeeded" : failure));
+      return failure == null;
+    } catch (LabFailure failure) {
+      findings.say("plain", "on plain Linux " + failure.line());
+      return false;
     }
   }
 
   /** The verdict if nothing can be learned from further copies. */
-  private @Nullable Verdict unusable(Recording recording, Findings findings) {
-    Transcript first = recording.transcript();
-    String failure = recording.client().failure();
-    int others = recording.client().otherPackets();
+  private @Nullable Verdict unusable(Trial trial, Findings findings, BooleanSupplier worksOnLinux) {
+    Transcript first = trial.transcript();
+    String failure = trial.client().failure();
+    int others = trial.client().otherPackets();
     if (first.requests.isEmpty() && others == 0) {
       return Findings.badInput(
-          "--client: sent no datagram to $SERVICE_ADDRESS"
+          "--client: sent nothing to $SERVICE_ADDRESS"
               + (failure == null
                   ? "; let it send to that address and $SERVICE_PORT"
                   : ", and " + failure));
     }
-    findings.say(
-        "recorded",
-        "%s to a %s, and %s from it"
-            .formatted(
-                Findings.count(first.requests.size(), "request"),
-                first.conditions.underLibrary() ? "server under the library" : "plain server",
-                Findings.count(first.outputs.size(), "datagram")));
+    findings.say("recorded", summary(first));
     if (failure != null) {
       findings.say("client", failure);
     }
     if (others > 0) {
       findings.say("refused", Findings.count(others, "packet") + " of TCP");
-      return findings.end(
-          Answer.UNKNOWN, "unknown: qualify does not test TCP; try it on a fabric with --tcp");
-    } else if (first.outputs.isEmpty()) {
+      return findings.end(Answer.UNKNOWN, "unknown: the client uses TCP; add --tcp");
+    } else if (failure != null && worksOnLinux.getAsBoolean()) {
+      String said = first.warning().isEmpty() ? "" : " (" + first.warning() + ")";
+      findings.cause(
+          Cause.UNLIKE_LINUX, "the client succeeds on plain Linux, and fails in this mode" + said);
+      return cannot(findings);
+    } else if (replies(first) == 0) {
       return findings.end(
           Answer.UNKNOWN, "unknown: the server never answered, so nothing could be compared");
     } else if (failure != null) {
@@ -115,15 +161,39 @@ public final class Qualification {
     return null;
   }
 
+  private static long replies(Transcript of) {
+    return of.sentAfter(0).stream().filter(Transcript::hasContent).count();
+  }
+
+  private String summary(Transcript first) {
+    String server = first.conditions.underLibrary() ? "server under the library" : "plain server";
+    if (!first.hasConnections()) {
+      return "%s to a %s, and %s from it"
+          .formatted(
+              Findings.count(first.requests.size(), "request"),
+              server,
+              Findings.count(first.outputs.size(), "datagram"));
+    }
+    List<Recording.Event> events = new Recorder(first, port).recording().events();
+    return "%s with %s to a %s"
+        .formatted(
+            Findings.count(
+                events.stream().filter(each -> each.kind() == Recording.Kind.OPEN).count(),
+                "connection"),
+            Findings.count(events.stream().mapToLong(each -> each.bytes().length).sum(), "byte"),
+            server);
+  }
+
+  /** The plain run comes last, since files that it leaves would hide those of the first copy. */
   private Verdict underLibrary(Findings findings, boolean startsPlain) {
-    Recording recording;
+    Trial trial;
     try {
-      recording = record(Conditions.underLibrary(lab.nowNs()));
+      trial = record(Conditions.underLibrary(lab.nowNs()), findings);
     } catch (LabFailure failure) {
       return unreached(failure, findings, startsPlain);
     }
-    Transcript first = recording.transcript();
-    Verdict unusable = unusable(recording, findings);
+    Transcript first = trial.transcript();
+    Verdict unusable = unusable(trial, findings, () -> startsPlain || succeedsOnLinux(findings));
     if (unusable != null) {
       return unusable;
     }
@@ -134,12 +204,16 @@ public final class Qualification {
     }
     findings.say("equal", compared(first) + " on two other hosts, seconds later");
     noteSigns(first, findings);
+    if (!startsPlain) {
+      var _ = succeedsOnLinux(findings);
+    }
     if (!experiments.doubt().isEmpty()) {
       findings.say("doubt", experiments.doubt());
       return findings.end(
           Answer.UNKNOWN, "unknown: the copies agreed, but other requests may show a difference");
     }
-    return findings.end(Answer.FINE, "can be replicated with --deterministic" + FINE);
+    String option = first.hasConnections() ? "--tcp" : "--deterministic";
+    return findings.end(Answer.FINE, "can be replicated with " + option + FINE);
   }
 
   /** Only a plain start tells a server that the library cannot run from a wrong command. */
@@ -149,12 +223,15 @@ public final class Qualification {
     }
     try {
       if (!startsPlain) {
-        lab.start(Conditions.PLAIN).close();
+        var _ = orBreakdown(lab::runOnLinux);
       }
     } catch (LabFailure plain) {
       return notStarted(plain);
     }
     findings.cause(Cause.UNREACHED, failure.line());
+    if (failure.line().contains("is linked statically")) {
+      findings.say("try", "use a build that is linked dynamically");
+    }
     return cannot(findings);
   }
 
@@ -171,8 +248,8 @@ public final class Qualification {
 
   private String compared(Transcript first) {
     int count = new Comparison(first, mayDiffer).count();
-    int spared = first.outputs.size() - count;
-    return Findings.count(count, "datagram")
+    long spared = replies(first) - count;
+    return Findings.count(count, first.hasConnections() ? "answer" : "datagram")
         + (spared == 0 ? "" : " (" + spared + " more may differ)");
   }
 
@@ -187,17 +264,17 @@ public final class Qualification {
   }
 
   private Verdict plain(Findings findings) {
-    Recording recording;
+    Trial trial;
     try {
-      recording = record(Conditions.PLAIN);
+      trial = record(Conditions.PLAIN, findings);
     } catch (LabFailure failure) {
       return notStarted(failure);
     }
-    Verdict unusable = unusable(recording, findings);
+    Verdict unusable = unusable(trial, findings, () -> false);
     if (unusable != null) {
       return unusable;
     }
-    Transcript first = recording.transcript();
+    Transcript first = trial.transcript();
     Addressing.check(first, port, findings);
     String untested = findings.hasFault() ? "" : feedPlain(first, findings);
     if (findings.hasFault()) {

@@ -1,7 +1,9 @@
 package io.quorate.fabric.qualify;
 
+import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport.Datagram;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.stream.Segment;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,11 +33,18 @@ public final class Transcript {
    */
   record Request(int number, long timeNs, int outputsBefore, Datagram datagram) {
     String describe() {
-      byte[] payload = datagram.payload();
+      Segment segment = segmentOf(datagram);
+      if (segment != null && segment.kind() == Segment.Kind.OPEN) {
+        return "a new connection";
+      }
+      byte[] payload = contentOf(datagram);
       int length = Math.min(payload.length, EXCERPT_BYTES);
       String text =
           new String(payload, 0, length, StandardCharsets.ISO_8859_1).replaceAll("[^ -~]", ".");
-      return "request " + number + " '" + text + (length < payload.length ? "'..." : "'");
+      return (segmentOf(datagram) == null ? "request " + number : "the input")
+          + " '"
+          + text
+          + (length < payload.length ? "'..." : "'");
     }
   }
 
@@ -84,6 +93,58 @@ public final class Transcript {
     return Ipv4Address.format(of.address()) + ":" + of.port();
   }
 
+  /** Null unless the datagram carries a part of a connection. */
+  static @Nullable Segment segmentOf(Datagram datagram) {
+    return datagram.sourcePort() == Segment.PORT ? Segment.decode(datagram.payload()) : null;
+  }
+
+  /** The bytes that the client or the server has written. */
+  static byte[] contentOf(Datagram datagram) {
+    Segment segment = segmentOf(datagram);
+    return segment == null ? datagram.payload() : segment.bytes();
+  }
+
+  /** False for a segment that only opens, acknowledges or ends. */
+  static boolean hasContent(Datagram datagram) {
+    return segmentOf(datagram) == null || contentOf(datagram).length > 0;
+  }
+
+  boolean hasConnections() {
+    return requests.stream().anyMatch(each -> segmentOf(each.datagram()) != null);
+  }
+
+  /** The lab's servers keep no secrets, and fixed seeds make its experiments repeatable. */
+  private Step.Seed seed() {
+    return new Step.Seed(conditions.seed(), ~conditions.seed());
+  }
+
+  /** The first step of a copy under the library. */
+  public Step start(int host, int tcpPort, int revision) {
+    return Step.start(host, 0, startNs, seed(), tcpPort, revision);
+  }
+
+  /** As {@link #got}, and returns the step for a copy under the library. */
+  public Step nextStep(int host, long timeNs, @Nullable Datagram request) {
+    if (request != null && request.payload().length > Step.PAYLOAD_BYTES_MAX) {
+      throw new LabFailure(
+          LabFailure.Kind.UNFINISHED,
+          "under the library a request has at most " + Step.PAYLOAD_BYTES_MAX + " bytes");
+    }
+    got(timeNs, request);
+    return request == null
+        ? Step.without(Step.Kind.TICK, host, inputs.size(), nowNs, seed())
+        : new Step(
+            Step.Kind.REQUEST,
+            host,
+            inputs.size(),
+            nowNs,
+            seed(),
+            request.address(),
+            request.port(),
+            request.sourcePort(),
+            request.payload());
+  }
+
   /** The server's time at its latest input. */
   public long nowNs() {
     return nowNs;
@@ -97,8 +158,10 @@ public final class Transcript {
       Request request = new Request(requests.size() + 1, nowNs, outputs.size(), datagram);
       requests.add(request);
       inputs.add(new Input(nowNs, request));
-      latest.put(Talk.of(datagram, false), request);
-      latest.put(Talk.of(datagram, true), request);
+      if (hasContent(datagram) || !latest.containsKey(Talk.of(datagram, false))) {
+        latest.put(Talk.of(datagram, false), request);
+        latest.put(Talk.of(datagram, true), request);
+      }
     } else if (conditions.underLibrary()) {
       count(0);
       inputs.add(new Input(nowNs, null));
@@ -159,7 +222,8 @@ public final class Transcript {
 
   /** True if every reply begins like one of its socket's requests, as in DNS. */
   boolean hasIds() {
-    return outputs.stream().allMatch(each -> each.latest() == null || each.sameId() != null);
+    return !hasConnections()
+        && outputs.stream().allMatch(each -> each.latest() == null || each.sameId() != null);
   }
 
   private void count(int payloadBytes) {

@@ -33,9 +33,10 @@ public record Verdict(Answer answer, List<Cause> causes, List<String> lines) {
     UNCOVERED(
         "something that the library does not cover",
         "turn the feature off, or " + Cause.MAY_DIFFER),
-    UNREACHED(
-        "the library cannot run this server",
-        "use a build that is linked dynamically and calls the C library");
+    UNLIKE_LINUX(
+        "deterministic mode",
+        "look for the server's needs in docs/run/deterministic.md#what-it-does-not-cover"),
+    UNREACHED("the library cannot run this server", "");
 
     private static final String MAY_DIFFER =
         "name such requests with --may-differ, if only their replies differ and no state";

@@ -125,7 +125,7 @@ public record Segment(
   }
 
   /** False if it only says how far its sender has come. */
-  boolean hasContent() {
+  public boolean hasContent() {
     return bytes.length > 0 || has(END);
   }
 

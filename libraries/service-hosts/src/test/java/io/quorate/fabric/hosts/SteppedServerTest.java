@@ -90,10 +90,11 @@ class SteppedServerTest {
   @Test
   void timersFireAtTheirOwnTimesBeforeTheRequest() {
     SteppedServer server = started(0, SEED);
-    assertThat(server.take(request(1, 100, SEED, "150 50 200 201")).getLast().timerNs())
-        .isEqualTo(50);
+    List<StepReport> first = server.take(request(1, 100, SEED, "150 50 170 200 201"));
+    assertThat(texts(first)).as("a timer in the past").containsExactly("timer 100");
+    assertThat(first.getLast().timerNs()).isEqualTo(150);
     List<StepReport> reports = server.take(request(2, 200, SEED, "time"));
-    assertThat(texts(reports)).containsExactly("timer 100", "timer 150", "timer 200", "time 200");
+    assertThat(texts(reports)).containsExactly("timer 150", "timer 170", "timer 200", "time 200");
     assertThat(reports).extracting(StepReport::index).containsExactly(0, 1, 2, 3);
     assertThat(reports)
         .extracting(StepReport::state)

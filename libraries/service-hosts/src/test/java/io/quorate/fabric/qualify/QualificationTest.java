@@ -208,7 +208,7 @@ final class QualificationTest {
       is(way.apply(new PretendedLab((server, _) -> server.reply("blue"))), Answer.BAD_INPUT);
       assertThat(is(way.apply(lab((_, _) -> {})), Answer.UNKNOWN)).contains("never answered");
       is(way.apply(failing), Answer.UNKNOWN);
-      assertThat(is(way.apply(byTcp), Answer.UNKNOWN)).contains("does not test TCP");
+      assertThat(is(way.apply(byTcp), Answer.UNKNOWN)).contains("add --tcp");
     }
   }
 
@@ -222,6 +222,21 @@ final class QualificationTest {
     lab.startsPlain = false;
     is(plain(lab), Answer.BAD_INPUT);
     is(underLibrary(lab), Answer.BAD_INPUT);
+  }
+
+  @Test
+  void aServerThatBreaksDownOnlyInDeterministicModeCannotBeReplicated() {
+    PretendedLab lab =
+        lab(
+            (server, _) -> {
+              if (server.conditions.underLibrary()) {
+                throw new LabFailure(LabFailure.Kind.BREAKDOWN, "the server hangs");
+              }
+              server.reply("blue");
+            });
+
+    assertThat(is(underLibrary(lab), Answer.CANNOT, Cause.UNLIKE_LINUX))
+        .contains("the server hangs", "on plain Linux the client succeeded");
   }
 
   @Test
