@@ -173,15 +173,23 @@ final class KeptFiles {
 
   /**
    * True if the new server has written to a file that still has the former server's data. A file
-   * that never grows may be rewritten at each start. A file that was read while the former server
-   * ran may be a log that somebody follows.
+   * that never grows may be rewritten at each start.
    */
   private boolean isContinued(Trace former, BasicFileAttributes now) {
     BasicFileAttributes left = former.latest();
+    boolean mayBeFollowed = left.lastAccessTime().toInstant().isAfter(formerFirst);
     return now.creationTime().equals(left.creationTime())
         && left.size() > 0
         && now.size() > former.firstBytes()
         && left.lastModifiedTime().toInstant().isAfter(formerFirst)
-        && !left.lastAccessTime().toInstant().isAfter(formerFirst);
+        && (!mayBeFollowed || wasReadOnlyAtTheStart(now));
+  }
+
+  /** Tells a journal from a log that somebody follows, which is read again after each write. */
+  private boolean wasReadOnlyAtTheStart(BasicFileAttributes now) {
+    Instant read = now.lastAccessTime().toInstant();
+    return first != null
+        && read.isBefore(first)
+        && read.isBefore(now.lastModifiedTime().toInstant());
   }
 }
