@@ -37,6 +37,22 @@ public enum Spared {
       "in a live run: `messages`, `disk-foreign`, `servers`, and faults of links that are not emulated",
       "A live fabric has no means to inject these faults. The simulator draws them."),
 
+  DISORDER_ON_HOST_LINKS(
+      "duplication and reordering on a service host's own link, unless the run has drawn `deterministic` or uses TCP",
+      "Without deterministic mode a server gets the clients' own packets, which have no numbers. The link must keep their order, as a veth pair does."),
+
+  UNPROVABLE_SERVERS(
+      "`clock` and `kept-files` beside both `short-log` and one of `quiet` and `late`",
+      "Such a server breaks the conditions of replication, and only the proof can find that out. Here every reply in the log may be unsure, so the proof has nothing to check. A warning then names `--deterministic`."),
+
+  CHANGES_TO_USERS_SERVICES(
+      "for your own service, the habits that change what it answers or keeps, and `deterministic`",
+      "Your code decides what the service answers, and `--deterministic` is your choice. The habits of hosts, sockets and logs are drawn."),
+
+  REPLIES_OUTSIDE_THE_PROTOCOL(
+      "`greeting`, `trailer` and `random` outside `kv`; `quiet` outside `kv` and `memcached`",
+      "The other protocols have no such datagrams. Their requests run only once, so a client would wait for ever for a missing reply, as with a single server."),
+
   CLOCKS_BEYOND_DRIFT(
       "clocks that jump or exceed `drift`, with `reads: lease`",
       "Leases assume that bound. Beyond it, a former leader can answer a read with an old value."),

@@ -6,7 +6,6 @@ import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.invariant.RightAnswers;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.sim.ServedPort;
 import io.quorate.fabric.sim.Simulator;
 import java.nio.charset.StandardCharsets;
@@ -89,13 +88,13 @@ final class HabitsOfHosts {
           return service.answer(request);
         }
         refusals.merge(host, 1, Integer::sum);
-        return bytes(DuplicateRequestCache.request(request) + " error expired");
+        return bytes(new String(request, StandardCharsets.ISO_8859_1) + " error expired");
       }
 
       @Override
       public List<byte[]> datagrams(byte[] reply) {
         List<byte[]> datagrams = new ArrayList<>(service.datagrams(reply));
-        if (!hasClock) {
+        if (habits.contains(ServerHabit.RANDOM)) {
           datagrams.add(
               bytes(RightAnswers.NONCE + (isOneIn(RANDOM_ONE_IN, reply) ? random.nextInt(2) : 0)));
         }

@@ -5,30 +5,22 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.scenario.Spared;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/**
- * Draws faults of service hosts and their links, for about half of the runs. They stay within what
- * a switch can notice or a majority of hosts can mask; docs/files/fault-file.md gives the reasons.
- */
+/** Draws faults of service hosts and their links, for about half of the runs. */
 public final class HostFaults {
 
   private static final long MS = 1_000_000;
 
-  /** A switch looks at its hosts at least twice in this time. */
-  static final long CRASH_NS_LEAST = 120 * MS;
+  /** Several times as long as a switch waits before it takes a packet for lost. */
+  private static final long DELAY_NS_MOST = 480 * MS;
 
-  /** Well below the time after which a switch takes a packet for lost. */
-  static final long DELAY_NS_MOST = 30 * MS;
-
-  /** A rebooted host is found and brought back within this time. */
-  static final long REBOOTS_APART_NS = 300 * MS;
-
+  private static final int DELAY_SCALES = 12;
   private static final int REBOOT_RUNS_ONE_IN = 8;
   private static final int REBOOT_ROUNDS_MAX = 8;
-  private static final int DELAY_SCALES = 8;
 
   /** Each kind comes once in this time at most, up to a limit. */
   private static final long SPACING_NS = 500 * MS;
@@ -41,7 +33,10 @@ public final class HostFaults {
     LOSS,
     CORRUPTION,
     DELAY,
-    LINK_DOWN
+    LINK_DOWN,
+    REBOOT,
+    DUPLICATION,
+    REORDERING
   }
 
   private final FaultRandom draws;
@@ -75,65 +70,50 @@ public final class HostFaults {
     return service.hosts().stream().filter(service::serves).toList();
   }
 
-  /** The hosts that get packets under the first configuration. */
-  private static List<Host> served(Fabric service) {
-    return hosts(service).stream()
-        .filter(
-            host -> service.group().initial().isLearner(service.group().node(host.attachedTo())))
-        .toList();
-  }
-
-  /** The services in which the other hosts outvote a rebooted one. */
-  private List<Fabric> maskingServices() {
-    return services.stream()
-        .filter(each -> each.service().agree() == Service.MAJORITY && served(each).size() >= 3)
-        .toList();
-  }
-
-  private boolean areReboots() {
-    draws.turnTo("whether hosts reboot");
-    return draws.oneIn(REBOOT_RUNS_ONE_IN) && !maskingServices().isEmpty();
-  }
-
-  /** Rounds of reboots, each of fewer than half of the hosts. */
-  private void addReboots(List<TimedFault> others) {
-    draws.turnTo("reboots of hosts");
-    List<Host> hosts = served(draws.pick(maskingServices()));
-    long atNs = times.someTime(draws, others);
-    for (int left = REBOOT_ROUNDS_MAX; left > 0; left--) {
-      for (Host host : draws.shuffled(hosts).subList(0, 1 + draws.below((hosts.size() - 1) / 2))) {
-        times.add(atNs, 0, new Fault.HostReboot(host.name()));
-        atNs += times.rounded(draws.oneIn(2) ? 0 : draws.below(CRASH_NS_LEAST));
-      }
-      atNs += REBOOTS_APART_NS + MS + times.anyDuration(draws);
-    }
-  }
-
   /** The faults that may go with any others; none in about half of the runs. */
   public List<TimedFault> beside(List<TimedFault> others) {
-    if (areReboots()) {
-      addReboots(others);
+    if (services.isEmpty()) {
+      return List.of();
+    }
+    draws.turnTo("whether hosts reboot");
+    if (draws.oneIn(REBOOT_RUNS_ONE_IN)) {
+      addRounds(Kind.REBOOT, REBOOT_ROUNDS_MAX, others);
     }
     draws.turnTo("whether hosts fail");
+    return someKinds(
+        List.of(Kind.CRASH, Kind.PAUSE, Kind.LOSS, Kind.CORRUPTION, Kind.DELAY, Kind.LINK_DOWN),
+        others);
+  }
+
+  /** Links of hosts that double and reorder frames, for runs in deterministic mode. */
+  List<TimedFault> disorderBeside(List<TimedFault> others) {
+    draws.turnTo("whether the hosts' links are out of order");
+    return someKinds(List.of(Kind.DUPLICATION, Kind.REORDERING), others);
+  }
+
+  private List<TimedFault> someKinds(List<Kind> all, List<TimedFault> others) {
     if (services.isEmpty() || draws.below(7) >= 3) {
       return times.faults();
     }
-    List<Kind> kinds = draws.shuffled(List.of(Kind.values()));
-    if (services.getFirst().hasNetwork()) {
-      kinds.remove(Kind.CORRUPTION); // As between its switches.
+    List<Kind> kinds = draws.shuffled(all);
+    if (Spared.CORRUPTION_IN_PLAIN_NETWORKS.when(services.getFirst().hasNetwork())) {
+      kinds.remove(Kind.CORRUPTION);
     }
     int timesMax = Math.clamp((endNs - startNs) / SPACING_NS + 1, 1, TIMES_MAX);
     for (Kind kind : kinds.subList(0, 1 + draws.below(kinds.size()))) {
-      draws.turnTo("hosts' " + kind);
-      Fabric service = draws.pick(services);
-      // Delays of one link would add up.
-      for (int left = kind == Kind.DELAY ? 1 : 1 + draws.below(timesMax); left > 0; left--) {
-        List<TimedFault> earlier = new ArrayList<>(others);
-        earlier.addAll(times.faults());
-        add(kind, service, times.someTime(draws, earlier));
-      }
+      addRounds(kind, timesMax, others);
     }
     return times.faults();
+  }
+
+  private void addRounds(Kind kind, int roundsMax, List<TimedFault> others) {
+    draws.turnTo("hosts' " + kind);
+    Fabric service = draws.pick(services);
+    for (int left = 1 + draws.below(roundsMax); left > 0; left--) {
+      List<TimedFault> earlier = new ArrayList<>(others);
+      earlier.addAll(times.faults());
+      add(kind, service, times.someTime(draws, earlier));
+    }
   }
 
   /** One fault for each of some hosts, at nearly the same time. */
@@ -143,22 +123,26 @@ public final class HostFaults {
     for (Host host : someOf(hosts(service))) {
       long atNs = aboutNs + (isStaggered ? times.rounded(draws.below(lengthNs)) : 0);
       String link = draws.pick(Targets.links(service, host)).name();
-      switch (kind) {
-        case CRASH ->
-            times.add(
-                Math.min(atNs, endNs - CRASH_NS_LEAST),
-                Math.max(lengthNs, CRASH_NS_LEAST),
-                new Fault.HostCrash(host.name()));
-        case PAUSE -> times.add(atNs, lengthNs, new Fault.HostPause(host.name()));
-        case LOSS -> times.add(atNs, lengthNs, new Fault.Loss(link, draws.probability()));
-        case CORRUPTION ->
-            times.add(atNs, lengthNs, new Fault.Corruption(link, draws.probability()));
-        case DELAY ->
-            times.add(
-                atNs, lengthNs, new Fault.Delay(link, DELAY_NS_MOST >> draws.below(DELAY_SCALES)));
-        case LINK_DOWN -> times.add(atNs, lengthNs, new Fault.LinkDown(link));
-      }
+      times.add(atNs, kind == Kind.REBOOT ? 0 : lengthNs, fault(kind, host.name(), link));
     }
+  }
+
+  private Fault fault(Kind kind, String host, String link) {
+    return switch (kind) {
+      case CRASH -> new Fault.HostCrash(host);
+      case PAUSE -> new Fault.HostPause(host);
+      case REBOOT -> new Fault.HostReboot(host);
+      case LOSS -> new Fault.Loss(link, draws.probability());
+      case CORRUPTION -> new Fault.Corruption(link, draws.probability());
+      case DELAY -> new Fault.Delay(link, delayNs());
+      case LINK_DOWN -> new Fault.LinkDown(link);
+      case DUPLICATION -> new Fault.Duplication(link, draws.probability());
+      case REORDERING -> new Fault.Reordering(link, draws.probability(), delayNs());
+    };
+  }
+
+  private long delayNs() {
+    return DELAY_NS_MOST >> draws.below(DELAY_SCALES);
   }
 
   /** One host, those of one switch, any number, or all. */

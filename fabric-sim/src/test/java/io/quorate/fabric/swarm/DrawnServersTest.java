@@ -12,7 +12,6 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.random.SeededRandom;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -61,30 +60,22 @@ final class DrawnServersTest {
   }
 
   @Test
-  void onlyOneHostWithHabitsReboots() {
-    TimedFault first = new TimedFault(500 * MS, 0, new Fault.HostReboot("h1"));
-    TimedFault other = new TimedFault(600 * MS, 0, new Fault.HostReboot("h2"));
+  void noHabitChangesTheFaultsOfHosts() {
+    TimedFault[] faults = {
+      new TimedFault(MS, MS, new Fault.HostCrash("h1")),
+      new TimedFault(2 * MS, 0, new Fault.HostReboot("h2")),
+      new TimedFault(3 * MS, 0, new Fault.HostReboot("h3"))
+    };
 
-    for (FaultSchedule each : drawn(WAN_THREE, first, other)) {
-      int reboots =
-          EnumSet.of(ServerHabit.DETERMINISTIC).containsAll(ServerHabit.in(each))
-              ? 2
-              : ServerHabit.in(each).contains(ServerHabit.RANDOM) ? 0 : 1;
-      assertThat(ofHosts(each)).isEqualTo(List.of(first, other).subList(0, reboots));
-    }
+    assertThat(drawn(WAN_THREE, faults)).allMatch(each -> ofHosts(each).equals(List.of(faults)));
   }
 
   @Test
-  void aCrashLastsUntilSlowLooksHaveSeenItOrIsLeftOut() {
-    TimedFault early = new TimedFault(MS, 120 * MS, new Fault.HostCrash("h1"));
-    TimedFault late = new TimedFault(800 * MS, 120 * MS, new Fault.HostCrash("h2"));
-
-    for (FaultSchedule each : drawn(WAN_THREE, early, late)) {
-      assertThat(ofHosts(each))
-          .isEqualTo(
-              ServerHabit.in(each).contains(ServerHabit.SLOW_LOOKS)
-                  ? List.of(early.lasting(DrawnServers.SLOWLY_SEEN_NS))
-                  : List.of(early, late));
-    }
+  void linksOfHostsAreOutOfOrderOnlyInDeterministicMode() {
+    assertThat(drawn(WAN_THREE))
+        .filteredOn(
+            run -> run.faults().stream().anyMatch(each -> each.fault() instanceof Fault.OfLink))
+        .isNotEmpty()
+        .allMatch(run -> ServerHabit.in(run).contains(ServerHabit.DETERMINISTIC));
   }
 }

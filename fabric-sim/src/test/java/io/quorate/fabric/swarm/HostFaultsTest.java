@@ -14,11 +14,12 @@ import io.quorate.fabric.run.Scenario;
 import io.quorate.fixture.Seeds;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Service hosts fail in about half of the runs, and only in ways that a fabric claims to bear. */
+/** Service hosts fail in about half of the runs. */
 final class HostFaultsTest {
 
   private static final long SECOND_NS = 1_000_000_000;
@@ -50,10 +51,10 @@ final class HostFaultsTest {
   }
 
   @Test
-  void crashesLastLongEnoughToBeSeenAndMayStrikeAllHosts() {
+  void crashesMayBeShortAndMayStrikeAllHosts() {
     assertThat(SCHEDULES)
         .flatMap(faults -> ofHosts(faults, "crash"))
-        .allMatch(each -> each.durationNs() >= HostFaults.CRASH_NS_LEAST);
+        .anyMatch(each -> each.durationNs() < SECOND_NS / 100);
     assertThat(SCHEDULES)
         .anyMatch(
             faults ->
@@ -61,29 +62,20 @@ final class HostFaultsTest {
   }
 
   @Test
-  void aLinkHasOneShortDelayAtMost() {
-    for (List<TimedFault> faults : SCHEDULES) {
-      List<Fault.Delay> delays =
-          ofHosts(faults, "delay").stream().map(each -> (Fault.Delay) each.fault()).toList();
-      assertThat(delays).allMatch(each -> each.extraNs() <= HostFaults.DELAY_NS_MOST);
-      assertThat(delays).map(Fault.Delay::link).doesNotHaveDuplicates();
-    }
+  void aDelayMayExceedTheReplyTimeout() {
+    assertThat(SCHEDULES)
+        .flatMap(faults -> ofHosts(faults, "delay"))
+        .anyMatch(each -> ((Fault.Delay) each.fault()).extraNs() > SECOND_NS / 5);
   }
 
   @Test
-  void rebootsLeaveAMajority() {
-    List<List<TimedFault>> runs =
-        SCHEDULES.stream().filter(faults -> !ofHosts(faults, "reboot").isEmpty()).toList();
-
-    assertThat(runs).hasSizeBetween(30, 70);
-    for (List<TimedFault> faults : runs) {
-      List<TimedFault> reboots = ofHosts(faults, "reboot");
-      for (int i = 4; i < reboots.size(); i++) {
-        assertThat(reboots.get(i).atNs() - reboots.get(i - 4).atNs())
-            .as("five of nine hosts")
-            .isGreaterThan(HostFaults.REBOOTS_APART_NS);
-      }
-    }
+  void allHostsMayRebootAtOnce() {
+    assertThat(SCHEDULES)
+        .anyMatch(
+            faults ->
+                ofHosts(faults, "reboot").stream()
+                    .collect(Collectors.groupingBy(TimedFault::atNs, Collectors.counting()))
+                    .containsValue(9L));
   }
 
   @Test

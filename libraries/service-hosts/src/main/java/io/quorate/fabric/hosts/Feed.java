@@ -128,6 +128,11 @@ abstract sealed class Feed permits HostFeed, StepFeed {
    */
   abstract boolean begin(SavedStates.State state, HostKeeper.Look look);
 
+  /** True if other hosts may have served requests before this host's first server began. */
+  final boolean startsLate() {
+    return log.requests() > 1; // In deterministic mode, a tick precedes every server.
+  }
+
   /** Goes on with a server that was left alone, and may have read all that it was sent. */
   abstract void readmit(HostKeeper.Look look);
 

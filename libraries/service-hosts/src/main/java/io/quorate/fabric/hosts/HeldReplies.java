@@ -1,6 +1,7 @@
 package io.quorate.fabric.hosts;
 
 import static io.quorate.fabric.hosts.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.HostRegisters.Field.HAS_LONG_REPLIES;
 import static io.quorate.fabric.hosts.HostRegisters.Field.READ;
 
 import io.quorate.fabric.hosts.HostOutput.Count;
@@ -10,7 +11,7 @@ import java.util.List;
 
 /**
  * One host's replies from their arrival to their vote and their digest. A reply votes once the
- * requests before its own are known to be read, and are proved. Its digest is kept at the next
+ * requests before its own are known to be read, and are proved. Its digest is kept by the next
  * look.
  *
  * <p>A server may restart at any moment, and then answers from an empty state. No vote protects
@@ -148,6 +149,18 @@ final class HeldReplies {
       digests.add(
           sent.request.number(),
           sent.digest(each.reply().mayDiffer(), proof.isLosslessSince(sent.sentNs)));
+    }
+  }
+
+  /**
+   * Keeps digests between looks, in batches, so that a crash of the switch loses few. Only replies
+   * of several datagrams need a look, which shows whether they have gaps.
+   */
+  void keepShortDigests() {
+    if (registers.get(HAS_LONG_REPLIES) == 0
+        && !voted.isEmpty()
+        && voted.element().cameNs() <= site.nowNs() - 2 * ReplyMatcher.LINGER_NS) {
+      keepDigests(site.nowNs());
     }
   }
 

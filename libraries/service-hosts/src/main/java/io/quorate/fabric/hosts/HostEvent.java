@@ -25,7 +25,7 @@ public record HostEvent(Kind kind, String host, String text, List<String> dump) 
     UNPROVEN,
     /** A host neither counts nor is restarted any more. */
     KEPT_OUT,
-    /** Most replies have no majority. */
+    /** Most replies have no majority, or a proof cannot judge replies that differ. */
     UNCHECKED,
     /** The packet log is nearly full, or has overflowed, and no command saves a state. */
     LOG_FULL,

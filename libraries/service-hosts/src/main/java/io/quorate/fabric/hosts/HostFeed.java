@@ -54,9 +54,12 @@ final class HostFeed extends Feed {
   private long waitingAt;
   private boolean isBlocked;
 
+  /** True from the start of a replay without request ids until {@link #replayEndsNs}. */
+  private boolean isReplaying;
+
   HostFeed(Parts parts) {
     super(parts);
-    this.proof = new Proof(site, range);
+    this.proof = new Proof(site, host, range);
     this.matcher = new ReplyMatcher(site, registers);
     this.unread = new UnreadRequests(site, host, registers);
     this.held =
@@ -106,9 +109,10 @@ final class HostFeed extends Feed {
     }
     unseenAtBegin = look.sent() - datagrams;
     var _ = proof.looked(unseenAtBegin, site.nowNs(), 0, true);
-    if (!isFirst) {
+    if (!isFirst || startsLate()) {
       range.fallBehind();
     }
+    isReplaying = !counts(sent()) && site.setup.requestId() == null;
     return registers.get(COUNTS_FROM) > 0;
   }
 
@@ -211,6 +215,10 @@ final class HostFeed extends Feed {
     }
     for (int step = 0; step < ENTRIES_MAX; step++) {
       long offset = sent();
+      if (isReplaying && counts(offset) && replayEndsNs() > nowNs) {
+        return replayEndsNs();
+      }
+      isReplaying &= !counts(offset);
       LogEntry entry = waiting != null && waitingAt == offset ? waiting : log.writtenAt(offset);
       isBlocked = false;
       if (entry == null) {
@@ -235,6 +243,17 @@ final class HostFeed extends Feed {
       advance();
     }
     return nowNs;
+  }
+
+  /**
+   * A replay may cause a late reply that its client has got before. Without an id, that reply would
+   * count for a new request. So no new request is sent while such a reply may still come.
+   */
+  private long replayEndsNs() {
+    if (!unread.isEmpty() || proof.isOpenAt(Long.MAX_VALUE)) {
+      return Long.MAX_VALUE;
+    }
+    return proof.lacksDatagram() ? matcher.lastReplyDueNs() : Long.MIN_VALUE;
   }
 
   /** Returns the present time if the request has left, and otherwise when to try again. */
@@ -326,6 +345,7 @@ final class HostFeed extends Feed {
     if (held.hasUnverified() && site.setup.keeper().stillRuns(host, registers.get(SOCKET))) {
       held.verify(datagrams);
       held.release(voter());
+      held.keepShortDigests();
     }
   }
 
@@ -343,7 +363,7 @@ final class HostFeed extends Feed {
 
   @Override
   boolean hasCounted() {
-    return super.hasCounted() && !proof.isOpenAt(registers.get(COUNTS_FROM) - 1);
+    return super.hasCounted() && !isReplaying && !proof.isOpenAt(registers.get(COUNTS_FROM) - 1);
   }
 
   @Override

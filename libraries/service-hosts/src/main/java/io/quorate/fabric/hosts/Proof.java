@@ -1,5 +1,6 @@
 package io.quorate.fabric.hosts;
 
+import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.Feed.Failure;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import java.util.Iterator;
@@ -18,6 +19,9 @@ final class Proof {
 
   private static final int EXPECTED_MAX = 1 << 10;
 
+  /** So many unsure replies in a row that differ from the former ones get a warning. */
+  private static final int DIFFERING_MAX = 8;
+
   /** An earlier loss must not excuse a reply that is merely under way. */
   private static final long MISSING_NS = 10 * Site.MS;
 
@@ -33,6 +37,7 @@ final class Proof {
   }
 
   private final Site site;
+  private final Host host;
   private final ProofRange range;
 
   /** The requests whose replies are still to be checked, oldest first. */
@@ -47,7 +52,11 @@ final class Proof {
   /** When a look last left open whether the link has lost a datagram. */
   private long lossNs = Long.MIN_VALUE;
 
-  Proof(Site site, ProofRange range) {
+  private int differing;
+  private boolean lacksDatagram;
+
+  Proof(Site site, Host host, ProofRange range) {
+    this.host = host;
     this.site = site;
     this.range = range;
   }
@@ -55,6 +64,7 @@ final class Proof {
   void forget() {
     expected.clear();
     range.forget();
+    lacksDatagram = false;
   }
 
   /**
@@ -109,6 +119,7 @@ final class Proof {
     if (sent.datagrams >= digest.datagrams()
         && (!isChecked(sent, reply) || (reply.hasFirst && isRight))) {
       expected.remove(sent);
+      warnIfUnsureRepliesDiffer(sent, digest);
       if (reply.isExcused) {
         cameLate();
       }
@@ -119,6 +130,23 @@ final class Proof {
     }
   }
 
+  /** An unsure reply may belong to another request, so it fails no proof. */
+  private void warnIfUnsureRepliesDiffer(SentRequest sent, ReplyDigest digest) {
+    if (differing == DIFFERING_MAX
+        || digest.source() != ReplyDigest.Source.UNSURE_HOST
+        || site.mayDiffer(sent.request)) {
+      return;
+    }
+    differing = sent.sum == digest.sum() ? 0 : differing + 1;
+    if (differing == DIFFERING_MAX) {
+      site.note(
+          HostEvent.Kind.UNCHECKED,
+          "",
+          "%s answers old requests otherwise than before, but missing or late replies hide whether its state is wrong; try --deterministic"
+              .formatted(host.name()));
+    }
+  }
+
   private boolean isChecked(SentRequest sent, Expected reply) {
     return range.binds(sent.request, reply.digest);
   }
@@ -126,6 +154,11 @@ final class Proof {
   /** True while the reply to this request, or to an earlier one, is still to be checked. */
   boolean isOpenAt(long offset) {
     return !expected.isEmpty() && expected.firstEntry().getKey().request.offset() <= offset;
+  }
+
+  /** True if a client has got a datagram that this server has not sent in its place. */
+  boolean lacksDatagram() {
+    return lacksDatagram;
   }
 
   /** The time from which a look may excuse a reply that holds up the feed. */
@@ -192,6 +225,7 @@ final class Proof {
         return new Failure(sent.request, reply.suspect);
       }
       site.output.count(Count.UNCHECKED_REPLY);
+      lacksDatagram |= isShort && !reply.isExcused;
       sent.isAwaited = false;
       all.remove();
     }

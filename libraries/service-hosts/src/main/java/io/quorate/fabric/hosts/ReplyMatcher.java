@@ -230,6 +230,15 @@ final class ReplyMatcher {
     return expectsUnknownReplies() || (!overdue.isEmpty() && isDue(overdue.getLast()));
   }
 
+  /** Until when a request that has had no reply may still get one. */
+  long lastReplyDueNs() {
+    long dueNs = overdue.isEmpty() ? Long.MIN_VALUE : overdue.getLast().activeNs + site.lateNs;
+    for (SentRequest each : recent) {
+      dueNs = each.datagrams == 0 ? Math.max(dueNs, each.activeNs + site.lateNs) : dueNs;
+    }
+    return dueNs;
+  }
+
   private boolean isDue(SentRequest sent) {
     return sent.datagrams == 0 && site.nowNs() - sent.activeNs < site.lateNs;
   }

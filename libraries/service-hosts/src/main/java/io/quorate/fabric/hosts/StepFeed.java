@@ -119,6 +119,9 @@ final class StepFeed extends Feed {
     registers.set(COUNTS_FROM, isFirst ? 0 : log.end());
     breakdowns.begin(state.requests());
     forget();
+    if (isFirst && startsLate()) {
+      range.fallBehind();
+    }
     return registers.get(COUNTS_FROM) > 0;
   }
 

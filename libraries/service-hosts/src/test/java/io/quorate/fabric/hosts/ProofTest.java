@@ -491,4 +491,40 @@ class ProofTest {
     assertThat(ReplyDigest.get(stored))
         .isEqualTo(new ReplyDigest(ReplyDigest.Source.HOST, 5, 9, 2, 3, false, false));
   }
+
+  @Test
+  void aLateReplyWithoutAnIdDoesNotComeAgainAfterAReplay() {
+    List<Server> all = List.of(rack.server("h1"), rack.server("h2"), rack.server("h3"));
+    Runnable late = () -> all.forEach(each -> each.send(7_000, 4_000, "late"));
+    rack.started().ask("quiet");
+    rack.ask("get");
+    late.run();
+    rack.run(333);
+    assertThat(rack.replies).containsExactly("=1", "late");
+
+    all.forEach(Server::restart);
+    rack.run(1_000);
+    rack.ask("add");
+    late.run();
+    rack.run(4_000);
+
+    assertThat(rack.replies).containsExactly("=2");
+  }
+
+  @Test
+  void unsureRepliesThatDifferInAReplayGetAWarning() {
+    rack.started().ask("quiet");
+    for (int round = 0; round < 10; round++) {
+      rack.send("signed add");
+    }
+    rack.run(333);
+    hasExpired = true;
+
+    restartAndWait("h1");
+
+    assertThat(rack.events(Kind.UNCHECKED))
+        .singleElement()
+        .asString()
+        .contains("h1", "--deterministic");
+  }
 }
