@@ -42,7 +42,7 @@ public enum Spared {
       "Without deterministic mode a server gets the clients' own packets, which have no numbers. The link must keep their order, as a veth pair does."),
 
   UNPROVABLE_SERVERS(
-      "`clock` and `kept-files` beside both `short-log` and one of `quiet` and `late`",
+      "`clock` and `kept-files` beside both a short packet log and one of `quiet` and `late`",
       "Such a server breaks the conditions of replication, and only the proof can find that out. Here every reply in the log may be unsure, so the proof has nothing to check. A warning then names `--deterministic`."),
 
   CHANGES_TO_USERS_SERVICES(

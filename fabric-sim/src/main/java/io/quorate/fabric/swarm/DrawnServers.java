@@ -23,6 +23,9 @@ import java.util.Set;
  */
 public final class DrawnServers {
 
+  /** A simulated packet log grows with the window. Up to this window, a run outgrows its log. */
+  private static final int SHORT_WINDOW_SLOTS = 64;
+
   private DrawnServers() {}
 
   /**
@@ -47,7 +50,7 @@ public final class DrawnServers {
           isClock ? new SeededRandom(seed).split("ticks") : random.split(habit.word());
       if ((isClock || !isPlain)
           && own.nextInt(oneIn(habit)) == 0
-          && suits(habit, application, habits)) {
+          && suits(habit, application, fabric, habits)) {
         habits.add(habit);
       }
     }
@@ -116,14 +119,15 @@ public final class DrawnServers {
 
   /** True if the application's servers can have the habit, beside those drawn before it. */
   private static boolean suits(
-      ServerHabit habit, Application application, Set<ServerHabit> others) {
+      ServerHabit habit, Application application, Fabric fabric, Set<ServerHabit> others) {
     boolean isKeyValue = application == Protocol.KEY_VALUE;
     boolean isOurs = !Spared.CHANGES_TO_USERS_SERVICES.when(!(application instanceof Protocol));
     return switch (habit) {
       case OWN, UNSAVED, SHORT_LOG, SLOW_LOOKS, SLOW, KEPT_SOCKET, CONNECTED, NO_QUICK_CHECK ->
           true;
       case BATCHES, DETERMINISTIC, LATE -> isOurs;
-      case CLOCK, KEPT_FILES -> isOurs && !Spared.UNPROVABLE_SERVERS.when(hideAllReplies(others));
+      case CLOCK, KEPT_FILES ->
+          isOurs && !Spared.UNPROVABLE_SERVERS.when(hideAllReplies(others, fabric));
       case QUIET ->
           !Spared.REPLIES_OUTSIDE_THE_PROTOCOL.when(
               !isKeyValue && application != Protocol.MEMCACHED);
@@ -137,8 +141,9 @@ public final class DrawnServers {
     };
   }
 
-  private static boolean hideAllReplies(Set<ServerHabit> habits) {
-    return habits.contains(ServerHabit.SHORT_LOG)
+  private static boolean hideAllReplies(Set<ServerHabit> habits, Fabric fabric) {
+    return (habits.contains(ServerHabit.SHORT_LOG)
+            || fabric.group().windowSlots() <= SHORT_WINDOW_SLOTS)
         && (habits.contains(ServerHabit.QUIET) || habits.contains(ServerHabit.LATE));
   }
 }
