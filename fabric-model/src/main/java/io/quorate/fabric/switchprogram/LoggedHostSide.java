@@ -112,6 +112,15 @@ final class LoggedHostSide implements HostSide, HostOutput {
   }
 
   @Override
+  public boolean maySkipTo(long slot) {
+    boolean may = hosts.maySkipTo(slot);
+    if (!may) {
+      counters.count(Reason.EARLY_SNAPSHOT);
+    }
+    return may;
+  }
+
+  @Override
   public void secure(Runnable done) {
     hosts.secure(done);
   }

@@ -160,6 +160,18 @@ public final class PaxosProcess implements MemberProgram {
     return Verdict.STOP;
   }
 
+  /** True if the frame has a piece of a snapshot that must wait for the packet log. The replica asks for it again. */
+  public boolean isEarlySnapshot(byte[] frame) {
+    return delivery != null
+        && Ethernet.type(frame) == EtherType.PIECE.code()
+        && PaxosFrame.read(frame) instanceof Decoded.Frame read
+        && read.envelope().message() instanceof Message.Piece piece
+        && read.envelope().group() == replica.config().group()
+        && read.envelope().clusterId() == replica.clusterId()
+        && piece.snapshot().slot() > replica.nextSlot()
+        && !delivery.maySkipTo(piece.snapshot().slot());
+  }
+
   /** The operator works out of band, so a frame with its session id is spoofed. */
   private static boolean spoofsOperator(Message message) {
     return switch (message) {

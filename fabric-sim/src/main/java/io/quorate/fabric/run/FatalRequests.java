@@ -1,5 +1,6 @@
 package io.quorate.fabric.run;
 
+import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.Step;
@@ -135,11 +136,10 @@ final class FatalRequests {
     if (status == null || status.stance() == null || !status.stance().awaitsCommand()) {
       return false;
     }
-    Map.Entry<Long, Fatal> next = bySteps.ceilingEntry(status.haltStep());
-    boolean isSureToBeFatal =
-        next != null
-            && next.getValue().kind() == Kind.ALWAYS
-            && (next.getKey() == status.haltStep() || next.getValue().fate() == Fate.HANGS);
+    Fatal named = bySteps.get(status.haltStep());
+    boolean hangs = member.hosts().stream().anyMatch(each -> each.state() == HostStatus.State.SILENT)
+            && bySteps.tailMap(status.haltStep()).values().stream().anyMatch(each -> each.fate() == Fate.HANGS);
+    boolean isSureToBeFatal = hangs || (named != null && named.kind() == Kind.ALWAYS);
     return !Spared.SKIPS_OF_ANSWERED_REQUESTS.when(!isSureToBeFatal);
   }
 }

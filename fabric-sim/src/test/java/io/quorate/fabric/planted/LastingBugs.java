@@ -37,6 +37,8 @@ final class LastingBugs {
                   "fabric/hosts/HostSaves",
                   "stage == Stage.DRAINING && feed.isIdle() &&",
                   "stage == Stage.DRAINING &&"),
+          named("images-taken-out-of-turn", "A member pauses its host for an image without asking the others.")
+              .in("fabric/hosts/HostSaves", "&& shelf.turns().tryToBegin(needs)", ""),
           named(
                   "answered-request-skipped",
                   "A request is skipped because most hosts fail at it, although one has answered it.")

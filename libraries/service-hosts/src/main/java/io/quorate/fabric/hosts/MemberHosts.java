@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class MemberHosts {
 
   final OrderedPackets packets;
+  final SnapshotGate snapshots;
   private final Site site;
   private final LogRepair repair;
   private final Shelf shelf;
@@ -43,6 +44,7 @@ final class MemberHosts {
   MemberHosts(Site site, int firstRegister, Runnable wake) {
     this.site = site;
     this.packets = new OrderedPackets(site.setup, site.output, wake);
+    this.snapshots = new SnapshotGate(packets);
     this.repair = new LogRepair(site, packets);
     this.shelf = Shelf.of(site, packets);
     this.retention = new Retention(site, packets, shelf.states());
@@ -94,6 +96,7 @@ final class MemberHosts {
     for (HostSupervisor each : local) {
       each.feed.checkSender();
     }
+    snapshots.pump();
     long dueNs = packets.merge() ? site.nowNs() : repair.pump();
     if (fatal != null) {
       dueNs = Math.min(dueNs, fatal.pump(isServing));

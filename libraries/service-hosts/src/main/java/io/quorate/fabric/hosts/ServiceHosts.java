@@ -129,6 +129,15 @@ public final class ServiceHosts {
     }
   }
 
+  /** False while the replica must ignore a snapshot of the slots below this one; see {@link SnapshotGate}. */
+  public boolean maySkipTo(long slot) {
+    if (member == null || !site.setup.upkeep().isOnDisk()) {
+      return true;
+    }
+    wake();
+    return member.snapshots.allows(slot);
+  }
+
   /**
    * A later {@link #pump} runs {@code done}, once all deliveries so far would outlast a power cut.
    */
