@@ -137,7 +137,12 @@ final class LiveRunVerb implements Callable<Integer> {
     if (!fabric.hasPaxos()) {
       return PlayableFaults.LIVE.among(scenario.faults(), console::complain);
     }
-    return RandomFaults.draw(fabric, links.apply(fabric), scenario.seed(), scenario.durationNs());
+    return RandomFaults.draw(
+        fabric,
+        links.apply(fabric),
+        scenario.application().hasStreams(),
+        scenario.seed(),
+        scenario.durationNs());
   }
 
   private LiveScenario live(Scenario scenario, Function<Fabric, LinkMode> links) {

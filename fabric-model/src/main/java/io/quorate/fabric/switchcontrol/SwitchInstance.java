@@ -303,7 +303,9 @@ public final class SwitchInstance {
       effects.fastPath.beforeFrame(program, tag, frame.bytes());
     }
     // A replay has no packet log, so this frame is dropped before the driver records it.
-    return paxos != null && paxos.isEarlySnapshot(frame.bytes()) ? Verdict.STOP : run(program, frame);
+    return paxos != null && paxos.isEarlySnapshot(frame.bytes())
+        ? Verdict.STOP
+        : run(program, frame);
   }
 
   /** Runs a program on a frame. Only for a driver that has neither turns nor a fast path. */

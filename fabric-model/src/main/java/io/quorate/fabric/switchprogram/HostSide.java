@@ -39,7 +39,10 @@ public interface HostSide {
   /** The replica goes on at this slot; {@code hasSkipped} if it never delivered some before it. */
   default void reached(long slot, boolean hasSkipped) {}
 
-  /** False while the replica must ignore a snapshot, because the packet log lacks slots below this one. */
+  /**
+   * False while the replica must ignore a snapshot, because the packet log lacks slots below this
+   * one.
+   */
   default boolean maySkipTo(long slot) {
     return true;
   }

@@ -160,7 +160,10 @@ public final class PaxosProcess implements MemberProgram {
     return Verdict.STOP;
   }
 
-  /** True if the frame has a piece of a snapshot that must wait for the packet log. The replica asks for it again. */
+  /**
+   * True if the frame has a piece of a snapshot that must wait for the packet log. The replica asks
+   * for it again.
+   */
   public boolean isEarlySnapshot(byte[] frame) {
     return delivery != null
         && Ethernet.type(frame) == EtherType.PIECE.code()

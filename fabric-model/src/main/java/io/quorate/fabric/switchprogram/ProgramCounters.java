@@ -59,7 +59,7 @@ public final class ProgramCounters {
     CONNECTION_DISPUTED("connections reset because no majority of the hosts sent the same bytes"),
     SEGMENT_REPEATED("times that a connection had no answer in time, or its server did not read"),
     PACKET_LOG_REPAIRED("damaged entries of the packet log, which were copied from another member"),
- EARLY_SNAPSHOT("pieces of snapshots that came before the packet log had synced their slots");
+    EARLY_SNAPSHOT("pieces of snapshots that came before the packet log had synced their slots");
 
     private final String meaning;
 
@@ -74,7 +74,8 @@ public final class ProgramCounters {
     /** True if a client or host may have lost a datagram by it, so that a verdict must show it. */
     public boolean isLoss() {
       return switch (this) {
-        case DUPLICATE_PACKET, EARLY_SNAPSHOT,
+        case DUPLICATE_PACKET,
+            EARLY_SNAPSHOT,
             SESSION_EXPIRED,
             REFUSED_READ_ABANDONED,
             REFUSED_CHANGING,

@@ -1,7 +1,7 @@
 package io.quorate.fabric.run;
 
-import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.random.SeededRandom;
@@ -137,8 +137,10 @@ final class FatalRequests {
       return false;
     }
     Fatal named = bySteps.get(status.haltStep());
-    boolean hangs = member.hosts().stream().anyMatch(each -> each.state() == HostStatus.State.SILENT)
-            && bySteps.tailMap(status.haltStep()).values().stream().anyMatch(each -> each.fate() == Fate.HANGS);
+    boolean hangs =
+        member.hosts().stream().anyMatch(each -> each.state() == HostStatus.State.SILENT)
+            && bySteps.tailMap(status.haltStep()).values().stream()
+                .anyMatch(each -> each.fate() == Fate.HANGS);
     boolean isSureToBeFatal = hangs || (named != null && named.kind() == Kind.ALWAYS);
     return !Spared.SKIPS_OF_ANSWERED_REQUESTS.when(!isSureToBeFatal);
   }

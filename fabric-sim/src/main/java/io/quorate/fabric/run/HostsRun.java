@@ -359,7 +359,7 @@ final class HostsRun {
     if (clocked != null && habits.contains(ServerHabit.FATAL_REQUESTS)) {
       figures.merge(Figure.REQUESTS_SKIPPED, clocked.steps.skipped(), Long::sum);
     }
-    if (habits.contains(ServerHabit.DAMAGED_IMAGES)) {
+    if (habits.contains(ServerHabit.DAMAGED_IMAGES) || habits.contains(ServerHabit.BAD_DISK)) {
       figures.merge(
           Figure.IMAGES_REFUSED,
           events.stream().filter(each -> each.text().endsWith(SimulatedKeeper.DAMAGED)).count(),

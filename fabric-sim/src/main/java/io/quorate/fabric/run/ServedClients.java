@@ -106,6 +106,9 @@ final class ServedClients {
     }
     long nowNs = context.simulator.nowNs();
     long sinceNs = Math.max(steadySinceNs, processes.waitingSinceNs());
+    if (servers.size() == 1) { // The other hosts may have failed while this one was being saved.
+      sinceNs = Math.max(sinceNs, service.hosts.saves.pausedNs(servers.getFirst().name()));
+    }
     long ledSinceNs = Long.MAX_VALUE;
     for (Map.Entry<String, Term> each : terms.entrySet()) {
       String leader = each.getKey();

@@ -37,7 +37,9 @@ final class LastingBugs {
                   "fabric/hosts/HostSaves",
                   "stage == Stage.DRAINING && feed.isIdle() &&",
                   "stage == Stage.DRAINING &&"),
-          named("images-taken-out-of-turn", "A member pauses its host for an image without asking the others.")
+          named(
+                  "images-taken-out-of-turn",
+                  "A member pauses its host for an image without asking the others.")
               .in("fabric/hosts/HostSaves", "&& shelf.turns().tryToBegin(needs)", ""),
           named(
                   "answered-request-skipped",

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service on disks outlasts slow images, bad and lost disks, and an absent member. */
 @Tag("slow")
@@ -50,17 +48,27 @@ final class LastingStoriesTest {
     assertThat(run.latency().maxNs()).isLessThan(50 * MS);
   }
 
+  @Tag("long")
   @Test
   void theOperatorSkipsAFatalRequestWhileAMemberIsAway() {
     var _ =
         Seeds.first(
             "the service goes on before the member is back",
             seed -> {
-              RunResult run = with("on-disk", "fatal-requests").asking("clients=1,think=50ms").seed(seed).at("1ms", "crash: S3").lasting("6s").isFine();
+              RunResult run =
+                  with("on-disk", "fatal-requests")
+                      .asking("clients=1,think=50ms")
+                      .seed(seed)
+                      .at("1ms", "crash: S3")
+                      .lasting("6s")
+                      .isFine();
               return run.count(Figure.REQUESTS_SKIPPED) == 1
                   && IntStream.range(0, run.history().size())
                       .mapToObj(run.history()::operation)
-                      .anyMatch(each -> each.returnedNs() - each.invokedNs() > 1_000 * MS && each.returnedNs() < 6_000 * MS);
+                      .anyMatch(
+                          each ->
+                              each.returnedNs() - each.invokedNs() > 1_000 * MS
+                                  && each.returnedNs() < 6_000 * MS);
             });
   }
 
@@ -74,17 +82,24 @@ final class LastingStoriesTest {
     var _ =
         Seeds.first(
             "an image of the member is refused",
-            seed -> cutPower(with("bad-disk", "images", "short-log"), "900ms").seed(seed).isFine().count(Figure.IMAGES_REFUSED) > 0);
+            seed ->
+                cutPower(with("bad-disk", "images", "short-log"), "900ms")
+                        .seed(seed)
+                        .isFine()
+                        .count(Figure.IMAGES_REFUSED)
+                    > 0);
   }
 
   /**
    * S3 has voted for the last requests, but has not heard that they are chosen. S2 comes back from
-   * so far behind that it gets a snapshot, and then S1 loses the only packet log with those requests.
+   * so far behind that it gets a snapshot, and then S1 loses the only packet log with those
+   * requests.
    */
   @Test
   void aLostDiskTakesNoRequestThatAnotherMemberHasSkipped() {
     Story story =
-        with("on-disk").seed(361040007)
+        with("on-disk")
+            .seed(361040007)
             .asking("clients=5,think=2ms")
             .at("10ms", "crash: S2", "for: 90ms")
             .at("60ms", "slow-disk: {on: S3, times: 16}")

@@ -20,15 +20,23 @@ final class FaultPairsTest {
   private static final int SEEDS_MAX = 20_000;
 
   /** Kinds that are aimed, are habits, or belong to plain networks. */
-  private static final List<String> ELSEWHERE = List.of("messages", "frames", "servers", "reload", "controller-delay");
+  private static final List<String> ELSEWHERE =
+      List.of("messages", "frames", "servers", "reload", "controller-delay");
 
   @Test
   void everyTwoKindsMeetInSomeSchedule() {
     Fabric fabric = TestFabrics.shipped("wan-three-standby");
-    Set<String> missing = pairs(FaultKinds.ALL.stream().filter(each -> !ELSEWHERE.contains(each.word())).map(each -> each.type().getSimpleName()));
+    Set<String> missing =
+        pairs(
+            FaultKinds.ALL.stream()
+                .filter(each -> !ELSEWHERE.contains(each.word()))
+                .map(each -> each.type().getSimpleName()));
 
     for (int seed = 0; seed < SEEDS_MAX && !missing.isEmpty(); seed++) {
-      missing.removeAll(pairs(Swarm.draw(fabric, new SeededRandom(seed), 0, 1_000_000_000).faults().stream().map(each -> each.fault().getClass().getSimpleName())));
+      missing.removeAll(
+          pairs(
+              Swarm.draw(fabric, new SeededRandom(seed), 0, 1_000_000_000).faults().stream()
+                  .map(each -> each.fault().getClass().getSimpleName())));
     }
 
     assertThat(missing).isEmpty();

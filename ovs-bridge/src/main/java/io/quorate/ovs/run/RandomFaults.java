@@ -98,11 +98,17 @@ public final class RandomFaults {
 
   /** Direct links get no faults. */
   public static FaultSchedule draw(Fabric fabric, LinkMode links, long seed, long durationNs) {
+    return draw(fabric, links, false, seed, durationNs);
+  }
+
+  /** As above; {@code hasSteps} is true if the servers are known to run in deterministic mode. */
+  public static FaultSchedule draw(
+      Fabric fabric, LinkMode links, boolean hasSteps, long seed, long durationNs) {
     RandomFaults faults = new RandomFaults(fabric, seed, durationNs);
     faults.fill(SWITCH_REST_MS, faults.ofSwitches());
     faults.fill(OTHER_REST_MS, faults.ofHosts());
     if (!Spared.LIVE_WITHOUT_MEANS.when(links != LinkMode.EMULATED)) {
-      faults.fill(OTHER_REST_MS, faults.ofLinks());
+      faults.fill(OTHER_REST_MS, faults.ofLinks(hasSteps));
     }
     RandomRepairs.addTo(faults.drawn, fabric, faults.random, durationNs);
     return FaultSchedule.inOrder(faults.drawn);
@@ -230,10 +236,9 @@ public final class RandomFaults {
     return ServicePort.of(fabric).stream().map(each -> each.host().name()).toList();
   }
 
-  private List<Supplier<Fault>> ofLinks() {
+  private List<Supplier<Fault>> ofLinks(boolean hasSteps) {
     Supplier<String> any = () -> anyLink(_ -> true).name();
-    // No switch can see that a host's own link doubles or reorders a request.
-    List<String> hosts = serviceHosts();
+    List<String> hosts = Spared.DISORDER_ON_HOST_LINKS.when(!hasSteps) ? serviceHosts() : List.of();
     Supplier<String> other =
         () -> anyLink(each -> !hosts.contains(each.a()) && !hosts.contains(each.b())).name();
     List<Supplier<Fault>> kinds = new ArrayList<>();

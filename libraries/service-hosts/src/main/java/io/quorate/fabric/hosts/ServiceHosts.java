@@ -129,7 +129,10 @@ public final class ServiceHosts {
     }
   }
 
-  /** False while the replica must ignore a snapshot of the slots below this one; see {@link SnapshotGate}. */
+  /**
+   * False while the replica must ignore a snapshot of the slots below this one; see {@link
+   * SnapshotGate}.
+   */
   public boolean maySkipTo(long slot) {
     if (member == null || !site.setup.upkeep().isOnDisk()) {
       return true;
