@@ -10,9 +10,9 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,13 +66,13 @@ public record ServerVersion(SortedMap<String, String> files) {
   /** {@code sources} is the library's list of the files that the start has read. */
   static ServerVersion of(ProcessHandle server, Path sources, @Nullable Path firstFiles)
       throws IOException {
-    SortedSet<String> paths = new TreeSet<>();
+    NavigableSet<String> paths = new TreeSet<>();
     read(sources)
         .lines()
         .forEach(each -> paths.add(PYTHON_CACHE.matcher(each).replaceFirst("/$1.py")));
     server.descendants().flatMap(ServerVersion::mappedCode).forEach(paths::add);
     paths.removeIf(UNRELATED.asMatchPredicate());
-    SortedMap<String, SortedSet<String>> sums = new TreeMap<>();
+    SortedMap<String, NavigableSet<String>> sums = new TreeMap<>();
     for (String each : paths) {
       add(sums, each.substring(each.lastIndexOf('/') + 1), Path.of(each));
     }
@@ -102,7 +102,7 @@ public record ServerVersion(SortedMap<String, String> files) {
     }
   }
 
-  private static void add(SortedMap<String, SortedSet<String>> sums, String name, Path file)
+  private static void add(SortedMap<String, NavigableSet<String>> sums, String name, Path file)
       throws IOException {
     if (Files.isRegularFile(file) && Files.isReadable(file)) {
       sums.computeIfAbsent(name, _ -> new TreeSet<>()).add(checksum(file));
