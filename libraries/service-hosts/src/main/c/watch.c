@@ -58,7 +58,27 @@ static void find_next_binder(void) {
   if (!server->binder && server->is_starting) server->was_bound = false;
 }
 
+/* 0 if no signal has ended the process. The last field of /proc/PID/stat is the status of wait. */
+static int fatal_signal_of(const struct process *process) {
+  char line[1024];
+  read_text(line, sizeof line, "/proc/%d/stat", process->id);
+  const char *field = strrchr(line, ' ');
+  if (!field) return 0;
+  int status = 0;
+  for (field++; *field >= '0' && *field <= '9'; field++) status = 10 * status + (*field - '0');
+  return WTERMSIG(status);
+}
+
+/* A test must see the crash of a worker, also if the server goes on without that worker. */
+static void note_crash(const struct process *process) {
+  int number = fatal_signal_of(process);
+  if (number == SIGSEGV || number == SIGABRT || number == SIGBUS || number == SIGILL ||
+      number == SIGFPE)
+    server->signs |= CRASHED;
+}
+
 static void bury(struct process *process) {
+  if (piped.folder && !server->is_starting) note_crash(process);
   /* The kernel sends SIGCHLD a moment after the end, under a lock that this call takes too. */
   collect_children();
   EACH_THREAD (each) {
@@ -124,14 +144,6 @@ void forward_signals(void) {
 
 /* -------------------------------------------------------------- a thread that keeps the turn */
 
-/* The last field of /proc/PID/stat is the status that wait would give. */
-static bool was_killed(const struct process *process) {
-  char line[1024];
-  read_text(line, sizeof line, "/proc/%d/stat", process->id);
-  const char *status = strrchr(line, ' ');
-  return status && strcmp(status, " 9\n") == 0;
-}
-
 /* False if the thread has passed the turn on meanwhile. */
 static bool take_turn_from(struct thread *holder) {
   return atomic_compare_exchange_strong(&server->turn, &holder, &server->init);
@@ -139,7 +151,7 @@ static bool take_turn_from(struct thread *holder) {
 
 /* A crash happens on all hosts alike. After a kill from outside, this copy is no longer one. */
 static void notice_end(struct process *process, bool had_run) {
-  if ((!had_run || was_killed(process)) && !process->is_ending) {
+  if ((!had_run || fatal_signal_of(process) == SIGKILL) && !process->is_ending) {
     say("process %d of the server was killed from outside, so the server ends",
         shown_id(process->id));
     end_process(128 + SIGKILL);

@@ -37,6 +37,7 @@ enum {
   COUNTERS = 16,
   UNCOVERED = 32,
   BUSY = 64,
+  CRASHED = 128,
 };
 
 struct report {

@@ -27,14 +27,10 @@ final class SimulatedRecipesTest {
   })
   void aCampaignIsClean(String recipe, String program, String debianPackage, String options) {
     Till.assumeRealServers();
-    Path programs = Path.of(Programs.require(program, debianPackage)).getParent();
+    var _ = Programs.require(program, debianPackage);
     Path folder = Invocation.ROOT.resolve("examples/servers").resolve(recipe);
     int seeds = Integer.getInteger("seeds", 50);
-    String server =
-        "PATH=%s:$PATH %s"
-            .formatted(
-                ShellText.word(String.valueOf(programs)),
-                ShellText.word(folder.resolve("serve").toString()));
+    String server = ShellText.word(folder.resolve("serve").toString());
     List<Object> words =
         new ArrayList<>(
             List.of(

@@ -96,6 +96,7 @@ final class SimulatedServerTest {
   @CsvSource({
     "tcp crash, the server does not crash",
     "udp crash, the server does not crash",
+    "tcp child, the server does not crash",
     "tcp exit, the server does not crash",
     "tcp spin, the server does not hang",
     "tcp poll, the server does not hang",

@@ -37,7 +37,7 @@ class ServerTrialTest {
   @ParameterizedTest
   @ValueSource(strings = {"tcp none", "udp none"})
   void aSoundServerFitsItsModel(String arguments) throws IOException, InterruptedException {
-    trial(arguments).model(0, ServerTrialTest::next).check();
+    trial(arguments).model(0, ServerTrialTest::next).runs(20).check();
   }
 
   @Test

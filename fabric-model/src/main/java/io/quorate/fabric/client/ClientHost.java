@@ -15,8 +15,9 @@ public interface ClientHost {
    * Closes a UDP port, and opens one that has not been used for long. Only simulated hosts can.
    *
    * @param former 0 for none
+   * @param request the name of the first request that is sent from the new port
    */
-  default int listenAnew(int former, DatagramHandler handler) {
+  default int listenAnew(int former, String request, DatagramHandler handler) {
     throw new UnsupportedOperationException("this host's clients keep their ports");
   }
 

@@ -113,7 +113,8 @@ public final class ClientProcesses {
               case RealServer server when server.hasStreams() ->
                   new ScriptStreamChannel(
                       agenda, host, processName(host, i), service, server, workload);
-              case RealServer server -> new ScriptDatagramChannel(agenda, host, service, server);
+              case RealServer server ->
+                  new ScriptDatagramChannel(agenda, host, processName(host, i), service, server);
               case Protocol.MEMCACHED -> new MemcachedChannel(host, FIRST_PORT + i, service, false);
               case Protocol.MEMCACHED_RETRY ->
                   new MemcachedChannel(host, FIRST_PORT + i, service, true);

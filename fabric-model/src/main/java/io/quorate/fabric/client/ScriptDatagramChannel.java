@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ScriptDatagramChannel implements RequestChannel {
   private final Agenda agenda;
   private final ClientHost host;
+  private final String process;
   private final ClientProcesses.ServiceAddress service;
   private final RealServer server;
   private @Nullable Receiver receiver;
@@ -25,9 +26,14 @@ final class ScriptDatagramChannel implements RequestChannel {
   private boolean isAwaited;
 
   ScriptDatagramChannel(
-      Agenda agenda, ClientHost host, ClientProcesses.ServiceAddress service, RealServer server) {
+      Agenda agenda,
+      ClientHost host,
+      String process,
+      ClientProcesses.ServiceAddress service,
+      RealServer server) {
     this.agenda = agenda;
     this.host = host;
+    this.process = process;
     this.service = service;
     this.server = server;
   }
@@ -41,7 +47,7 @@ final class ScriptDatagramChannel implements RequestChannel {
   public void send(int id, String command) {
     ScriptLine line = ScriptLine.parse(command);
     if (!keepsPort || isAwaited) {
-      port = host.listenAnew(port, (_, _, payload) -> received(payload));
+      port = host.listenAnew(port, process + " " + id, (_, _, payload) -> received(payload));
     }
     requestId = id;
     keepsPort = !line.endsConnection() && server.decoder() == null;

@@ -37,6 +37,9 @@ public final class Conversation implements SimulatedConnection.Watcher {
   private long delivered;
   boolean mayBreak;
 
+  /** The name of the request that the client has last written. */
+  String latestRequest = "";
+
   /** True once a host has sent wrong bytes on it. */
   boolean hasStrayed;
 
@@ -130,6 +133,7 @@ public final class Conversation implements SimulatedConnection.Watcher {
   @Override
   public void clientWrote(byte[] bytes) {
     input.append(text(bytes));
+    latestRequest = request.get();
   }
 
   @Override

@@ -56,12 +56,27 @@ public final class LogOrder implements Observer {
   /** Values so far, which are as many as places where none holds a batch. */
   private long values;
 
+  /** The answers of a real server so far. */
+  private long answers;
+
   /** A process sends its requests as values of a session that it may share. */
   public void expect(int process, SessionPlace place) {
     sessions
             .computeIfAbsent(place.session(), session -> new @Nullable Session[place.of()])[
             place.index()] =
         new Session(process);
+  }
+
+  /**
+   * A real server begins to answer a request, such as {@code c1.0 17}. The log does not name such
+   * requests, so the order of the answers gives their places.
+   */
+  public void answering(String request) {
+    int space = request.indexOf(' ');
+    Integer process = space < 0 ? null : processOfName.get(request.substring(0, space));
+    if (process != null) {
+      places.of(process).putIfAbsent(Integer.parseInt(request.substring(space + 1)), answers++);
+    }
   }
 
   private @Nullable Session session(Value value) {

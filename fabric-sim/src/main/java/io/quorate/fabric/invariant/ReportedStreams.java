@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +25,14 @@ public final class ReportedStreams {
   private static final int EXCERPT_BYTES = 40;
 
   private final RightStreams streams;
+  private final Consumer<String> answering;
 
   /** The server's connections, by their tokens. */
   private final Map<Long, Reported> open = new TreeMap<>();
 
-  public ReportedStreams(RightStreams streams) {
+  /** {@code answering} is told the name of a request whenever the server sends bytes after it. */
+  public ReportedStreams(RightStreams streams, Consumer<String> answering) {
+    this.answering = answering;
     this.streams = streams;
   }
 
@@ -140,6 +144,9 @@ public final class ReportedStreams {
           next = parcels.get(parcelsInOrder + 1)) {
         parcelsInOrder++;
         opening.send(next.bytes());
+        if (next.bytes().length > 0) {
+          answering.accept(conversation.latestRequest);
+        }
         if (next.has(Segment.RESET)) {
           opening.reset();
         } else if (next.has(Segment.CLOSED)) {

@@ -82,6 +82,10 @@ final class ServerPair implements AutoCloseable {
     processes.forEach(each -> each.send(step));
     ServerState first = new ServerState(from, step, reports(processes.getFirst()));
     requireAlike(first, new ServerState(from, step, reports(processes.getLast())));
+    if (first.reports.getLast().has(StepReport.CRASHED_PROCESS)) {
+      close();
+      throw broken(Invariant.SERVER_DOES_NOT_CRASH, step, "one of the server's processes crashed");
+    }
     if (from == null) {
       program.started(processes.getFirst());
     }

@@ -25,6 +25,7 @@ import io.quorate.fabric.real.RepeatingHost;
 import io.quorate.fabric.server.AnsweringProgram;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.sim.ClockedServer;
+import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.SimulatedServer;
 import io.quorate.fabric.sim.WallClocks;
 import io.quorate.fabric.switchprogram.BrokenRule;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -125,15 +127,33 @@ final class ClockedHosts {
 
   private Function<Step, List<StepReport>> realCopy(RealCopies copies) {
     StepTaker copy = new RepeatingHost(copies).get();
-    if (streams == null) {
-      return copy::take;
-    }
-    ReportedStreams reported = new ReportedStreams(streams.checks);
+    BiConsumer<Step, List<StepReport>> watcher =
+        streams == null
+            ? (_, reports) -> reports.forEach(this::noteDatagram)
+            : new ReportedStreams(streams.checks, this::noteAnswer)::took;
     return step -> {
       List<StepReport> reports = copy.take(step);
-      reported.took(step, reports);
+      watcher.accept(step, reports);
       return reports;
     };
+  }
+
+  private void noteDatagram(StepReport of) {
+    StepReport.Datagram sent = of.datagram();
+    for (HostNode each : context.fabric.hosts().values()) {
+      if (sent != null && each.ipv4() == sent.address()) {
+        noteAnswer(each.requestAt(sent.port()));
+      }
+    }
+  }
+
+  /**
+   * The checker tries the order of the answers first, which spares a user's model a long search.
+   */
+  private void noteAnswer(String request) {
+    if (application instanceof RealServer server && server.decoder() != null) {
+      context.serviceRuns.get(serviceIndex).logOrder.answering(request);
+    }
   }
 
   private static Supplier<StepTaker> takers(SteppedServer.Program program) {

@@ -51,6 +51,7 @@ public final class HostNode implements FabricNode, ClientHost {
   private int latestPort = EPHEMERAL_PORT_MAX;
 
   private final Map<Integer, DatagramHandler> ephemeralPorts = new TreeMap<>();
+  private final Map<Integer, String> firstRequests = new TreeMap<>();
 
   private final Simulator simulator;
   private final Host host;
@@ -172,13 +173,19 @@ public final class HostNode implements FabricNode, ClientHost {
   }
 
   @Override
-  public int listenAnew(int former, DatagramHandler handler) {
+  public int listenAnew(int former, String request, DatagramHandler handler) {
     ephemeralPorts.remove(former);
     do {
       latestPort = latestPort == EPHEMERAL_PORT_MAX ? EPHEMERAL_PORT_MIN : latestPort + 1;
     } while (isOpen(latestPort));
     ephemeralPorts.put(latestPort, handler);
+    firstRequests.put(latestPort, request);
     return latestPort;
+  }
+
+  /** The request for which {@link #listenAnew} has last opened a port; empty for none. */
+  public String requestAt(int port) {
+    return firstRequests.getOrDefault(port, "");
   }
 
   @Override

@@ -41,6 +41,9 @@ public record StepReport(
   /** A sign: a thread still has work to do, and goes on at the report's timer. */
   public static final int BUSY = 1 << 6;
 
+  /** A sign, only from a server without a switch: one of its processes has crashed. */
+  public static final int CRASHED_PROCESS = 1 << 7;
+
   private static final int HAS_DATAGRAM = 1;
 
   /** "QR" and the format's number, above the byte for the state. */
