@@ -21,7 +21,8 @@ import java.util.function.Predicate;
 final class FaultPlayer {
   private static final long POLL_MS = 20;
 
-  private record Step(long atNs, TimedFault timed, boolean begins) {}
+  /** Steps of the same time follow their {@code place} in the schedule. */
+  private record Step(long atNs, int place, TimedFault timed, boolean begins) {}
 
   private final BiConsumer<Fault, Boolean> injector;
   private final Consumer<String> logger;
@@ -49,10 +50,11 @@ final class FaultPlayer {
       long durationNs,
       Predicate<Boolean> poll,
       BooleanSupplier cancelled) {
-    PriorityQueue<Step> steps = new PriorityQueue<>(Comparator.comparingLong(Step::atNs));
+    PriorityQueue<Step> steps =
+        new PriorityQueue<>(Comparator.comparingLong(Step::atNs).thenComparingInt(Step::place));
     schedule.faults().stream()
         .filter(timed -> timed.atNs() < durationNs)
-        .forEach(timed -> steps.add(new Step(timed.atNs(), timed, true)));
+        .forEach(timed -> steps.add(new Step(timed.atNs(), steps.size(), timed, true)));
     List<TimedFault> active = new ArrayList<>();
     boolean done = false;
     for (long at = 0;
@@ -70,7 +72,9 @@ final class FaultPlayer {
         if (!timed.fault().isInstant()) {
           active.add(timed);
           if (timed.endNs() < durationNs) {
-            steps.add(new Step(System.nanoTime() - originNs + timed.durationNs(), timed, false));
+            steps.add(
+                new Step(
+                    System.nanoTime() - originNs + timed.durationNs(), step.place(), timed, false));
           }
         }
       }
