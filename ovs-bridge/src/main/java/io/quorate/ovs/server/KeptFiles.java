@@ -58,6 +58,14 @@ final class KeptFiles {
   /** The former server's files, except those that were since seen shorter or missing. */
   private Map<Path, Trace> formerTraces = new LinkedHashMap<>();
 
+  /** True if a server has ended with a kept file. Its predecessor then stays the former server. */
+  private boolean isPassedOn;
+
+  /** True from the start of a server until its end is seen; and while its files are searched. */
+  private boolean isStarting;
+
+  private boolean isNew;
+
   /** What the last search has found, and what two in a row have. */
   private String suspect = "";
 
@@ -81,6 +89,10 @@ final class KeptFiles {
   /** The present server has ended, and the next one may already run. */
   void ended() {
     if (first != null) {
+      isPassedOn = (isNew || !found.isEmpty()) && !search().isEmpty();
+      isStarting = false;
+    }
+    if (first != null && !isPassedOn) {
       formerPlaces = List.copyOf(places);
       formerFirst = first;
       formerLast = last;
@@ -95,6 +107,12 @@ final class KeptFiles {
 
   /** No next server has begun, so all that was written until now is the former one's. */
   void nothingRuns() {
+    // A server may have come and gone without being seen.
+    isPassedOn |= isStarting && !search().isEmpty();
+    isStarting = true;
+    if (isPassedOn) {
+      return;
+    }
     formerLast = Instant.now().minusMillis(CLOCK_TICK_MS);
     formerTraces = traced(formerPlaces, formerTraces);
   }
@@ -117,6 +135,7 @@ final class KeptFiles {
    * @param searches true while the server is new
    */
   String found(boolean searches) {
+    isNew = searches;
     last = Instant.now();
     first = first == null ? last : first;
     if (isTraceDue) {
@@ -125,17 +144,20 @@ final class KeptFiles {
     }
     if (searches && found.isEmpty()) {
       // A server reads a former one's process id, and then replaces the file.
-      String now =
-          formerPlaces.stream()
-              .flatMap(KeptFiles::filesAt)
-              .filter(this::isKept)
-              .map(Path::toString)
-              .findFirst()
-              .orElse("");
+      String now = search();
       found = now.equals(suspect) ? now : "";
       suspect = now;
     }
     return found;
+  }
+
+  private String search() {
+    return formerPlaces.stream()
+        .flatMap(KeptFiles::filesAt)
+        .filter(this::isKept)
+        .map(Path::toString)
+        .findFirst()
+        .orElse("");
   }
 
   private static Stream<Path> filesAt(Path place) {
