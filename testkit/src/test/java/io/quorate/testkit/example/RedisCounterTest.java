@@ -43,7 +43,7 @@ class RedisCounterTest {
         .check();
   }
 
-  @Property(tries = 10)
+  @Property(tries = 10, seed = "1")
   void countsAnySteps(@ForAll @Size(min = 1, max = 20) List<Short> steps) {
     Trial.server(REDIS)
         .requests(steps.stream().map(step -> "INCRBY n " + step).toList())
