@@ -45,6 +45,10 @@ public enum Spared {
       "`clock` and `kept-files` beside both a short packet log and one of `quiet` and `late`",
       "Such a server breaks the conditions of replication, and only the proof can find that out. Here every reply in the log may be unsure, so the proof has nothing to check. A warning then names `--deterministic`."),
 
+  A_SLOW_LOOK_FOR_EACH_REQUEST(
+      "`connected` beside both `slow-looks` and one of `quiet` and `late`",
+      "Such a server may get a request only after a check has shown that it has read the last one. At eight checks a second, every workload is an overload, for which no time is promised. Use `--deterministic`."),
+
   CHANGES_TO_USERS_SERVICES(
       "for your own service, the habits that change what it answers or keeps, and `deterministic`",
       "Your code decides what the service answers, and `--deterministic` is your choice. The habits of hosts, sockets and logs are drawn."),

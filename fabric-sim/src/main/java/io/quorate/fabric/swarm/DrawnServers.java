@@ -123,8 +123,10 @@ public final class DrawnServers {
     boolean isKeyValue = application == Protocol.KEY_VALUE;
     boolean isOurs = !Spared.CHANGES_TO_USERS_SERVICES.when(!(application instanceof Protocol));
     return switch (habit) {
-      case OWN, UNSAVED, SHORT_LOG, SLOW_LOOKS, SLOW, KEPT_SOCKET, CONNECTED, NO_QUICK_CHECK ->
-          true;
+      case OWN, UNSAVED, SHORT_LOG, SLOW_LOOKS, SLOW, KEPT_SOCKET, NO_QUICK_CHECK -> true;
+      case CONNECTED ->
+          !Spared.A_SLOW_LOOK_FOR_EACH_REQUEST.when(
+              others.contains(ServerHabit.SLOW_LOOKS) && makeRepliesUnsure(others));
       case BATCHES, DETERMINISTIC, LATE -> isOurs;
       case CLOCK, KEPT_FILES ->
           isOurs && !Spared.UNPROVABLE_SERVERS.when(hideAllReplies(others, fabric));
@@ -144,6 +146,10 @@ public final class DrawnServers {
   private static boolean hideAllReplies(Set<ServerHabit> habits, Fabric fabric) {
     return (habits.contains(ServerHabit.SHORT_LOG)
             || fabric.group().windowSlots() <= SHORT_WINDOW_SLOTS)
-        && (habits.contains(ServerHabit.QUIET) || habits.contains(ServerHabit.LATE));
+        && makeRepliesUnsure(habits);
+  }
+
+  private static boolean makeRepliesUnsure(Set<ServerHabit> habits) {
+    return habits.contains(ServerHabit.QUIET) || habits.contains(ServerHabit.LATE);
   }
 }

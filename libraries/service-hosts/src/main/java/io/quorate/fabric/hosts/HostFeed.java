@@ -28,6 +28,9 @@ final class HostFeed extends Feed {
   /** A request without a reply that blocks others calls for a look after this time. */
   private static final long BLOCKED_NS = 2 * Site.MS;
 
+  /** So many unsent requests are a backlog. */
+  private static final int BACKLOG = 4;
+
   private final Proof proof;
   private final HeldReplies held;
   private final ReplyMatcher matcher;
@@ -200,6 +203,13 @@ final class HostFeed extends Feed {
     SentRequest first = unread.first();
     if (first == null) {
       return Long.MAX_VALUE;
+    }
+    // An unsure reply needs a look. With a backlog, one look must serve many such replies.
+    if (first.datagrams > 0
+        && log.requests() - lastSent() >= BACKLOG
+        && unread.hasRoomFor(first.request)) {
+      return Math.min(
+          first.sentNs + site.patienceNs / 4, port.sentNs() + BLOCKED_NS + ReplyMatcher.LINGER_NS);
     }
     return first.sentNs + (held.isAnyAhead() ? 0 : isBlocked ? BLOCKED_NS : SUSPECT_NS);
   }

@@ -471,4 +471,19 @@ class RepliesTest {
     assertThat(rack.count(Count.UNASKED_REPLY)).isEqualTo(1);
     assertThat(rack.replies).containsExactly("z".repeat(4_000));
   }
+
+  @Test
+  void oneSlowLookServesManyUnsureReplies() {
+    Rack slow = new Rack("majority", Programs::counter);
+    slow.started().ask("get");
+    slow.ask("quiet");
+    slow.lookDelayNs = 40 * Rack.MS;
+
+    for (int request = 0; request < 50; request++) {
+      slow.send("add");
+    }
+    slow.run(600);
+
+    assertThat(slow.replies).hasSize(50).endsWith("=51");
+  }
 }
