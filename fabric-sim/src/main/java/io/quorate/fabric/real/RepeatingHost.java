@@ -1,6 +1,5 @@
 package io.quorate.fabric.real;
 
-import io.quorate.fabric.hosts.Step.Seed;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
 import io.quorate.fabric.hosts.StepTaker;

@@ -1,6 +1,5 @@
 package io.quorate.fabric.real;
 
-import io.quorate.fabric.hosts.StepReport.Datagram;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
 import io.quorate.fabric.stream.Segment;

@@ -1,6 +1,5 @@
 package io.quorate.fabric.hosts;
 
-
 /**
  * The requests for which one host must repeat the agreed replies. These are the requests that other
  * hosts served before this host began, and all that it gets while it is far behind. The edges may
