@@ -7,6 +7,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.YamlFile;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.scenario.Spared;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.run.LiveRun;
@@ -15,6 +16,7 @@ import io.quorate.ovs.run.LiveScenario;
 import io.quorate.ovs.run.MachineRun;
 import io.quorate.ovs.run.PlayableFaults;
 import io.quorate.ovs.run.RandomFaults;
+import io.quorate.ovs.run.RandomRepairs;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.LinkMode;
@@ -137,12 +139,21 @@ final class LiveRunVerb implements Callable<Integer> {
     if (!fabric.hasPaxos()) {
       return PlayableFaults.LIVE.among(scenario.faults(), console::complain);
     }
-    return RandomFaults.draw(
-        fabric,
-        links.apply(fabric),
-        scenario.application().hasStreams(),
-        scenario.seed(),
-        scenario.durationNs());
+    FaultSchedule drawn =
+        RandomFaults.draw(
+            fabric,
+            links.apply(fabric),
+            scenario.application().hasStreams(),
+            scenario.seed(),
+            scenario.durationNs());
+    return Spared.DISKS_OF_A_STANDING_FABRIC.when(isStanding(fabric))
+        ? drawn
+        : RandomRepairs.addTo(drawn, fabric, scenario.seed(), scenario.durationNs());
+  }
+
+  private static boolean isStanding(Fabric fabric) {
+    return LiveFabric.isOne(UpOptions.defaults().runDirectory(fabric.name()))
+        || JoinedFabric.names().contains(fabric.name());
   }
 
   private LiveScenario live(Scenario scenario, Function<Fabric, LinkMode> links) {

@@ -36,7 +36,7 @@ final class SparedTest {
   @Test
   void someDrawRefersToEveryConstant() throws IOException {
     Set<Spared> unused = EnumSet.allOf(Spared.class);
-    for (String module : List.of("fabric-report", "fabric-sim", "ovs-bridge")) {
+    for (String module : List.of("fabric-report", "fabric-sim", "ovs-bridge", "cli")) {
       try (Stream<Path> files = Files.walk(Invocation.ROOT.resolve(module + "/src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           USE.matcher(Files.readString(file))

@@ -33,6 +33,10 @@ public enum Spared {
       "in a live run: the restart of a volatile member within six seconds of another",
       "A volatile group assumes that [enough members keep their state](../guarantees/recovery.md#volatile-groups). The simulator draws such restarts, and checks that the members report the loss."),
 
+  DISKS_OF_A_STANDING_FABRIC(
+      "on a fabric of `live up`, `live join` or `attach`: lost or restored disks, and changes of the group",
+      "Such a fabric may hold your data, and Ctrl-C would leave the repair undone. A `live run` that builds its own fabric draws these faults."),
+
   LIVE_WITHOUT_MEANS(
       "in a live run: `messages`, `disk-foreign`, `servers`, and faults of links that are not emulated",
       "A live fabric has no means to inject these faults. The simulator draws them."),

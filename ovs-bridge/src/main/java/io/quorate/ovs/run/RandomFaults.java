@@ -110,7 +110,6 @@ public final class RandomFaults {
     if (!Spared.LIVE_WITHOUT_MEANS.when(links != LinkMode.EMULATED)) {
       faults.fill(OTHER_REST_MS, faults.ofLinks(hasSteps));
     }
-    RandomRepairs.addTo(faults.drawn, fabric, faults.random, durationNs);
     return FaultSchedule.inOrder(faults.drawn);
   }
 

@@ -5,19 +5,22 @@ import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Tenant;
 import io.quorate.fabric.fault.Change;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.scenario.DiskTolerance;
 import io.quorate.fabric.scenario.Spared;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.random.RandomGenerator;
 
 /**
  * Draws the faults of a live fabric that need an operator, with the operator's steps: a lost disk,
- * an older copy of a disk, or the replacement of a member. The fabric may stay up after the run, so
- * each group ends with its first configuration.
+ * an older copy of a disk, or the replacement of a member. Each group ends with its first
+ * configuration.
  */
-final class RandomRepairs {
+public final class RandomRepairs {
 
   /** A killed process has started, and has heard the other members, within this time. */
   private static final long STEP_NS = 4_000_000_000L;
@@ -30,7 +33,14 @@ final class RandomRepairs {
    * Adds one repair to most schedules that are long enough. No schedule can tell when a repair has
    * ended, so a second one could take the disks of a quorum.
    */
-  static void addTo(
+  public static FaultSchedule addTo(
+      FaultSchedule drawn, Fabric fabric, long seed, long durationNs) {
+    List<TimedFault> faults = new ArrayList<>(drawn.faults());
+    add(faults, fabric, new Random(new SeededRandom(seed).split("repairs").nextLong()), durationNs);
+    return FaultSchedule.inOrder(faults);
+  }
+
+  private static void add(
       List<TimedFault> faults, Fabric fabric, RandomGenerator random, long durationNs) {
     if (durationNs <= STEPS * STEP_NS) {
       return;

@@ -91,7 +91,11 @@ final class RandomFaultsTest {
     Set<String> missing = new TreeSet<>();
     FaultKinds.ALL.forEach(each -> missing.add(each.word()));
     for (long seed = 0; seed < 20; seed++) {
-      RandomFaults.draw(FABRIC, LinkMode.EMULATED, seed, DURATION_NS / 10)
+      RandomRepairs.addTo(
+              RandomFaults.draw(FABRIC, LinkMode.EMULATED, seed, DURATION_NS / 10),
+              FABRIC,
+              seed,
+              DURATION_NS / 10)
           .faults()
           .forEach(each -> missing.remove(each.fault().kind()));
     }

@@ -46,6 +46,8 @@ public record Recording(boolean isTcp, List<Event> events) {
   }
 
   /**
+   * One thing that a client has done.
+   *
    * @param timeNs since the first event
    * @param client numbers the connections or the UDP sockets from 1
    * @param received the bytes of TCP, or the datagrams, that this client had got before
