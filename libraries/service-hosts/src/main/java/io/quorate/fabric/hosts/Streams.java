@@ -1,6 +1,7 @@
 package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import io.quorate.fabric.packet.Ethernet;
@@ -51,7 +52,9 @@ final class Streams implements StreamEdge.Output {
             Math.clamp(site.noteBytesMax - OVERHEAD_BYTES, PIECE_BYTES_MIN, PIECE_BYTES_MAX),
             site.patienceNs,
             bytes -> Payloads.matches(site.setup.mayDiffer(), bytes));
-    return new StreamEdge(setup, new Streams(site, answeredRegister));
+    PaxosGroup group = site.fabric.group();
+    long leaderRoom = (long) group.windowSlots() * group.limits().batchValues();
+    return new StreamEdge(setup, new Streams(site, answeredRegister), leaderRoom);
   }
 
   /** Proposes to reset all connections. It has the log's time, and so does not move the clock. */

@@ -18,13 +18,16 @@ final class Pace {
   private static final int SMOOTHING = 8;
 
   private final long patienceNs;
+  private final int allowedMax;
   private long roundTripNs;
   private long answeredNs;
   private long strainedUntilNs;
   private int underWay;
-  private int allowed = UNDER_WAY_MAX;
+  private int allowed;
 
-  Pace(long patienceNs) {
+  Pace(long patienceNs, long leaderRoom) {
+    this.allowedMax = Math.clamp(leaderRoom, 1, UNDER_WAY_MAX);
+    this.allowed = allowedMax;
     this.patienceNs = patienceNs;
     this.roundTripNs = patienceNs / TIMEOUT_ROUND_TRIPS;
   }
@@ -46,7 +49,7 @@ final class Pace {
       strainedUntilNs = nowNs + longestNs();
       halve();
     } else {
-      allowed = Math.min(UNDER_WAY_MAX, allowed + 1);
+      allowed = Math.min(allowedMax, allowed + 1);
     }
   }
 
@@ -60,7 +63,7 @@ final class Pace {
   }
 
   void halve() {
-    allowed = Math.max(UNDER_WAY_MIN, allowed / 2);
+    allowed = Math.min(allowedMax, Math.max(UNDER_WAY_MIN, allowed / 2));
   }
 
   /** The timeout after so many in a row. */

@@ -105,9 +105,14 @@ public final class StreamEdge {
   private boolean hasSwept;
 
   public StreamEdge(Setup setup, Output output) {
+    this(setup, output, Long.MAX_VALUE);
+  }
+
+  /** A leader can order {@code leaderRoom} segments at a time, and drops further segments. */
+  public StreamEdge(Setup setup, Output output, long leaderRoom) {
     this.setup = setup;
     this.output = output;
-    this.pace = new Pace(setup.patienceNs());
+    this.pace = new Pace(setup.patienceNs(), leaderRoom);
     this.buffer = new byte[setup.pieceBytesMax()];
     this.originNs = output.nowNs() - 1;
     this.nextNumber = setup.firstNumber();
@@ -118,7 +123,7 @@ public final class StreamEdge {
 
   /** The longest time for which a connection waits before it sends a segment again. */
   public static long longestTimeoutNs(long patienceNs) {
-    return new Pace(patienceNs).timeoutNs(Integer.MAX_VALUE);
+    return new Pace(patienceNs, 1).timeoutNs(Integer.MAX_VALUE);
   }
 
   private long nowNs() {

@@ -85,8 +85,9 @@ final class CrowdedEdgeTest implements StreamEdge.Output {
   private final ServerStreams servers = new ServerStreams((_, _, segment) -> carry(segment));
   private final ServerStreams.Program program =
       (from, bytes) -> from.send(bytes[0] == MUCH ? LONG_ANSWER : bytes);
-  private final StreamEdge edge =
-      new StreamEdge(new StreamEdge.Setup(0, 1, 1, false, 1_000, PATIENCE_NS, _ -> false), this);
+  private final StreamEdge.Setup setup =
+      new StreamEdge.Setup(0, 1, 1, false, 1_000, PATIENCE_NS, _ -> false);
+  private StreamEdge edge = new StreamEdge(setup, this);
   private long nowNs;
   private long steps;
 
@@ -160,6 +161,20 @@ final class CrowdedEdgeTest implements StreamEdge.Output {
     }
     pass(15_000);
     assertThat(crowd).allMatch(each -> each.got == LONG_ANSWER.length);
+  }
+
+  @Test
+  void aCrowdSendsNoMoreAtOnceThanTheLeaderCanOrder() {
+    edge = new StreamEdge(setup, this, 4);
+    List<Client> crowd = connect(20);
+    long before = steps;
+
+    crowd.forEach(each -> each.ask(LITTLE));
+    edge.pump();
+
+    assertThat(steps - before).isEqualTo(4);
+    pass(50);
+    assertThat(crowd).allMatch(each -> each.got == 1);
   }
 
   @Test
