@@ -10,7 +10,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.AfterContainer;
 
@@ -63,7 +62,6 @@ final class ReadsProperties {
   }
 
   /** One in some hundred schedules has what it takes to be misled. */
-  @Tag("slow")
   @Property(tries = 10_000, seed = "1", shrinking = ShrinkingMode.OFF)
   void areFreshWhenMembersPartWhileTheGroupChanges(@ForAll long seed, @ForAll boolean leased) {
     PartedSchedule.Summary summary =

@@ -3,6 +3,8 @@
  * each new step, and must agree. Each simulated host is a {@code RepeatingHost}, which repeats
  * their reports, so a host's restart or save costs no process. {@code HangProbe} finds a server
  * that still takes steps, but serves nobody.
+ *
+ * <p>Internal: may change in any version.
  */
 @NullMarked
 package io.quorate.fabric.real;

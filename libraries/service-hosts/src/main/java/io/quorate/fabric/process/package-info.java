@@ -5,6 +5,8 @@
  *
  * <p>This package is a driver: it has processes, threads and the real clock, and decides nothing
  * about a run.
+ *
+ * <p>Internal: may change in any version.
  */
 @NullMarked
 package io.quorate.fabric.process;

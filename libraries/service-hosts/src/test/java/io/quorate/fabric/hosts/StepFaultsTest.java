@@ -175,8 +175,8 @@ final class StepFaultsTest {
     assertThat(rack.events(Kind.UNPROVEN).getFirst())
         .contains("'nothing' otherwise than before", "its host's own counters");
     assertThat(rack.events(Kind.KEPT_OUT).getFirst())
-        .contains("quorate qualify")
-        .doesNotContain("--deterministic");
+        .contains("try `quorate qualify --deterministic`")
+        .containsOnlyOnce("--deterministic");
     assertThat(rack.replies).isEmpty();
 
     rack.node("S1").act(hosts -> hosts.trust("h1"));
