@@ -3,8 +3,9 @@
  * the foreign function interface or by Pcap4J; many ports on one thread; network namespaces; and
  * dropping privileges once the sockets are open. Nothing here interprets frames.
  *
- * <p>Offered to programs, except for {@code UdpTap}, {@code Bpf}, {@code PortLoop}, {@code
- * Affinity}, {@code Interfaces}, {@code TunDevice} and {@code TcpSocket}, which are internal.
+ * <p>Offered to programs, except for {@code UdpTap}, {@code UdpLookup}, {@code Bpf}, {@code
+ * PortLoop}, {@code Affinity}, {@code Interfaces}, {@code TunDevice} and {@code TcpSocket}, which
+ * are internal.
  */
 @NullMarked
 package io.quorate.ovs.port;
