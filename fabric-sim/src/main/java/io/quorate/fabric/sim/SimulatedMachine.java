@@ -83,12 +83,13 @@ final class SimulatedMachine implements Registers {
   }
 
   /** Replaces the machine by one that has no files, and numbers beyond those of the old machine. */
-  void replace() {
+  void replace(int clusterId) {
     long sequence = values[Places.STAMPED];
     files.lose();
     values = new long[values.length];
     Registers.succeed(
         this, setup.directory().serviceHosts().size(), sequence + LEAP, ++generation * LEAP);
+    Registers.joinCluster(this, clusterId);
     synced = values.clone();
     stopServers(true);
     stopServers(false);

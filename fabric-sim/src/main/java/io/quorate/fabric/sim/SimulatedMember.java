@@ -158,7 +158,7 @@ final class SimulatedMember implements DiskOwner {
   void loseDisk() {
     exchange(SimulatedDisk::clear);
     if (instance.machine != null) {
-      instance.machine.replace();
+      instance.machine.replace(CLUSTER_ID);
     }
   }
 

@@ -78,6 +78,16 @@ final class LastingStoriesTest {
   }
 
   @Test
+  void aReplacedMachineDoesNotJoinTheGroupOfAForeignDisk() {
+    with("on-disk")
+        .at("100ms", "partition: {from: [S2], to: [S1, S3]}", "for: 200ms")
+        .at("110ms", "disk-lost: S2")
+        .at("200ms", "disk-foreign: S2", "for: 50ms")
+        .lasting("0.4s")
+        .isFine();
+  }
+
+  @Test
   void aMemberWithABadDiskGetsItsFilesFromTheOthers() {
     var _ =
         Seeds.first(

@@ -92,7 +92,7 @@ final class KeptPart {
     }
     LiveFabric live = up();
     new FabricProcesses(live, options.launch(order.requestId())).erase();
-    order.succession().write(live);
+    order.succession().write(live, order.founding().clusterId());
     sync();
     state = state.founded(order.founding(), order.requestId()).withLogs().store(files);
     start(live);

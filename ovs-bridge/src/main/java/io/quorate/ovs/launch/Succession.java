@@ -3,6 +3,7 @@ package io.quorate.ovs.launch;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.ovs.switchprocess.InstanceMachine;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.topology.Deployment;
@@ -29,19 +30,29 @@ public record Succession(int generation, List<Long> sequences) {
     }
   }
 
-  /** Writes the registers and the counts of starts of this machine's switches. */
-  public void write(Deployment live) {
-    Privileges.withTheirFiles(live, () -> live.switches().forEach(each -> write(live, each)));
+  /**
+   * Writes the registers and the counts of starts of this machine's switches.
+   *
+   * @param clusterId that of the groups' logs. Without the id, a switch would take the first log
+   *     that it finds for its group's, even a foreign one.
+   */
+  public void write(Deployment live, int clusterId) {
+    Privileges.withTheirFiles(
+        live, () -> live.switches().forEach(each -> write(live, each, clusterId)));
   }
 
-  private void write(Deployment live, Switch of) {
+  private void write(Deployment live, Switch of, int clusterId) {
     SwitchFiles files = new SwitchFiles(live, of.name());
     for (int serviceIndex = 0; serviceIndex < sequences.size(); serviceIndex++) {
       Directory directory = new Directory(live.fabric().perService().get(serviceIndex));
       int count = Registers.Places.count(directory);
       files.create(serviceIndex, count, generation * NUMBERS);
+      Registers registers = files.openRegisters(serviceIndex, count);
+      if (new InstanceMachine.Position(live.fabric(), serviceIndex, of.name()).isDurable()) {
+        Registers.joinCluster(registers, clusterId);
+      }
       Registers.succeed(
-          files.openRegisters(serviceIndex, count),
+          registers,
           directory.serviceHosts().size(),
           sequences.get(serviceIndex),
           generation * NUMBERS + 1);
