@@ -44,7 +44,7 @@ public final class ProgramCounters {
     PACKET_LOG_DAMAGED("times that the packet log was damaged and begun anew"),
     OTHER_PORT("datagrams of service hosts from another port than the service's"),
     UNCHECKED_REPLY("answers of hosts that were fed again which did not arrive to be checked"),
-    DIGESTS_NOT_KEPT("times that the digests of answers had no room"),
+    DIGESTS_NOT_KEPT("times that the digests of answers had no room or were damaged"),
     EARLY_REQUEST("client packets that were ordered before the first tick"),
     OPTION_DIFFERS("packets dropped because the switches differ in --deterministic"),
     CLIENT_GONE("ICMP errors of clients, which no server gets"),

@@ -80,7 +80,7 @@ public final class ServiceHosts {
     NumberedFiles consents = new NumberedFiles(files, Consents.PREFIX);
     consents.list().forEach(consents::delete);
     SavedStates.dropAfter(files, log.end());
-    ReplyDigests.dropAfter(files, log.requests());
+    DigestFiles.dropAfter(files, log.requests());
   }
 
   private void wake() {
