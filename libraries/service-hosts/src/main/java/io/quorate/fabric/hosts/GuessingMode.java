@@ -3,7 +3,9 @@ package io.quorate.fabric.hosts;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.Poll.Option;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedCollection;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +54,8 @@ final class GuessingMode implements Mode {
 
   /**
    * True if the client has got this datagram from other hosts, which took it for the reply to
-   * another request. That needs a minority that was enough, and an unsure or a later match.
+   * another request. That needs a minority that was enough, and an unsure or a later match. Each
+   * host of the option then counts as a sender of the earlier datagram.
    */
   private boolean isCopy(Poll poll, Option option, SequencedCollection<Poll> polls) {
     long nowNs = site.nowNs();
@@ -62,13 +65,25 @@ final class GuessingMode implements Mode {
       return false;
     }
     boolean isUnsure = poll.sure(option.hosts).isEmpty();
+    Map<Integer, Option> earlier = new TreeMap<>();
     for (Poll each : polls.reversed()) {
       if (nowNs - each.openedNs > site.lateNs || (each == poll && unsureNs < nowNs - site.lateNs)) {
         break;
       }
-      if (each != poll
-          && each.socket == poll.socket
-          && each.absorbs(option, isUnsure || each.request > poll.request)) {
+      if (each == poll || each.socket != poll.socket) {
+        continue;
+      }
+      boolean mayBeMisplaced = isUnsure || each.request > poll.request;
+      for (int host = option.hosts.nextSetBit(0);
+          host >= 0;
+          host = option.hosts.nextSetBit(host + 1)) {
+        Option got = each.passedWithout(host, option.payload, mayBeMisplaced);
+        if (got != null) {
+          earlier.putIfAbsent(host, got);
+        }
+      }
+      if (!earlier.isEmpty() && earlier.size() == option.hosts.cardinality()) {
+        earlier.forEach((host, got) -> got.senders.set(host));
         return true;
       }
     }

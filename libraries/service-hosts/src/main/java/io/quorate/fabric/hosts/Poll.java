@@ -229,21 +229,20 @@ final class Poll {
   }
 
   /**
-   * True if the client has got the option's datagram here, from other hosts, and either may be
-   * misplaced. The option's hosts then count as having sent it here.
+   * The equal datagram that the client has got here, if this host has not sent that one and either
+   * datagram may be misplaced; otherwise null.
    */
-  boolean absorbs(Option option, boolean mayBeMisplaced) {
+  @Nullable Option passedWithout(int host, byte[] payload, boolean mayBeMisplaced) {
     for (Round round : rounds) {
       Option got = round.passed;
       if (got != null
-          && !got.senders.intersects(option.hosts)
+          && !got.senders.get(host)
           && (mayBeMisplaced || sure(got.senders).isEmpty())
-          && Arrays.equals(got.payload, option.payload)) {
-        got.senders.or(option.hosts);
-        return true;
+          && Arrays.equals(got.payload, payload)) {
+        return got;
       }
     }
-    return false;
+    return null;
   }
 
   String describe() {
