@@ -70,7 +70,8 @@ final class FatalSteps {
     }
     if (site.nowNs() >= roundNs) {
       roundNs = site.nowNs() + site.patienceNs / 2;
-      List<HostSupervisor> fed = isServing ? local : List.of();
+      List<HostSupervisor> fed =
+          local.stream().filter(each -> isServing && !each.isStranded()).toList();
       tellOthers(fed);
       fed.forEach(this::endHang);
       proposeRuling(fed);

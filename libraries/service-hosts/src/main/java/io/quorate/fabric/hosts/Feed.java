@@ -261,6 +261,14 @@ abstract sealed class Feed permits HostFeed, StepFeed {
     return port.sentNs() + site.patienceNs;
   }
 
+  /**
+   * Takes a look at a host that needs a new server. Returns the time from which that server cannot
+   * run a request that was meant for the former one.
+   */
+  long drainedNs(HostKeeper.Look look, long askedNs) {
+    return quietNs();
+  }
+
   /** The time from which a look is needed; {@code Long.MAX_VALUE} if none is. */
   abstract long lookNs();
 }

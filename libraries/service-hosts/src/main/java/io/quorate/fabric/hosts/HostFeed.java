@@ -35,6 +35,8 @@ final class HostFeed extends Feed {
   private final HeldReplies held;
   private final ReplyMatcher matcher;
   private final UnreadRequests unread;
+  private final LinkDrain drain;
+  private final ReplayEnd replayEnd;
   private byte[] lastFrame = {};
 
   /**
@@ -57,14 +59,13 @@ final class HostFeed extends Feed {
   private long waitingAt;
   private boolean isBlocked;
 
-  /** True from the start of a replay without request ids until {@link #replayEndsNs}. */
-  private boolean isReplaying;
-
   HostFeed(Parts parts) {
     super(parts);
     this.proof = new Proof(site, host, range);
     this.matcher = new ReplyMatcher(site, registers);
     this.unread = new UnreadRequests(site, host, registers);
+    this.drain = new LinkDrain(site, host, port);
+    this.replayEnd = new ReplayEnd(site, registers, unread, proof, matcher);
     this.held =
         new HeldReplies(
             site, registers, proof, parts.votes(), parts.digests(), packets.retryReachBytes());
@@ -90,6 +91,7 @@ final class HostFeed extends Feed {
     }
     if (registers.get(UNANSWERED) != Long.MAX_VALUE) {
       matcher.expectUnknownReplies();
+      replayEnd.resume();
     }
     range.fallBehind();
     advance();
@@ -115,7 +117,7 @@ final class HostFeed extends Feed {
     if (!isFirst || startsLate()) {
       range.fallBehind();
     }
-    isReplaying = !counts(sent()) && site.setup.requestId() == null;
+    replayEnd.begin(!counts(sent()));
     return registers.get(COUNTS_FROM) > 0;
   }
 
@@ -125,8 +127,8 @@ final class HostFeed extends Feed {
   }
 
   private void goOnFrom(long offset, long number, HostKeeper.Look look, long countsFrom) {
-    forget();
     moveTo(offset, number);
+    forget();
     answeredAt = offset;
     answered = number;
     unread.begin(look);
@@ -161,7 +163,15 @@ final class HostFeed extends Feed {
   }
 
   @Override
+  long drainedNs(HostKeeper.Look look, long askedNs) {
+    return Math.max(quietNs(), drain.drainedNs(look, askedNs));
+  }
+
+  @Override
   void forget() {
+    if (read() < lastSent() || registers.get(FEARS_COPY) != 0) {
+      drain.begin();
+    }
     matcher.clear();
     proof.forget();
     held.clear();
@@ -225,10 +235,9 @@ final class HostFeed extends Feed {
     }
     for (int step = 0; step < ENTRIES_MAX; step++) {
       long offset = sent();
-      if (isReplaying && counts(offset) && replayEndsNs() > nowNs) {
-        return replayEndsNs();
+      if (counts(offset) && !replayEnd.tryToPass()) {
+        return replayEnd.dueNs();
       }
-      isReplaying &= !counts(offset);
       LogEntry entry = waiting != null && waitingAt == offset ? waiting : log.writtenAt(offset);
       isBlocked = false;
       if (entry == null) {
@@ -253,17 +262,6 @@ final class HostFeed extends Feed {
       advance();
     }
     return nowNs;
-  }
-
-  /**
-   * A replay may cause a late reply that its client has got before. Without an id, that reply would
-   * count for a new request. So no new request is sent while such a reply may still come.
-   */
-  private long replayEndsNs() {
-    if (!unread.isEmpty() || proof.isOpenAt(Long.MAX_VALUE)) {
-      return Long.MAX_VALUE;
-    }
-    return proof.lacksDatagram() ? matcher.lastReplyDueNs() : Long.MIN_VALUE;
   }
 
   /** Returns the present time if the request has left, and otherwise when to try again. */
@@ -373,7 +371,9 @@ final class HostFeed extends Feed {
 
   @Override
   boolean hasCounted() {
-    return super.hasCounted() && !isReplaying && !proof.isOpenAt(registers.get(COUNTS_FROM) - 1);
+    return super.hasCounted()
+        && !replayEnd.isAhead()
+        && !proof.isOpenAt(registers.get(COUNTS_FROM) - 1);
   }
 
   @Override
@@ -395,7 +395,7 @@ final class HostFeed extends Feed {
     return switch (unread.looked(look, asked, quietNs(), held.isAnyAhead())) {
       case UNDECIDED -> null;
       case READ -> {
-        registers.set(UNANSWERED, matcher.isAnyReplyDue() ? 0 : Long.MAX_VALUE);
+        registers.set(UNANSWERED, matcher.isAnyReplyDue() ? replayEnd.saved() : Long.MAX_VALUE);
         advance();
         yield null;
       }

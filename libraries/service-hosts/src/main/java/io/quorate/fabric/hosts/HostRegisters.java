@@ -29,7 +29,10 @@ final class HostRegisters {
     REPLIES,
     /** 1 if a reply was seen to have several datagrams. */
     HAS_LONG_REPLIES,
-    /** The longest, unless the reply to a request that was read may still come. */
+    /**
+     * The longest, unless the reply to a request that was read may still come; see {@link
+     * ReplayEnd#saved}.
+     */
     UNANSWERED,
     /** 1 while a request that was sent again may arrive twice. */
     FEARS_COPY

@@ -84,8 +84,22 @@ final class HostSupervisor {
     return isFed() && !standing.isSilent();
   }
 
+  /** True if its server is in step and could be saved. */
+  boolean isFit() {
+    return isVoting() && isWorking();
+  }
+
+  /**
+   * True if it has no say on a fatal step, because it cannot get a server that would try the step.
+   */
+  boolean isStranded() {
+    boolean lacksState =
+        awaitsState() && (states.origin() == null || replacement.hasFailedToLoad());
+    return (lacksState || standing.phase() == Phase.KEPT) && breakdowns.fatalStep() == 0;
+  }
+
   Health health() {
-    boolean isFine = isVoting() && isWorking() && !saves.isUnderWay();
+    boolean isFine = isFit() && !saves.isUnderWay();
     return saves.isPaused() ? Health.PAUSED : isFine ? Health.FINE : Health.WEAK;
   }
 
@@ -200,7 +214,7 @@ final class HostSupervisor {
               "it has disagreed several times, and is not restarted again: "
                   + site.mode.adviceOnDiffering());
         } else {
-          replacement.replace(look, seen, looks.seenNs());
+          replacement.replace(look, askedNs, seen, looks.seenNs());
         }
       }
       case KEPT -> standing.reconsider();

@@ -41,11 +41,15 @@ final class LossCheck {
       return isSecond;
     }
     before = look.probes();
+    probe(site, host);
+    return false;
+  }
+
+  static void probe(Site site, Host host) {
     Service service = site.fabric.service();
     byte[] probe =
         Icmp.echoRequest(host.mac(), service.mac(), service.ipv4(), host.ipv4(), 1, 0, new byte[0]);
     Icmp.setType(probe, Icmp.at(probe), Icmp.ECHO_REPLY);
     var _ = site.output.toHost(host, probe); // The next look sends another.
-    return false;
   }
 }

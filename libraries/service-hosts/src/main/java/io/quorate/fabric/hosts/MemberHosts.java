@@ -245,7 +245,7 @@ final class MemberHosts {
       case Note.StateWanted wanted when isPeer ->
           shelf
               .copy()
-              .serve(node, wanted, isServing && local.stream().anyMatch(HostSupervisor::isVoting));
+              .serve(node, wanted, isServing && local.stream().anyMatch(HostSupervisor::isFit));
       case Note.StatePart part when isPeer -> shelf.copy().take(node, part);
       case Note.TurnWanted wanted when isPeer -> shelf.turns().answer(node, wanted, health());
       case Note.Turn turn when isPeer -> shelf.turns().take(node, turn);

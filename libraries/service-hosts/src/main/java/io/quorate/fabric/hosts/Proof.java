@@ -19,9 +19,6 @@ final class Proof {
 
   private static final int EXPECTED_MAX = 1 << 10;
 
-  /** So many unsure replies in a row that differ from the former ones get a warning. */
-  private static final int DIFFERING_MAX = 8;
-
   /** An earlier loss must not excuse a reply that is merely under way. */
   private static final long MISSING_NS = 10 * Site.MS;
 
@@ -39,6 +36,7 @@ final class Proof {
   private final Site site;
   private final Host host;
   private final ProofRange range;
+  private final UnsureReplies unsure = new UnsureReplies();
 
   /** The requests whose replies are still to be checked, oldest first. */
   private final LinkedHashMap<SentRequest, Expected> expected = new LinkedHashMap<>();
@@ -52,7 +50,7 @@ final class Proof {
   /** When a look last left open whether the link has lost a datagram. */
   private long lossNs = Long.MIN_VALUE;
 
-  private int differing;
+  private boolean hasWarned;
   private boolean lacksDatagram;
 
   Proof(Site site, Host host, ProofRange range) {
@@ -63,6 +61,7 @@ final class Proof {
 
   void forget() {
     expected.clear();
+    unsure.clear();
     range.forget();
     lacksDatagram = false;
   }
@@ -106,39 +105,45 @@ final class Proof {
   /** Takes a datagram that {@code sent} has counted. */
   void replied(SentRequest sent, byte[] datagram) {
     isLosing = false;
-    Expected reply = expected.isEmpty() ? null : expected.get(sent);
+    if (expected.isEmpty()) {
+      return;
+    }
+    int hash = ReplyDigest.hash(datagram);
+    unsure.add(sent, hash);
+    Expected reply = expected.get(sent);
     if (reply == null) {
       return;
     }
     ReplyDigest digest = reply.digest;
-    reply.hasFirst |= ReplyDigest.hash(datagram) == digest.first();
+    reply.hasFirst |= hash == digest.first();
     // A longer reply must begin with the agreed one, unless that has gaps or this has foreign
     // datagrams.
     boolean mayHaveMore = !digest.isGapless() || sent.isUnsure;
     boolean isRight = sent.datagrams > digest.datagrams() ? mayHaveMore : sent.sum == digest.sum();
-    if (sent.datagrams >= digest.datagrams()
+    if (isUnsureAndMissing(sent, reply)) {
+      sent.isAwaited = false; // The former reply may come with the next request.
+      reply.suspect = datagram;
+    } else if (sent.datagrams >= digest.datagrams()
         && (!isChecked(sent, reply) || (reply.hasFirst && isRight))) {
       expected.remove(sent);
-      warnIfUnsureRepliesDiffer(sent, digest);
       if (reply.isExcused) {
         cameLate();
       }
       sent.isAwaited = false;
-      sent.isComplete = true;
+      // An unsure digest may be that of a part of the reply.
+      sent.isComplete = digest.source() != ReplyDigest.Source.UNSURE_HOST;
     } else if (reply.suspect == null || (reply.hasFirst && sent.datagrams <= digest.datagrams())) {
       reply.suspect = datagram;
     }
   }
 
-  /** An unsure reply may belong to another request, so it fails no proof. */
-  private void warnIfUnsureRepliesDiffer(SentRequest sent, ReplyDigest digest) {
-    if (differing == DIFFERING_MAX
-        || digest.source() != ReplyDigest.Source.UNSURE_HOST
-        || site.mayDiffer(sent.request)) {
-      return;
-    }
-    differing = sent.sum == digest.sum() ? 0 : differing + 1;
-    if (differing == DIFFERING_MAX) {
+  private boolean isUnsureAndMissing(SentRequest sent, Expected reply) {
+    return range.bindsLoosely(sent.request, reply.digest) && unsure.isMissing(sent, reply.digest);
+  }
+
+  private void warnOnce() {
+    if (!hasWarned) {
+      hasWarned = true;
       site.note(
           HostEvent.Kind.UNCHECKED,
           "",
@@ -223,6 +228,12 @@ final class Proof {
           isShort && reply.digest.isLate() && (reply.hasFirst || sent.datagrams == 0);
       if (isChecked(sent, reply) && !reply.isExcused && !isForgiven) {
         return new Failure(sent.request, reply.suspect);
+      }
+      if (!reply.isExcused && isUnsureAndMissing(sent, reply)) {
+        if (unsure.countMissing(sent.request.number())) {
+          return new Failure(sent.request, reply.suspect);
+        }
+        warnOnce();
       }
       site.output.count(Count.UNCHECKED_REPLY);
       lacksDatagram |= isShort && !reply.isExcused;

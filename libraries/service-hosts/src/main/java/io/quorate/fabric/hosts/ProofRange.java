@@ -81,6 +81,15 @@ final class ProofRange {
 
   /** True if a reply that differs from this digest fails the proof. */
   boolean binds(Request request, ReplyDigest digest) {
-    return digest.isBinding() && !isWaived && !site.mayDiffer(request);
+    return digest.isBinding() && checks(request);
+  }
+
+  /** True if the server must send this unsure reply again, though perhaps for another request. */
+  boolean bindsLoosely(Request request, ReplyDigest digest) {
+    return digest.source() == ReplyDigest.Source.UNSURE_HOST && checks(request);
+  }
+
+  private boolean checks(Request request) {
+    return !isWaived && !site.mayDiffer(request);
   }
 }

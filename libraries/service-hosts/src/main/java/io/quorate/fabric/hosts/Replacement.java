@@ -30,6 +30,7 @@ final class Replacement {
   private final SavedStates states;
   private SavedStates.State loaded;
   private boolean isLoading;
+  private boolean hasFailedToLoad;
   private long readyNs = Long.MIN_VALUE;
 
   /** Until then a file that the new server has read keeps the host out. */
@@ -58,6 +59,11 @@ final class Replacement {
     return isLoading;
   }
 
+  /** True from a failed load until a server begins. */
+  boolean hasFailedToLoad() {
+    return hasFailedToLoad;
+  }
+
   /** A new server that is fed again gets nothing before this time. */
   long readyNs() {
     return readyNs;
@@ -68,14 +74,15 @@ final class Replacement {
    *
    * @param seen the look before this one, which was asked for at {@code seenNs}
    */
-  void replace(Look look, Look seen, long seenNs) {
+  void replace(Look look, long askedNs, Look seen, long seenNs) {
     long nowNs = site.nowNs();
+    long drainedNs = feed.drainedNs(look, askedNs);
     if (look.isRemnant()) {
       registers.set(SOCKET, look.socket());
     } else if (look.socket() != 0 && look.socket() != registers.get(SOCKET)) {
       boolean isUnread = look.received() == seen.received() && !look.hasQueue();
-      boolean wasQuiet = seenNs >= feed.quietNs();
-      if (!wasQuiet && isUnread && nowNs < feed.quietNs()) {
+      boolean wasQuiet = seenNs >= drainedNs;
+      if (!wasQuiet && isUnread && nowNs < drainedNs) {
         return;
       }
       // A socket may outlive its server, and the next one then reads what waits in it.
@@ -88,13 +95,15 @@ final class Replacement {
       }
       registers.set(SOCKET, look.socket());
     }
-    if (look.socket() == 0 ? nowNs - standing.phaseNs() >= RESTART_NS : states.origin() != null) {
+    boolean isDue =
+        look.socket() == 0 ? nowNs - standing.phaseNs() >= RESTART_NS : states.origin() != null;
+    if (isDue && nowNs >= drainedNs) {
       restart();
     }
   }
 
   private void restart() {
-    if (keeper.canRestart() && calls.backoff.isOver() && site.nowNs() >= feed.quietNs()) {
+    if (keeper.canRestart() && calls.backoff.isOver()) {
       keeper.restart(
           host,
           calls.answer(
@@ -136,7 +145,8 @@ final class Replacement {
     // Until the next look the status must not ask the user for a restart, which that look might
     // miss.
     isLoading = failure.isEmpty();
-    if (!failure.isEmpty() && states.holdLog()) {
+    hasFailedToLoad = !failure.isEmpty();
+    if (hasFailedToLoad && states.holdLog()) {
       states.setAside(origin);
     }
     calls.after("loaded", failure, () -> calls.look(look -> beginIfUnchanged(origin, look)));
@@ -155,6 +165,7 @@ final class Replacement {
 
   private void begin(SavedStates.State origin, Look look) {
     loaded = origin;
+    hasFailedToLoad = false;
     if (feed.begin(origin, look)) {
       readyNs = site.nowNs() + standing.disagreements.startNs();
       watchesFilesNs = readyNs + WATCH_FILES_NS;

@@ -30,7 +30,7 @@ final class SentRequest {
   int datagrams;
 
   int sum;
-  private int first;
+  int first;
   private int overlap;
   private boolean isLate;
 

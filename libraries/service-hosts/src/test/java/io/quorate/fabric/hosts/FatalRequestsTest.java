@@ -59,6 +59,21 @@ final class FatalRequestsTest {
   }
 
   @Test
+  void hostsThatAreKeptOutDoNotPreventASkip() {
+    start();
+    for (String host : List.of("h1", "h2")) {
+      rack.server(host).keptFile = "journal";
+      rack.server(host).restart();
+    }
+    rack.run(1_000);
+    assertThat(rack.events(Kind.KEPT_OUT)).hasSize(2);
+
+    sendBad();
+
+    assertNextCountIs(2);
+  }
+
+  @Test
   void theCopiesThatAWaitingClientSendsCostNoFurtherRestart() {
     start();
     for (int copy = 0; copy < 10; copy++) {

@@ -492,8 +492,9 @@ class ProofTest {
         .isEqualTo(new ReplyDigest(ReplyDigest.Source.HOST, 5, 9, 2, 3, false, false));
   }
 
-  @Test
-  void aLateReplyWithoutAnIdDoesNotComeAgainAfterAReplay() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLateReplyWithoutAnIdDoesNotComeAgainAfterAReplay(boolean switchesRestart) {
     List<Server> all = List.of(rack.server("h1"), rack.server("h2"), rack.server("h3"));
     Runnable late = () -> all.forEach(each -> each.send(7_000, 4_000, "late"));
     rack.started().ask("quiet");
@@ -504,6 +505,9 @@ class ProofTest {
 
     all.forEach(Server::restart);
     rack.run(1_000);
+    if (switchesRestart) {
+      List.of("S1", "S2", "S3").forEach(each -> rack.node(each).start());
+    }
     rack.ask("add");
     late.run();
     rack.run(4_000);
@@ -511,20 +515,31 @@ class ProofTest {
     assertThat(rack.replies).containsExactly("=2");
   }
 
-  @Test
-  void unsureRepliesThatDifferInAReplayGetAWarning() {
+  private void replayUnsureWrites(int writes) {
     rack.started().ask("quiet");
-    for (int round = 0; round < 10; round++) {
+    for (int round = 0; round < writes; round++) {
       rack.send("signed add");
     }
     rack.run(333);
     hasExpired = true;
-
     restartAndWait("h1");
+  }
+
+  @Test
+  void oneUnsureReplyThatAReplayLacksGetsAWarning() {
+    replayUnsureWrites(1);
 
     assertThat(rack.events(Kind.UNCHECKED))
         .singleElement()
         .asString()
         .contains("h1", "--deterministic");
+  }
+
+  @Test
+  void threeUnsureRepliesThatAReplayLacksKeepTheHostOut() {
+    replayUnsureWrites(3);
+
+    assertThat(rack.status("h1").state()).isEqualTo(State.KEPT_OUT);
+    assertThat(rack.events(Kind.BACK)).isEmpty();
   }
 }
