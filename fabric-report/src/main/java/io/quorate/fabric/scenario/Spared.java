@@ -41,17 +41,21 @@ public enum Spared {
       "in a live run: `messages`, `disk-foreign`, `servers`, and faults of links that are not emulated",
       "A live fabric has no means to inject these faults. The simulator draws them."),
 
+  NODES_WITHOUT_MEANS(
+      "for a state machine in nodes: `messages`, clocks that jump back, `log-lost`, `disk-set-back` and `disk-foreign`",
+      "Nodes use TCP and a monotonic clock, so they cannot meet the first two faults. Their simulated computers have no means for the other three. Runs with switches draw those faults for the same replica."),
+
   DISORDER_ON_HOST_LINKS(
       "duplication and reordering on a service host's own link, unless the run has drawn `deterministic` or uses TCP",
       "Without deterministic mode a server gets the clients' own packets, which have no numbers. The link must keep their order, as a veth pair does."),
 
-  UNPROVABLE_SERVERS(
-      "`clock` and `kept-files` beside both a short packet log and one of `quiet` and `late`",
-      "Such a server breaks the conditions of replication, and only the proof can find that out. Here every reply in the log may be unsure, so the proof has nothing to check. A warning then names `--deterministic`."),
+  EXPIRY_BEFORE_ANY_REPLY(
+      "with `clock`: the expiry of a request if no client has got any reply between that request's first run and the server's restart",
+      "No user can tell that from a request that has arrived too late, which a single server refuses too."),
 
-  A_SLOW_LOOK_FOR_EACH_REQUEST(
-      "`connected` beside both `slow-looks` and one of `quiet` and `late`",
-      "Such a server may get a request only after a check has shown that it has read the last one. At eight checks a second, every workload is an overload, for which no time is promised. Use `--deterministic`."),
+  ENDLESS_OVERLOAD(
+      "`slow-looks` after the fourth second, for a server that is `connected` and also `quiet` or `late`",
+      "Such a server gets a request only after a check has shown that it has read the last one. At eight checks a second every workload is an overload, and no time is promised until that ends."),
 
   CHANGES_TO_USERS_SERVICES(
       "for your own service, the habits that change what it answers or keeps, and `deterministic`",

@@ -15,6 +15,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.nodes.ClusterContext;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.scenario.Spared;
 import io.quorate.fabric.swarm.Swarm;
 import io.quorate.paxos.Durability;
 import java.nio.file.Path;
@@ -128,7 +129,7 @@ public final class NodeScenarios {
         Stream.concat(earlyLearner(seed, fabric), drawn.faults().stream())
             .map(each -> each.with(withMajorities(withoutEdge(each.fault()))))
             .map(each -> disksHang ? each.with(hanging(each.fault())) : each)
-            .filter(each -> appliesToNodes(each.fault()))
+            .filter(each -> !Spared.NODES_WITHOUT_MEANS.when(!appliesToNodes(each.fault())))
             .toList();
     List<TimedFault> all = Stream.concat(emptyFounder(seed, faults), faults.stream()).toList();
     return scenario(seed, fabric, FaultSchedule.keeping(all), endNs(seed));
@@ -155,7 +156,7 @@ public final class NodeScenarios {
                 .map(TimedFault::fault)
                 .noneMatch(
                     each -> each instanceof Fault.DiskLost || each instanceof Fault.Reconfigure);
-    if (!canSpareOne || random.nextInt(EMPTY_FOUNDER_ONE_IN) > 0) {
+    if (Spared.DISKS_OF_A_QUORUM.when(!canSpareOne) || random.nextInt(EMPTY_FOUNDER_ONE_IN) > 0) {
       return Stream.empty();
     }
     Fault lost = new Fault.DiskLost("S" + (1 + random.nextInt(founders)));

@@ -4,8 +4,11 @@ import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.invariant.RightAnswers;
+import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.scenario.Spared;
 import io.quorate.fabric.sim.ServedPort;
 import io.quorate.fabric.sim.Simulator;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@link ServerHabit}s of one service that depend on a server's host, its start or the time.
  */
-final class HabitsOfHosts {
+final class HabitsOfHosts implements Observer {
 
   /** A signature is valid for so long. */
   private static final long VALID_NS = 20_000_000;
@@ -58,6 +61,9 @@ final class HabitsOfHosts {
   /** A saved state is a list of requests only here. A real one has no signatures that expire. */
   private boolean isLoading;
 
+  /** When a client last got a datagram. */
+  private long answeredNs;
+
   /** {@code ordered} counts the requests that Paxos has ordered. */
   HabitsOfHosts(
       Simulator simulator,
@@ -72,6 +78,11 @@ final class HabitsOfHosts {
     this.report = report;
   }
 
+  @Override
+  public void answered(byte[] frame) {
+    answeredNs = Ipv4.at(frame) < 0 ? answeredNs : simulator.nowNs();
+  }
+
   /** The service of a server that starts now. */
   UdpService started(String host, UdpService service) {
     refusals.remove(host);
@@ -80,11 +91,15 @@ final class HabitsOfHosts {
       return service;
     }
     long startNs = simulator.nowNs();
+    long lastAnswerNs = answeredNs;
     return new UdpService() {
       @Override
       public byte @Nullable [] answer(byte[] request) {
         long signedNs = firstNs.computeIfAbsent(Arrays.hashCode(request), _ -> simulator.nowNs());
-        if (!hasClock || isLoading || signedNs + VALID_NS >= startNs) {
+        if (!hasClock
+            || isLoading
+            || signedNs + VALID_NS >= startNs
+            || Spared.EXPIRY_BEFORE_ANY_REPLY.when(lastAnswerNs < signedNs)) {
           return service.answer(request);
         }
         refusals.merge(host, 1, Integer::sum);

@@ -98,6 +98,7 @@ final class HostsRun {
             context.simulator, habits, context.scenario.seed(), agreement::expected, report);
     if (hasHosts) {
       observers.add(agreement);
+      observers.add(ofHosts);
     }
   }
 

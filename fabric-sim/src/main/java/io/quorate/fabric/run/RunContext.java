@@ -64,6 +64,7 @@ final class RunContext {
 
   private static final int ROUNDS_MIN = 8;
   private static final long SERVER_POLL_NS = 1_000_000;
+  private static final int EARLY_CLIENTS_ONE_IN = 8;
   private static final long LATENCY_MAX_NS = 3_600_000_000_000L;
 
   /** A rehearsal that goes on as the run replaces its faults and its duration. */
@@ -221,11 +222,14 @@ final class RunContext {
 
   /**
    * The log drops what comes before its first tick, and a short run would spend its time on the
-   * timeout. So the clients of a real server wait up to two heartbeats for that server's start.
+   * timeout. So the clients of a real server wait up to two heartbeats for that server's start, in
+   * most runs.
    */
   private void startClients() {
     PaxosGroup group = scenario.fabric().group();
     if (scenario.workload().listed() == null
+        && new SeededRandom(scenario.seed()).split("early clients").nextInt(EARLY_CLIENTS_ONE_IN)
+            != 0
         && simulator.nowNs() < 2 * group.tickNs() * group.heartbeatTicks()
         && realServers().stream().anyMatch(each -> each.steps() == 0)) {
       simulator.after(SERVER_POLL_NS, this::startClients);

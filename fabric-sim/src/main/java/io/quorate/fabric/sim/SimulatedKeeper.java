@@ -38,6 +38,8 @@ public final class SimulatedKeeper implements HostKeeper {
   /** With slow looks, each switch takes about one of these times for them. */
   private static final List<Long> SLOW_LOOKS_NS = List.of(2_000_000L, 20_000_000L, 120_000_000L);
 
+  private static final long OVERLOAD_NS = 4_000_000_000L;
+
   public static final String DAMAGED = "the image is damaged";
 
   private static final String STOPPED = "its server does not run";
@@ -170,7 +172,9 @@ public final class SimulatedKeeper implements HostKeeper {
   public void look(Host host, Consumer<Look> seen) {
     ServedPort server = servers.apply(host);
     Supplier<Look> look = () -> server == null ? Look.NONE : server.look();
-    if (!habits.contains(ServerHabit.SLOW_LOOKS)) {
+    if (!habits.contains(ServerHabit.SLOW_LOOKS)
+        || Spared.ENDLESS_OVERLOAD.when(
+            simulator.nowNs() >= OVERLOAD_NS && needsALookForEachRequest())) {
       answer(LOOK_NS, seen, look);
       return;
     }
@@ -183,6 +187,11 @@ public final class SimulatedKeeper implements HostKeeper {
           Look taken = look.get();
           answer(tookNs - takenNs, seen, () -> taken);
         });
+  }
+
+  private boolean needsALookForEachRequest() {
+    return habits.contains(ServerHabit.CONNECTED)
+        && (habits.contains(ServerHabit.QUIET) || habits.contains(ServerHabit.LATE));
   }
 
   @Override

@@ -23,9 +23,6 @@ import java.util.Set;
  */
 public final class DrawnServers {
 
-  /** A simulated packet log grows with the window. Up to this window, a run outgrows its log. */
-  private static final int SHORT_WINDOW_SLOTS = 64;
-
   private DrawnServers() {}
 
   /**
@@ -50,7 +47,7 @@ public final class DrawnServers {
           isClock ? new SeededRandom(seed).split("ticks") : random.split(habit.word());
       if ((isClock || !isPlain)
           && own.nextInt(oneIn(habit)) == 0
-          && suits(habit, application, fabric, habits)) {
+          && suits(habit, application, habits)) {
         habits.add(habit);
       }
     }
@@ -119,17 +116,13 @@ public final class DrawnServers {
 
   /** True if the application's servers can have the habit, beside those drawn before it. */
   private static boolean suits(
-      ServerHabit habit, Application application, Fabric fabric, Set<ServerHabit> others) {
+      ServerHabit habit, Application application, Set<ServerHabit> others) {
     boolean isKeyValue = application == Protocol.KEY_VALUE;
     boolean isOurs = !Spared.CHANGES_TO_USERS_SERVICES.when(!(application instanceof Protocol));
     return switch (habit) {
-      case OWN, UNSAVED, SHORT_LOG, SLOW_LOOKS, SLOW, KEPT_SOCKET, NO_QUICK_CHECK -> true;
-      case CONNECTED ->
-          !Spared.A_SLOW_LOOK_FOR_EACH_REQUEST.when(
-              others.contains(ServerHabit.SLOW_LOOKS) && makeRepliesUnsure(others));
-      case BATCHES, DETERMINISTIC, LATE -> isOurs;
-      case CLOCK, KEPT_FILES ->
-          isOurs && !Spared.UNPROVABLE_SERVERS.when(hideAllReplies(others, fabric));
+      case OWN, UNSAVED, SHORT_LOG, SLOW_LOOKS, SLOW, KEPT_SOCKET, NO_QUICK_CHECK, CONNECTED ->
+          true;
+      case BATCHES, DETERMINISTIC, LATE, CLOCK, KEPT_FILES -> isOurs;
       case QUIET ->
           !Spared.REPLIES_OUTSIDE_THE_PROTOCOL.when(
               !isKeyValue && application != Protocol.MEMCACHED);
@@ -141,15 +134,5 @@ public final class DrawnServers {
           application == Protocol.REDIS
               || (isKeyValue && others.contains(ServerHabit.DETERMINISTIC));
     };
-  }
-
-  private static boolean hideAllReplies(Set<ServerHabit> habits, Fabric fabric) {
-    return (habits.contains(ServerHabit.SHORT_LOG)
-            || fabric.group().windowSlots() <= SHORT_WINDOW_SLOTS)
-        && makeRepliesUnsure(habits);
-  }
-
-  private static boolean makeRepliesUnsure(Set<ServerHabit> habits) {
-    return habits.contains(ServerHabit.QUIET) || habits.contains(ServerHabit.LATE);
   }
 }
