@@ -23,6 +23,12 @@ enum { FIRINGS_MAX = 10000 };
 #define UNBOUND_MAX (40 * SECOND)
 #define UNBOUND_WITHOUT_TIMER_MAX (10 * SECOND)
 
+/* Until the bind, the clock of a piped server runs so much faster than real time. */
+enum { PIPED_SPEED = 40 };
+
+/* So many descriptors of a program outside the order are searched for the service's port. */
+enum { SEARCHED_FDS = 64 };
+
 /* Returns when no thread can go on. */
 static void run_threads(void) {
   while (true) {
@@ -51,15 +57,53 @@ static bool look_outside(void) {
 
 /* ------------------------------------------------------------------- while no port is bound */
 
+static bool has_outsider(void) {
+  EACH_PROCESS (each) {
+    if (each->is_outsider) return true;
+  }
+  return false;
+}
+
+static bool holds_service_port(const struct process *process) {
+  bool holds = false;
+  long owner = KERNEL(pidfd_open, process->id);
+  for (int number = 0; number < SEARCHED_FDS && !holds; number++) {
+    union address own, address;
+    socklen_t length = sizeof own;
+    long fd = KERNEL(pidfd_getfd, owner, number);
+    holds = KERNEL(getsockname, fd, &own, &length) == 0 && copy_address(&address, &own, length) &&
+            address.four.sin_port == server->service_port;
+    KERNEL(close, fd);
+  }
+  KERNEL(close, owner);
+  return holds;
+}
+
+/* A program outside the order may also be a slow part of a start script, and then gets its time. */
+static bool is_server_an_outsider(void) {
+  EACH_PROCESS (each) {
+    if (each->is_outsider && holds_service_port(each)) return true;
+  }
+  EACH_THREAD (each) return false;
+  return has_outsider();
+}
+
 static _Noreturn void refuse_unbound_server(const struct thread *culprit) {
   unsigned port = ntohs(server->service_port);
-  EACH_PROCESS (each) {
-    if (!each->is_outsider || !server->unreached[0]) continue;
-    say("%s", server->unreached);
+  if (has_outsider() && server->unreached[0]) {
+    if (server->is_piped) give_up("deterministic mode cannot control %s", server->unreached);
+    say("cannot reach %s", server->unreached);
     end_process(1);
   }
   if (server->has_tcp_in_vain) give_up("it takes only TCP on port %u; add --tcp", port);
-  give_up("it does not bind port %u for IPv4 on $HOST_ADDRESS or 0.0.0.0; %s", port,
+  const char *hint = "";
+  if (server->other_binds[0]) {
+    hint = ", but has bound ";
+  } else if (server->is_piped && !server->is_translated && server->has_used_netlink) {
+    hint = ", and may need a network interface, but has only a loopback here";
+  }
+  give_up("it does not bind port %u ($SERVICE_PORT) on $HOST_ADDRESS or 0.0.0.0%s%s; %s", port,
+          hint, server->other_binds,
           culprit ? describe_thread(culprit) : "only a program outside the order runs");
 }
 
@@ -74,18 +118,17 @@ static const struct thread *telling_thread(void) {
 }
 
 static bool may_go_on(void) {
-  EACH_PROCESS (each) {
-    if (each->is_outsider) return true;
-  }
-  return next_timer() != NEVER;
+  return has_outsider() || next_timer() != NEVER;
 }
 
-/* No step moves the clock meanwhile, so the timers take real time. Returns the time waited. */
+/* No step moves the clock meanwhile, so real time does. Returns the time that the server has
+ * waited. */
 static ns run_without_port(void) {
   static ns waited_for_timer;
   ns timer = MIN(next_timer(), next_resumption());
-  ns span = MIN(MAX(timer - server->now - waited_for_timer, 0), 10 * MS);
-  real_poll(NULL, 0, span);
+  int speed = server->is_piped && !has_outsider() ? PIPED_SPEED : 1;
+  ns span = MIN(MAX(timer - server->now - waited_for_timer, 0), speed * 10 * MS);
+  real_poll(NULL, 0, span / speed);
   waited_for_timer += span;
   if (timer - server->now <= waited_for_timer) {
     waited_for_timer = 0;
@@ -111,7 +154,8 @@ static void await_bind(void) {
     slept_in_vain = may_go_on() ? 0 : slept_in_vain + span;
     busy_since = thread && thread->effort.since ? MIN(busy_since, real_now()) : NEVER;
     bool is_late = MAX(slept, real_now() - busy_since) > UNBOUND_MAX ||
-                   slept_in_vain > UNBOUND_WITHOUT_TIMER_MAX;
+                   slept_in_vain > UNBOUND_WITHOUT_TIMER_MAX ||
+                   (server->is_piped && is_server_an_outsider());
     if (is_late && !server->was_bound) refuse_unbound_server(thread);
   }
 }

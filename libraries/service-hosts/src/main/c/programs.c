@@ -156,8 +156,8 @@ long on_execveat(int folder, const char *path, char *const arguments[], char *co
   if (!why && KERNEL(access, real_path(WORLD_LIBRARY), R_OK) < 0)
     why = "runs in another root folder";
   if (why && !server->was_bound) {
-    snprintf(server->unreached, sizeof server->unreached, "cannot reach %.200s: it %s", name, why);
-    say("%s", server->unreached);
+    snprintf(server->unreached, sizeof server->unreached, "%.200s: it %s", name, why);
+    say("cannot reach %s", server->unreached);
   }
   if (why && server->was_bound) say_once("%s runs outside the order: it %s", name, why);
   if (!why) environment = inside_environment(arguments, environment, false);

@@ -209,8 +209,10 @@ struct server {
     char name[40];
     uint64_t calls; /* how many calls the server had made by then */
   } last_refusal;
-  char unreached[300]; /* the line on the latest program of the start that runs outside the order */
-  uint32_t named[64];  /* hashes of the lines that are said only once */
+  char unreached[300];   /* the latest program of the start that runs outside the order, and why */
+  char other_binds[160]; /* the addresses that were bound before the service's port */
+  bool has_used_netlink; /* as a server does that lists the network interfaces */
+  uint32_t named[64];    /* hashes of the lines that are said only once */
 
   struct {
     uint32_t blocks;

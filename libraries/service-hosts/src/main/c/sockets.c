@@ -83,13 +83,29 @@ static long bind_unix(const struct sockaddr_un *address, socklen_t length) {
   return path[0] ? on_make(path) : forward();
 }
 
+/* If the server never binds the service's port, the refusal says what was bound instead. */
+static void note_bind(int fd, const union address *address) {
+  char host[16] = "[IPv6]", text[40];
+  const uint8_t *part = (const uint8_t *)&address->four.sin_addr;
+  size_t used = strlen(server->other_binds);
+  if (address->any.sa_family == AF_INET) {
+    snprintf(host, sizeof host, "%u.%u.%u.%u", part[0], part[1], part[2], part[3]);
+  }
+  size_t more =
+      snprintf(text, sizeof text, "%s%s %s:%u", used ? ", " : "",
+               kind_of(fd) == UDP_SOCKET ? "UDP" : "TCP", host, ntohs(address->four.sin_port));
+  if (used + more < sizeof server->other_binds) memcpy(server->other_binds + used, text, more);
+}
+
 long on_bind(int fd, const void *wanted, socklen_t length) {
   union address address;
   bool is_ip = copy_address(&address, wanted, length);
   if (descriptor_of(fd)->stream) return -EINVAL;
   if (address.any.sa_family == AF_PACKET) not_covered("a packet socket");
   if (address.any.sa_family == AF_UNIX) return bind_unix(wanted, length);
+  if (address.any.sa_family == AF_NETLINK) server->has_used_netlink = true;
   if (!is_ip) return forward();
+  if (!server->was_bound) note_bind(fd, &address);
   if (kind_of(fd) == UDP_SOCKET) return bind_udp(fd, &address, MIN(length, sizeof address));
   if (is_for_service(fd, &address)) {
     if (server->has_streams) return bind_listener(fd, &address, true);

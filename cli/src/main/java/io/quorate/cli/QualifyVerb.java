@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.process.StartScript;
 import io.quorate.fabric.qualify.Recording;
 import io.quorate.fabric.qualify.Verdict;
 import io.quorate.ovs.port.PortException;
@@ -102,6 +103,8 @@ final class QualifyVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    StartScript.requireUnixLines(server);
+    StartScript.requireUnixLines(client);
     Pattern spared =
         mayDiffer == null ? null : HostOptions.pattern(ServiceHostOptions.pattern(mayDiffer));
     RealLab.Subject subject =

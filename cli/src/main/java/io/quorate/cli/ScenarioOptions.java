@@ -146,7 +146,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
     if (isDeterministic()) {
       requireHosts(fabric, fabricName);
     }
-    Application application = application(fabric, asked);
+    Application application = application(console, fabric, asked);
     boolean drawsKnobs = knobs && fabric.hasPaxos() && !isController && faultsName.equals(RANDOM);
     LongFunction<Scenario> bySeed;
     if (isLasting()) {
@@ -215,7 +215,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
     }
   }
 
-  private Application application(Fabric fabric, Workload asked) {
+  private Application application(Console console, Fabric fabric, Workload asked) {
     RealServer server = realServer(asked);
     if (server != null) {
       if (service != null || model != null) {
@@ -224,7 +224,8 @@ sealed class ScenarioOptions permits SimulatorOptions {
             "does not go with --service or --model",
             "check a real server against your model with the test kit (docs/test/servers.md)");
       }
-      RealServerRuns.requireAnswers(fabric, asked, server);
+      RealServerRuns.requireAnswers(fabric, asked, server)
+          .ifPresent(each -> console.complain("warning: " + each));
       return server;
     }
     if (service == null) {

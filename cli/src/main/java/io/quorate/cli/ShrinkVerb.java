@@ -153,7 +153,8 @@ final class ShrinkVerb implements Callable<Integer> {
     if (real == null) {
       return scenario;
     }
-    RealServerRuns.requireAnswers(live.fabric(), live.workload(), real);
+    RealServerRuns.requireAnswers(live.fabric(), live.workload(), real)
+        .ifPresent(each -> console.complain("warning: " + each));
     return scenario.with(real);
   }
 

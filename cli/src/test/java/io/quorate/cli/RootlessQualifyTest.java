@@ -119,4 +119,17 @@ final class RootlessQualifyTest {
     assertThat(qualify(hasNamespaces, ExitCode.FINE, server, client, "--deterministic"))
         .contains("equal     4 datagrams", "on plain Linux the client succeeded");
   }
+
+  @Tag("long")
+  @Test
+  void aServerThatTurnsEveryClientAwayDoesNotPass() throws Exception {
+    assertThat(
+            qualify(
+                true,
+                ExitCode.BAD_INPUT,
+                REDIS + " --protected-mode yes",
+                CLI + "set a b; true",
+                "--tcp"))
+        .contains("'-DENIED", "answered no request");
+  }
 }

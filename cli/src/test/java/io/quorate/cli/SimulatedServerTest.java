@@ -76,12 +76,18 @@ final class SimulatedServerTest {
             "500ms",
             "--out",
             run));
-    ending(
-        ExitCode.VIOLATION,
-        Invocation.of("shrink", run, "--server", till + " " + server, "--out", small));
+    Invocation shrink =
+        ending(
+            ExitCode.VIOLATION,
+            Invocation.of("shrink", run, "--server", till + " " + server, "--out", small));
     assertThat(Invocation.of("replay", small, "--server", till + " " + server).field("replay"))
         .startsWith("the same digest");
-    return ending(ExitCode.FINE, Invocation.of("explain", small)).out().replace("\n    ", " ");
+    String explanation = ending(ExitCode.FINE, Invocation.of("explain", small)).out();
+    assertThat(Pattern.compile("(\\S+ s) +Request ").matcher(explanation).results())
+        .isNotEmpty()
+        .allSatisfy(each -> assertThat(shrink.out()).contains("at " + each.group(1) + " client"));
+    assertThat(shrink.out()).doesNotContainPattern("needs help +the server printed");
+    return explanation.replace("\n    ", " ");
   }
 
   private static List<String> requestsIn(String explanation) {
@@ -193,5 +199,20 @@ final class SimulatedServerTest {
     Files.writeString(requests, "# nothing\n");
     assertThat(ending(ExitCode.BAD_INPUT, call("run", "tcp none", "--no-out")).err())
         .contains("has no request");
+  }
+
+  @Test
+  void aServerThatRejectsEveryRequestIsQuoted() throws IOException {
+    assertThat(ending(ExitCode.BAD_INPUT, call("run", "tcp deny", "--no-out")).err())
+        .contains("'-DENIED", "answers no request");
+    assertThat(
+            ending(ExitCode.BAD_INPUT, call("run", "tcp deny", "--no-out", "--workload=redis"))
+                .err())
+        .contains("unexpected answer: -DENIED");
+    assertThat(ending(ExitCode.FINE, call("run", "tcp none", "--no-out", "--duration=300ms")).err())
+        .doesNotContain("all got");
+    Files.writeString(requests, "wrong\nunknown\n");
+    assertThat(call("run", "tcp none", "--no-out", "--duration=300ms").err())
+        .contains("all got the answer '0\\n'");
   }
 }

@@ -61,7 +61,10 @@ final class TrialCheck {
     Scenario first = scenarios.apply(seeds.first());
     if (first.application() instanceof RealServer server) {
       // Each run compares two copies, and a difference between them can be shrunk.
-      RealServerRuns.requireAnswers(first.fabric(), Workload.DEFAULT, server);
+      RealServerRuns.requireAnswers(first.fabric(), Workload.DEFAULT, server)
+          .ifPresent(
+              each ->
+                  System.getLogger(Trial.class.getName()).log(System.Logger.Level.WARNING, each));
     } else {
       DeterminismCheck.check(first);
     }

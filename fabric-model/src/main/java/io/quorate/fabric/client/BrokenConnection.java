@@ -11,7 +11,7 @@ package io.quorate.fabric.client;
 public record BrokenConnection(
     String host, String process, long openedNs, long timeNs, String reason) {
   /** Begins the reason if the client has closed it because of what it got. */
-  static final String UNEXPECTED = "unexpected answer: ";
+  public static final String UNEXPECTED = "unexpected answer: ";
 
   /** True if the service has sent bytes that answer no request. No fault excuses that. */
   public boolean hadWrongBytes() {

@@ -127,7 +127,8 @@ final class StreamChannel implements RequestChannel, ClientStream.Handler {
     if (answer == null) {
       Objects.requireNonNull(receiver).unmatched();
       String excerpt = received.substring(0, Math.min(EXCERPT_CHARS, received.length()));
-      drop(BrokenConnection.UNEXPECTED + excerpt.replaceAll("[^ -~]+", " ").strip());
+      String cut = received.length() > EXCERPT_CHARS ? "..." : "";
+      drop(BrokenConnection.UNEXPECTED + excerpt.replaceAll("[^ -~]+", " ").strip() + cut);
       return;
     }
     received.setLength(0);

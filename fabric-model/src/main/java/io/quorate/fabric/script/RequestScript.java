@@ -11,9 +11,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** A user's file of requests: lines, or the recording of a real client. */
 public final class RequestScript {
+  /** The first line of a request that was pasted with its line breaks. */
+  private static final Pattern PASTED =
+      Pattern.compile("[A-Z_-]+ [^\\s\\\\]+ (HTTP|RTSP|SIP)/\\d\\.\\d *");
+
   private final TextFile file;
   private final boolean isTcp;
   private final boolean isRecording;
@@ -50,6 +55,10 @@ public final class RequestScript {
       if (line.indexOf(0) >= 0) {
         throw complaint.bad(
             "is not text", "write bytes as \\xNN, or record a client with `qualify --record`");
+      } else if (PASTED.matcher(line).matches()) {
+        throw complaint.bad(
+            "only begins a request, but each line of this file is one request",
+            "join the request's lines, as in GET / HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n");
       } else if (line.isBlank()) {
         paragraphs.add(new ArrayList<>());
       } else if (!line.startsWith("#")) {

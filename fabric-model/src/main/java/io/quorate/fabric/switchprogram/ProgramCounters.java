@@ -49,7 +49,8 @@ public final class ProgramCounters {
     OPTION_DIFFERS("packets dropped because the switches differ in --deterministic"),
     CLIENT_GONE("ICMP errors of clients, which no server gets"),
     REFUSED_TICK("ticks that were refused, and are proposed again"),
-    LOST_REPORT("steps of service hosts of which reports were lost"),
+    LOST_REPORT(
+        "results of requests or ticks that were lost between a service host and its switch"),
     NO_RECIPIENT("datagrams of servers' timers for an address that is no client's"),
     NO_SOCKET("times that a host had no socket on a request's port"),
     DROPPED_DATAGRAM("steps before or in which a host dropped a datagram of its server"),

@@ -58,7 +58,17 @@ class RequestScriptTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"a\\", "a\\q", "\\x4", "a\\{", "a\\{close}b", "a\\{slow}", "a\\{slow 1h}", "\0"})
+      strings = {
+        "a\\",
+        "a\\q",
+        "\\x4",
+        "a\\{",
+        "a\\{close}b",
+        "a\\{slow}",
+        "a\\{slow 1h}",
+        "\0",
+        "GET / HTTP/1.1"
+      })
   void aMistakeIsNamedWithItsLine(String line) {
     assertThatThrownBy(() -> script("fine\n" + line, true))
         .isInstanceOf(BadFile.class)

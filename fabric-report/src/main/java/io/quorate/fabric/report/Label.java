@@ -68,11 +68,11 @@ public enum Label {
   CONNECTIONS(
       Part.SIMULATED,
       "connections",
-      "Where clients use TCP. A *cut* resets all connections, so that the servers can be saved."),
+      "Where clients use TCP. Before a command saves the servers, all connections are reset."),
   REAL_SERVER(
       Part.SIMULATED,
       "real server",
-      "With [`--server`](../test/servers.md): the steps that its two processes ran, and how much of the file of requests was sent. A replay also says here if the server's version has changed."),
+      "With [`--server`](../test/servers.md): the steps that its two processes ran, and how much of the file of requests was sent. After a failure, the last lines that the server printed. A replay also says here if the server's version has changed."),
   SERVICE_HOSTS(Part.SIMULATED, "service hosts", "The packets that each host got."),
   OUT_OF_STEP(
       Part.SIMULATED,

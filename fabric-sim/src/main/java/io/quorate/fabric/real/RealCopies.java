@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * run it. All other hosts, and all replays, get the reports from memory.
  */
 public final class RealCopies implements AutoCloseable {
+  /** Begins a finding that is a line of the server's output. */
+  public static final String PRINTED = "the server printed: ";
+
   /** A step in which the server is busy counts as this much of the step timeout. */
   private static final Duration BUSY_STEP = Duration.ofMillis(100);
 
@@ -34,6 +37,7 @@ public final class RealCopies implements AutoCloseable {
   private @Nullable ServerState latest;
   private long steps;
   private long refusals;
+  private long replies;
   private long busyStepsMax;
   private @Nullable BadFile unusable;
 
@@ -60,6 +64,7 @@ public final class RealCopies implements AutoCloseable {
     ServerState next = run(from, step);
     known.add(next);
     latest = next;
+    replies += next.isReply() ? 1 : 0;
     refusals += next.isRefusal() ? 1 : 0;
     if (next.busySteps > busyStepsMax) {
       busyStepsMax = 2L * next.busySteps;
@@ -128,6 +133,11 @@ public final class RealCopies implements AutoCloseable {
     return steps;
   }
 
+  /** The steps in which the server has replied. The greeting on a new connection is no reply. */
+  public long replies() {
+    return replies;
+  }
+
   /** The connections and datagrams for which the server had no socket. */
   public long refusals() {
     return refusals;
@@ -150,7 +160,7 @@ public final class RealCopies implements AutoCloseable {
             .toList();
     lines.stream()
         .skip(Math.max(0, lines.size() - OUTPUT_LINES))
-        .forEach(each -> findings.add("the server printed: " + Printable.line(each)));
+        .forEach(each -> findings.add(PRINTED + Printable.line(each)));
     return findings;
   }
 

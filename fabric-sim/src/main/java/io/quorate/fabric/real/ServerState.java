@@ -81,6 +81,15 @@ final class ServerState {
     return bytes.toByteArray();
   }
 
+  /** True if the server has sent a datagram, or new bytes on a connection that has had input. */
+  boolean isReply() {
+    Segment input = step.segment();
+    return (input == null || !input.has(Segment.AGAIN))
+        && output()
+            .map(ServerState::segment)
+            .anyMatch(each -> each == null || (each.bytes().length > 0 && each.offset() > 0));
+  }
+
   /** True if the server had no socket for the step's datagram or connection. */
   boolean isRefusal() {
     StepReport last = reports.getLast();

@@ -149,6 +149,7 @@ public enum Figure {
   /** The figures from here on are counted only with a real server. */
   SERVER_STEPS("steps that both copies of a real server ran"),
   SERVER_REFUSALS("connections and datagrams for which a real server had no socket"),
+  SERVER_REPLIES("steps in which a real server replied to a client"),
   FILE_REQUESTS("different requests in the file of requests"),
   FILE_REQUESTS_SENT("of these, requests that were sent");
 

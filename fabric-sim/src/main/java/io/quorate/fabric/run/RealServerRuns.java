@@ -1,22 +1,28 @@
 package io.quorate.fabric.run;
 
-import io.quorate.check.history.History;
+import io.quorate.base.text.Printable;
+import io.quorate.check.history.Call;
+import io.quorate.check.history.Outcome;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.client.BrokenConnection;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.process.StartScript;
 import io.quorate.fabric.real.RealCopies;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.script.ScriptLine;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,43 +37,87 @@ public final class RealServerRuns {
 
   private static final int REFUSALS_MAX = 100;
 
+  private static final String WHOLE_REQUESTS =
+      "write one whole request of its protocol on each line, with the right line ends (docs/test/servers.md)";
+
   private RealServerRuns() {}
 
   /**
    * Runs the server for a moment without faults, so that a mistake in the command or the requests
    * does not look like a failure of the fabric.
    *
+   * @return a warning if the server may have rejected every request
    * @throws BadFile if the fabric does not suit, or the server does not start, or answers nothing
    */
-  public static void requireAnswers(Fabric fabric, Workload workload, RealServer server) {
+  public static Optional<String> requireAnswers(
+      Fabric fabric, Workload workload, RealServer server) {
     requireHosts(fabric);
+    String command = server.program().command();
+    StartScript.requireUnixLines(command);
     RunResult result = calm(fabric, workload, server, SHORT_NS);
-    // A refusal comes at once, so a longer run would only repeat it thousands of times.
+    // A refusal or a greeting comes at once, so a longer run would only repeat it thousands of
+    // times.
     for (long ns = GROWTH * SHORT_NS;
         ns <= LONG_NS
-            && !answersOrFails(result)
-            && result.count(Figure.SERVER_REFUSALS) < REFUSALS_MAX;
+            && !fails(result)
+            && (hasTestedNothing(result.counts()) || onlyAnswer(result).isPresent())
+            && result.count(Figure.SERVER_REFUSALS) + result.count(Figure.ANSWERED) < REFUSALS_MAX;
         ns *= GROWTH) {
       result = calm(fabric, workload, server, ns);
     }
-    if (answersOrFails(result)) {
+    requireProtocol(server, result);
+    if (fails(result)) {
+      return Optional.empty();
+    }
+    if (hasTestedNothing(result.counts())) {
+      throw unanswered(fabric, server, result);
+    }
+    return onlyAnswer(result)
+        .map(
+            each ->
+                "in a short run without faults, different requests all got the answer '%s'; if that is an error, the runs test little"
+                    .formatted(Printable.line(each)));
+  }
+
+  /** A wrong answer among right ones is a finding. Nothing but wrong answers is a wrong command. */
+  private static void requireProtocol(RealServer server, RunResult result) {
+    if (answered(result).anyMatch(each -> !each.f().equals(ScriptLine.SEND))) {
       return;
     }
+    for (var each : result.violations()) {
+      if (each.what().contains(BrokenConnection.UNEXPECTED)) {
+        throw BadFile.whole(
+            server.program().command(),
+            "even without faults, the client " + each.what(),
+            "let the server accept the requests of --workload from other hosts, without a login");
+      }
+    }
+  }
+
+  private static BadFile unanswered(Fabric fabric, RealServer server, RunResult result) {
     String command = server.program().command();
+    Call greeted = answered(result).findFirst().orElse(null);
+    if (greeted != null) {
+      return BadFile.whole(
+          command,
+          "the server sends '%s' to a new connection, and then answers no request"
+              .formatted(Printable.line(String.valueOf(greeted.output()))),
+          "let the server accept clients on other hosts, and " + WHOLE_REQUESTS);
+    }
     if (result.count(Figure.SERVER_REFUSALS) > 0) {
-      throw BadFile.whole(
+      return BadFile.whole(
           command,
           "the server does not listen on %s port %d"
               .formatted(server.hasStreams() ? "TCP" : "UDP", fabric.service().udpPort()),
-          "make it use $SERVICE_PORT, or "
+          "make it use $SERVICE_PORT on 0.0.0.0, or "
               + (server.hasStreams() ? "leave out" : "add")
               + " --tcp");
     }
-    throw BadFile.whole(
+    return BadFile.whole(
         command,
         "the server has answered none of %s, even without faults"
             .formatted(Line.counted(result.count(Figure.OPERATIONS), "request")),
-        "give it requests of its own protocol, and mind their line ends (docs/test/servers.md)");
+        WHOLE_REQUESTS);
   }
 
   /** Throws {@link BadFile} unless each of the fabric's services runs on hosts. */
@@ -88,34 +138,63 @@ public final class RealServerRuns {
     return Run.execute(scenario, Outputs.NONE, Progress.NONE, Budget.of(Duration.ZERO));
   }
 
-  private static boolean answersOrFails(RunResult result) {
-    return result.count(Figure.ANSWERED) > 0
-        || result.violations().stream()
-            .anyMatch(
-                each -> !Invariant.named(each.invariant()).isShownBy(Invariant.Evidence.STALL));
+  private static Stream<Call> answered(RunResult result) {
+    return calls(result.services()).filter(each -> each.outcome() == Outcome.OK);
+  }
+
+  /** The answer that several of a user's requests have got, if no request has got another. */
+  private static Optional<String> onlyAnswer(RunResult result) {
+    if (bodies(answered(result)) < 2) {
+      return Optional.empty();
+    }
+    List<String> answers =
+        answered(result).map(each -> String.valueOf(each.output())).distinct().toList();
+    // A client that does not wait reads several answers as one, and a history shortens long
+    // answers.
+    return answers.stream()
+        .min(Comparator.comparingInt(String::length))
+        .filter(
+            one ->
+                answers.stream()
+                    .allMatch(
+                        each ->
+                            one.repeat(each.length())
+                                .startsWith(each.replaceFirst("[.]{3}$", ""))));
+  }
+
+  private static boolean fails(RunResult result) {
+    return result.violations().stream()
+        .anyMatch(each -> !Invariant.named(each.invariant()).isShownBy(Invariant.Evidence.STALL));
   }
 
   static void addFigures(
       RunContext context, List<ServiceVerdict> verdicts, Map<Figure, Long> figures) {
     for (RealCopies each : context.realServers()) {
       figures.merge(Figure.SERVER_STEPS, each.steps(), Long::sum);
+      figures.merge(Figure.SERVER_REPLIES, each.replies(), Long::sum);
       figures.merge(Figure.SERVER_REFUSALS, each.refusals(), Long::sum);
     }
     if (context.scenario.application() instanceof RealServer server
         && server.script() != null
         && context.scenario.workload().listed() == null) {
       figures.put(Figure.FILE_REQUESTS, (long) server.script().bodies().size());
-      figures.put(
-          Figure.FILE_REQUESTS_SENT,
-          verdicts.stream().flatMap(each -> sentBodies(each.history())).distinct().count());
+      figures.put(Figure.FILE_REQUESTS_SENT, bodies(calls(verdicts)));
     }
   }
 
-  private static Stream<String> sentBodies(History history) {
-    return IntStream.range(0, history.size())
-        .mapToObj(id -> history.operation(id).call())
+  private static Stream<Call> calls(List<ServiceVerdict> verdicts) {
+    return verdicts.stream()
+        .map(ServiceVerdict::history)
+        .flatMap(each -> IntStream.range(0, each.size()).mapToObj(id -> each.operation(id).call()));
+  }
+
+  /** How many different requests of a user are among the calls. */
+  private static long bodies(Stream<Call> calls) {
+    return calls
         .filter(call -> call.f().equals(ScriptLine.SEND))
-        .map(call -> ScriptLine.parse(String.valueOf(call.input())).body());
+        .map(call -> ScriptLine.parse(String.valueOf(call.input())).body())
+        .distinct()
+        .count();
   }
 
   /**
@@ -129,7 +208,8 @@ public final class RealServerRuns {
 
   private static boolean hasTestedNothing(Map<Figure, Long> figures) {
     return figures.containsKey(Figure.SERVER_STEPS)
-        && figures.getOrDefault(Figure.ANSWERED, 0L) == 0;
+        && (figures.getOrDefault(Figure.ANSWERED, 0L) == 0
+            || figures.getOrDefault(Figure.SERVER_REPLIES, 0L) == 0);
   }
 
   /** The lines about the real server of one run or many; none for a service in Java. */
@@ -144,16 +224,18 @@ public final class RealServerRuns {
     }
     if (figures.containsKey(Figure.FILE_REQUESTS)) {
       text +=
-          "; %s sent %d of the file's %s"
+          "; the file has %s, and %s sent %d"
               .formatted(
+                  Line.counted(count.applyAsLong(Figure.FILE_REQUESTS) / runs, "distinct request"),
                   runs == 1 ? "clients" : "the average run",
-                  count.applyAsLong(Figure.FILE_REQUESTS_SENT) / runs,
-                  Line.counted(
-                      count.applyAsLong(Figure.FILE_REQUESTS) / runs, "different request"));
+                  count.applyAsLong(Figure.FILE_REQUESTS_SENT) / runs);
     }
     return List.of(
         SimulatedReport.line(count, Label.REAL_SERVER, text),
-        Line.of(Label.NOT_CHECKED, "the server has answered no request, so the outcome is unknown")
+        Line.of(
+                Label.NOT_CHECKED,
+                "the server has answered no request, so the outcome is unknown; run for longer, or "
+                    + WHOLE_REQUESTS)
             .when(hasTestedNothing(figures) && checked != RunResult.Outcome.VIOLATION));
   }
 }

@@ -10,6 +10,7 @@ import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.real.RealCopies;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
@@ -113,6 +114,10 @@ public final class SimulatedReport {
             Line.fields(byWord(result.counts(), Figure::word)))
         .plus(figures())
         .plus(RealServerRuns.lines(result.outcome(), result.counts(), 1))
+        .plus(
+            Line.each(
+                Label.REAL_SERVER,
+                result.troubles().stream().filter(SimulatedReport::isPrinted).toList()))
         .plus(leftOut())
         .plus(samplers(), Line.of(Label.INVARIANTS, "all held").when(held()), violations())
         .plus(histories())
@@ -248,7 +253,8 @@ public final class SimulatedReport {
 
   /** Of clients that use TCP, in one run or many. */
   public static Line connections(ToLongFunction<Figure> count) {
-    String text = "{connections} begun; {connections-broken} of the workload broke; {cuts cut}";
+    String text = "{connections} begun; {connections-broken} broke unexpectedly";
+    text += count.applyAsLong(Figure.CUTS) > 0 ? "; all were reset for {cuts save}" : "";
     return line(count, Label.CONNECTIONS, text).when(count.applyAsLong(Figure.CONNECTIONS) > 0);
   }
 
@@ -296,9 +302,13 @@ public final class SimulatedReport {
   }
 
   private Line troubles(Label label) {
-    return Line.each(label, result.troubles())
+    return Line.each(label, result.troubles().stream().filter(each -> !isPrinted(each)).toList())
         .with("needs-help", result.troubles())
         .when(!result.troubles().isEmpty());
+  }
+
+  private static boolean isPrinted(String trouble) {
+    return trouble.startsWith(RealCopies.PRINTED);
   }
 
   private Line latency() {

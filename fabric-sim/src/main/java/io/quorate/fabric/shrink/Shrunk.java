@@ -3,13 +3,16 @@ package io.quorate.fabric.shrink;
 import io.quorate.base.text.Printable;
 import io.quorate.check.history.History;
 import io.quorate.fabric.app.ListedRequest;
+import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.run.Figure;
+import io.quorate.fabric.run.RequestList;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.run.ServiceVerdict;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
@@ -33,7 +36,7 @@ public record Shrunk(
     List<TimedFault> faults = scenario.faults().faults();
     StringBuilder text = new StringBuilder();
     text.append(
-        "%s, %s by %s, %s, %s"
+        "%s, %s by %s, %s, %s of load"
             .formatted(
                 faults.isEmpty() ? "no fault" : counted(faults.size(), "fault"),
                 counted(result.count(Figure.OPERATIONS), "request"),
@@ -43,20 +46,29 @@ public record Shrunk(
     for (TimedFault each : faults) {
       text.append("\n  ").append(each.isTimed() ? "at " : "").append(each.describe());
     }
-    List<ListedRequest> requests = FewerRequests.of(scenario);
+    List<ListedRequest> requests = requests();
     if (requests.size() <= REQUESTS_SHOWN) {
       requests.forEach(each -> text.append("\n  ").append(describe(each)));
     }
     return text.append('\n').toString();
   }
 
+  /** A client sends a request later than listed if the answer to its former request is late. */
+  private List<ListedRequest> requests() {
+    List<ListedRequest> listed = FewerRequests.of(scenario);
+    return listed.isEmpty() || scenario.application() instanceof OwnMachine
+        ? listed
+        : RequestList.of(scenario, result);
+  }
+
   private static String describe(ListedRequest request) {
-    return "at %s client %s sends %s%s"
-        .formatted(
-            Units.time(request.atNs()),
-            request.client(),
-            Printable.visible(Printable.quoted(request.text())),
-            request.node().isEmpty() ? "" : " to " + request.node());
+    return String.format(
+        Locale.ROOT,
+        "at %.6f s client %s sends %s%s",
+        request.atNs() / 1e9,
+        request.client(),
+        Printable.visible(Printable.quoted(request.text())),
+        request.node().isEmpty() ? "" : " to " + request.node());
   }
 
   private static long clients(ServiceVerdict service) {

@@ -55,6 +55,9 @@ public final class ServerProcess implements AutoCloseable {
       List.of(
           "HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM".split(" ", -1));
 
+  private static final String LIBRARY = "quorate: ";
+  private static final String REFUSED = "cannot run the server: ";
+
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
   private static final int LIKE_TMP = 0b1_111_111_111;
   private static final int SIGNALLED = 128;
@@ -214,7 +217,15 @@ public final class ServerProcess implements AutoCloseable {
     if (isStarted) {
       return new ServerFailure(hangs ? Kind.HANG : Kind.CRASH, what, words);
     }
-    String reason = words.isEmpty() ? "it printed nothing" : words.replaceFirst("^quorate: ", "");
+    // A program outside the library's control may print after the library's refusal.
+    for (String each : lines.reversed()) {
+      int at = each.indexOf(LIBRARY + REFUSED);
+      if (at >= 0) {
+        return new ServerFailure(
+            Kind.NO_START, Printable.line(each.substring(at + LIBRARY.length())), words);
+      }
+    }
+    String reason = words.isEmpty() ? "it printed nothing" : words.replaceFirst("^" + LIBRARY, "");
     return new ServerFailure(Kind.NO_START, what + " during its start: " + reason, words);
   }
 

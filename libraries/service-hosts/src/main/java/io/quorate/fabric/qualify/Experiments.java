@@ -134,7 +134,7 @@ final class Experiments {
   String doubt() {
     String said = first.warning().isEmpty() ? "" : " (" + first.warning() + ")";
     if (first.hasShown(StepReport.UNCOVERED_CALL)) {
-      return "the server has made a call that the library does not cover" + said;
+      return "the server has made a call that deterministic mode does not cover" + said;
     } else if (first.hasShown(StepReport.DROPPED_DATAGRAM)) {
       return "the server has sent a datagram that belongs to no step, and is dropped" + said;
     } else if (first.hasShown(StepReport.OUTSIDE_INPUT)) {

@@ -1,16 +1,19 @@
 package io.quorate.fabric.qualify;
 
 import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.StepReport.Datagram;
 import io.quorate.fabric.qualify.Feeds.Pace;
 import io.quorate.fabric.qualify.Lab.ClientRun;
 import io.quorate.fabric.qualify.Verdict.Answer;
 import io.quorate.fabric.qualify.Verdict.Cause;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says whether a server can be replicated, as far as one client's requests show it. */
@@ -23,6 +26,7 @@ public final class Qualification {
   private static final long LATER_NS = 2_000 * Feeds.MS;
 
   private static final int RACES = 3;
+  private static final int QUOTED_BYTES = 120;
 
   private static final String FINE = ", as far as this client shows";
 
@@ -153,20 +157,37 @@ public final class Qualification {
     } else if (failure != null) {
       return findings.end(
           Answer.UNKNOWN, "unknown: the client must succeed against a single server");
+    } else if (first.sentAfter(0).stream().noneMatch(Transcript::isReply)) {
+      return Findings.badInput(
+          "the server sent %s to a new connection, and answered no request; let the server accept clients on other hosts, and let the client send requests"
+              .formatted(firstAnswer(first)));
     } else if (new Comparison(first, mayDiffer).count() == 0) {
       return findings.end(
           Answer.UNKNOWN,
           "unknown: --may-differ names every request, so nothing could be compared");
     }
+    if (answers(first).map(each -> ByteBuffer.wrap(Transcript.contentOf(each))).distinct().count()
+        == 1) {
+      findings.say("note", "the server's only answer was " + firstAnswer(first));
+    }
     return null;
   }
 
+  private static Stream<Datagram> answers(Transcript of) {
+    return of.sentAfter(0).stream().filter(Transcript::hasContent);
+  }
+
+  private static String firstAnswer(Transcript of) {
+    return Transcript.quoted(answers(of).findFirst().orElseThrow(), QUOTED_BYTES);
+  }
+
   private static long replies(Transcript of) {
-    return of.sentAfter(0).stream().filter(Transcript::hasContent).count();
+    return answers(of).count();
   }
 
   private String summary(Transcript first) {
-    String server = first.conditions.underLibrary() ? "server under the library" : "plain server";
+    String server =
+        first.conditions.underLibrary() ? "server in deterministic mode" : "plain server";
     if (!first.hasConnections()) {
       return "%s to a %s, and %s from it"
           .formatted(
@@ -334,8 +355,9 @@ public final class Qualification {
     try {
       base = feeds.onTime(Conditions.underLibrary(first.startNs));
     } catch (LabFailure failure) {
-      findings.say("untested", "the clock and randomness: under the library, " + failure.line());
-      return "only the library could show what a later restart does";
+      findings.say(
+          "untested", "the clock and randomness: in deterministic mode, " + failure.line());
+      return "only deterministic mode could show what a later restart does";
     }
     Experiments experiments = experiments(base, findings);
     if (seen == null) {
@@ -347,7 +369,7 @@ public final class Qualification {
       experiments.varySeedAndTime();
     }
     if (new Comparison(base, mayDiffer).count() < new Comparison(first, mayDiffer).count()) {
-      return "under the library the server sent fewer datagrams, so not all were tested";
+      return "in deterministic mode the server sent fewer datagrams, so not all were tested";
     }
     return seen == null ? experiments.doubt() : "";
   }
@@ -361,7 +383,7 @@ public final class Qualification {
       if (again != null && again.at() <= seen.at()) {
         findings.cause(
             Cause.THREADS,
-            "plain copies keep differing, but not with any time or seed under the library, which"
+            "plain copies keep differing, but not with any time or seed in deterministic mode, which"
                 + " fixes the order of threads and the process id");
         return;
       }

@@ -37,14 +37,9 @@ public final class Transcript {
       if (segment != null && segment.kind() == Segment.Kind.OPEN) {
         return "a new connection";
       }
-      byte[] payload = contentOf(datagram);
-      int length = Math.min(payload.length, EXCERPT_BYTES);
-      String text =
-          new String(payload, 0, length, StandardCharsets.ISO_8859_1).replaceAll("[^ -~]", ".");
       return (segmentOf(datagram) == null ? "request " + number : "the input")
-          + " '"
-          + text
-          + (length < payload.length ? "'..." : "'");
+          + " "
+          + quoted(datagram, EXCERPT_BYTES);
     }
   }
 
@@ -109,6 +104,20 @@ public final class Transcript {
     return segmentOf(datagram) == null || contentOf(datagram).length > 0;
   }
 
+  /** False also for a greeting, which the server sends before it has any input. */
+  static boolean isReply(Datagram datagram) {
+    Segment segment = segmentOf(datagram);
+    return segment == null || (segment.bytes().length > 0 && segment.offset() > 0);
+  }
+
+  static String quoted(Datagram datagram, int bytesMax) {
+    byte[] content = contentOf(datagram);
+    int length = Math.min(content.length, bytesMax);
+    String text =
+        new String(content, 0, length, StandardCharsets.ISO_8859_1).replaceAll("[^ -~]", ".");
+    return "'" + text + (length < content.length ? "'..." : "'");
+  }
+
   boolean hasConnections() {
     return requests.stream().anyMatch(each -> segmentOf(each.datagram()) != null);
   }
@@ -128,7 +137,7 @@ public final class Transcript {
     if (request != null && request.payload().length > Step.PAYLOAD_BYTES_MAX) {
       throw new LabFailure(
           LabFailure.Kind.UNFINISHED,
-          "under the library a request has at most " + Step.PAYLOAD_BYTES_MAX + " bytes");
+          "in deterministic mode a request has at most " + Step.PAYLOAD_BYTES_MAX + " bytes");
     }
     got(timeNs, request);
     return request == null

@@ -31,12 +31,12 @@ public record Verdict(Answer answer, List<Cause> causes, List<String> lines) {
         "let it advertise the service's address instead, or " + Cause.MAY_DIFFER),
     HOST_NAME("the host's name", "give all copies the same name, or " + Cause.MAY_DIFFER),
     UNCOVERED(
-        "something that the library does not cover",
+        "something that deterministic mode does not cover",
         "turn the feature off, or " + Cause.MAY_DIFFER),
     UNLIKE_LINUX(
         "deterministic mode",
         "look for the server's needs in docs/run/deterministic.md#what-it-does-not-cover"),
-    UNREACHED("the library cannot run this server", "");
+    UNREACHED("deterministic mode cannot run this server", "");
 
     private static final String MAY_DIFFER =
         "name such requests with --may-differ, if only their replies differ and no state";

@@ -2,6 +2,7 @@ package io.quorate.fabric.process;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.hosts.Revision;
@@ -103,6 +104,26 @@ final class ServerProcessTest {
         .isEqualTo("HANG: the server hangs");
     assertThat(failureOf(command("echo bad option; exit 2", hasNamespaces), ""))
         .isEqualTo("NO_START: the server exited with 2 during its start: bad option");
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSlowStartIsToldFromAWrongPort(boolean hasNamespaces) {
+    assertThat(failureOf(command("sleep 35; " + twin, hasNamespaces), "1")).startsWith("none");
+    assertThat(failureOf(command("SERVICE_PORT=6380 " + twin, hasNamespaces), ""))
+        .startsWith("NO_START: cannot run the server")
+        .contains("$SERVICE_PORT", "TCP 0.0.0.0:6380");
+  }
+
+  @Test
+  void aScriptWithCrlfIsNamed() throws IOException {
+    Path script = Files.writeString(folder.resolve("my script"), "#!/bin/sh\r\ntrue\r\n");
+
+    assertThatThrownBy(() -> StartScript.requireUnixLines("A=b exec '" + script + "' -v"))
+        .hasMessageContaining("CRLF");
+    StartScript.requireUnixLines("python3 '" + script + "'");
+    StartScript.requireUnixLines("'" + Files.writeString(script, "#!/bin/sh\necho \r\n") + "'");
   }
 
   @Test

@@ -246,4 +246,11 @@ final class QualificationTest {
 
     assertThat(is(plain(lab), Answer.CANNOT)).contains("differs").doesNotContain("helps");
   }
+
+  @Test
+  void anAnswerThatEveryRequestGetsIsQuoted() {
+    assertThat(is(underLibrary(lab((server, _) -> server.reply("log in"))), Answer.FINE))
+        .contains("only answer was 'log in'");
+    assertThat(is(underLibrary(answering(_ -> "blue")), Answer.FINE)).doesNotContain("only answer");
+  }
 }
