@@ -237,6 +237,9 @@ final class Disputes {
       first = agreed == null ? 0 : ReplyDigest.hash(agreed.payload);
       sum += first;
     }
+    if (holds && witnesses.isEmpty() && !poll.hasDissent()) {
+      return; // The witnesses have restarted. That must not overrule the members' digests.
+    }
     ReplyDigest digest =
         new ReplyDigest(
             holds && poll.agreed > 0 && !witnesses.isEmpty() ? Source.EDGE : Source.UNSURE_EDGE,

@@ -515,6 +515,24 @@ class ProofTest {
     assertThat(rack.replies).containsExactly("=2");
   }
 
+  @Test
+  void aReplyStillBindsAfterTheOnlyHostThatGaveItHasRestarted() {
+    rack.started().ask("get");
+    rack.server("h2").stall(true);
+    rack.server("h3").stall(true);
+    rack.send("signed add");
+    rack.run(400);
+    rack.server("h1").socket = 0;
+    rack.run(200);
+    rack.server("h2").stall(false);
+    rack.run(300);
+    hasExpired = true;
+
+    restartAndWait("h1");
+
+    assertThat(rack.status("h1").state()).isEqualTo(State.KEPT_OUT);
+  }
+
   private void replayUnsureWrites(int writes) {
     rack.started().ask("quiet");
     for (int round = 0; round < writes; round++) {
