@@ -16,6 +16,7 @@ import io.quorate.fabric.scenario.HealthyQuorum;
 import io.quorate.fabric.scenario.ServiceBound;
 import io.quorate.fabric.sim.Aftereffects;
 import io.quorate.fabric.sim.SimulatedInstance;
+import io.quorate.fabric.sim.SimulatedKeeper;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Replica;
@@ -82,7 +83,7 @@ final class ServedClients {
     long nowNs = context.simulator.nowNs();
     Seen now =
         new Seen(conditions(), hostsInStep(), context.faults.begunCount(), context.overflows());
-    boolean isOverloaded = isOverloaded();
+    boolean isOverloaded = isOverloaded() || SimulatedKeeper.isOverloaded(context.habits(), nowNs);
     if (!now.equals(seen) || isOverloaded || context.fabric.isChanging(service.serviceIndex)) {
       seen = now;
       steadySinceNs = nowNs;
