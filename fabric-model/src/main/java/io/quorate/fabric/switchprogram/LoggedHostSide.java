@@ -310,6 +310,7 @@ final class LoggedHostSide implements HostSide, HostOutput {
           case RETRY_UNANSWERED -> Reason.RETRY_UNANSWERED;
           case OTHER_PORT -> Reason.OTHER_PORT;
           case UNCHECKED_REPLY -> Reason.UNCHECKED_REPLY;
+          case DIGEST_DAMAGED -> Reason.DIGEST_DAMAGED;
           case DIGESTS_NOT_KEPT -> Reason.DIGESTS_NOT_KEPT;
           case EARLY_REQUEST -> Reason.EARLY_REQUEST;
           case OPTION_DIFFERS -> Reason.OPTION_DIFFERS;

@@ -59,7 +59,8 @@ public final class ProgramCounters {
     CONNECTION_DISPUTED("connections reset because no majority of the hosts sent the same bytes"),
     SEGMENT_REPEATED("times that a connection had no answer in time, or its server did not read"),
     PACKET_LOG_REPAIRED("damaged entries of the packet log, which were copied from another member"),
-    EARLY_SNAPSHOT("pieces of snapshots that came before the packet log had synced their slots");
+    EARLY_SNAPSHOT("pieces of snapshots that came before the packet log had synced their slots"),
+    DIGEST_DAMAGED("stored digests of answers that were damaged");
 
     private final String meaning;
 

@@ -99,7 +99,7 @@ final class DigestFiles {
       if (checksumOfLastDigest(in) == in.getInt()) {
         page[index] = digest;
       } else if (!digest.equals(ReplyDigest.NONE)) {
-        counts.accept(Count.DIGESTS_NOT_KEPT);
+        counts.accept(Count.DIGEST_DAMAGED);
       }
     }
   }

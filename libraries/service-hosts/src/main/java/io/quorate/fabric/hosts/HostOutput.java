@@ -24,6 +24,7 @@ public interface HostOutput {
     OTHER_PORT,
     UNCHECKED_REPLY,
     DIGESTS_NOT_KEPT,
+    DIGEST_DAMAGED,
     EARLY_REQUEST,
     OPTION_DIFFERS,
     LOST_REPORT,

@@ -40,7 +40,7 @@ class DigestFilesTest {
 
       assertThat(files.get(1)).isEqualTo(ReplyDigest.NONE);
       assertThat(files.get(2)).isEqualTo(OF_EDGE);
-      assertThat(counts).containsExactly(Count.DIGESTS_NOT_KEPT);
+      assertThat(counts).containsExactly(Count.DIGEST_DAMAGED);
     }
   }
 
