@@ -7,6 +7,7 @@ import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.server.FirstFiles;
+import io.quorate.ovs.server.ServersMain;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
@@ -45,8 +46,8 @@ final class LiveBuildOptions {
       paramLabel = "emulated|direct",
       description =
           "Emulate the fabric's latency, bandwidth and loss, or connect the ports directly."
-              + " Default: emulated.")
-  private String links = "emulated";
+              + " Default: emulated, but `live up` emulates only when the file, a capture or a fault needs that.")
+  private @Nullable String links;
 
   @Option(
       names = "--datapath",
@@ -117,6 +118,7 @@ final class LiveBuildOptions {
   UpOptions options() {
     LinkMode mode =
         switch (links) {
+          case null -> LinkMode.EMULATED;
           case "emulated" -> LinkMode.EMULATED;
           case "direct" -> LinkMode.DIRECT;
           default -> throw wrong("--links " + links, "write emulated or direct");
@@ -138,6 +140,13 @@ final class LiveBuildOptions {
                           wrong("--datapath " + datapath, "write auto, userspace, xdp or kernel")));
     }
     return capture == null ? options : options.withCapture(newCapture(capture, mode));
+  }
+
+  /** For a fabric that stays up, whose links are emulated only if something needs that. */
+  UpOptions standingOptions(Fabric fabric) {
+    return links == null && capture == null
+        ? options().withLinks(LinkMode.neededBy(fabric))
+        : options();
   }
 
   private static Path newCapture(Path file, LinkMode mode) {
@@ -207,13 +216,22 @@ final class LiveBuildOptions {
     }
   }
 
+  /** {@code faults} are those of the run that follows; null if the fabric is only to stay up. */
   LiveFabric up(
-      Fabric fabric, Path file, FaultSchedule faults, LaunchOptions launch, LiveFabricHold hold) {
+      Fabric fabric,
+      Path file,
+      @Nullable FaultSchedule faults,
+      LaunchOptions launch,
+      LiveFabricHold hold) {
     LiveFabrics.requireSupported(fabric, launch);
     var _ = new FirstFiles(options().runDirectory(fabric.name()), launch.hosts().files()).digest();
-    LiveFabric live = hold.take(() -> LiveFabric.up(fabric, file, options()));
+    UpOptions options = faults == null ? standingOptions(fabric) : options();
+    LiveFabric live = hold.take(() -> LiveFabric.up(fabric, file, options));
+    if (faults == null && launch.server() != null) {
+      ServersMain.leaveHostsUntapped(live);
+    }
     try {
-      LiveFabrics.start(live, launch, faults, hold::say);
+      LiveFabrics.start(live, launch, faults == null ? FaultSchedule.NONE : faults, hold::say);
       return live;
     } catch (TopologyException e) {
       // A Paxos fabric stays up, so that the logs of its processes can be read.

@@ -1,7 +1,6 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.agent.LastingFabric;
 import io.quorate.ovs.agent.Watchdog;
@@ -85,11 +84,10 @@ final class LiveUpVerb implements Callable<Integer> {
           "was started with --data",
           "give the same --data, or run `live stop` first");
     }
-    UpOptions options = building.options();
+    UpOptions options = building.standingOptions(fabric);
     Watchdog.requireFree(metrics.address());
     try (LiveFabricHold hold = new LiveFabricHold(console, fabric.name())) {
-      LiveFabric live =
-          building.up(fabric, Path.of(fabricName), FaultSchedule.NONE, building.launch(), hold);
+      LiveFabric live = building.up(fabric, Path.of(fabricName), null, building.launch(), hold);
       if (metrics.address() != null) {
         Watchdog.start(live, options, metrics.address());
       }
@@ -116,7 +114,7 @@ final class LiveUpVerb implements Callable<Integer> {
   }
 
   private LiveFabric start(LastingFabric lasting, Fabric fabric, LaunchOptions launch) {
-    UpOptions options = building.options();
+    UpOptions options = building.standingOptions(fabric);
     boolean isNew = !lasting.data().hasData();
     boolean hasStarted = false;
     ShutdownWork interruption = new ShutdownWork(lasting::abandon);

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixture.Patience;
+import io.quorate.fixture.Programs;
 import io.quorate.ovs.KeptLogs;
 import io.quorate.ovs.Live;
 import java.io.IOException;
@@ -78,6 +79,29 @@ final class LiveVerbIT {
     assertThat(live("down", "wan-thre").err()).contains("running: " + FABRIC);
     assertThat(live("down").out()).isEqualTo("live: " + FABRIC + " is gone\n");
     assertThat(root.resolve("live/" + FABRIC)).doesNotExist();
+  }
+
+  @Test
+  @Tag("long")
+  void linksAreEmulatedAndHostsAreTappedOnlyOnceARunNeedsThat() throws IOException {
+    var _ = Programs.require("redis-server", "redis-server");
+    try (TypedFabric fabric = new TypedFabric()) {
+      fabric.live("up", fabric.file, "--tcp", "--server", TypedFabric.REDIS);
+      assertThat(fabric.redis("set a b")).contains("OK");
+      assertThat(fabric.status()).contains("DIRECT links");
+      Path packets = fabric.runDirectory.resolve("hosts/h1.packets");
+      assertThat(packets).isEmptyFile();
+
+      Path faults =
+          Files.writeString(
+              root.resolve("faults.yaml"), "faults: [{at: 500ms, link-down: S1-S2, for: 500ms}]");
+      assertThat(
+              fabric.live(
+                  "run", fabric.file, "--workload=redis", "--duration=2s", "--faults", faults))
+          .contains("the faults need emulated links", "linearizable");
+      assertThat(fabric.status()).contains("EMULATED links");
+      assertThat(packets).isNotEmptyFile();
+    }
   }
 
   @Test

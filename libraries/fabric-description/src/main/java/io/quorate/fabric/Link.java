@@ -47,4 +47,10 @@ public record Link(
       boolean backup) {
     this(name, a, b, latency, bitsPerSecond, queueFrames, loss, backup, 0);
   }
+
+  /** True if latency, bandwidth, queue and loss are those of a link for which a file names none. */
+  public boolean hasDefaultProperties() {
+    LinkFields own = new LinkFields(latency, bitsPerSecond, queueFrames, loss);
+    return own.equals(LinkFields.BETWEEN_SWITCHES) || own.equals(LinkFields.OF_HOST);
+  }
 }

@@ -254,6 +254,7 @@ public final class FabricProcesses implements SwitchProcesses {
       Files.deleteIfExists(RunFile.LAUNCH_OPTIONS.in(directory));
       killAll();
       Files.deleteIfExists(RunFile.PARTICIPANTS.in(directory));
+      Files.deleteIfExists(RunFile.UNTAPPED.in(directory));
       for (RunFile kept :
           List.of(
               RunFile.SWITCHES,

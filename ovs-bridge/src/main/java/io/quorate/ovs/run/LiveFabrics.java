@@ -313,7 +313,11 @@ public final class LiveFabrics {
             });
     lines.replaceAll(each -> "  " + each);
     lines.addFirst(
-        live.fabric().name() + ", " + live.links() + " links, " + live.datapath().description());
+        live.fabric().name()
+            + ", "
+            + live.links().present()
+            + " links, "
+            + live.datapath().description());
     return lines;
   }
 }

@@ -8,7 +8,9 @@ import io.quorate.fabric.report.Report;
 import io.quorate.fabric.tally.SwitchTally;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.sampling.LiveSampling;
+import io.quorate.ovs.server.ServersMain;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
@@ -65,12 +67,20 @@ public final class LiveRun {
     LaunchOptions wanted = scenario.launch(launch);
     FabricProcesses processes = FabricProcesses.sharing(live, wanted, scenario.faults());
     String restart = "";
-    if (processes.sharesProcessHitBy(scenario.faults())) {
+    if (live.links() == LinkMode.ON_DEMAND
+        && scenario.faults().faults().stream()
+            .anyMatch(each -> SwitchFaultInjector.isOfLinks(each.fault()))) {
+      restart = "the faults need emulated links";
+      processes.killAll();
+      live.emulateLinks();
+    } else if (processes.sharesProcessHitBy(scenario.faults())) {
       restart = "a fault hits a process that serves several switches";
     } else if (processes.isUsed()) {
       restart = "they have state from before this run";
     } else if (!launch.equals(wanted)) {
       restart = "the service has changed";
+    } else if (!ServersMain.tapsHosts(live)) {
+      restart = "the hosts' packets must be recorded";
     }
     if (!restart.isEmpty()) {
       logger.accept("restarting all processes: " + restart);

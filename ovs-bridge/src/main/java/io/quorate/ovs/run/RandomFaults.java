@@ -107,7 +107,7 @@ public final class RandomFaults {
     RandomFaults faults = new RandomFaults(fabric, seed, durationNs);
     faults.fill(SWITCH_REST_MS, faults.ofSwitches());
     faults.fill(OTHER_REST_MS, faults.ofHosts());
-    if (!Spared.LIVE_WITHOUT_MEANS.when(links != LinkMode.EMULATED)) {
+    if (!Spared.LIVE_WITHOUT_MEANS.when(links == LinkMode.DIRECT)) {
       faults.fill(OTHER_REST_MS, faults.ofLinks(hasSteps));
     }
     return FaultSchedule.inOrder(faults.drawn);

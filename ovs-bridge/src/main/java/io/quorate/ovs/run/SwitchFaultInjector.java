@@ -44,12 +44,11 @@ public final class SwitchFaultInjector implements LiveOperators.Switches {
 
   /** Rejects link faults unless the links are emulated. */
   static void check(FaultSchedule schedule, LinkMode links) {
-    LinkFaultInjector.check(
-        links,
-        schedule,
-        fault ->
-            !isOne(fault)
-                && !(fault instanceof Fault.Reconfigure || fault instanceof Fault.OfHost));
+    LinkFaultInjector.check(links, schedule, SwitchFaultInjector::isOfLinks);
+  }
+
+  static boolean isOfLinks(Fault fault) {
+    return !isOne(fault) && !(fault instanceof Fault.Reconfigure || fault instanceof Fault.OfHost);
   }
 
   static boolean isOne(Fault fault) {

@@ -1,5 +1,6 @@
 package io.quorate.ovs.server;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.hosts.Step;
@@ -8,11 +9,13 @@ import io.quorate.fabric.server.AnsweringProgram;
 import io.quorate.fabric.stream.ServerStreams;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.process.LogLine;
+import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -71,6 +74,17 @@ public final class ServersMain {
     this.options = options;
     this.files = new SwitchFileAccess(live.runDirectory(), asSwitch);
     this.states = new StateCommands(live, options, files);
+  }
+
+  /** Call before the servers start, if no run follows. A later run starts them anew. */
+  public static void leaveHostsUntapped(Deployment live) {
+    var _ = UncheckedIo.get(() -> Files.createFile(RunFile.UNTAPPED.in(live.runDirectory())));
+  }
+
+  /** True if the packets of a user's servers are recorded. A fabric on disk has no runs. */
+  public static boolean tapsHosts(Deployment live) {
+    return !Files.exists(RunFile.UNTAPPED.in(live.runDirectory()))
+        && DataFolder.of(live.runDirectory()).isEmpty();
   }
 
   /** True if the built-in servers answer this protocol. */
@@ -162,17 +176,20 @@ public final class ServersMain {
           };
       return new Served(port, keep(port, builtIn), log, () -> log.clear(true));
     }
-    HostTap tap = new HostTap(namespace, port, log, options.isDeterministic());
+    Consumer<Boolean> clearLog =
+        tapsHosts(live)
+            ? new HostTap(namespace, port, log, options.isDeterministic())::clear
+            : _ -> {};
     ServerWatch watch = new ServerWatch(live, port, !options.isDeterministic());
     watches.add(watch);
     Supplier<Server> external =
         () -> {
-          tap.clear(false);
+          clearLog.accept(false);
           watch.beforeStart();
           return HostCommand.server(live, port, String.valueOf(command), options);
         };
     return new Served(
-        port, command == null ? null : keep(port, external), log, () -> tap.clear(true));
+        port, command == null ? null : keep(port, external), log, () -> clearLog.accept(true));
   }
 
   private static SteppedServer.Program program(Application application, ServicePort port) {

@@ -1,8 +1,25 @@
 package io.quorate.ovs.topology;
 
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Link;
+
 public enum LinkMode {
   /** Every frame passes the link process, which gives it the described delay, loss and faults. */
   EMULATED,
   /** A bare veth pair, as fast as the kernel is: for measuring. */
-  DIRECT
+  DIRECT,
+  /** Direct until a run has a link fault, and {@link #EMULATED} from then on. */
+  ON_DEMAND;
+
+  /** For a fabric that stays up, if the user names no mode. */
+  public static LinkMode neededBy(Fabric fabric) {
+    boolean isPlain =
+        !fabric.hasNetwork() && fabric.links().stream().allMatch(Link::hasDefaultProperties);
+    return isPlain ? ON_DEMAND : EMULATED;
+  }
+
+  /** What the links are at present. */
+  public LinkMode present() {
+    return this == ON_DEMAND ? DIRECT : this;
+  }
 }

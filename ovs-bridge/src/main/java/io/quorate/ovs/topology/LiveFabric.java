@@ -53,7 +53,6 @@ public final class LiveFabric implements Deployment {
   private final OvsDaemons daemons;
   private final Bridges bridges;
   private final HostBonds bonds;
-  private final VethPairs wiring;
   private final RunFiles files;
   private final List<String> warnings = new ArrayList<>();
   private RunState state;
@@ -69,7 +68,6 @@ public final class LiveFabric implements Deployment {
     this.daemons = new OvsDaemons(shell, directory, names.switchNamespace());
     this.bridges = new Bridges(fabric, names, state.portType(), state.datapath(), daemons, shell);
     this.bonds = new HostBonds(fabric, names, state.portType(), daemons);
-    this.wiring = new VethPairs(fabric, part, names, state.links(), shell);
   }
 
   /** Builds a fabric and keeps a copy of {@code fabricFile}. A failure leaves nothing behind. */
@@ -122,20 +120,10 @@ public final class LiveFabric implements Deployment {
     beforeStep.accept("namespaces");
     Namespaces.create(shell, directory, state.namespaces());
     beforeStep.accept("wires");
-    wiring.lay();
+    wiring().lay();
     beforeStep.accept("links");
     if (state.links() == LinkMode.EMULATED) {
-      List<String> command = new ArrayList<>(Shell.URGENT);
-      command.addAll(
-          LinkProcess.command(
-              RunFile.DESCRIPTION.in(directory),
-              files.linkSocket(),
-              state.seed(),
-              capture(options)));
-      if (!part.isWhole()) {
-        command.add(LinkProcess.only(fabric.links().stream().filter(part::emulates).toList()));
-      }
-      start(LINKS, names.linkNamespace(), command);
+      startLinks(capture(options));
     }
     beforeStep.accept("database");
     note(daemons.startDatabase());
@@ -148,6 +136,35 @@ public final class LiveFabric implements Deployment {
       bridges.awaitBfd();
     }
     beforeStep.accept("ready");
+    remember(state.readyNow());
+  }
+
+  private void startLinks(@Nullable Path capture) {
+    List<String> command = new ArrayList<>(Shell.URGENT);
+    command.addAll(
+        LinkProcess.command(
+            RunFile.DESCRIPTION.in(directory), files.linkSocket(), state.seed(), capture));
+    if (!part.isWhole()) {
+      command.add(LinkProcess.only(fabric.links().stream().filter(part::emulates).toList()));
+    }
+    start(LINKS, names.linkNamespace(), command);
+  }
+
+  /**
+   * Replaces links on demand with emulated links. End the switches' processes and the servers
+   * first. The namespaces stay, with the user's programs in them.
+   */
+  public void emulateLinks() {
+    assert links() == LinkMode.ON_DEMAND;
+    VethPairs direct = wiring();
+    remember(state.with(LinkMode.EMULATED, false).describing(fabric, directory));
+    stopSwitchDaemon(true);
+    direct.removeAll();
+    wiring().lay();
+    startLinks(null);
+    startSwitchDaemon();
+    files.awaitLinks(state.process(LINKS).orElseThrow(), shell);
+    bridges.awaitBfd();
     remember(state.readyNow());
   }
 
@@ -314,7 +331,7 @@ public final class LiveFabric implements Deployment {
   }
 
   VethPairs wiring() {
-    return wiring;
+    return new VethPairs(fabric, part, names, state.links(), shell);
   }
 
   HostBonds bonds() {

@@ -43,6 +43,8 @@ public enum RunFile {
   INPUTS("inputs"),
 
   HOSTS("hosts"),
+  /** An empty file that is there while no run will check the packets of a user's servers. */
+  UNTAPPED("untapped"),
   /** The socket of the servers' process, and states while they are saved or loaded. */
   SERVERS("servers"),
   /** The scripts of the DHCP clients. */

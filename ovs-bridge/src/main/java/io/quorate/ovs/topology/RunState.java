@@ -39,6 +39,9 @@ record RunState(
 
   private static final long FORMAT = 1;
 
+  /** Only for {@link LinkMode#ON_DEMAND}, which release 0.5.0 does not know. */
+  private static final long FORMAT_ON_DEMAND = 2;
+
   RunState {
     datapath = Objects.requireNonNullElse(datapath, DatapathKind.USERSPACE); // Older files lack it.
     namespaces = List.copyOf(namespaces);
@@ -94,15 +97,19 @@ record RunState(
   }
 
   RunState readyNow() {
+    return with(links, true);
+  }
+
+  RunState with(LinkMode mode, boolean isReady) {
     return new RunState(
         fabric,
-        links,
+        mode,
         portType,
         datapath,
         socketBufferBytes,
         seed,
         captured,
-        true,
+        isReady,
         namespaces,
         interfaces,
         processes);
@@ -139,7 +146,8 @@ record RunState(
   }
 
   void write(Path directory) {
-    Map<String, @Nullable Object> document = new LinkedHashMap<>(Map.of("format", FORMAT));
+    long format = links == LinkMode.ON_DEMAND ? FORMAT_ON_DEMAND : FORMAT;
+    Map<String, @Nullable Object> document = new LinkedHashMap<>(Map.of("format", format));
     document.putAll(JsonRecords.fields(this));
     try {
       JsonText.write(RunFile.STATE.in(directory), document);
@@ -157,9 +165,10 @@ record RunState(
     try {
       JsonObject fields = JsonText.read(file);
       long format = fields.number("format");
-      if (format != FORMAT) {
+      if (format != FORMAT && format != FORMAT_ON_DEMAND) {
         throw new IllegalArgumentException(
-            "format %d, but this version reads format %d".formatted(format, FORMAT));
+            "format %d, but this version reads format %d or %d"
+                .formatted(format, FORMAT, FORMAT_ON_DEMAND));
       }
       return JsonRecords.of(RunState.class, fields);
     } catch (IOException e) {

@@ -164,6 +164,10 @@ final class VethPairs {
     lay(whole(), 0);
   }
 
+  void removeAll() {
+    remove(whole());
+  }
+
   /** Deletes the pairs of these parts. */
   void remove(Parts parts) {
     for (VethPair wire : wires(parts, 0)) {
