@@ -237,7 +237,9 @@ final class ClockedHosts {
       List<StepReport> expected = steps.check(host, step, before);
       steppedNs = steps.count() > known ? context.simulator.nowNs() : steppedNs;
       List<StepReport> reports = runner.get();
-      boolean isCompared = streams == null ? !(application instanceof Protocol) : !hasStrayed;
+      // A server with kept files is meant to differ. Its clients' bytes are still checked.
+      boolean mayDiffer = hasStrayed || habits.contains(ServerHabit.KEPT_FILES);
+      boolean isCompared = streams == null ? !(application instanceof Protocol) : !mayDiffer;
       if (isCompared && real == null && !expected.isEmpty()) {
         EqualAnswers.compare(host, step, expected, reports, report);
       }
