@@ -196,7 +196,7 @@ static void run_until(ns time) {
 static void hand_over_request(void) {
   uint64_t calls = server->calls;
   server->changes++;
-  if (take_segment()) {
+  if (take_segments()) {
     run_server();
   } else if (hand_over_datagram()) {
     run_server();

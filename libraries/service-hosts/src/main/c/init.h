@@ -66,14 +66,26 @@ void await_delivery(void);
 
 /* ---------------------------------------------------------------------------------- streams.c */
 
-/* False if the step's request is no segment. */
-bool take_segment(void);
+/* False if the step's request has no segment. */
+bool take_segments(void);
 
 /* Reads the server's output; true if that, or a lost connection, may let the server go on. */
 bool tend_connections(void);
 
 /* Reports what the step has caused on each connection. Returns when a step is next needed. */
 ns report_connections(void);
+
+/* ----------------------------------------------------------------------------------- joined.c */
+
+typedef void segment_taker(const struct segment *segment, struct iovec input);
+
+/* Passes on each segment of the step's request; false unless that is a well-formed joined one. */
+bool take_joined(segment_taker *take);
+
+/* In a joined step, short segments wait for each other until finish_segments. */
+void report_segment(uint32_t client, uint16_t port, struct segment segment, const void *bytes,
+                    size_t count);
+void finish_segments(void);
 
 /* -------------------------------------------------------------------------------- listeners.c */
 

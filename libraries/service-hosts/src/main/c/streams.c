@@ -8,7 +8,7 @@
 #include "init.h"
 #include "sockets.h"
 
-enum { CONNECTIONS_MAX = 1024, EDGES_MAX = 1024 };
+enum { CONNECTIONS_MAX = 1024 };
 enum { WINDOW_PARCELS = 64, WINDOW_BYTES = 1 << 16 };
 enum { PARCEL_BYTES_MAX = 1280, UNCUT_BYTES_MAX = 1 << 14 };
 
@@ -52,6 +52,9 @@ struct edge {
 static struct connection connections[CONNECTIONS_MAX], *connections_end = connections;
 static struct edge edges[EDGES_MAX];
 static int edges_used, epoll = -1;
+
+/* How many segments the present step has brought. */
+static unsigned step_segments;
 
 #define EACH_CONNECTION(each)                                                 \
   for (struct connection *each = connections; each < connections_end; each++) \
@@ -114,12 +117,6 @@ static void drop(struct connection *connection) {
   while (connections_end > connections && !connections_end[-1].output) connections_end--;
 }
 
-static void report_segment(uint32_t client, uint16_t port, struct segment segment,
-                           const void *bytes, size_t count) {
-  struct iovec parts[] = {{&segment, sizeof segment}, {(void *)bytes, count}};
-  report_datagram((struct report){.address = client, .port = port}, parts, count ? 2 : 1);
-}
-
 /* Drops a connection, and tells its edge. */
 static void reset(struct connection *connection) {
   struct segment closed = {
@@ -142,9 +139,10 @@ static void acknowledge(struct connection *connection, uint64_t parcel) {
 }
 
 /* Takes what the socket has room for. What the server will never read counts as taken. */
-static void take_input(struct connection *connection, const struct segment *segment) {
-  const uint8_t *bytes = (uint8_t *)request.iov_base + sizeof *segment;
-  size_t count = request.iov_len - sizeof *segment;
+static void take_input(struct connection *connection, const struct segment *segment,
+                       struct iovec input) {
+  const uint8_t *bytes = input.iov_base;
+  size_t count = input.iov_len;
   if (be64toh(segment->offset) > connection->taken || connection->stream->has_input_ended) return;
   uint64_t known = connection->taken - be64toh(segment->offset);
   if (known < count) {
@@ -192,7 +190,7 @@ static struct connection *find_connection(uint16_t edge, uint64_t number) {
   return NULL;
 }
 
-static void take_for_connection(const struct segment *segment, bool is_new) {
+static void take_for_connection(const struct segment *segment, struct iovec input, bool is_new) {
   uint16_t edge = ntohs(segment->edge);
   uint64_t number = be64toh(segment->connection);
   struct connection *connection =
@@ -211,32 +209,40 @@ static void take_for_connection(const struct segment *segment, bool is_new) {
   if (segment->kind != DATA) return;
   acknowledge(connection, be64toh(segment->parcel));
   if (segment->flags & AGAIN) connection->sent = connection->acknowledged;
-  take_input(connection, segment);
+  take_input(connection, segment, input);
 }
 
-bool take_segment(void) {
+static void take_segment(const struct segment *segment, struct iovec input) {
+  step_segments++;
+  if (segment->kind == CUT) {
+    EACH_CONNECTION (each) reset(each);
+    memset(edges, 0, sizeof edges);
+    return;
+  }
+  uint64_t number = be64toh(segment->connection);
+  struct edge *edge = &edges[ntohs(segment->edge)];
+  bool is_new = segment->kind == OPEN && number > edge->highest;
+  uint64_t used = segment->kind == BEAT && number > 0 ? number - 1 : number;
+  *edge = (struct edge){MAX(edge->highest, used), after(SILENCE / 2), false};
+  edges_used = MAX(edges_used, ntohs(segment->edge) + 1);
+  if (segment->kind == BEAT) {
+    take_beat(segment);
+  } else {
+    take_for_connection(segment, input, is_new);
+  }
+}
+
+bool take_segments(void) {
   struct segment segment;
-  if (server->step.port || !server->has_streams || request.iov_len < sizeof segment) return false;
+  if (server->step.port || !server->has_streams) return false;
+  if (take_joined(take_segment)) return true;
+  if (request.iov_len < sizeof segment) return false;
   memcpy(&segment, request.iov_base, sizeof segment);
-  uint64_t number = be64toh(segment.connection);
   if (segment.kind < OPEN || segment.kind > CUT) return false;
   if (ntohs(segment.edge) >= EDGES_MAX) return false;
   if (be64toh(segment.connection | segment.offset | segment.parcel) > INT64_MAX) return false;
-  if (segment.kind == CUT) {
-    EACH_CONNECTION (each) reset(each);
-    memset(edges, 0, sizeof edges);
-    return true;
-  }
-  struct edge *edge = &edges[ntohs(segment.edge)];
-  bool is_new = segment.kind == OPEN && number > edge->highest;
-  uint64_t used = segment.kind == BEAT && number > 0 ? number - 1 : number;
-  *edge = (struct edge){MAX(edge->highest, used), after(SILENCE / 2), false};
-  edges_used = MAX(edges_used, ntohs(segment.edge) + 1);
-  if (segment.kind == BEAT) {
-    take_beat(&segment);
-  } else {
-    take_for_connection(&segment, is_new);
-  }
+  uint8_t *input = (uint8_t *)request.iov_base + sizeof segment;
+  take_segment(&segment, (struct iovec){input, request.iov_len - sizeof segment});
   return true;
 }
 
@@ -321,7 +327,7 @@ static void make_parcels(struct connection *of) {
 static void report_data(const struct connection *of, uint64_t number, struct parcel parcel,
                         const uint8_t *bytes) {
   struct segment data = {.kind = DATA,
-                         .flags = parcel.flags,
+                         .flags = parcel.flags | JOINS,
                          .edge = htons(of->edge),
                          .stamp = number == of->parcels ? of->stamp : 0,
                          .connection = htobe64(of->number),
@@ -352,7 +358,7 @@ ns report_connections(void) {
   EACH_CONNECTION (each) {
     make_parcels(each);
     bool has_news = each->sent < each->parcels;
-    if (has_news && (step_bytes < STEP_BYTES_MAX || each->stamp)) {
+    if (has_news && (step_bytes < STEP_BYTES_MAX || (each->stamp && step_segments == 1))) {
       step_bytes += report_new_parcels(each);
     } else if (has_news || each->owes_answer) {
       report_data(each, each->parcels, (struct parcel){0}, NULL);
@@ -363,5 +369,7 @@ ns report_connections(void) {
     each->stamp = 0;
     timer = MIN(timer, edges[each->edge].due);
   }
+  finish_segments();
+  step_segments = 0;
   return timer;
 }

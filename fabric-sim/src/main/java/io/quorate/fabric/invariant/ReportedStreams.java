@@ -42,24 +42,28 @@ public final class ReportedStreams {
     if (asked != null && asked.kind() != Segment.Kind.DATA) {
       drop(each -> each.isEndedBy(asked));
     }
+    List<Segment> offered = step.segments();
     for (StepReport report : reports) {
       StepReport.Datagram sent = report.datagram();
-      Segment told =
-          sent == null || sent.sourcePort() != Segment.PORT ? null : Segment.decode(sent.payload());
-      if (sent == null || told == null) {
-        continue;
+      if (sent != null) {
+        sent.segments().forEach(told -> take(told, sent, offered));
       }
-      if (told.kind() == Segment.Kind.DATA) {
-        Reported of =
-            open.computeIfAbsent(
-                told.token(), _ -> new Reported(told, new Peer(sent.address(), sent.port())));
-        of.takeInput(asked, told.offset());
-        of.takeParcel(told);
-      } else if (told.kind() == Segment.Kind.CLOSE && told.has(Segment.REFUSED)) {
-        streams.conversationOf(new Peer(sent.address(), sent.port())).mayBreak = true;
-      } else if (told.kind() == Segment.Kind.CLOSE && told.stamp() == 0) {
-        drop(each -> each.isEndedBy(told));
-      }
+    }
+  }
+
+  private void take(Segment told, StepReport.Datagram sent, List<Segment> offered) {
+    if (told.kind() == Segment.Kind.DATA) {
+      Reported of =
+          open.computeIfAbsent(
+              told.token(), _ -> new Reported(told, new Peer(sent.address(), sent.port())));
+      of.takeInput(
+          offered.stream().filter(each -> each.token() == told.token()).findFirst().orElse(null),
+          told.offset());
+      of.takeParcel(told);
+    } else if (told.kind() == Segment.Kind.CLOSE && told.has(Segment.REFUSED)) {
+      streams.conversationOf(new Peer(sent.address(), sent.port())).mayBreak = true;
+    } else if (told.kind() == Segment.Kind.CLOSE && told.stamp() == 0) {
+      drop(each -> each.isEndedBy(told));
     }
   }
 
@@ -99,10 +103,8 @@ public final class ReportedStreams {
     /** The server says that it has taken so much input, which must have come with this step. */
     void takeInput(@Nullable Segment asked, long offset) {
       long offered = taken;
-      if (asked != null
-          && asked.kind() == Segment.Kind.DATA
-          && asked.token() == first.token()
-          && asked.offset() <= taken) {
+      if (asked != null && asked.kind() == Segment.Kind.DATA && asked.offset() <= taken) {
+
         boolean isEnd = asked.has(Segment.END);
         offered = Math.max(taken, asked.offset() + (isEnd ? 1 : asked.bytes().length));
         if (offered > taken) {

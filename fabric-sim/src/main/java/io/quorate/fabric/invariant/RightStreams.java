@@ -7,6 +7,7 @@ import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.server.ResettableConnection;
+import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.stream.ServerStreams;
 import io.quorate.fabric.switchprogram.BrokenRule;
@@ -42,6 +43,7 @@ public final class RightStreams {
   private long nowNs;
   private boolean isCut;
   private long cuts;
+  private long joinedSteps;
 
   /** The most conversations that the server may have had at once. */
   private long most;
@@ -66,6 +68,7 @@ public final class RightStreams {
     nowNs = step.timeNs();
     isCut = isSegment && step.client() == fabric.service().ipv4();
     cuts += isCut ? 1 : 0;
+    joinedSteps += isSegment && Joined.isMarked(step.payload()) ? 1 : 0;
     for (Host each : fabric.hosts()) {
       if (isSegment && each.ipv4() == step.client()) {
         heardNs.put(each.attachedTo(), nowNs);
@@ -76,6 +79,10 @@ public final class RightStreams {
   /** How often the log has reset all connections for a save. */
   public long cuts() {
     return cuts;
+  }
+
+  public long joinedSteps() {
+    return joinedSteps;
   }
 
   /** True if the present step may drop this client's connections. */

@@ -9,6 +9,7 @@ import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.sim.WallClocks;
+import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.switchprogram.SessionId;
 import java.util.ArrayDeque;
@@ -29,7 +30,16 @@ import org.jspecify.annotations.Nullable;
 public final class SameSteps implements HostAgreement.Listener {
 
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  private record Ordered(long number, long session, byte[] payload) {}
+  private record Ordered(long number, long session, byte[] payload) {
+
+    boolean isJoined() {
+      return !Joined.decode(payload).isEmpty();
+    }
+
+    boolean isSkippedBy(Ruling ruling) {
+      return ruling.skips(number, payload, isJoined());
+    }
+  }
 
   private record First(String host, Step step, List<StepReport> reports) {}
 
@@ -92,7 +102,7 @@ public final class SameSteps implements HostAgreement.Listener {
               .at(first.host()));
     }
     waiting.stream()
-        .filter(each -> ruling.skips(each.number(), each.payload()))
+        .filter(each -> each.isSkippedBy(ruling) && !each.isJoined())
         .forEach(each -> skips.accept(each.session()));
   }
 
@@ -103,7 +113,7 @@ public final class SameSteps implements HostAgreement.Listener {
   }
 
   public long skipped() {
-    return rulings.values().stream().filter(Ruling::isSkip).count();
+    return rulings.values().stream().filter(Ruling::dropsRequest).count();
   }
 
   @Override
@@ -169,7 +179,7 @@ public final class SameSteps implements HostAgreement.Listener {
     boolean isSkipped =
         due != null
             && due.number() == step.number()
-            && rulings.values().stream().anyMatch(each -> each.skips(due.number(), due.payload()));
+            && rulings.values().stream().anyMatch(due::isSkippedBy);
     Ordered next = isRequest || isSkipped ? waiting.poll() : null;
     if (isRequest
         && (next == null

@@ -98,7 +98,9 @@ final class HangProbe {
                   last.number() + 1,
                   from.step.timeNs() + waitNs,
                   last.seed()));
-      if (from.step.segment() != null && waitNs >= ServerStreams.SILENCE_NS / 2 && !reacts(state)) {
+      if (!from.step.segments().isEmpty()
+          && waitNs >= ServerStreams.SILENCE_NS / 2
+          && !reacts(state)) {
         // A silent edge would lose its connection.
         state = send(state, Segment.PORT, segment(Segment.Kind.BEAT, 0, 0));
       }

@@ -4,6 +4,7 @@ import io.quorate.base.text.Printable;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.RealServer;
+import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
@@ -79,7 +80,9 @@ public final class RealCopies implements AutoCloseable {
       return pair.take(from, step);
     } catch (BrokenRule failure) {
       lastWords = pair.output();
-      throw new BrokenRule(failure.breach().aboutRequest(requestNames.apply(step)));
+      Breach breach = failure.breach();
+      Stream.of(requestNames.apply(step).split(", ", -1)).forEach(breach::aboutRequest);
+      throw new BrokenRule(breach);
     } catch (BadFile cannotStart) {
       unusable = cannotStart;
       throw cannotStart;

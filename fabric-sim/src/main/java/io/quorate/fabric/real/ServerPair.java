@@ -150,14 +150,19 @@ final class ServerPair implements AutoCloseable {
   }
 
   private static String occasion(Step step) {
-    Segment segment = step.segment();
-    if (segment == null) {
+    List<Segment> segments = step.segments();
+    if (segments.isEmpty()) {
       return switch (step.kind()) {
         case START -> "its start";
         case TICK -> "a timer";
         case REQUEST -> excerpt(step.payload(), 0);
       };
     }
+    return String.join(
+        " together with ", segments.stream().map(ServerPair::occasion).distinct().toList());
+  }
+
+  private static String occasion(Segment segment) {
     return switch (segment.kind()) {
       case OPEN -> "a new connection";
       case CLOSE, CUT -> "the reset of a connection";

@@ -2,6 +2,7 @@ package io.quorate.fabric.real;
 
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -64,8 +65,8 @@ final class ServerState {
         .filter(Objects::nonNull)
         .filter(
             each -> {
-              Segment segment = segment(each);
-              return segment == null || segment.bytes().length > 0 || segment.has(Segment.END);
+              List<Segment> segments = each.segments();
+              return segments.isEmpty() || segments.stream().anyMatch(Segment::hasContent);
             });
   }
 
@@ -75,8 +76,8 @@ final class ServerState {
     output()
         .forEach(
             each -> {
-              Segment segment = segment(each);
-              bytes.writeBytes(segment == null ? each.payload() : segment.bytes());
+              List<Segment> segments = each.segments();
+              bytes.writeBytes(segments.isEmpty() ? each.payload() : Joined.content(segments));
             });
     return bytes.toByteArray();
   }

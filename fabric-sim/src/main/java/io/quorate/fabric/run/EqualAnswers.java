@@ -11,6 +11,7 @@ import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.server.DuplicateRequestCache;
+import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.switchprogram.BrokenRule;
 import io.quorate.fabric.trace.TraceDigest;
@@ -103,10 +104,10 @@ final class EqualAnswers {
     if (!hasDropped && Arrays.deepEquals(encoded(expected), encoded(reports))) {
       return;
     }
-    Segment segment = step.segment();
+    List<Segment> segments = step.segments();
     String cause =
         step.kind() == Step.Kind.REQUEST
-            ? "to '" + text(segment == null ? step.payload() : segment.bytes()) + "'"
+            ? "to '" + text(segments.isEmpty() ? step.payload() : Joined.content(segments)) + "'"
             : "in step " + step.number() + ", which has no request,";
     Breach breach;
     if (hasDropped) {
@@ -130,11 +131,15 @@ final class EqualAnswers {
   }
 
   private static String text(StepReport.Datagram datagram) {
-    Segment of = datagram.sourcePort() == Segment.PORT ? Segment.decode(datagram.payload()) : null;
-    return of == null
+    List<String> segments = datagram.segments().stream().map(EqualAnswers::text).toList();
+    return segments.isEmpty()
         ? "'" + text(datagram.payload()) + "'"
-        : "'%s' (%s, flags %d, input %d, parcel %d)"
-            .formatted(text(of.bytes()), of.kind(), of.flags(), of.offset(), of.parcel());
+        : String.join(" and ", segments);
+  }
+
+  private static String text(Segment of) {
+    return "'%s' (%s, flags %d, input %d, parcel %d)"
+        .formatted(text(of.bytes()), of.kind(), of.flags(), of.offset(), of.parcel());
   }
 
   private static String effects(List<StepReport> reports) {

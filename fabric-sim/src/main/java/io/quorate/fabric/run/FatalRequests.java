@@ -9,6 +9,7 @@ import io.quorate.fabric.scenario.Spared;
 import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.SimulatedServer.Fate;
 import io.quorate.fabric.stream.Segment;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,9 @@ final class FatalRequests {
 
   private long dueNs;
 
+  /** The segments that have made a joined step fatal, and are fatal again when they come alone. */
+  private final List<Segment> culprits = new ArrayList<>();
+
   FatalRequests(RunContext context, int serviceIndex) {
     this.context = context;
     this.serviceIndex = serviceIndex;
@@ -83,12 +87,18 @@ final class FatalRequests {
 
   /** What this step makes of a host's server. */
   Fate fateOf(String host, Step step) {
-    if (step.number() > latest && isDue(step)) {
+    if (step.number() > latest && culprits.removeIf(each -> repeats(step, each))) {
+      bySteps.put(step.number(), new Fatal(step, Kind.ALWAYS, Fate.ENDS, host, new TreeMap<>()));
+    } else if (step.number() > latest && isDue(step)) {
       Kind kind = random.nextBoolean() ? Kind.ALWAYS : Kind.values()[1 + random.nextInt(3)];
       boolean hangs = kind == Kind.ALWAYS && random.nextInt(HANGS_ONE_IN) == 0;
       bySteps.put(
           step.number(),
           new Fatal(step, kind, hangs ? Fate.HANGS : Fate.ENDS, host, new TreeMap<>()));
+      List<Segment> segments = step.segments();
+      if (kind == Kind.ALWAYS && segments.size() > 1) {
+        culprits.add(segments.get(random.nextInt(segments.size())));
+      }
       dueNs += random.nextBoolean() ? 0 : random.nextLong(2 * context.scenario.durationNs());
     }
     latest = Math.max(latest, step.number());
@@ -109,6 +119,14 @@ final class FatalRequests {
   /** True if the step is fatal, or if faults may have made it look so. */
   boolean mayBeSkipped(long step) {
     return bySteps.containsKey(step) || otherFaults.holds();
+  }
+
+  private static boolean repeats(Step step, Segment original) {
+    Segment alone = step.segment();
+    return alone != null
+        && alone.bytes().length > 0
+        && alone.token() == original.token()
+        && alone.offset() == original.offset();
   }
 
   private boolean isDue(Step step) {

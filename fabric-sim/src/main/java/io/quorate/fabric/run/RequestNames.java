@@ -5,6 +5,7 @@ import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.server.DuplicateRequestCache;
+import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.switchprogram.SessionId;
@@ -58,6 +59,9 @@ final class RequestNames implements TraceLog {
 
   /** By the session of a connection, the request that its client waits for. */
   private final Map<Long, Supplier<String>> connections = new LinkedHashMap<>();
+
+  /** By edge and number, the session of a connection. Joined segments do not name their senders. */
+  private final Map<String, Long> sessions = new LinkedHashMap<>();
 
   /** True if different requests may have the same bytes, as those of a user's file do. */
   private final boolean namesBySender;
@@ -118,8 +122,19 @@ final class RequestNames implements TraceLog {
   }
 
   private String ofSegment(Value value) {
-    Supplier<String> request = connections.get(SessionId.ofSender(value.session(), value.bytes()));
-    return request == null || (namesBySender && isOpening(value))
+    long session = SessionId.ofSender(value.session(), value.bytes());
+    Supplier<String> request = connections.get(session);
+    List<Segment> segments =
+        request == null ? List.of() : Joined.segmentsOf(HostAgreement.payload(value));
+    if (segments.size() > 1) {
+      return names.getOrDefault(identity(value), ofJoined(segments));
+    }
+    // An explanation orders requests by their first values, and an opening runs no request yet.
+    boolean isOpening = !segments.isEmpty() && segments.getFirst().kind() == Segment.Kind.OPEN;
+    if (isOpening) {
+      sessions.put(connection(segments.getFirst()), session);
+    }
+    return request == null || (namesBySender && isOpening)
         ? ""
         : names.getOrDefault(
             identity(value), datagrams.getOrDefault(value.session() + key(value), request.get()));
@@ -133,10 +148,16 @@ final class RequestNames implements TraceLog {
         + (namesBySender ? " " + key(value) : "");
   }
 
-  /** An explanation orders requests by their first values, and an opening runs no request yet. */
-  private static boolean isOpening(Value value) {
-    Segment segment = Segment.decode(HostAgreement.payload(value));
-    return segment != null && segment.kind() == Segment.Kind.OPEN;
+  private String ofJoined(List<Segment> segments) {
+    return segments.stream()
+        .map(each -> sessions.getOrDefault(connection(each), 0L))
+        .map(session -> connections.getOrDefault(session, () -> "").get())
+        .filter(name -> !name.isEmpty())
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String connection(Segment of) {
+    return of.edge() + "/" + of.connection();
   }
 
   private void remember(String key, String name) {

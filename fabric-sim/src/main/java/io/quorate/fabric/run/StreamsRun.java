@@ -123,5 +123,6 @@ final class StreamsRun {
     long broken = clients.stream().mapToLong(each -> each.breaks().size()).sum();
     figures.merge(Figure.CONNECTIONS_BROKEN, broken, Long::sum);
     figures.merge(Figure.CUTS, checks.cuts(), Long::sum);
+    figures.merge(Figure.JOINED_STEPS, checks.joinedSteps(), Long::sum);
   }
 }

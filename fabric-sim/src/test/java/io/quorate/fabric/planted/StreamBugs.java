@@ -25,6 +25,13 @@ final class StreamBugs {
                   "reset-shown-as-end",
                   "A client sees a clean end where its server has reset the connection.")
               .in("fabric/stream/EdgeConnection", "if (next.has(Segment.RESET)) {", "if (false) {"),
+          named(
+                  "joined-with-stale-offsets",
+                  "A joined entry counts its offsets and parcels from those of the entry before.")
+              .in(
+                  "fabric/stream/Joined",
+                  "Arrays.fill(previous, 0);",
+                  "Arrays.fill(previous, 0, 3, 0); previous[5] = 0;"),
           named("saved-with-connections", "A server is saved without a cut, with connections open.")
               .in("fabric/hosts/HostSaves", "if (site.hasStreams) {", "if (false) {"),
           named(

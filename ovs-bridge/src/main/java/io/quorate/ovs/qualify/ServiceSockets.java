@@ -160,8 +160,8 @@ final class ServiceSockets implements StreamEdge.Output, AutoCloseable {
   }
 
   @Override
-  public void order(int client, int port, Segment segment) {
-    requests.add(new Datagram(client, port, Segment.PORT, 0, segment.encode()));
+  public void order(int client, int port, byte[] segment) {
+    requests.add(new Datagram(client, port, Segment.PORT, 0, segment));
   }
 
   /** The client notices each trouble itself, as a reset or a delay. */

@@ -162,9 +162,9 @@ final class PreloadedEdge implements StreamEdge.Output {
   }
 
   @Override
-  public void order(int address, int from, Segment segment) {
+  public void order(int address, int from, byte[] segment) {
     if (!isCutOff) {
-      log.add(new Ordered(from, segment));
+      log.add(new Ordered(from, Objects.requireNonNull(Segment.decode(segment))));
     }
   }
 

@@ -197,7 +197,7 @@ class PreloadedStreamsTest {
     edge.until(() -> clients.stream().filter(each -> each.got.isEmpty()).count() == 1);
     assertThat(edge.troubles).containsOnlyOnce(Trouble.REFUSED);
 
-    edge.order(0, 1, Segment.cut(1));
+    edge.order(0, 1, Segment.cut(1).encode());
     edge.until(() -> clients.stream().allMatch(each -> each.ending.equals("reset")));
     assertThat(whole(edge, "INFO clients\r\n")).contains("connected_clients:1\r\n");
   }

@@ -136,6 +136,10 @@ final class Breakdowns {
     return fatal;
   }
 
+  boolean isFatalJoined() {
+    return fatal != null && fatal.isJoined();
+  }
+
   /** 0 if there is none. */
   long fatalStep() {
     return fatal == null ? 0 : fatal.number();

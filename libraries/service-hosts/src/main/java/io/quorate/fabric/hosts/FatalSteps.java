@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>If a server finishes that step after all, its member proposes the opposite ruling. The
  *       reply waits to see which ruling comes first.
  * </ol>
+ *
+ * <p>A fatal entry with joined segments is left out in the same way. The edge has sent each segment
+ * again alone, so a second round finds the fatal segment.
  */
 final class FatalSteps {
 
@@ -127,7 +130,8 @@ final class FatalSteps {
         return Stance.TOO_MANY;
       } else if (step <= finished.perhaps()) {
         return Stance.UNSURE;
-      } else if (!site.setup.upkeep().skips()) {
+      } else if (!site.setup.upkeep().skips()
+          && failed.stream().noneMatch(Breakdowns::isFatalJoined)) {
         return Stance.TURNED_OFF;
       } else if (fed.stream().anyMatch(each -> each.mayYetFinish(step))) {
         return Stance.UNDECIDED;
@@ -208,6 +212,15 @@ final class FatalSteps {
   }
 
   private void announce(Request skipped) {
+    if (skipped.isJoined()) {
+      site.note(
+          HostEvent.Kind.FATAL,
+          "",
+          "the servers get the parts of request "
+              + skipped.number()
+              + " one at a time, to find the fatal part");
+      return;
+    }
     site.note(HostEvent.Kind.SKIPPED, "", "the service goes on without " + skipped.describe());
     Segment segment = skipped.segment();
     Host client = site.client(Request.address(skipped.socket()));

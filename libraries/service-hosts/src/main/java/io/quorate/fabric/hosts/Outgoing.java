@@ -1,10 +1,12 @@
 package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,9 +49,14 @@ record Outgoing(
         place >= LAST);
   }
 
-  /** Null unless it belongs to a stream. */
+  /** Null unless it is a single segment. */
   @Nullable Segment segment() {
     return sourcePort == Segment.PORT ? Segment.decode(payload) : null;
+  }
+
+  /** The single segment, or the joined segments; none for a datagram of UDP. */
+  List<Segment> segments() {
+    return sourcePort == Segment.PORT ? Joined.segmentsOf(payload) : List.of();
   }
 
   /** True if the vote has another segment of the same connection. */
@@ -64,8 +71,8 @@ record Outgoing(
 
   /** What the server has written. */
   byte[] content() {
-    Segment segment = segment();
-    return segment == null ? payload : segment.bytes();
+    List<Segment> segments = segments();
+    return segments.isEmpty() ? payload : Joined.content(segments);
   }
 
   /** True if the vote is the last of its step. */

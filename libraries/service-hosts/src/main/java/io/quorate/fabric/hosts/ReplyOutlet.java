@@ -9,6 +9,7 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.stream.StreamEdge;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a client of this edge the datagram or the segment that {@link ReplyVotes} has chosen. */
@@ -36,9 +37,9 @@ final class ReplyOutlet {
     if (sent == null || client == null || !client.attachedTo().equals(site.switchName)) {
       return; // The step has no datagram, or this one is another edge's.
     }
-    Segment segment = sent.segment();
-    if (segment != null) {
-      pass(poll, segment);
+    List<Segment> segments = sent.segments();
+    if (!segments.isEmpty()) {
+      segments.forEach(each -> pass(poll, each));
       return;
     }
     byte[] frame =
@@ -56,7 +57,8 @@ final class ReplyOutlet {
 
   /**
    * Without a majority, only a parcel that may differ passes. Hosts may also differ over another
-   * connection of the step, and then the edge asks for this one's segment again.
+   * connection of the step, and then the edge asks for this one's segment again. So it does for
+   * joined segments, whose connections then get a vote each.
    */
   private void pass(Poll poll, Segment segment) {
     if (streams == null) {

@@ -4,8 +4,10 @@ import io.quorate.base.text.Printable;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Udp;
+import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param offset of its entry, by which all switches know it
  * @param number counts the requests that hosts get, from 1; for people
  * @param socket the client's address and port, as {@link #socket(int, int)} joins them
- * @param segment what the payload says, if it belongs to a stream
+ * @param segment what the payload says, if it is a single segment
+ * @param isJoined true if the payload has the segments of several connections
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
-record Request(long offset, long number, long socket, byte[] payload, @Nullable Segment segment) {
+record Request(
+    long offset,
+    long number,
+    long socket,
+    byte[] payload,
+    @Nullable Segment segment,
+    boolean isJoined) {
 
   private static final int PORT_BITS = 16;
   private static final int EXCERPT_BYTES = 48;
@@ -29,13 +38,19 @@ record Request(long offset, long number, long socket, byte[] payload, @Nullable 
     long socket = socket(Ipv4.source(packet, 0), Udp.sourcePort(packet, udp));
     byte[] payload = Udp.payload(packet, udp);
     boolean isSegment = Udp.destinationPort(packet, udp) == Segment.PORT;
-    return new Request(offset, number, socket, payload, isSegment ? Segment.decode(payload) : null);
+    return new Request(
+        offset,
+        number,
+        socket,
+        payload,
+        isSegment ? Segment.decode(payload) : null,
+        isSegment && Joined.isMarked(payload));
   }
 
   /** Of a step or a retry. A tick has the socket 0, which no client has. */
   static Request of(long offset, LogEntry entry) {
     return entry.kind() == LogEntry.Kind.TICK
-        ? new Request(offset, entry.number(), 0, entry.packet(), null)
+        ? new Request(offset, entry.number(), 0, entry.packet(), null, false)
         : of(offset, entry.number(), entry.packet());
   }
 
@@ -83,6 +98,15 @@ record Request(long offset, long number, long socket, byte[] payload, @Nullable 
   }
 
   String describe() {
+    if (isJoined) {
+      List<Segment> all = Joined.decode(payload);
+      return "request "
+          + number
+          + ", which joins "
+          + all.size()
+          + " connections, "
+          + excerpt(Joined.content(all), 0);
+    }
     byte[] shown = segment == null ? payload : segment.bytes();
     return isTick() ? "tick " + number : describe(number, socket) + " " + excerpt(shown, 0);
   }

@@ -10,17 +10,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isSkip false if a server has finished the step after all
  * @param copiesUpTo the later requests up to this step are skipped too if their bytes have the same
- *     {@code hash}. A client that waits sends such copies
+ *     {@code hash}. A client that waits sends such copies. All joined entries up to this step are
+ *     left out as well, since they may hold a copy
+ * @param isSplit true if the skipped step is a joined entry. That loses no request, because the
+ *     edge sends each segment again in an entry of its own
  */
-public record Ruling(long step, boolean isSkip, long copiesUpTo, int hash) {
+public record Ruling(long step, boolean isSkip, long copiesUpTo, int hash, boolean isSplit) {
 
   /** Begins a ruling, and no other value. */
   private static final byte MARK = 0x30;
 
+  private static final int SKIP = 1;
+  private static final int SPLIT = 2;
+
   private static final int BYTES = 2 + 2 * Long.BYTES + Integer.BYTES;
 
   static Ruling keep(long step) {
-    return new Ruling(step, false, step, 0);
+    return new Ruling(step, false, step, 0, false);
   }
 
   static Ruling skip(Request fatal, long lastStep) {
@@ -28,15 +34,21 @@ public record Ruling(long step, boolean isSkip, long copiesUpTo, int hash) {
         fatal.number(),
         true,
         content(fatal.payload()).length > 0 ? lastStep : fatal.number(),
-        ReplyDigest.hash(content(fatal.payload())));
+        ReplyDigest.hash(content(fatal.payload())),
+        fatal.isJoined());
   }
 
   /** True if the servers do not get the request with this number and payload. */
-  public boolean skips(long number, byte[] payload) {
+  public boolean skips(long number, byte[] payload, boolean isJoined) {
     return isSkip
         && number >= step
         && number <= copiesUpTo
-        && ReplyDigest.hash(content(payload)) == hash;
+        && (isJoined || (!isSplit && ReplyDigest.hash(content(payload)) == hash));
+  }
+
+  /** True if a client loses its request. */
+  public boolean dropsRequest() {
+    return isSkip && !isSplit;
   }
 
   /** What the client has sent, whatever its connection. */
@@ -49,7 +61,7 @@ public record Ruling(long step, boolean isSkip, long copiesUpTo, int hash) {
     return ByteBuffer.allocate(BYTES)
         .put(MARK)
         .putLong(step)
-        .put((byte) (isSkip ? 1 : 0))
+        .put((byte) ((isSkip ? SKIP : 0) | (isSplit ? SPLIT : 0)))
         .putLong(copiesUpTo)
         .putInt(hash)
         .array();
@@ -61,7 +73,10 @@ public record Ruling(long step, boolean isSkip, long copiesUpTo, int hash) {
       return null;
     }
     ByteBuffer in = ByteBuffer.wrap(value).position(1);
-    Ruling ruling = new Ruling(in.getLong(), in.get() != 0, in.getLong(), in.getInt());
+    long step = in.getLong();
+    int flags = in.get();
+    Ruling ruling =
+        new Ruling(step, (flags & SKIP) != 0, in.getLong(), in.getInt(), (flags & SPLIT) != 0);
     return ruling.step > 0 && ruling.copiesUpTo >= ruling.step ? ruling : null;
   }
 }

@@ -74,20 +74,22 @@ final class Rulings {
   }
 
   long skipped() {
-    return byStep.values().stream().filter(Ruling::isSkip).count();
+    return byStep.values().stream().filter(Ruling::dropsRequest).count();
   }
 
   boolean skips(LogEntry step) {
     if (step.number() > last || step.kind() != LogEntry.Kind.REQUEST) {
       return false;
     }
+    Request request = Request.of(0, step);
     return byStep.subMap(step.number() - reach, true, step.number(), true).values().stream()
-        .anyMatch(each -> each.skips(step.number(), Request.of(0, step).payload()));
+        .anyMatch(each -> each.skips(step.number(), request.payload(), request.isJoined()));
   }
 
   /**
    * What the servers get in place of a skipped request: a tick, or the end of its connection. They
-   * then refuse the connection's later segments, among them the edge's repetitions.
+   * then refuse the connection's later segments, among them the edge's repetitions. A joined entry
+   * becomes a tick, as if the entry were lost.
    */
   static LogEntry substitute(Site site, LogEntry skipped) {
     Request request = Request.of(0, skipped);

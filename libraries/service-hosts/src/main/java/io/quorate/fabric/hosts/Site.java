@@ -129,7 +129,9 @@ final class Site {
     Segment segment = request.segment();
     return segment != null
         ? segment.has(Segment.MAY_DIFFER)
-        : !request.isTick() && Payloads.matches(setup.mayDiffer(), request.payload());
+        : !request.isTick()
+            && !request.isJoined()
+            && Payloads.matches(setup.mayDiffer(), request.payload());
   }
 
   Difference difference(byte[] own, byte[] other) {

@@ -1,7 +1,9 @@
 package io.quorate.fabric.hosts;
 
+import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,9 +81,14 @@ public record Step(
     return new Step(Kind.START, host, number, timeNs, seed, 0, 0, tcpPort, new byte[0], revision);
   }
 
-  /** Null unless it is a request that belongs to a stream. */
+  /** Null unless it is a request with a single segment. */
   public @Nullable Segment segment() {
     return kind == Kind.REQUEST && port == Segment.PORT ? Segment.decode(payload) : null;
+  }
+
+  /** The request's single segment, or its joined segments; otherwise none. */
+  public List<Segment> segments() {
+    return kind == Kind.REQUEST && port == Segment.PORT ? Joined.segmentsOf(payload) : List.of();
   }
 
   public byte[] encode() {

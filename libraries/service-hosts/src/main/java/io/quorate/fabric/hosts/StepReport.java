@@ -1,6 +1,9 @@
 package io.quorate.fabric.hosts;
 
+import io.quorate.fabric.stream.Joined;
+import io.quorate.fabric.stream.Segment;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +69,13 @@ public record StepReport(
    * @param tos the byte of DSCP and ECN in its IPv4 header
    */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  public record Datagram(int address, int port, int sourcePort, int tos, byte[] payload) {}
+  public record Datagram(int address, int port, int sourcePort, int tos, byte[] payload) {
+
+    /** The single segment, or the joined segments; none for a datagram of UDP. */
+    public List<Segment> segments() {
+      return sourcePort == Segment.PORT ? Joined.segmentsOf(payload) : List.of();
+    }
+  }
 
   public boolean has(int sign) {
     return (signs & sign) != 0;

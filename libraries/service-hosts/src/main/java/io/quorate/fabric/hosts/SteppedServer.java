@@ -44,6 +44,7 @@ public final class SteppedServer implements StepTaker {
 
   private final Program program;
   private final List<Datagram> sent = new ArrayList<>();
+  private final SegmentReports segmentReports = new SegmentReports(this::send);
 
   /** Null until the start, like {@link #last}. */
   private @Nullable StepRandom random;
@@ -85,17 +86,19 @@ public final class SteppedServer implements StepTaker {
       }
       random = new StepRandom(step.seed());
       nowNs = step.timeNs();
-      streams = step.port() == 0 ? null : new ServerStreams(this::sendSegment);
+      streams = step.port() == 0 ? null : new ServerStreams(segmentReports);
     } else if (!isNext(step)) {
       return random.hasSeed(step.seed()) ? List.of(last) : refusal(State.FOREIGN);
     }
     random.begin(step.number());
     fireTimersUpTo(Math.max(nowNs, step.timeNs()));
     boolean staysDue = program.timerNs() <= nowNs;
-    Segment segment = step.segment();
-    if (streams != null && segment != null) {
-      streams.take(
-          segment, step.client(), step.clientPort(), step.number(), nowNs, program.streams(this));
+    List<Segment> segments = segmentReports.begin(step);
+    if (streams != null && !segments.isEmpty()) {
+      for (Segment each : segments) {
+        streams.take(
+            each, step.client(), step.clientPort(), step.number(), nowNs, program.streams(this));
+      }
     } else if (step.kind() == Step.Kind.REQUEST && !program.received(step, this)) {
       signs |= StepReport.NO_SOCKET;
     }
@@ -104,12 +107,9 @@ public final class SteppedServer implements StepTaker {
     }
     if (streams != null) {
       streams.finishStep(nowNs, program.streams(this));
+      segmentReports.flush();
     }
     return reports(step.number());
-  }
-
-  private void sendSegment(int address, int port, Segment segment) {
-    send(new Datagram(address, port, Segment.PORT, 0, segment.encode()));
   }
 
   private static List<StepReport> refusal(State state) {

@@ -25,6 +25,9 @@ final class Streams implements StreamEdge.Output {
 
   private static final int PIECE_BYTES_MAX = 1 << 11;
 
+  /** Joined segments fit one value, and their step fits one frame. */
+  private static final int JOINED_BYTES_MAX = 1 << 13;
+
   private final Site site;
 
   /** The edge's register for what it has answered, which is 0 only if it never had a connection. */
@@ -54,7 +57,9 @@ final class Streams implements StreamEdge.Output {
             bytes -> Payloads.matches(site.setup.mayDiffer(), bytes));
     PaxosGroup group = site.fabric.group();
     long leaderRoom = (long) group.windowSlots() * group.limits().batchValues();
-    return new StreamEdge(setup, new Streams(site, answeredRegister), leaderRoom);
+    int room = Math.min(site.noteBytesMax - Long.BYTES, site.fabric.mtuBytes() - Step.HEADER_BYTES);
+    int joinedBytes = Math.clamp(room - Ipv4.HEADER_BYTES - Udp.BYTES, 0, JOINED_BYTES_MAX);
+    return new StreamEdge(setup, new Streams(site, answeredRegister), leaderRoom, joinedBytes);
   }
 
   /** Proposes to reset all connections. It has the log's time, and so does not move the clock. */
@@ -65,20 +70,14 @@ final class Streams implements StreamEdge.Output {
 
   /** A segment from this address and port, as the log has it. */
   static byte[] packet(Site site, int address, int port, Segment segment) {
-    byte[] frame = frame(site, address, port, segment);
+    byte[] frame = frame(site, address, port, segment.encode());
     return Arrays.copyOfRange(frame, Ethernet.HEADER_BYTES, frame.length);
   }
 
-  private static byte[] frame(Site site, int address, int port, Segment segment) {
+  private static byte[] frame(Site site, int address, int port, byte[] datagram) {
     Service service = site.fabric.service();
     return Udp.frame(
-        service.mac(),
-        service.mac(),
-        address,
-        service.ipv4(),
-        port,
-        Segment.PORT,
-        segment.encode());
+        service.mac(), service.mac(), address, service.ipv4(), port, Segment.PORT, datagram);
   }
 
   @Override
@@ -87,11 +86,11 @@ final class Streams implements StreamEdge.Output {
   }
 
   @Override
-  public void order(int address, int port, Segment segment) {
+  public void order(int address, int port, byte[] datagram) {
     if (site.output.register(answeredRegister) == 0) {
       site.output.setRegister(answeredRegister, 1); // The entry at 0 is a tick without an answer.
     }
-    site.output.order(frame(site, address, port, segment));
+    site.output.order(frame(site, address, port, datagram));
   }
 
   @Override

@@ -88,6 +88,14 @@ final class EdgeConnection {
   private boolean wantsParcelsAgain;
   private boolean mayDiffer;
 
+  private boolean doServersJoin;
+
+  /** True from a repair until the next segment. */
+  private boolean isRepairing;
+
+  /** True if the latest segment has repeated anything. */
+  private boolean wasRepetition;
+
   EdgeConnection(ClientSocket socket, long number, StreamEdge.Setup setup, Pace pace) {
     this.socket = socket;
     this.number = number;
@@ -109,6 +117,19 @@ final class EdgeConnection {
     return phase == Kind.CLOSE;
   }
 
+  /**
+   * True if the latest segment may share an entry with other connections' segments. A repetition
+   * goes alone: a shared entry may have failed by another connection's fault, such as a fatal
+   * request or an answer on which the hosts differ.
+   */
+  boolean mayJoin() {
+    return doServersJoin && phase == Kind.DATA && !wasRepetition && !mayDiffer;
+  }
+
+  int underWay() {
+    return underWay;
+  }
+
   Turns.Demand demand() {
     if (phase != Kind.DATA) {
       return Turns.Demand.NOTHING;
@@ -126,6 +147,7 @@ final class EdgeConnection {
    * @param buffer as long as a piece may be
    */
   @Nullable Segment next(long nowNs, byte[] buffer) {
+    long readBefore = inputBytes;
     if (phase == Kind.DATA && sent == input.size() && sent < allowed && !hasInputEnded) {
       read(buffer);
     } else if (phase == Kind.DATA && (input.isEmpty() || timeouts > 0) && socket.isBroken()) {
@@ -135,6 +157,8 @@ final class EdgeConnection {
     if (piece == null && !mustSend) {
       return null;
     }
+    wasRepetition = isRepairing || (piece != null && piece.offset() < readBefore);
+    isRepairing = false;
     byte[] bytes = piece == null ? Segment.NOTHING : piece.bytes();
     mayDiffer |= bytes.length > 0 && setup.mayDiffer().test(bytes);
     int flags =
@@ -187,6 +211,7 @@ final class EdgeConnection {
     dueNs = Long.MAX_VALUE;
     sent = 0;
     allowed = 1;
+    isRepairing = true;
     mustSend = true;
     wantsParcelsAgain = lacksParcels();
     hasProgress = false;
@@ -210,6 +235,7 @@ final class EdgeConnection {
     if (phase == Kind.OPEN) {
       phase = Kind.DATA;
       token = answer.token();
+      doServersJoin = answer.has(Segment.JOINS);
       allowed = PIECES_MAX;
     } else if (phase == Kind.CLOSE || answer.token() != token) {
       return;

@@ -32,6 +32,10 @@ final class Pace {
     this.roundTripNs = patienceNs / TIMEOUT_ROUND_TRIPS;
   }
 
+  int underWay() {
+    return underWay;
+  }
+
   boolean hasRoom() {
     return underWay < allowed;
   }

@@ -67,6 +67,9 @@ public record Segment(
   /** A flag of the last parcel, beside {@link #CLOSED}: the client gets a reset after its bytes. */
   public static final int RESET = 1 << 5;
 
+  /** A flag of the servers' data, from revision 2 on: they take {@link Joined} segments. */
+  public static final int JOINS = 1 << 6;
+
   public static final int HEADER_BYTES = 44;
 
   /** The servers make no new parcel while the client lacks so many, or so many bytes. */
@@ -118,6 +121,10 @@ public record Segment(
   /** What the servers get in place of a skipped segment: the end of its connection. */
   public Segment asClose() {
     return of(Kind.CLOSE, 0, edge, stamp, connection, 0);
+  }
+
+  public Segment with(int flag) {
+    return new Segment(kind, flags | flag, edge, stamp, connection, token, offset, parcel, bytes);
   }
 
   public boolean has(int flag) {

@@ -117,6 +117,11 @@ public final class ServerConnection {
     mayDiffer = asked.has(Segment.MAY_DIFFER);
   }
 
+  /** True if the present step has brought a segment that awaits its answer. */
+  boolean isAsked() {
+    return stamp != 0;
+  }
+
   /** The edge cannot know of a lost parcel that no other follows. */
   void announceParcels() {
     owesAnswer = !window.isEmpty();
@@ -152,7 +157,7 @@ public final class ServerConnection {
   /**
    * Its segments of the step that ends. Only the last answers, so the edge waits for all.
    *
-   * @param hasRoom false to only announce new parcels, unless the step is this connection's
+   * @param hasRoom false to only announce new parcels
    */
   List<Segment> finishStep(boolean hasRoom) {
     if (window.size() < Segment.WINDOW_PARCELS) {
@@ -160,7 +165,7 @@ public final class ServerConnection {
     }
     List<Segment> segments = new ArrayList<>();
     for (Parcel each : window) {
-      if (each.number() > sent && (hasRoom || stamp != 0)) {
+      if (each.number() > sent && hasRoom) {
         segments.add(segment(each));
       }
     }

@@ -63,18 +63,22 @@ public final class ServerStreams {
   /** In the order of their places. A new connection takes the first free place, as in streams.c. */
   private final List<ServerConnection> connections = new ArrayList<>();
 
+  /** How many segments the present step has brought. */
+  private int stepSegments;
+
   public ServerStreams(Output output) {
     this.output = output;
   }
 
   /**
-   * Takes the segment of a step.
+   * Takes a segment of a step.
    *
    * @param address with {@code port}, its sender
    * @param program null if the server takes no connections
    */
   public void take(
       Segment segment, int address, int port, long step, long nowNs, @Nullable Program program) {
+    stepSegments++;
     if (segment.kind() == Kind.CUT) {
       reset(_ -> true, program);
       edges.clear();
@@ -162,9 +166,12 @@ public final class ServerStreams {
             edge.isSuspect = true;
           }
         });
+    boolean isSingle = stepSegments == 1;
+    stepSegments = 0;
     int bytes = 0;
     for (ServerConnection each : connections) {
-      for (Segment segment : each.finishStep(bytes < STEP_BYTES_MAX)) {
+      for (Segment segment :
+          each.finishStep(bytes < STEP_BYTES_MAX || (isSingle && each.isAsked()))) {
         bytes += segment.bytes().length;
         output.send(each.address(), each.port(), segment);
       }

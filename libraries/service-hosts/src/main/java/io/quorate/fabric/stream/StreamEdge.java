@@ -65,8 +65,11 @@ public final class StreamEdge {
     /** A monotonic clock. */
     long nowNs();
 
-    /** Asks the leader to order a segment from this client's address and port; it may be lost. */
-    void order(int address, int port, Segment segment);
+    /**
+     * Asks the leader to order an encoded segment, or {@link Joined} segments, from this client's
+     * address and port; it may be lost.
+     */
+    void order(int address, int port, byte[] datagram);
 
     void count(Trouble what);
   }
@@ -74,6 +77,7 @@ public final class StreamEdge {
   private final Setup setup;
   private final Output output;
   private final Pace pace;
+  private final Gathering gathering;
   private final byte[] buffer;
 
   /** The times below count from here, so that no stamp is 0. */
@@ -104,15 +108,20 @@ public final class StreamEdge {
   /** True once a heartbeat was above all numbers of former instances, whose clock may be ahead. */
   private boolean hasSwept;
 
+  /** An edge that joins no segments. */
   public StreamEdge(Setup setup, Output output) {
-    this(setup, output, Long.MAX_VALUE);
+    this(setup, output, Long.MAX_VALUE, 0);
   }
 
-  /** A leader can order {@code leaderRoom} segments at a time, and drops further segments. */
-  public StreamEdge(Setup setup, Output output, long leaderRoom) {
+  /**
+   * A leader can order {@code leaderRoom} segments at a time, and drops further segments. A
+   * datagram of joined segments has at most {@code joinedBytesMax}.
+   */
+  public StreamEdge(Setup setup, Output output, long leaderRoom, int joinedBytesMax) {
     this.setup = setup;
     this.output = output;
     this.pace = new Pace(setup.patienceNs(), leaderRoom);
+    this.gathering = new Gathering(output, pace, new Joined(setup.edge(), joinedBytesMax));
     this.buffer = new byte[setup.pieceBytesMax()];
     this.originNs = output.nowNs() - 1;
     this.nextNumber = setup.firstNumber();
@@ -240,10 +249,13 @@ public final class StreamEdge {
       Segment segment = connection.next(nowNs, buffer);
       if (segment != null) {
         activeNs = segment.hasContent() ? nowNs : activeNs;
-        output.order(connection.socket.address(), connection.socket.port(), segment);
+        gathering.add(connection, segment, nowNs);
         timerNs = Math.min(timerNs, connection.dueNs);
         senders.sent(connection);
       }
+    }
+    if (nowNs >= gathering.dueNs()) {
+      gathering.flush();
     }
   }
 
@@ -263,7 +275,8 @@ public final class StreamEdge {
     beatNs = nowNs;
     isBeatAnswered = false;
     beatNumber = connections.isEmpty() ? nextNumber : connections.firstEntry().getKey();
-    output.order(setup.address(), 0, Segment.of(Kind.BEAT, 0, setup.edge(), nowNs, beatNumber, 0));
+    output.order(
+        setup.address(), 0, Segment.of(Kind.BEAT, 0, setup.edge(), nowNs, beatNumber, 0).encode());
   }
 
   /** Heartbeats fill the log, so an idle edge sends few, and one without connections none. */
@@ -279,7 +292,7 @@ public final class StreamEdge {
   /** When to call {@link #pump}, which may be in the past. */
   public long dueNs() {
     boolean hasWork = !woken.isEmpty() || (!senders.isEmpty() && pace.hasRoom());
-    long dueNs = hasWork ? 0 : Math.min(timerNs, nextBeatNs());
+    long dueNs = hasWork ? 0 : Math.min(gathering.dueNs(), Math.min(timerNs, nextBeatNs()));
     return dueNs == Long.MAX_VALUE ? dueNs : originNs + dueNs;
   }
 }

@@ -7,7 +7,8 @@
  * </pre>
  *
  * <p>Start in {@code Segment}, which has the protocol. {@code StreamEdge} and its {@code
- * EdgeConnection}s send again what is missing. {@code ServerStreams} and its {@code
+ * EdgeConnection}s send again what is missing. Under load, a {@code Gathering} puts many
+ * connections' segments into one {@code Joined} entry. {@code ServerStreams} and its {@code
  * ServerConnection}s only answer; they are part of each host's replicated state, so a host that is
  * fed the log again has the open connections too. For real servers streams.c does the same.
  *

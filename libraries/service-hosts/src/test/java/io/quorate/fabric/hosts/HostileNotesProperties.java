@@ -64,7 +64,7 @@ class HostileNotesProperties {
           new Note.Skipped(1).encode(),
           new Note.EndWanted(0x0a00_0001, 1).encode(),
           new Note.End(1, 0).encode(),
-          new Ruling(2, true, 3, 0).encode(),
+          new Ruling(2, true, 3, 0, false).encode(),
           new Note.StatePart(40, 1, 3, 0, true, new byte[3]).encode(),
           RequestPiece.cut(new byte[60], 1, 1, 100).getFirst(),
           ENTRY);

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What votes, feeds and saves mean for connections. */
 final class StreamsTest {
@@ -124,6 +126,60 @@ final class StreamsTest {
     boolean isBad = Rack.text(step.payload()).endsWith("bad");
     firstBad = isBad ? Math.min(firstBad, step.number()) : firstBad;
     return isBad && step.number() == firstBad;
+  }
+
+  /** New clients send these texts at one moment. Returns what each client gets. */
+  private List<String> askTogether(long ms, String... texts) {
+    List<Client> clients = Arrays.stream(texts).map(_ -> new Client()).toList();
+    rack.run(10);
+    for (int i = 0; i < texts.length; i++) {
+      clients.get(i).unread = Rack.bytes(texts[i]);
+    }
+    rack.node("W").act(_ -> clients.forEach(each -> each.changed.run()));
+    rack.run(ms);
+    return clients.stream().map(each -> each.got).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 3", "2, 1"})
+  void requestsShareAnEntryExceptInALogOfTheFirstRevision(int revision, int entries) {
+    rack.revisionAt = _ -> revision;
+    long afterOpenings = rack.started().status("h1").packets() + 3;
+
+    assertThat(askTogether(10, "add", "add", "add")).containsExactly("1/1", "2/1", "3/1");
+    assertThat(rack.status("h1").packets()).isEqualTo(afterOpenings + entries);
+  }
+
+  @Test
+  void aFatalRequestDoesNotCostTheOthersInItsEntryTheirAnswers() {
+    rack.started();
+    HOSTS.forEach(host -> rack.server(host).endsAt = text -> text.contains("bad"));
+
+    assertThat(askTogether(12_000, "add", "bad", "add")).containsExactly("1/1", "<reset>", "2/1");
+    assertThat(rack.events(Kind.FATAL)).anyMatch(each -> each.contains("joins 3 connections"));
+    assertThat(rack.node("S1").log().skipped()).isOne();
+
+    HOSTS.forEach(host -> rack.server(host).restart());
+    assertThat(new Client().ask("add", 6_000)).isEqualTo("3/1");
+    rack.assertAllInStep();
+  }
+
+  @Test
+  void bytesWithoutAMajorityDoNotCostTheOthersInTheirEntryTheirAnswers() {
+    rack.started();
+    HOSTS.forEach(host -> rack.server(host).clockwork.name = host);
+
+    assertThat(askTogether(2_000, "add", "name", "add")).containsExactly("1/1", "<reset>", "2/1");
+  }
+
+  @Test
+  void aRequestWhoseAnswersMayDifferSharesNoEntry() {
+    rack.mayDiffer = Pattern.compile("name");
+    rack.started();
+    HOSTS.forEach(host -> rack.server(host).clockwork.name = host);
+
+    assertThat(String.join(" ", askTogether(10, "add", "name", "add"))).matches("1/1 h. 2/1");
+    assertThat(rack.events).isEmpty();
   }
 
   @Test

@@ -6,15 +6,16 @@ import io.quorate.fabric.hosts.Revision;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
 import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Draws steps for a {@link TwinProgram}. Most are what an edge would send after the reports so far.
@@ -99,6 +100,9 @@ final class DrawnSteps {
     if (has(hasStreams ? 10 : 90)) {
       return requestStep(TwinProgram.PORT + (has(10) ? 1 : 0), request());
     }
+    if (!open.isEmpty() && has(15)) {
+      return requestStep(Segment.PORT, joined());
+    }
     byte[] segment = segment().encode();
     if (has(3)) {
       segment[oneOf(0, 1, 2, 3, 4, 20, 27, 28, 35, 36, 43)] ^= (byte) oneOf(1, 4, 0x80);
@@ -149,7 +153,30 @@ final class DrawnSteps {
           ? Segment.cut(nowNs)
           : plain(kind, random.nextLong(has(50) ? EDGES : connections + 2));
     }
-    Segment last = List.copyOf(open.values()).get(has(50) ? 0 : random.nextInt(open.size()));
+    return dataAfter(List.copyOf(open.values()).get(has(50) ? 0 : random.nextInt(open.size())));
+  }
+
+  /** The segments come in the order of their openings, in which the twin in C reads its sockets. */
+  private byte[] joined() {
+    int edge = List.copyOf(open.values()).get(random.nextInt(open.size())).edge();
+    Joined joined = new Joined(edge, oneOf(100, 1_400));
+    for (Segment last :
+        open.values().stream()
+            .sorted(Comparator.comparingLong(Segment::token))
+            .limit(100)
+            .toList()) {
+      if (last.edge() == edge && has(70)) {
+        var _ = joined.add(dataAfter(last));
+      }
+    }
+    byte[] datagram = joined.finish();
+    if (has(3)) {
+      datagram[random.nextInt(3)] ^= (byte) oneOf(1, 4, 0x80);
+    }
+    return has(5) ? Arrays.copyOf(datagram, random.nextInt(datagram.length + 2)) : datagram;
+  }
+
+  private Segment dataAfter(Segment last) {
     int flags =
         (has(4) ? Segment.END : 0)
             | (has(5) ? Segment.AGAIN : 0)
@@ -172,8 +199,11 @@ final class DrawnSteps {
       number = report.number();
       timerNs = report.timerNs();
     }
-    Segment segment = segmentOf(report);
-    if (segment == null || segment.kind() == Segment.Kind.BEAT) {
+    segmentsOf(report).forEach(this::learn);
+  }
+
+  private void learn(Segment segment) {
+    if (segment.kind() == Segment.Kind.BEAT) {
       return;
     }
     if (segment.kind() == Segment.Kind.CLOSE || (segment.has(Segment.CLOSED) && has(80))) {
@@ -183,10 +213,8 @@ final class DrawnSteps {
     }
   }
 
-  static @Nullable Segment segmentOf(StepReport report) {
+  static List<Segment> segmentsOf(StepReport report) {
     StepReport.Datagram sent = report.datagram();
-    return sent == null || sent.sourcePort() != Segment.PORT
-        ? null
-        : Segment.decode(sent.payload());
+    return sent == null ? List.of() : sent.segments();
   }
 }

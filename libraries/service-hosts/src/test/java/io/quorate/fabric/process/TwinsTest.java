@@ -6,13 +6,13 @@ import io.quorate.base.text.Printable;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
 import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fixture.Rounds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +56,7 @@ final class TwinsTest {
                       step.number(),
                       step.kind(),
                       step.port(),
-                      describe(step.segment(), step.payload()),
+                      describe(step.segments(), step.payload()),
                       describe(ofJava.get(at)),
                       describe(ofLibrary.get(at))));
         }
@@ -73,14 +73,14 @@ final class TwinsTest {
             report.index(),
             report.signs(),
             report.timerNs(),
-            describe(DrawnSteps.segmentOf(report), bytes));
+            describe(DrawnSteps.segmentsOf(report), bytes));
   }
 
-  private static String describe(@Nullable Segment segment, byte[] datagram) {
-    String text = new String(segment == null ? datagram : segment.bytes(), US_ASCII);
+  private static String describe(List<Segment> segments, byte[] datagram) {
+    String text = new String(segments.isEmpty() ? datagram : Joined.content(segments), US_ASCII);
     return "%s with %d bytes ...%s"
         .formatted(
-            segment == null ? "a datagram" : segment,
+            segments.isEmpty() ? "a datagram" : segments,
             text.length(),
             Printable.visible(text.substring(Math.max(0, text.length() - 8))));
   }

@@ -82,12 +82,13 @@ final class CrowdedEdgeTest implements StreamEdge.Output {
   }
 
   private final ArrayDeque<Answer> path = new ArrayDeque<>();
-  private final ServerStreams servers = new ServerStreams((_, _, segment) -> carry(segment));
+  private final ServerStreams servers =
+      new ServerStreams((_, _, segment) -> carry(segment.with(Segment.JOINS)));
   private final ServerStreams.Program program =
       (from, bytes) -> from.send(bytes[0] == MUCH ? LONG_ANSWER : bytes);
   private final StreamEdge.Setup setup =
       new StreamEdge.Setup(0, 1, 1, false, 1_000, PATIENCE_NS, _ -> false);
-  private StreamEdge edge = new StreamEdge(setup, this);
+  private StreamEdge edge = new StreamEdge(setup, this, Long.MAX_VALUE, 1_400);
   private long nowNs;
   private long steps;
 
@@ -97,8 +98,10 @@ final class CrowdedEdgeTest implements StreamEdge.Output {
   }
 
   @Override
-  public void order(int address, int port, Segment segment) {
-    servers.take(segment, address, port, ++steps, nowNs, program);
+  public void order(int address, int port, byte[] datagram) {
+    steps++;
+    Joined.segmentsOf(datagram)
+        .forEach(each -> servers.take(each, address, port, steps, nowNs, program));
     servers.finishStep(nowNs, program);
   }
 
@@ -165,7 +168,7 @@ final class CrowdedEdgeTest implements StreamEdge.Output {
 
   @Test
   void aCrowdSendsNoMoreAtOnceThanTheLeaderCanOrder() {
-    edge = new StreamEdge(setup, this, 4);
+    edge = new StreamEdge(setup, this, 4, 0);
     List<Client> crowd = connect(20);
     long before = steps;
 
@@ -175,6 +178,24 @@ final class CrowdedEdgeTest implements StreamEdge.Output {
     assertThat(steps - before).isEqualTo(4);
     pass(50);
     assertThat(crowd).allMatch(each -> each.got == 1);
+  }
+
+  @Test
+  void onlyTheThirdClientWaitsForOthersAndNotForLong() {
+    List<Client> clients = connect(10);
+    long before = steps;
+    for (Client each : clients) {
+      each.ask(LITTLE);
+      edge.pump();
+    }
+    assertThat(steps - before).isEqualTo(2);
+
+    assertThat(edge.dueNs()).isEqualTo(nowNs + MS);
+    nowNs += MS;
+    edge.pump();
+    assertThat(steps - before).isEqualTo(3);
+    pass(5);
+    assertThat(clients).allMatch(each -> each.got == 1);
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.function.LongSupplier;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -53,6 +54,40 @@ class HostileSegmentsProperties {
                     || answers.stream().anyMatch(each -> each.stamp() == segment.stamp()))
             .isTrue();
       }
+    }
+  }
+
+  @Property(tries = 300, seed = "1")
+  void joinedSegmentsAreReadAsWrittenAndDamagedOnesStayInRange(@ForAll long seed) {
+    Random random = new Random(seed);
+    LongSupplier number = () -> random.nextLong() >>> random.nextInt(1, Long.SIZE);
+    int bytesMax = random.nextInt(70, 400);
+    Joined joined = new Joined(7, bytesMax);
+    List<byte[]> added = new ArrayList<>();
+    for (int i = 0; i < 10; i++) {
+      Segment data =
+          new Segment(
+              Segment.Kind.DATA,
+              random.nextInt(256),
+              7,
+              random.nextLong(),
+              number.getAsLong(),
+              number.getAsLong(),
+              number.getAsLong(),
+              number.getAsLong(),
+              damaged(random));
+      if (joined.add(data)) {
+        added.add(data.encode());
+      }
+    }
+    byte[] datagram = joined.finish();
+    assertThat(datagram).hasSizeLessThanOrEqualTo(bytesMax);
+    assertThat(Joined.decode(datagram)).map(Segment::encode).containsExactlyElementsOf(added);
+
+    for (int at = 0; at < datagram.length; at++) {
+      byte[] bad = Arrays.copyOf(datagram, random.nextBoolean() ? at + 1 : datagram.length);
+      bad[at] = (byte) random.nextInt(256);
+      assertThat(Joined.decode(bad)).allMatch(each -> Segment.decode(each.encode()) != null);
     }
   }
 }
