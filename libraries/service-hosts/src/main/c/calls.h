@@ -264,6 +264,9 @@ long on_ioctl(int fd, unsigned command, void *argument);
 
 size_t bytes_in(const struct msghdr *message);
 
+/* Call after the calling thread has moved some bytes. */
+void note_progress(void);
+
 long on_read(int fd, void *bytes, size_t count);
 long on_readv(int fd, struct iovec *parts, int count);
 long on_pread64(int fd, void *bytes, size_t count);

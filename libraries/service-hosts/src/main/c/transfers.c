@@ -28,7 +28,7 @@ static bool find_rest(const struct msghdr *message, size_t done, struct iovec *r
   return false;
 }
 
-static void note_progress(void) {
+void note_progress(void) {
   ME->effort.polls = 0;
   server->changes++;
 }
