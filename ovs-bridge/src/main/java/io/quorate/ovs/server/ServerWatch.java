@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
@@ -104,11 +105,14 @@ final class ServerWatch {
   private void findHolders(long nowNs) {
     Map<RunningProcess, Long> before = Map.copyOf(holders);
     holders.clear();
+    Set<Long> descendants = new TreeSet<>();
     for (RunningProcess each : RunningProcess.in(live.hostNamespace(port.host().name()))) {
       OpenFiles open = OpenFiles.of(each.pid());
       if (inodes.stream().anyMatch(open::hasSocket)) {
         holders.put(each, before.getOrDefault(each, nowNs));
-        watchFiles(each, open);
+        if (!descendants.contains(each.pid())) {
+          descendants.addAll(watchFiles(each, open));
+        }
       }
     }
     // A holder that has ended during the search must still be counted, by the next update.
@@ -119,15 +123,21 @@ final class ServerWatch {
 
   /**
    * In deterministic mode the library holds the socket, and the server's processes descend from it.
+   * Returns their ids, because each search for descendants reads all processes of the machine.
    */
-  private void watchFiles(RunningProcess holder, OpenFiles open) {
+  private List<Long> watchFiles(RunningProcess holder, OpenFiles open) {
     Path output = HostCommand.output(live, port);
     keptFiles.watch(open, output);
-    if (!countsHolders) {
-      ProcessHandle.of(holder.pid()).stream()
-          .flatMap(ProcessHandle::descendants)
-          .forEach(each -> keptFiles.watch(OpenFiles.of(each.pid()), output));
+    if (countsHolders) {
+      return List.of();
     }
+    List<Long> descendants =
+        ProcessHandle.of(holder.pid()).stream()
+            .flatMap(ProcessHandle::descendants)
+            .map(ProcessHandle::pid)
+            .toList();
+    descendants.forEach(each -> keptFiles.watch(OpenFiles.of(each), output));
+    return descendants;
   }
 
   /** The tables in /proc do not show the option IPV6_V6ONLY, but ss(8) does. */
