@@ -1,6 +1,7 @@
 package io.quorate.bench;
 
 import io.quorate.paxos.Limits;
+import io.quorate.paxos.ReplicaConfig;
 import io.quorate.paxos.message.Envelope;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -80,6 +81,14 @@ public class CoreBenchmark {
     }
   }
 
+  /** The limits of {@link ReplicaConfig#withBatches}, which the manual's host uses. */
+  @State(Scope.Thread)
+  public static class PresetGroup extends Group<Envelope> {
+    public PresetGroup() {
+      super(new MessageTransport.Direct(), ReplicaConfig.of(1, 3).withBatches().limits(), false);
+    }
+  }
+
   /** As many values in a slot as wait, up to 64 of 64 bytes; four slots in flight. */
   private static final Limits BATCHING =
       Limits.DEFAULT.withMessageBytesMax(9000).withPipeline(4, Load.BATCH);
@@ -151,5 +160,16 @@ public class CoreBenchmark {
   @OperationsPerInvocation(Load.OUTSTANDING)
   public long encoded(EncodedGroup group) {
     return group.order(Load.OUTSTANDING);
+  }
+
+  @Benchmark
+  @OperationsPerInvocation(Load.OUTSTANDING)
+  public long preset(PresetGroup group) {
+    return group.order(Load.OUTSTANDING);
+  }
+
+  @Benchmark
+  public long presetOneAtATime(PresetGroup group) {
+    return group.order(1);
   }
 }

@@ -58,6 +58,14 @@ public final class Table {
               "CoreBenchmark.encodedBatchesAndClients",
               "MicroRaftBenchmark.oneThreadBatches"),
           new Comparison(
+              "withBatches(), handed over / MicroRaft",
+              "CoreBenchmark.preset",
+              "MicroRaftBenchmark.oneThread"),
+          new Comparison(
+              "one at a time: withBatches() / defaults",
+              "CoreBenchmark.presetOneAtATime",
+              "CoreBenchmark.directOneAtATime"),
+          new Comparison(
               "defaults, handed over / MicroRaft",
               "CoreBenchmark.direct",
               "MicroRaftBenchmark.oneThread"),

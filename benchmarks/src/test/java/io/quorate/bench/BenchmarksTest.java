@@ -63,6 +63,8 @@ class BenchmarksTest {
             "CoreBenchmark.encoded",
             "CoreBenchmark.encodedBatches",
             "CoreBenchmark.encodedBatchesAndClients",
+            "CoreBenchmark.preset",
+            "CoreBenchmark.presetOneAtATime",
             "FabricBenchmark.run",
             "FabricBenchmark.runWithCapture",
             "FlowBenchmark.forwarded",

@@ -219,6 +219,15 @@ public record ReplicaConfig(
         leanVotes);
   }
 
+  /**
+   * A copy for many concurrent commands on a local network. It has lean votes and two slots in
+   * flight, and commands that wait share a slot. A lone command does not wait. All members need the
+   * same choice. Call it after {@link #withLimits}.
+   */
+  public ReplicaConfig withBatches() {
+    return withLimits(limits.withPipeline(2, Limits.BATCH_VALUES_MOST)).withLeanVotes(true);
+  }
+
   /** A copy with or without lean votes. */
   public ReplicaConfig withLeanVotes(boolean wanted) {
     return new ReplicaConfig(

@@ -66,7 +66,7 @@ class ThreeReplicas {
 
   /** The same for all members, but for their own number. */
   ReplicaConfig config(int node) {
-    return ReplicaConfig.durable(node, MEMBERS);
+    return ReplicaConfig.durable(node, MEMBERS).withBatches();
   }
 
   private Path file(int node) {
