@@ -265,6 +265,9 @@ public final class SwitchInstance {
 
   DiskChange checkDisk() {
     LogDisk disk = setup.disk();
+    if (!damage().isEmpty()) {
+      return DiskChange.NONE; // A restart would fail again, and ask for the next one.
+    }
     if (paxos != null && paxos.needsRestart()) {
       return DiskChange.HAS_ROOM; // Even a full journal: only the restart lets it be trimmed.
     }

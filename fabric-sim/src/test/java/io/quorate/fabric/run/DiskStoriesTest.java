@@ -7,7 +7,9 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.trace.TimelineWriter;
 import io.quorate.fixture.Rounds;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -246,6 +248,21 @@ final class DiskStoriesTest {
             .isFine();
 
     assertThat(run.latency().maxNs()).isGreaterThan(250 * MS);
+  }
+
+  @Test
+  void aMemberWhoseFullLogIsLostDoesNotRestartWithoutEnd() {
+    StringWriter timeline = new StringWriter();
+
+    RunResult run =
+        scenario(DURABLE)
+            .at("100ms", "disk-full: S2", "for: 150ms")
+            .at("200ms", "log-lost: S2", "for: 100ms")
+            .lasting("0.4s")
+            .run(new Outputs(null, new TimelineWriter(timeline)));
+
+    assertThat(run.violations()).isEmpty();
+    assertThat(timeline.toString()).contains("disk full").containsOnlyOnce("cannot start");
   }
 
   @Test
