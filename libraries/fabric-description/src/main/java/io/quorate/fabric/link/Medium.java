@@ -4,6 +4,7 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FrameHarm;
 import io.quorate.fabric.fault.NthFrame;
+import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -178,9 +179,15 @@ public final class Medium {
     arrivals.at(arrivalNs, alterations, frame);
   }
 
+  /**
+   * A fragment is damaged in its headers. Flips in two fragments of a datagram could cancel out in
+   * the UDP checksum, whereas Ethernet would drop both fragments.
+   */
   private byte[] withOneBitFlipped(byte[] frame) {
     byte[] flipped = frame.clone();
-    int bit = faultRandom.nextInt(frame.length * 8);
+    int ip = Ipv4.at(frame);
+    int bytes = ip >= 0 && Ipv4.isFragment(frame, ip) ? ip + Ipv4.HEADER_BYTES : frame.length;
+    int bit = faultRandom.nextInt(bytes * 8);
     flipped[bit >>> 3] ^= (byte) (0x80 >>> (bit & 7));
     return flipped;
   }
