@@ -54,6 +54,9 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
   /** A host's proof and its client's retry may each wait for a late reply. */
   private static final long LATE_WAITS = 50;
 
+  /** A replay that lacks a datagram waits so long for the reply to an unanswered request. */
+  private static final long QUIET_WAITS = 30;
+
   public long ns() {
     return (ELECTIONS_MAX * fabric.group().electionTicksMax() + ticksSetBack())
             * fabric.group().tickNs()
@@ -79,6 +82,9 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
     return HOST_WAITS_MAX
         + (habits.stream().anyMatch(ServerHabit::breaksConditions) ? TRIES_WAITS : 0)
         + (habits.contains(ServerHabit.LATE) ? LATE_WAITS : 0)
+        + (habits.contains(ServerHabit.QUIET) && !habits.contains(ServerHabit.DETERMINISTIC)
+            ? QUIET_WAITS
+            : 0)
         + (habits.contains(ServerHabit.OWN) ? USER_WAITS : 0)
         + (habits.contains(ServerHabit.SLOW_LOOKS) ? SLOW_LOOK_WAITS : 0);
   }
