@@ -29,6 +29,14 @@ record FinishedSteps(PacketLog log, Barrier barrier, List<HostRegisters> hosts) 
     setPerhaps(UNKNOWN);
   }
 
+  /**
+   * True if a host with these registers must not get this step yet. The others may have skipped the
+   * step while its machine was away, and the ruling comes later in the log.
+   */
+  static boolean mayLackRuling(HostRegisters host, long step) {
+    return host.get(PERHAPS_FINISHED) == UNKNOWN && step > host.get(FINISHED);
+  }
+
   void pump() {
     if (perhaps() == UNKNOWN) {
       barrier.then(0, () -> setPerhaps(log.requests()));

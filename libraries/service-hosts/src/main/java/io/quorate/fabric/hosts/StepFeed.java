@@ -229,7 +229,7 @@ final class StepFeed extends Feed {
     boolean isFull =
         open.size() >= window
             || (!open.isEmpty() && (goesAlone || openBytes + step.length() > WINDOW_BYTES));
-    return isFull
+    return isFull || FinishedSteps.mayLackRuling(registers, number)
         ? Long.MAX_VALUE
         : Math.max(proof.allowsNs(number, !counts(next)), breakdowns.allowsNs(number));
   }
