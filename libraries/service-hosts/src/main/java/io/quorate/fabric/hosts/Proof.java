@@ -47,6 +47,9 @@ final class Proof {
   /** The host's datagrams that are known not to have come, and that excuse nothing more. */
   private long lost = Long.MAX_VALUE;
 
+  /** When a look last set {@link #lost}. */
+  private long countedNs = Long.MIN_VALUE;
+
   /** When a look last left open whether the link has lost a datagram. */
   private long lossNs = Long.MIN_VALUE;
 
@@ -105,6 +108,9 @@ final class Proof {
   /** Takes a datagram that {@code sent} has counted. */
   void replied(SentRequest sent, byte[] datagram) {
     isLosing = false;
+    if (sent.sentNs < countedNs) {
+      cameLate(); // The look may have taken this datagram for lost.
+    }
     if (expected.isEmpty()) {
       return;
     }
@@ -201,7 +207,10 @@ final class Proof {
    */
   @Nullable Failure looked(long unseen, long askedNs, long read, boolean isQuiet) {
     if (expected.isEmpty()) {
-      lost = isQuiet || lost == Long.MAX_VALUE ? unseen : lost;
+      if (isQuiet || lost == Long.MAX_VALUE) {
+        lost = unseen;
+        countedNs = site.nowNs();
+      }
       return null;
     }
     for (Iterator<Map.Entry<SentRequest, Expected>> all = expected.entrySet().iterator();
