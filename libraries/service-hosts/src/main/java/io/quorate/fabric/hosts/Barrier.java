@@ -79,7 +79,7 @@ final class Barrier {
     }
     if (site.nowNs() >= againNs) {
       againNs = site.nowNs() + site.patienceNs / TRIES_PER_PATIENCE;
-      var _ = site.output.propose(tick);
+      var _ = site.urgent.propose(tick);
     }
     return againNs;
   }

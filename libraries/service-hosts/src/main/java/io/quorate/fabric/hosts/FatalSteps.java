@@ -166,14 +166,14 @@ final class FatalSteps {
 
   private void proposeRuling(List<HostSupervisor> fed) {
     if (consents.survived() > 0) {
-      var _ = site.output.propose(Ruling.keep(consents.survived()).encode());
+      var _ = site.urgent.propose(Ruling.keep(consents.survived()).encode());
       return;
     }
     for (HostSupervisor each : fed) {
       Request fatal = each.breakdowns.fatal();
       if (fatal != null && stanceOfAll(fatal.number()) == Stance.CONSENTS) {
         var _ =
-            site.output.propose(
+            site.urgent.propose(
                 Ruling.skip(fatal, Math.max(fatal.number(), log.requests())).encode());
         return;
       }

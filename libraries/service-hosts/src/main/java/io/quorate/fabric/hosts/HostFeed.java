@@ -314,6 +314,11 @@ final class HostFeed extends Feed {
   }
 
   @Override
+  void clientGotLateReply() {
+    replayEnd.expectLateReply();
+  }
+
+  @Override
   void countDatagram() {
     datagrams++;
   }

@@ -79,6 +79,7 @@ final class MemberHosts {
     packets.delivered(position, isLast, value);
     if (barrier != null) {
       barrier.delivered(position, value);
+      site.urgent.delivered(value);
     }
   }
 
@@ -96,6 +97,7 @@ final class MemberHosts {
     for (HostSupervisor each : local) {
       each.feed.checkSender();
     }
+    site.urgent.pump();
     snapshots.pump();
     long dueNs = packets.merge() ? site.nowNs() : repair.pump();
     if (fatal != null) {
@@ -234,7 +236,12 @@ final class MemberHosts {
         }
         host.outvoted(outvoted, describe(outvoted.request()));
       }
-      case Note.Settled settled -> digests.add(settled.number(), settled.digest());
+      case Note.Settled settled -> {
+        digests.add(settled.number(), settled.digest());
+        if (settled.digest().source() == ReplyDigest.Source.UNSURE_HOST) {
+          local.forEach(each -> each.feed.clientGotLateReply());
+        }
+      }
       case Note.VotesWanted wanted -> voteAgain(wanted);
       case Note.EndWanted wanted -> {
         return nameEnd(wanted);

@@ -86,7 +86,10 @@ sealed interface Note {
   /** To every member, repeatedly: a host is kept out because feeding it again does not work. */
   record RefeedFails() implements Note {}
 
-  /** To every member: hosts differed over the request with this number, and this reply holds. */
+  /**
+   * To every member: hosts differed over the request with this number, and this reply holds. The
+   * digest of an unsure host instead announces a late reply.
+   */
   record Settled(long number, ReplyDigest digest) implements Note {}
 
   /** To a member: send your digests of the replies to the requests with these numbers. */

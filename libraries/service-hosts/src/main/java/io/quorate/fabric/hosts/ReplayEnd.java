@@ -21,9 +21,10 @@ final class ReplayEnd {
   private final ReplyMatcher matcher;
   private boolean isAhead;
 
-  /** What the switch's former process knew: that a datagram was missing, and until when. */
-  private boolean lackedDatagram;
+  /** True if a client has got a late reply of which the proof does not know. */
+  private boolean expectsLateReply;
 
+  /** Until then a request that the switch's former process has sent may get its reply. */
   private long formerReplyDueNs = Long.MIN_VALUE;
 
   ReplayEnd(
@@ -42,7 +43,7 @@ final class ReplayEnd {
   /** Call for each new server. */
   void begin(boolean hasReplay) {
     isAhead = hasReplay && site.setup.requestId() == null;
-    lackedDatagram = false;
+    expectsLateReply = false;
     formerReplyDueNs = Long.MIN_VALUE;
   }
 
@@ -50,8 +51,12 @@ final class ReplayEnd {
   void resume() {
     boolean wasLacking = registers.get(UNANSWERED) == LACKS_DATAGRAM;
     begin(wasLacking || registers.get(SENT) < registers.get(COUNTS_FROM));
-    lackedDatagram = wasLacking;
+    expectsLateReply = wasLacking;
     formerReplyDueNs = site.nowNs() + site.lateNs;
+  }
+
+  void expectLateReply() {
+    expectsLateReply = true;
   }
 
   /** The value of the register {@code UNANSWERED} while a reply is due. */
@@ -60,7 +65,7 @@ final class ReplayEnd {
   }
 
   private boolean lacksDatagram() {
-    return lackedDatagram || proof.lacksDatagram();
+    return expectsLateReply || proof.lacksDatagram();
   }
 
   /** True until the pause is over. */

@@ -26,6 +26,9 @@ final class SentRequest {
 
   boolean isComplete;
 
+  /** True if a datagram has come well after the rest of the reply. */
+  boolean hasStraggler;
+
   /** As in a {@link ReplyDigest}. */
   int datagrams;
 
@@ -45,6 +48,8 @@ final class SentRequest {
     int hash = ReplyDigest.hash(datagram);
     if (datagrams++ == 0) {
       first = hash;
+    } else {
+      hasStraggler |= nowNs - activeNs > ReplyMatcher.LINGER_NS;
     }
     overlap = Math.clamp(requests - request.number(), 0, ReplyDigest.OVERLAP_UNKNOWN - 1);
     isLate |= isRead && nowNs - activeNs >= LATE_NS;

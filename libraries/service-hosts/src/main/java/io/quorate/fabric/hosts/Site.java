@@ -38,6 +38,7 @@ final class Site {
 
   final Mode mode;
   final Signs signs;
+  final UrgentProposal urgent;
 
   /** 0 if the switch is no member. */
   final int node;
@@ -76,6 +77,7 @@ final class Site {
     this.hostsByNode = new int[members + 1];
     hosts.forEach(each -> hostsByNode[fabric.group().node(each.attachedTo())]++);
     this.patienceNs = ServiceHosts.patienceNs(fabric.group());
+    this.urgent = new UrgentProposal(output, patienceNs);
     this.lateNs = LATE_PATIENCES * patienceNs;
     for (Host host : fabric.hosts()) {
       if (host.role() == Host.Role.CLIENT) {

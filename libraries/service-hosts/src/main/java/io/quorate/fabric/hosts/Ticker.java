@@ -78,7 +78,9 @@ final class Ticker {
       }
     }
     if (nowNs >= againNs) {
-      if (site.output.propose(clock == null ? firstTick(timeNs) : Stamps.tick(timeNs))) {
+      if (clock == null
+          ? site.urgent.propose(firstTick(timeNs))
+          : site.output.propose(Stamps.tick(timeNs))) {
         retryNs = Math.min(2 * retryNs, RETRY_PATIENCES_MAX * site.patienceNs);
       }
       againNs = nowNs + retryNs;

@@ -74,6 +74,34 @@ final class FatalRequestsTest {
   }
 
   @Test
+  void aRulingGetsPastALeaderThatHasRoomOnlyAfterADelivery() {
+    start();
+    rack.send("add bad");
+    for (int retry = 0; retry < 200; retry++) {
+      rack.losesTicksOf = _ -> true;
+      rack.run(25);
+      rack.losesTicksOf = _ -> false;
+      rack.send("time");
+    }
+
+    assertThat(rack.node("S1").log().skipped()).isOne();
+  }
+
+  @Test
+  void aRestartedMachineRunsNoNewStepUntilItKnowsAllRulings() {
+    start();
+    rack.losesTicksOf = "S3"::equals;
+    rack.node("S3").startAfterPowerCut();
+    rack.run(1_000);
+    assertThat(rack.server("h3").clockwork.count).isZero();
+
+    rack.losesTicksOf = _ -> false;
+    rack.run(1_000);
+
+    rack.assertAllInStep();
+  }
+
+  @Test
   void theCopiesThatAWaitingClientSendsCostNoFurtherRestart() {
     start();
     for (int copy = 0; copy < 10; copy++) {
