@@ -115,7 +115,7 @@ final class DigestFiles {
 
   private static int checksumOfLastDigest(ByteBuffer buffer) {
     CRC32C crc = new CRC32C();
-    crc.update(buffer.array(), buffer.position() - ReplyDigest.BYTES, ReplyDigest.BYTES);
+    crc.update(buffer.slice(buffer.position() - ReplyDigest.BYTES, ReplyDigest.BYTES));
     return (int) crc.getValue();
   }
 
