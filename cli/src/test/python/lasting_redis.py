@@ -116,7 +116,7 @@ def serve(requests: int, options: list[str]) -> None:
     print(f"{requests} requests in {time.monotonic() - began:.0f} s")
     print_saves(0)
     assert witness.disk_mb < DISK_MB_MAX
-    redis.fill_log_until(lambda: all(map(fabric.is_trimmed, HOSTS)))
+    redis.fill_log_until(lambda: all(map(fabric.is_trimmed, HOSTS)), size=MB)
 
 
 def hold(megabytes: int) -> None:
