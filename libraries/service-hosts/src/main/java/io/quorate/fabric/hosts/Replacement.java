@@ -145,9 +145,14 @@ final class Replacement {
     // Until the next look the status must not ask the user for a restart, which that look might
     // miss.
     isLoading = failure.isEmpty();
+    boolean isFirstTry = !hasFailedToLoad;
     hasFailedToLoad = !failure.isEmpty();
     if (hasFailedToLoad && states.holdLog()) {
       states.setAside(origin);
+      if (isFirstTry) {
+        calls.report("loaded", failure); // The next try has another state, and needs no pause.
+        return;
+      }
     }
     calls.after("loaded", failure, () -> calls.look(look -> beginIfUnchanged(origin, look)));
   }
