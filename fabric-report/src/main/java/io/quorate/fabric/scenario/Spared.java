@@ -70,8 +70,8 @@ public enum Spared {
       "Leases assume that bound. Beyond it, a former leader can answer a read with an old value."),
 
   CORRUPTION_IN_PLAIN_NETWORKS(
-      "corruption in a fabric with ordinary hosts",
-      "Ethernet's check sequence turns a damaged frame into a lost one, and loss is drawn. Simulated frames have no check sequence, so a flipped bit could change a VLAN.");
+      "corruption in a fabric with ordinary hosts, and in the payload of any IP fragment but the first",
+      "Ethernet's check sequence turns a damaged frame into a lost one, and loss is drawn. Simulated frames have no check sequence, so a flipped bit could change a VLAN, and two could cancel out in a UDP checksum.");
 
   private final String what;
   private final String why;

@@ -174,7 +174,7 @@ public final class SimulatedKeeper implements HostKeeper {
     Supplier<Look> look = () -> server == null ? Look.NONE : server.look();
     if (!habits.contains(ServerHabit.SLOW_LOOKS)
         || Spared.ENDLESS_OVERLOAD.when(
-            isOverloaded(habits, 0) && !isOverloaded(habits, simulator.nowNs()))) {
+            needsLookForEachRequest(habits) && simulator.nowNs() >= OVERLOAD_NS)) {
       answer(LOOK_NS, seen, look);
       return;
     }
@@ -191,8 +191,11 @@ public final class SimulatedKeeper implements HostKeeper {
 
   /** True while each request may have to wait for a slow look of its own. */
   public static boolean isOverloaded(Set<ServerHabit> habits, long nowNs) {
-    return nowNs < OVERLOAD_NS
-        && habits.contains(ServerHabit.SLOW_LOOKS)
+    return nowNs < OVERLOAD_NS && needsLookForEachRequest(habits);
+  }
+
+  private static boolean needsLookForEachRequest(Set<ServerHabit> habits) {
+    return habits.contains(ServerHabit.SLOW_LOOKS)
         && habits.contains(ServerHabit.CONNECTED)
         && (habits.contains(ServerHabit.QUIET) || habits.contains(ServerHabit.LATE));
   }

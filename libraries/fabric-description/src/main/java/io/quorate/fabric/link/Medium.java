@@ -180,13 +180,13 @@ public final class Medium {
   }
 
   /**
-   * A fragment is damaged in its headers. Flips in two fragments of a datagram could cancel out in
-   * the UDP checksum, whereas Ethernet would drop both fragments.
+   * Only the first fragment is damaged beyond its headers. Flips in two fragments of a datagram
+   * could cancel out in the UDP checksum, whereas Ethernet would drop both fragments.
    */
   private byte[] withOneBitFlipped(byte[] frame) {
     byte[] flipped = frame.clone();
     int ip = Ipv4.at(frame);
-    int bytes = ip >= 0 && Ipv4.isFragment(frame, ip) ? ip + Ipv4.HEADER_BYTES : frame.length;
+    int bytes = ip >= 0 && Ipv4.isLaterFragment(frame, ip) ? ip + Ipv4.HEADER_BYTES : frame.length;
     int bit = faultRandom.nextInt(bytes * 8);
     flipped[bit >>> 3] ^= (byte) (0x80 >>> (bit & 7));
     return flipped;
