@@ -162,9 +162,6 @@ abstract sealed class Feed permits HostFeed, StepFeed {
   /** Takes an intact datagram from the service's port. Only one that {@code isFed} may vote. */
   abstract void received(byte[] frame, int ip, int udp, boolean isFed);
 
-  /** Takes the news that some host has sent a client a late reply. */
-  void clientGotLateReply() {}
-
   /** Takes the news of a datagram from another port. */
   void countDatagram() {}
 

@@ -54,23 +54,24 @@ final class GuessingMode implements Mode {
 
   /**
    * True if the client has got this datagram from other hosts, which took it for the reply to
-   * another request. That needs a minority that was enough, and an unsure or a later match. Each
-   * host of the option then counts as a sender of the earlier datagram.
+   * another request. That needs an unsure match, or a minority that was enough and a later match.
+   * Each host of the option then counts as a sender of the earlier datagram.
    */
   private boolean isCopy(Poll poll, Option option, SequencedCollection<Poll> polls) {
     long nowNs = site.nowNs();
     minorityNs = 2 * option.hosts.cardinality() > site.hosts.size() ? minorityNs : nowNs;
     unsureNs = poll.unsure.isEmpty() ? unsureNs : nowNs;
-    if (minorityNs < nowNs - site.lateNs) {
+    long sinceNs = poll.openedNs - site.lateNs; // A poll may get its majority much later.
+    if (minorityNs < sinceNs && unsureNs < sinceNs) {
       return false;
     }
     boolean isUnsure = poll.sure(option.hosts).isEmpty();
     Map<Integer, Option> earlier = new TreeMap<>();
     for (Poll each : polls.reversed()) {
-      if (nowNs - each.openedNs > site.lateNs || (each == poll && unsureNs < nowNs - site.lateNs)) {
+      if (each.openedNs < sinceNs || (each == poll && unsureNs < sinceNs)) {
         break;
       }
-      if (each == poll || each.socket != poll.socket) {
+      if (each.socket != poll.socket) {
         continue;
       }
       boolean mayBeMisplaced = isUnsure || each.request > poll.request;

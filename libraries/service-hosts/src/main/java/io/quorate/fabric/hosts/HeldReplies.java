@@ -123,15 +123,6 @@ final class HeldReplies {
     } else {
       votes.add(voter, reply);
       voted.add(each);
-      announceLateReply(each.sent());
-    }
-  }
-
-  /** A replay may have passed this request already; see {@link ReplayEnd}. */
-  private void announceLateReply(SentRequest sent) {
-    if (sent.hasStraggler && sent.isUnsure && site.setup.requestId() == null) {
-      sent.hasStraggler = false;
-      site.toAllMembers(new Note.Settled(sent.request.number(), sent.digest(true, false)));
     }
   }
 

@@ -65,7 +65,7 @@ final class HostFeed extends Feed {
     this.matcher = new ReplyMatcher(site, registers);
     this.unread = new UnreadRequests(site, host, registers);
     this.drain = new LinkDrain(site, host, port);
-    this.replayEnd = new ReplayEnd(site, registers, unread, proof, matcher);
+    this.replayEnd = new ReplayEnd(site, registers, unread, proof, matcher, () -> datagrams);
     this.held =
         new HeldReplies(
             site, registers, proof, parts.votes(), parts.digests(), packets.retryReachBytes());
@@ -91,8 +91,8 @@ final class HostFeed extends Feed {
     }
     if (registers.get(UNANSWERED) != Long.MAX_VALUE) {
       matcher.expectUnknownReplies();
-      replayEnd.resume();
     }
+    replayEnd.resume();
     range.fallBehind();
     advance();
     doubt();
@@ -118,6 +118,7 @@ final class HostFeed extends Feed {
       range.fallBehind();
     }
     replayEnd.begin(!counts(sent()));
+    replayEnd.looked(look, datagrams);
     return registers.get(COUNTS_FROM) > 0;
   }
 
@@ -314,11 +315,6 @@ final class HostFeed extends Feed {
   }
 
   @Override
-  void clientGotLateReply() {
-    replayEnd.expectLateReply();
-  }
-
-  @Override
   void countDatagram() {
     datagrams++;
   }
@@ -397,6 +393,7 @@ final class HostFeed extends Feed {
 
   @Override
   @Nullable Finding looked(HostKeeper.Look look, Asked asked) {
+    replayEnd.looked(look, asked.datagrams());
     return switch (unread.looked(look, asked, quietNs(), held.isAnyAhead())) {
       case UNDECIDED -> null;
       case READ -> {

@@ -236,12 +236,7 @@ final class MemberHosts {
         }
         host.outvoted(outvoted, describe(outvoted.request()));
       }
-      case Note.Settled settled -> {
-        digests.add(settled.number(), settled.digest());
-        if (settled.digest().source() == ReplyDigest.Source.UNSURE_HOST) {
-          local.forEach(each -> each.feed.clientGotLateReply());
-        }
-      }
+      case Note.Settled settled -> digests.add(settled.number(), settled.digest());
       case Note.VotesWanted wanted -> voteAgain(wanted);
       case Note.EndWanted wanted -> {
         return nameEnd(wanted);

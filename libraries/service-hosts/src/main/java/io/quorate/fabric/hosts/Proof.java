@@ -50,6 +50,9 @@ final class Proof {
   /** When a look last set {@link #lost}. */
   private long countedNs = Long.MIN_VALUE;
 
+  /** When a loss last excused a reply. */
+  private long excusedNs = Long.MIN_VALUE;
+
   /** When a look last left open whether the link has lost a datagram. */
   private long lossNs = Long.MIN_VALUE;
 
@@ -94,7 +97,9 @@ final class Proof {
 
   void sent(SentRequest sent) {
     ReplyDigest digest = range.agreed(sent.request.number());
-    if (digest.source() != ReplyDigest.Source.NOBODY) {
+    sent.lacksDigest = digest.source() == ReplyDigest.Source.NOBODY;
+    if (!sent.lacksDigest) {
+      sent.datagramsDue = digest.datagrams();
       expected.put(sent, new Expected(digest));
       sent.isAwaited = !digest.isLate() || overlap(digest) == 0;
     }
@@ -108,8 +113,10 @@ final class Proof {
   /** Takes a datagram that {@code sent} has counted. */
   void replied(SentRequest sent, byte[] datagram) {
     isLosing = false;
-    if (sent.sentNs < countedNs) {
-      cameLate(); // The look may have taken this datagram for lost.
+    boolean isSurplus =
+        sent.datagrams > sent.datagramsDue && excusedNs > site.nowNs() - site.lateNs;
+    if (isSurplus || sent.sentNs < countedNs) {
+      cameLate(); // A look may have taken this datagram for lost.
     }
     if (expected.isEmpty()) {
       return;
@@ -124,7 +131,8 @@ final class Proof {
     reply.hasFirst |= hash == digest.first();
     // A longer reply must begin with the agreed one, unless that has gaps or this has foreign
     // datagrams.
-    boolean mayHaveMore = !digest.isGapless() || sent.isUnsure;
+    boolean mayHaveMore =
+        !digest.isGapless() || sent.isUnsure || (sent.isHurried && sent.first != digest.first());
     boolean isRight = sent.datagrams > digest.datagrams() ? mayHaveMore : sent.sum == digest.sum();
     if (isUnsureAndMissing(sent, reply)) {
       sent.isAwaited = false; // The former reply may come with the next request.
@@ -132,9 +140,6 @@ final class Proof {
     } else if (sent.datagrams >= digest.datagrams()
         && (!isChecked(sent, reply) || (reply.hasFirst && isRight))) {
       expected.remove(sent);
-      if (reply.isExcused) {
-        cameLate();
-      }
       sent.isAwaited = false;
       // An unsure digest may be that of a part of the reply.
       sent.isComplete = digest.source() != ReplyDigest.Source.UNSURE_HOST;
@@ -226,6 +231,8 @@ final class Proof {
           (isShort || sent.isUnsure) && (isLosing || askedNs - sent.activeNs >= MISSING_NS);
       if (!reply.isExcused && isMissing && unseen > lost) {
         lost++;
+        excusedNs = site.nowNs();
+        sent.datagramsDue = sent.datagrams;
         reply.isExcused = true;
         isLosing = true;
         sent.isAwaited = false;

@@ -4,11 +4,14 @@ import static io.quorate.fabric.hosts.HostRegisters.Field.COUNTS_FROM;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SENT;
 import static io.quorate.fabric.hosts.HostRegisters.Field.UNANSWERED;
 
+import java.util.function.LongSupplier;
+
 /**
  * The pause at the end of a replay without request ids.
  *
  * <p>A replay may cause a late reply that its client has got before. Without an id, that reply
- * would count for a new request. So no new request is sent while such a reply may still come.
+ * would count for a new request. So no new request is sent while such a reply may still come. That
+ * is the case if a replayed request has had no reply, and the link has not lost that reply.
  */
 final class ReplayEnd {
 
@@ -19,10 +22,17 @@ final class ReplayEnd {
   private final UnreadRequests unread;
   private final Proof proof;
   private final ReplyMatcher matcher;
+  private final LongSupplier arrived;
   private boolean isAhead;
 
-  /** True if a client has got a late reply of which the proof does not know. */
-  private boolean expectsLateReply;
+  /** True if the switch's former process has missed a reply. */
+  private boolean wasLacking;
+
+  /** The datagrams that the host had sent at the latest look. */
+  private long sent;
+
+  /** At most so many of the host's datagrams were lost before the replay. */
+  private long lostBefore;
 
   /** Until then a request that the switch's former process has sent may get its reply. */
   private long formerReplyDueNs = Long.MIN_VALUE;
@@ -32,7 +42,9 @@ final class ReplayEnd {
       HostRegisters registers,
       UnreadRequests unread,
       Proof proof,
-      ReplyMatcher matcher) {
+      ReplyMatcher matcher,
+      LongSupplier arrived) {
+    this.arrived = arrived;
     this.site = site;
     this.registers = registers;
     this.unread = unread;
@@ -43,20 +55,24 @@ final class ReplayEnd {
   /** Call for each new server. */
   void begin(boolean hasReplay) {
     isAhead = hasReplay && site.setup.requestId() == null;
-    expectsLateReply = false;
+    wasLacking = false;
+    lostBefore = Long.MAX_VALUE;
     formerReplyDueNs = Long.MIN_VALUE;
   }
 
-  /** Call when the switch has restarted while a reply was due. */
+  /** Call when the switch has restarted. */
   void resume() {
-    boolean wasLacking = registers.get(UNANSWERED) == LACKS_DATAGRAM;
-    begin(wasLacking || registers.get(SENT) < registers.get(COUNTS_FROM));
-    expectsLateReply = wasLacking;
-    formerReplyDueNs = site.nowNs() + site.lateNs;
+    boolean isLacking = registers.get(UNANSWERED) == LACKS_DATAGRAM;
+    begin(isLacking || registers.get(SENT) < registers.get(COUNTS_FROM));
+    wasLacking = isLacking;
+    formerReplyDueNs =
+        registers.get(UNANSWERED) == Long.MAX_VALUE ? Long.MIN_VALUE : site.nowNs() + site.lateNs;
   }
 
-  void expectLateReply() {
-    expectsLateReply = true;
+  /** Takes a look, before which so many datagrams had arrived. */
+  void looked(HostKeeper.Look look, long arrivedBefore) {
+    sent = look.sent();
+    lostBefore = Math.min(lostBefore, sent - arrivedBefore);
   }
 
   /** The value of the register {@code UNANSWERED} while a reply is due. */
@@ -65,7 +81,9 @@ final class ReplayEnd {
   }
 
   private boolean lacksDatagram() {
-    return expectsLateReply || proof.lacksDatagram();
+    long unseen = sent - arrived.getAsLong();
+    long lost = unseen > lostBefore ? unseen - lostBefore : 0;
+    return wasLacking || proof.lacksDatagram() || matcher.hasMoreSilences(lost);
   }
 
   /** True until the pause is over. */

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,6 +142,7 @@ final class ReplyMatcher {
     SentRequest rival = rival(request);
     if (rival != null) {
       sent.doubtfulNs = doubtfulNs(rival);
+      sent.isHurried = rival.isComplete && sent.sentNs - rival.activeNs < LINGER_NS;
     }
     Client client = clients.computeIfAbsent(request.socket(), _ -> new Client(sent));
     client.latest = sent;
@@ -228,6 +230,15 @@ final class ReplyMatcher {
       }
     }
     return expectsUnknownReplies() || (!overdue.isEmpty() && isDue(overdue.getLast()));
+  }
+
+  /** True if more than so many requests without a digest are read, and may still get a reply. */
+  boolean hasMoreSilences(long count) {
+    return Stream.concat(recent.stream(), overdue.stream())
+        .filter(each -> each.lacksDigest && each.isRead && isDue(each))
+        .skip(count)
+        .findAny()
+        .isPresent();
   }
 
   /** Until when a request that has had no reply may still get one. */

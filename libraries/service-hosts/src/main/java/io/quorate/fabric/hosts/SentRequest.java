@@ -26,8 +26,14 @@ final class SentRequest {
 
   boolean isComplete;
 
-  /** True if a datagram has come well after the rest of the reply. */
-  boolean hasStraggler;
+  /** True if it was sent while the reply before it could still go on. */
+  boolean isHurried;
+
+  /** True if the {@link Proof} has no digest for it. */
+  boolean lacksDigest;
+
+  /** The {@link Proof} waits for no more datagrams than these. */
+  int datagramsDue = Integer.MAX_VALUE;
 
   /** As in a {@link ReplyDigest}. */
   int datagrams;
@@ -48,8 +54,6 @@ final class SentRequest {
     int hash = ReplyDigest.hash(datagram);
     if (datagrams++ == 0) {
       first = hash;
-    } else {
-      hasStraggler |= nowNs - activeNs > ReplyMatcher.LINGER_NS;
     }
     overlap = Math.clamp(requests - request.number(), 0, ReplyDigest.OVERLAP_UNKNOWN - 1);
     isLate |= isRead && nowNs - activeNs >= LATE_NS;

@@ -492,29 +492,6 @@ class ProofTest {
         .isEqualTo(new ReplyDigest(ReplyDigest.Source.HOST, 5, 9, 2, 3, false, false));
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aLateReplyWithoutAnIdDoesNotComeAgainAfterAReplay(boolean switchesRestart) {
-    List<Server> all = List.of(rack.server("h1"), rack.server("h2"), rack.server("h3"));
-    Runnable late = () -> all.forEach(each -> each.send(7_000, 4_000, "late"));
-    rack.started().ask("quiet");
-    rack.ask("get");
-    late.run();
-    rack.run(333);
-    assertThat(rack.replies).containsExactly("=1", "late");
-
-    all.forEach(Server::restart);
-    rack.run(1_000);
-    if (switchesRestart) {
-      List.of("S1", "S2", "S3").forEach(each -> rack.node(each).start());
-    }
-    rack.ask("add");
-    late.run();
-    rack.run(4_000);
-
-    assertThat(rack.replies).containsExactly("=2");
-  }
-
   @Test
   void aReplyStillBindsAfterTheOnlyHostThatGaveItHasRestarted() {
     rack.started().ask("get");

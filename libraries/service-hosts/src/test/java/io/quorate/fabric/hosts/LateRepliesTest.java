@@ -1,0 +1,112 @@
+package io.quorate.fabric.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.hosts.HostEvent.Kind;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A late datagram without a request id reaches its client at most once, and fails no proof. */
+class LateRepliesTest {
+
+  private final Rack rack = new Rack("majority", Programs::counter).started();
+  private final Server h1 = rack.server("h1");
+  private final Server h2 = rack.server("h2");
+  private final Server h3 = rack.server("h3");
+  private final List<Server> all = List.of(h1, h2, h3);
+
+  private void answer(String text, Server... servers) {
+    Stream.of(servers).forEach(each -> each.send(7_000, 4_000, text));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "true, false", "false, true"})
+  void aLateReplyDoesNotComeAgainAfterAReplay(boolean switchesRestart, boolean digestsAreLost) {
+    rack.ask("quiet");
+    rack.ask("get");
+    answer("late", h1, h2, h3);
+    rack.run(333);
+    assertThat(rack.replies).containsExactly("=1", "late");
+    List<Rack.Node> members = Stream.of("S1", "S2", "S3").map(rack::node).toList();
+    all.forEach(Server::restart);
+    if (digestsAreLost) {
+      members.forEach(Rack.Node::startAfterPowerCut);
+    }
+    rack.run(1_000);
+    if (switchesRestart) {
+      members.forEach(Rack.Node::start);
+    }
+
+    rack.ask("add");
+    answer("late", h1, h2, h3);
+    rack.run(4_000);
+
+    assertThat(rack.replies).containsExactly("=2");
+  }
+
+  @Test
+  void aReplayDoesNotWaitForAReplyThatTheLinkHasLost() {
+    all.forEach(each -> each.loses = "=1"::equals);
+    rack.ask("add");
+    all.forEach(Server::restart);
+    rack.run(1_000);
+
+    assertThat(rack.ask("add")).containsExactly("=2");
+  }
+
+  @Test
+  void twoEqualRepliesDoNotMakeThreeMajorities() {
+    rack.ask("quiet");
+    rack.ask("quiet");
+    for (Server[] pair : new Server[][] {{h1, h2}, {h2, h3}, {h1, h3}}) {
+      answer("done", pair);
+      rack.run(10);
+      rack.send("quiet");
+      rack.run(70);
+    }
+
+    assertThat(rack.replies).containsExactly("done", "done");
+  }
+
+  @Test
+  void repliesThatWereTakenForLostDoNotHideALaterLoss() {
+    for (int each = 0; each < 10; each++) {
+      rack.ask("parts 3");
+    }
+    rack.send(4_001, "long 5");
+    rack.run(333);
+    rack.send(4_002, "add");
+    rack.run(333);
+    h1.holdsBack = true;
+    h1.loses =
+        text -> {
+          h1.holdsBack &= !text.equals("long 5");
+          return text.equals("=1");
+        };
+
+    h1.restart();
+    rack.run(15_000);
+
+    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    assertThat(rack.status("h1").hasAll()).isTrue();
+  }
+
+  @Test
+  void theEndOfAReplyThatTheOthersLostIsNotHeldAgainstTheNextRequest() {
+    h2.loses = h3.loses = "=0.2"::equals;
+    rack.ask("parts 2");
+    rack.node("S1").isOff = true;
+    rack.ask("parts 3");
+    rack.run(1_000);
+    rack.ask("parts 2");
+
+    rack.node("S1").start();
+    rack.run(15_000);
+
+    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    assertThat(rack.status("h1").hasAll()).isTrue();
+  }
+}
