@@ -9,6 +9,7 @@ import io.quorate.check.model.Model;
 import io.quorate.check.model.ModelMismatch;
 import io.quorate.check.monitor.Monitors;
 import io.quorate.check.search.Search;
+import io.quorate.check.search.UnreadWrites;
 import io.quorate.check.search.Witness;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Effort;
@@ -103,6 +104,9 @@ public final class Checker {
     Answer answer = witness(history, model, budget);
     if (answer == null) {
       answer = monitor(history, model, budget.since(beganNs));
+    }
+    if (answer == null) {
+      answer = by(Engine.SEARCH, UnreadWrites.check(history, model, budget.since(beganNs)));
     }
     return answer == null ? search(history, model, budget.since(beganNs)) : answer;
   }

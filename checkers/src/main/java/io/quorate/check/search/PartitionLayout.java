@@ -60,11 +60,16 @@ final class PartitionLayout {
   /** For each crashed operation, the first rank at which it is invoked. */
   final int[] crashedFrom;
 
-  PartitionLayout(History history, @Nullable Object name, Partitions partitions, int[] operations) {
+  PartitionLayout(
+      History history,
+      @Nullable Object name,
+      Partitions partitions,
+      int[] operations,
+      Map<Integer, Integer> standIns) {
     this.name = name;
     this.ids = returnedFirst(history, operations);
     this.returned = countReturned(history, operations);
-    this.kind = kinds(history, partitions);
+    this.kind = kinds(history, partitions, standIns);
     this.observes = new boolean[returned];
     this.rank = new int[returned];
     this.byRank = new int[returned];
@@ -134,7 +139,7 @@ final class PartitionLayout {
     return ids;
   }
 
-  private int[] kinds(History history, Partitions partitions) {
+  private int[] kinds(History history, Partitions partitions, Map<Integer, Integer> standIns) {
     int[] kindOf = new int[ids.length];
     // A loop of its own lets the processor overlap these scattered loads.
     for (int op = 0; op < ids.length; op++) {
@@ -143,7 +148,7 @@ final class PartitionLayout {
     Numbering numbers = new Numbering();
     for (int op = 0; op < ids.length; op++) {
       // The hash tells all calls apart, so it needs no value beside it.
-      int call = kindOf[op];
+      int call = op < returned ? kindOf[op] : standIns.getOrDefault(kindOf[op], kindOf[op]);
       kindOf[op] = numbers.of(null, call);
       if (kindOf[op] == kinds.size()) {
         kinds.add(history.calls().get(call));

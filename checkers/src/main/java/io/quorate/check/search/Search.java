@@ -12,6 +12,7 @@ import io.quorate.check.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,12 @@ public final class Search<S> {
   private @Nullable DeadEnd givenUp;
 
   private Search(
-      History history, Model<S> model, SharedBudget shared, Partitions partitions, int threads) {
+      History history,
+      Model<S> model,
+      SharedBudget shared,
+      Partitions partitions,
+      Map<Integer, Integer> standIns,
+      int threads) {
     this.history = history;
     this.shared = shared;
 
@@ -51,18 +57,33 @@ public final class Search<S> {
       Object name = partitions.name(parts.size());
       Function<Reservation, DepthFirst<S>> start =
           memory ->
-              new DepthFirst<>(new PartitionLayout(history, name, partitions, ids), model, memory);
+              new DepthFirst<>(
+                  new PartitionLayout(history, name, partitions, ids, standIns), model, memory);
       parts.add(new PartitionSearch<>(history, shared, start));
     }
   }
 
   /** Checks the history and joins all its threads. May throw {@link ModelMismatch}. */
   public static <S> Verdict check(History history, Model<S> model, Budget budget) {
+    return check(history, model, budget, Map.of());
+  }
+
+  /**
+   * As above, but {@code standIns} replaces some calls by others, which it names by their numbers.
+   */
+  static <S> Verdict check(
+      History history, Model<S> model, Budget budget, Map<Integer, Integer> standIns) {
     boolean worth = history.size() >= OPERATIONS_WORTH_THREADS;
-    return check(history, model, budget, worth ? Runtime.getRuntime().availableProcessors() : 1);
+    return check(
+        history, model, budget, standIns, worth ? Runtime.getRuntime().availableProcessors() : 1);
   }
 
   static <S> Verdict check(History history, Model<S> model, Budget budget, int threads) {
+    return check(history, model, budget, Map.of(), threads);
+  }
+
+  private static <S> Verdict check(
+      History history, Model<S> model, Budget budget, Map<Integer, Integer> standIns, int threads) {
     SharedBudget shared = new SharedBudget(budget);
     long layoutBytes = PartitionLayout.BYTES_PER_OPERATION * history.size();
     if (!shared.reserve(layoutBytes)) {
@@ -70,14 +91,15 @@ public final class Search<S> {
     }
     Partitions partitions = new Partitions(history, model);
     if (threads > 1 && partitions.count() > 1) {
-      Verdict verdict = new Search<>(history, model, shared, partitions, threads).judge();
+      Verdict verdict = new Search<>(history, model, shared, partitions, standIns, threads).judge();
       if (verdict != null) {
         return verdict;
       }
       shared = shared.withoutReservations();
       shared.reserve(layoutBytes);
     }
-    return Objects.requireNonNull(new Search<>(history, model, shared, partitions, 1).judge());
+    return Objects.requireNonNull(
+        new Search<>(history, model, shared, partitions, standIns, 1).judge());
   }
 
   /** Returns null if the verdict might differ from that of a single thread. */
