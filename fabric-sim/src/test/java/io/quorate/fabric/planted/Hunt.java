@@ -17,6 +17,12 @@ final class Hunt {
   /** Ends the name of a fabric that is soaked with {@code --lasting}. */
   static final String LASTING = "-lasting";
 
+  /**
+   * Ends the name of a fabric whose only fault is one wrong datagram of one server. Other faults
+   * may leave that server alone, and so excuse its datagram.
+   */
+  static final String STRAY = "-stray";
+
   /** Each fabric has a range of seeds of its own, since a seed turns the same knobs on all. */
   private static final int RANGE = 1_024;
 

@@ -148,6 +148,16 @@ final class PlantedBugsTest {
     assertThat(missed).as("not found within %d runs", Hunt.SEEDS_MAX).isEmpty();
   }
 
+  /** The kind of runs that the bug needs; empty for those of a plain campaign. */
+  private static String kindOf(PlantedBug bug) {
+    if (bug.name().equals("first-reply-wins")) {
+      return Hunt.STRAY;
+    }
+    return StreamBugs.ALL.contains(bug)
+        ? Hunt.REDIS
+        : LastingBugs.ALL.contains(bug) ? Hunt.LASTING : "";
+  }
+
   /** Rewrites the bug's row if it is found. */
   static boolean hunt(PlantedBug bug) throws IOException {
     Optional<Hunt.Catch> found =
@@ -155,11 +165,9 @@ final class PlantedBugsTest {
             bug,
             trial ->
                 Optional.ofNullable(
-                    StreamBugs.ALL.contains(bug)
-                        ? Hunt.onMachines(Hunt.REDIS, START, trial)
-                        : LastingBugs.ALL.contains(bug)
-                            ? Hunt.onMachines(Hunt.LASTING, START, trial)
-                            : Hunt.from(START, trial)));
+                    kindOf(bug).isEmpty()
+                        ? Hunt.from(START, trial)
+                        : Hunt.onMachines(kindOf(bug), START, trial)));
     System.out.println(bug + ": " + found.map(each -> "run " + each.seeds()).orElse("not found"));
     if (found.isPresent()) {
       PlantedBugsPage.rewrite(PlantedBugsPage.Row.of(bug, found.get()));

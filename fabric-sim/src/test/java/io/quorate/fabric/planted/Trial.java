@@ -4,13 +4,18 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.FabricScenarios;
 import io.quorate.fabric.campaign.SeedRun;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.swarm.DrawnServers;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,14 +34,22 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
   /** What a history needs that is fine; where an invariant did not hold, the rest may stay open. */
   private static final Budget BUDGET = Budget.of(Duration.ofSeconds(2));
 
+  private static final long STRAY_NS = 200_000_000;
+
   private final Map<String, LongFunction<Scenario>> campaigns = new TreeMap<>();
 
-  /**
-   * {@code name} is a fabric's, perhaps with {@link Hunt#REDIS} or {@link Hunt#LASTING} behind it.
-   */
+  /** {@code name} is a fabric's, perhaps with a suffix of {@link Hunt}. */
   static LongFunction<Scenario> campaign(String name) {
-    Fabric fabric = TestFabrics.shipped(name.replace(Hunt.REDIS, "").replace(Hunt.LASTING, ""));
+    Fabric fabric =
+        TestFabrics.shipped(
+            name.replace(Hunt.REDIS, "").replace(Hunt.LASTING, "").replace(Hunt.STRAY, ""));
     Workload workload = name.endsWith(Hunt.REDIS) ? Workload.parse("redis") : Workload.DEFAULT;
+    if (name.endsWith(Hunt.STRAY)) {
+      FaultSchedule stray =
+          DrawnServers.with(
+              EnumSet.of(ServerHabit.DETERMINISTIC, ServerHabit.STRAY), FaultSchedule.NONE);
+      return seed -> new Scenario(fabric, workload, stray, seed, STRAY_NS, Protocol.KEY_VALUE);
+    }
     FabricScenarios campaign =
         new FabricScenarios(
             fabric, workload, DURATION_NS, ProvidedStore.orProtocol(fabric, workload));
