@@ -16,22 +16,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Answers of Open vSwitch, recorded as JSON lines beside the checkout; absent on other machines.
- */
+/** Answers of Open vSwitch, recorded as JSON lines. */
 final class OvsCases {
+  private static final Path ROOT = Path.of(System.getProperty("quorate.root", "../.."));
+
   private OvsCases() {}
 
-  /** The objects of a file, or a skipped test. */
+  /** The cases of a file that {@code build/record-ovs} has written. */
   static List<Map<String, Object>> read(String file) {
-    return readFrom("ovs-cases/" + file);
+    return read(ROOT.resolve("libraries/fabric-flow/src/test/recordings").resolve(file));
   }
 
-  /** The objects of a file beside the checkout, or a skipped test. */
-  static List<Map<String, Object>> readFrom(String file) {
-    Path root = Path.of(System.getProperty("quorate.root", "."));
-    Path path = root.resolve("../shared").resolve(file);
+  /** Cases from Open vSwitch's own tests. Skips the test unless they are beside the checkout. */
+  static List<Map<String, Object>> readUpstream(String file) {
+    Path path = ROOT.resolve("../shared/ovs-cases").resolve(file);
     assumeTrue(Files.isRegularFile(path), "no recorded answers of Open vSwitch at " + path);
+    return read(path);
+  }
+
+  private static List<Map<String, Object>> read(Path path) {
     List<Map<String, Object>> cases = new ArrayList<>();
     try (JsonParser json = new JsonFactory().createParser(path.toFile())) {
       while (json.nextToken() != null) {

@@ -8,11 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Flows from Open vSwitch's own tests: do we read what ovs-ofctl reads, and refuse what it refuses?
- */
+/** Do we read what ovs-ofctl reads, and refuse what it refuses? */
 class OvsFlowSyntaxTest {
 
   /**
@@ -28,12 +27,22 @@ class OvsFlowSyntaxTest {
 
   @Test
   void readsFlowsAsOvsOfctlDoes() {
-    for (Map<String, Object> one : OvsCases.read("flow-syntax.jsonl")) {
+    compareAll(OvsCases.read("flow-syntax.jsonl"), 150, 20);
+  }
+
+  @Tag("slow")
+  @Test
+  void readsTheFlowsOfOpenVswitchsOwnTests() {
+    compareAll(OvsCases.readUpstream("flow-syntax.jsonl"), 380, 50);
+  }
+
+  private void compareAll(List<Map<String, Object>> cases, int sameMin, int refusedMin) {
+    for (Map<String, Object> one : cases) {
       compare(OvsCases.text(one, "input"), OvsCases.object(one, "parse"));
     }
     assertThat(wrong).as("unsupported: %s", unsupported).isEmpty();
-    assertThat(same).as("unsupported: %s", unsupported).isGreaterThanOrEqualTo(380);
-    assertThat(refused).as("both refuse").isGreaterThanOrEqualTo(50);
+    assertThat(same).as("unsupported: %s", unsupported).isGreaterThanOrEqualTo(sameMin);
+    assertThat(refused).as("both refuse").isGreaterThanOrEqualTo(refusedMin);
   }
 
   private void compare(String input, Map<String, Object> parse) {
@@ -44,7 +53,7 @@ class OvsFlowSyntaxTest {
       boolean readable = answer.containsKey("canonical");
       accepted |= readable;
       String canonical = readable ? OvsCases.text(answer, "canonical") : "";
-      if (canonical.contains(" actions=")) {
+      if ((" " + canonical).contains(" actions=")) {
         read(normal(canonical), theirs);
       }
     }

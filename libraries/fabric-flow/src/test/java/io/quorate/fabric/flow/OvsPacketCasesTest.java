@@ -32,30 +32,17 @@ class OvsPacketCasesTest {
           wrong.add(OvsCases.text(one, "id") + " " + step + "\n  ours: " + left);
         }
       }
-      List<String> after = OvsCases.list(one, "flows_after");
-      if (!after.isEmpty()) {
-        tablesThatLearned++;
-        tablesAgree(OvsCases.text(one, "id"), ours, one);
-      }
+      List<String> learned = OvsCases.list(one, "learned");
+      tablesThatLearned += learned.isEmpty() ? 0 : 1;
+      SortedSet<String> added = tableTexts(ours);
+      added.removeAll(canonical(OvsCases.list(one, "flows")));
+      assertThat(added).as(OvsCases.text(one, "id")).isEqualTo(canonical(learned));
     }
     assertThat(wrong).isEmpty();
     assertThat(cases).hasSizeGreaterThanOrEqualTo(76);
     assertThat(frames).isGreaterThanOrEqualTo(456);
     assertThat(framesThatLeft).isGreaterThanOrEqualTo(110);
     assertThat(tablesThatLearned).isGreaterThanOrEqualTo(6);
-  }
-
-  /**
-   * Compares the tables afterwards. The recording left out the first line of each dump, one of the
-   * flows that were installed; so that one may be missing there, and nothing else.
-   */
-  private static void tablesAgree(String id, RecordingSwitch ours, Map<String, Object> one) {
-    SortedSet<String> onlyOurs = tableTexts(ours);
-    SortedSet<String> recorded = canonical(OvsCases.list(one, "flows_after"));
-    assertThat(onlyOurs).as(id).containsAll(recorded);
-    onlyOurs.removeAll(recorded);
-    assertThat(onlyOurs).as(id).hasSizeLessThanOrEqualTo(1);
-    assertThat(canonical(OvsCases.list(one, "flows"))).as(id).containsAll(onlyOurs);
   }
 
   private static SortedSet<String> tableTexts(RecordingSwitch ours) {

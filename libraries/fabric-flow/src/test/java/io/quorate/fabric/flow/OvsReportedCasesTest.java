@@ -14,7 +14,7 @@ class OvsReportedCasesTest {
   @Test
   void everyCaseIsAnsweredAsByARealSwitch() {
     List<String> wrong = new ArrayList<>();
-    List<Map<String, Object>> cases = OvsCases.readFrom("reports/flows/cases.jsonl");
+    List<Map<String, Object>> cases = OvsCases.read("reported-cases.jsonl");
     for (Map<String, Object> one : cases) {
       String difference = difference(one);
       if (!difference.isEmpty()) {

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pipelines from Open vSwitch's own tests: do the same frames leave by the same ports? */
+@Tag("slow")
 class OvsTraceCasesTest {
 
   /** Cases whose recorded state does not say all that decided them. */
@@ -40,7 +42,7 @@ class OvsTraceCasesTest {
     SortedMap<String, Integer> skipped = new TreeMap<>();
     int agreed = 0;
     int agreedThatLeft = 0;
-    for (Map<String, Object> one : OvsCases.read("trace-cases.jsonl")) {
+    for (Map<String, Object> one : OvsCases.readUpstream("trace-cases.jsonl")) {
       try {
         Case built = build(one);
         SortedMap<Integer, List<String>> expected = expected(one, built);

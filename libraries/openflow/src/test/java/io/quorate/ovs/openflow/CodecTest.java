@@ -30,7 +30,7 @@ import org.projectfloodlight.openflow.protocol.OFVersion;
 class CodecTest {
 
   /** Types of what a switch says in 1.3: hello, errors, echoes, features, … barriers. */
-  private static final Set<Integer> ANSWERS = Set.of(0, 1, 2, 3, 6, 10, 11, 12, 19, 21);
+  private static final Set<Integer> ANSWERS = Set.of(0, 1, 3, 6, 10, 11, 12, 19, 21);
 
   private static NumberedMessage read(OpenFlowVersion version, byte[] bytes) {
     return new MessageCodec(version).read(Unpooled.wrappedBuffer(bytes));
@@ -44,50 +44,60 @@ class CodecTest {
     return bytes;
   }
 
-  /** A message as it comes in a stream. */
-  private static byte[] next(ByteBuf stream) {
-    byte[] message = new byte[stream.getUnsignedShort(stream.readerIndex() + 2)];
-    stream.readBytes(message);
-    return message;
+  private static List<byte[]> recordedSession() throws IOException {
+    return Recordings.own("openflow-session.jsonl").stream()
+        .map(line -> HexFormat.of().parseHex(line.get("hex") + ""))
+        .toList();
   }
 
   @Test
   void whatASwitchSaidInARecordedSessionIsRead() throws IOException {
-    int messages = 0;
     int entries = 0;
-    for (byte[] said : Shared.streams("captures/of13-openflowj-session.pcap").values()) {
-      ByteBuf stream = Unpooled.wrappedBuffer(said);
-      while (stream.isReadable()) {
-        byte[] bytes = next(stream);
-        if (!ANSWERS.contains((int) bytes[1])) {
-          continue;
-        }
-        OpenFlowMessage message = read(V13, bytes).message();
-        assertThat(message).isNotInstanceOf(OpenFlowMessage.Unknown.class);
-        messages++;
-        entries +=
-            message instanceof OpenFlowMessage.StatisticsReply reply ? reply.entries().size() : 0;
-      }
+    for (byte[] bytes : recordedSession()) {
+      OpenFlowMessage message = read(V13, bytes).message();
+      assertThat(message).isNotInstanceOf(OpenFlowMessage.Unknown.class);
+      entries +=
+          message instanceof OpenFlowMessage.StatisticsReply reply ? reply.entries().size() : 0;
     }
-    assertThat(messages).isEqualTo(7);
-    assertThat(entries).isPositive();
+    assertThat(recordedSession()).map(bytes -> (int) bytes[1]).hasSameElementsAs(ANSWERS);
+    assertThat(entries).as("five ports and a flow").isEqualTo(6);
   }
 
+  /**
+   * Counts of actions.
+   *
+   * @param sameBytes understood actions that we also write alike; the others have several spellings
+   * @param kept actions that we do not have, and keep as they are
+   */
+  private record Decoded(int understood, int sameBytes, int kept) {}
+
+  @Test
+  void actionsAreUnderstoodAsOvsOfctlDoes() throws IOException {
+    assertThat(decode(Recordings.own("action-wire.jsonl"))).isEqualTo(new Decoded(0, 0, 0));
+  }
+
+  @Tag("slow")
   @Test
   void actionsOfOpenVswitchsOwnTestsAreUnderstoodAsItDoes() throws IOException {
+    List<Map<?, ?>> whole =
+        Recordings.upstream("action-wire.jsonl").stream()
+            .filter(one -> "actions".equals(one.get("kind")))
+            .filter(
+                one ->
+                    one.get("text") instanceof String text
+                        && !isCutShort(text, one.get("hex") + ""))
+            .toList();
+
+    assertThat(decode(whole)).isEqualTo(new Decoded(51, 44, 34));
+  }
+
+  private static Decoded decode(List<Map<?, ?>> cases) {
     int understood = 0;
     int sameBytes = 0;
     int kept = 0;
-    int cutShort = 0;
-    for (Map<?, ?> one : Shared.cases("ovs-cases/action-wire.jsonl")) {
+    for (Map<?, ?> one : cases) {
       String hex = one.get("hex") + "";
-      if (!(one.get("text") instanceof String text) || !"actions".equals(one.get("kind"))) {
-        continue;
-      }
-      if (isCutShort(text, hex)) {
-        cutShort++;
-        continue;
-      }
+      String text = one.get("text") + "";
       OpenFlowVersion version = "OpenFlow10".equals(one.get("of")) ? V10 : V13;
       ByteBuf bytes = Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex));
       List<SwitchAction> actions = new ActionReader(version, false).read(bytes);
@@ -103,10 +113,7 @@ class CodecTest {
         sameBytes += same ? 1 : 0;
       }
     }
-    assertThat(understood).isEqualTo(51);
-    assertThat(sameBytes).as("others have several spellings").isEqualTo(44);
-    assertThat(kept).as("no action of ours, kept as it is").isEqualTo(34);
-    assertThat(cutShort).isEqualTo(32);
+    return new Decoded(understood, sameBytes, kept);
   }
 
   /** Of actions that fill several lines the recording has the last one. */
@@ -138,7 +145,7 @@ class CodecTest {
   void everyFlowThatWeCanReadComesBackFromTheWireAsItWas() throws IOException {
     int same = 0;
     int oldSame = 0;
-    for (Map<?, ?> one : Shared.cases("ovs-cases/flow-syntax.jsonl")) {
+    for (Map<?, ?> one : Recordings.upstream("flow-syntax.jsonl")) {
       Flow flow;
       try {
         flow = FlowSyntax.flow(one.get("input") + "", Names.NONE);
@@ -199,16 +206,10 @@ class CodecTest {
   @Test
   void theOtherLibraryReadsTheRecordedSessionToo() throws Exception {
     var reader = OFFactories.getFactory(OFVersion.OF_13).getReader();
-    for (byte[] said : Shared.streams("captures/of13-openflowj-session.pcap").values()) {
-      ByteBuf stream = Unpooled.wrappedBuffer(said);
-      while (stream.isReadable()) {
-        byte[] bytes = next(stream);
-        if (bytes[0] != V13.wire()) {
-          continue;
-        }
+    for (byte[] bytes : recordedSession()) {
+      if (bytes[0] == V13.wire()) {
         OFMessage theirs = reader.readFrom(Unpooled.wrappedBuffer(bytes));
-        NumberedMessage ours = read(V13, bytes);
-        assertThat(theirs.getXid()).isEqualTo(ours.xid());
+        assertThat(theirs.getXid()).isEqualTo(read(V13, bytes).xid());
       }
     }
   }

@@ -205,7 +205,7 @@ class ReadBackTest {
       int equal = 0;
       int refused = 0;
       try (OpenFlowSwitch real = connect(version)) {
-        for (Map<?, ?> one : Shared.cases("ovs-cases/flow-syntax.jsonl")) {
+        for (Map<?, ?> one : Recordings.upstream("flow-syntax.jsonl")) {
           SwitchFlow flow;
           try {
             flow = SwitchFlow.of(FlowSyntax.flow(one.get("input") + "", Names.NONE));

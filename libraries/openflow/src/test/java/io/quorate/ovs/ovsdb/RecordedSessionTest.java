@@ -7,7 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.json.JsonObjectDecoder;
 import io.quorate.base.json.JsonText;
-import io.quorate.ovs.openflow.Shared;
+import io.quorate.ovs.openflow.Recordings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,22 +15,19 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A recorded conversation between ovsdb-server and its clients. */
+/** A recorded conversation between ovsdb-server and a client. */
 class RecordedSessionTest {
 
   @Test
   void everyDocumentIsReadAndWrittenBackTheSame() throws IOException {
-    int documents = 0;
-    for (byte[] said : Shared.streams("captures/ovsdb-jsonrpc-monitor.pcap").values()) {
-      for (String text : documents(said)) {
-        assertThat(JsonText.write(JsonText.parse(text))).isEqualTo(text);
-        documents++;
-      }
-    }
-    assertThat(documents).isGreaterThan(15);
+    assertThat(documents())
+        .hasSizeGreaterThan(5)
+        .allSatisfy(text -> assertThat(JsonText.write(JsonText.parse(text))).isEqualTo(text));
   }
 
-  private static List<String> documents(byte[] said) {
+  private static List<String> documents() throws IOException {
+    Object session = Recordings.own("database-session.jsonl").getFirst().get("text");
+    byte[] said = String.valueOf(session).getBytes(StandardCharsets.UTF_8);
     EmbeddedChannel channel = new EmbeddedChannel(new JsonObjectDecoder(16 << 20));
     channel.writeInbound(Unpooled.wrappedBuffer(said));
     List<String> texts = new ArrayList<>();
@@ -46,21 +43,19 @@ class RecordedSessionTest {
   void whatTheServerToldAClientIsFollowed() throws IOException {
     DatabaseCopy copy = new DatabaseCopy();
     int updates = 0;
-    for (byte[] said : Shared.streams("captures/ovsdb-jsonrpc-monitor.pcap").values()) {
-      for (String text : documents(said)) {
-        if (!(JsonText.parse(text) instanceof Map<?, ?> document)) {
-          continue;
-        }
-        if (document.get("result") instanceof List<?> answer
-            && answer.size() == 3
-            && answer.get(0) instanceof Boolean) {
-          copy.update(answer.get(2));
-        }
-        if ("update3".equals(document.get("method"))
-            && document.get("params") instanceof List<?> parameters) {
-          copy.update(parameters.get(2));
-          updates++;
-        }
+    for (String text : documents()) {
+      if (!(JsonText.parse(text) instanceof Map<?, ?> document)) {
+        continue;
+      }
+      if (document.get("result") instanceof List<?> answer
+          && answer.size() == 3
+          && answer.get(0) instanceof Boolean) {
+        copy.update(answer.get(2));
+      }
+      if ("update3".equals(document.get("method"))
+          && document.get("params") instanceof List<?> parameters) {
+        copy.update(parameters.get(2));
+        updates++;
       }
     }
     assertThat(updates).isEqualTo(2);

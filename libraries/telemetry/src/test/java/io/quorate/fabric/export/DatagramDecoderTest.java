@@ -2,12 +2,12 @@ package io.quorate.fabric.export;
 
 import static io.quorate.fabric.export.Messages.hex;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.packet.Arp;
 import io.quorate.fabric.packet.Bits128;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.random.SeededRandom;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,25 +69,41 @@ final class DatagramDecoderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"sflow5-ovs310-a, 34, 6, 92, 7", "ipfix-ovs310-flow-sample-a, 51, 0, 51, 50"})
-  void everyRecordOfOpenVSwitchIsDecoded(
-      String name, int flows, int counters, int records, int lost) {
-    Path file =
-        Path.of(
-            System.getProperty("quorate.root", "../.."), "../shared/captures/" + name + ".pcap");
-    assumeTrue(Files.exists(file), "no recordings of Open vSwitch at " + file);
-    CaptureReader.read(file, (_, _, datagram) -> decode(datagram));
+  @CsvSource({"sflow, true", "ipfix, false"})
+  void everyRecordOfOpenVSwitchIsDecoded(String name, boolean hasCounters) throws IOException {
+    recorded(name).forEach(this::decode);
 
-    assertThat(samples).hasSize(flows).noneMatch(each -> each.key().flow().equals(FlowId.ANY));
-    assertThat(count(Statistic.COUNTER_SAMPLES)).isEqualTo(counters);
-    assertThat(count(Statistic.RECORDS)).isEqualTo(records);
+    assertThat(samples)
+        .map(each -> each.key().flow().toString())
+        .hasSize(12)
+        .containsOnly("udp 10.0.0.1:5 > 10.0.0.2:7");
+    assertThat(count(Statistic.COUNTER_SAMPLES) > 0).isEqualTo(hasCounters);
     assertThat(
             count(Statistic.UNKNOWN_RECORDS)
                 + count(Statistic.MALFORMED)
                 + count(Statistic.SETS_WITHOUT_TEMPLATE))
         .isZero();
-    // The recordings hold only every second datagram.
-    assertThat(count(Statistic.LOST_DATAGRAMS) + count(Statistic.LOST_RECORDS)).isEqualTo(lost);
+    assertThat(count(Statistic.LOST_DATAGRAMS) + count(Statistic.LOST_RECORDS)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sflow, LOST_DATAGRAMS", "ipfix, LOST_RECORDS"})
+  void aLostDatagramOfOpenVSwitchIsCounted(String name, Statistic lost) throws IOException {
+    List<byte[]> datagrams = new ArrayList<>(recorded(name));
+    datagrams.remove(datagrams.size() - 2);
+    datagrams.forEach(this::decode);
+
+    assertThat(count(lost)).isOne();
+  }
+
+  /** What {@code build/record-ovs} has collected for twelve equal frames. */
+  private static List<byte[]> recorded(String name) throws IOException {
+    Path root = Path.of(System.getProperty("quorate.root", "../.."));
+    return Files.readAllLines(
+            root.resolve("libraries/telemetry/src/test/recordings/" + name + ".jsonl"))
+        .stream()
+        .map(line -> hex(line.replaceFirst(".*\"(\\w+)\"}", "$1")))
+        .toList();
   }
 
   @Test
