@@ -5,6 +5,7 @@ import io.quorate.check.knossos.KnossosAbsent;
 import io.quorate.check.model.ModelMismatch;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.OtherVersionsRun;
+import io.quorate.fabric.server.ModelFailure;
 import io.quorate.ovs.process.HeapKeeper;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -130,6 +131,7 @@ public final class Main {
       }
       case MalformedHistory bad -> console.complain(String.valueOf(bad.getMessage()));
       case KnossosAbsent absent -> console.complain(absent.getMessage() + knossosAdvice());
+      case ModelFailure bad -> console.complain(String.valueOf(bad.getMessage()));
       case ModelMismatch bad -> console.complain(String.valueOf(bad.getMessage()));
       case UncheckedIOException unwritable -> {
         if (console.out().hasFailed()) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeterminismCheck {
 
-  private static final String CAUSES =
+  static final String CAUSES =
       "The code under test must depend only on its input. The usual causes: a clock, random"
           + " numbers of its own, threads, static state that copies share, the order of a HashMap or"
           + " HashSet whose elements have no hashCode.";
@@ -28,11 +28,11 @@ final class DeterminismCheck {
   private DeterminismCheck() {}
 
   /**
-   * Compares two runs.
+   * Compares two runs, and returns the result.
    *
    * @throws AssertionError if they differ, naming the first event that does
    */
-  static void check(Scenario scenario) {
+  static RunResult check(Scenario scenario) {
     Events first = new Events(List.of());
     RunResult once = run(scenario, first);
     Events second = new Events(first.kept);
@@ -52,6 +52,7 @@ final class DeterminismCheck {
                   problems(once),
                   CAUSES));
     }
+    return once;
   }
 
   private static String problems(RunResult result) {

@@ -66,6 +66,12 @@ final class FailedRun {
   AssertionError found() {
     Path place = saved.place(scenario.seed(), "");
     RunResult result = keep(scenario.with(thrown.watch(scenario.application())), place);
+    if (result.outcome() != RunResult.Outcome.VIOLATION) {
+      saved.remove(place);
+      return error(
+          "Seed %d does not repeat: it failed once, but not when it ran again.%n%s The model must be a pure function too."
+              .formatted(scenario.seed(), DeterminismCheck.CAUSES));
+    }
     String original =
         """
         %s on %s failed with seed %d:

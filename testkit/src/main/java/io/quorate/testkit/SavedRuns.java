@@ -2,6 +2,7 @@ package io.quorate.testkit;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
+import io.quorate.base.text.Printable;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.OtherVersionsRun;
@@ -112,7 +113,12 @@ final class SavedRuns {
           if (!FRAMES.contains(event.kind())) {
             String node = event.node().isEmpty() ? "" : event.node() + " ";
             lines.add(
-                event.timeNs() / 1_000 + "us " + node + event.kind().word() + " " + event.text());
+                event.timeNs() / 1_000
+                    + "us "
+                    + node
+                    + event.kind().word()
+                    + " "
+                    + Printable.inUtf8(event.text()));
           }
         });
     UncheckedIo.run(() -> Files.write(run.resolve(TEXT_TIMELINE), lines));

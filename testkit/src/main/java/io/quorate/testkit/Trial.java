@@ -296,6 +296,27 @@ public final class Trial extends TrialSettings<Trial> {
   }
 
   @Override
+  boolean sendsDefaultRequests() {
+    if (server != null || requests != null || !givenRequests.isEmpty()) {
+      return false;
+    }
+    if (copies == null) {
+      return model != null;
+    }
+    try {
+      return copies.get().getClass().getMethod("request", RandomGenerator.class).getDeclaringClass()
+          == TextService.class;
+    } catch (NoSuchMethodException e) {
+      throw new LinkageError("every TextService has this method", e);
+    }
+  }
+
+  @Override
+  Scenario calm(Scenario drawn) {
+    return super.calm(drawn).with(fabric);
+  }
+
+  @Override
   String subject() {
     if (server != null) {
       return "a real server on " + fabric.name();

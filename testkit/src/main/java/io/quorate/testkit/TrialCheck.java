@@ -16,10 +16,13 @@ import io.quorate.fabric.run.RealServerRuns;
 import io.quorate.fabric.run.Run;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.server.ModelFailure;
 import io.quorate.testkit.origin.TestCall;
 import io.quorate.testkit.origin.TestMethod;
 import java.time.Duration;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +32,15 @@ final class TrialCheck {
   /** The checker's budget per run. */
   private static final Budget BUDGET = Budget.of(Duration.ofSeconds(60));
 
+  /** How many different texts {@link io.quorate.spi.TextService#request} has by default. */
+  private static final int DEFAULT_REQUESTS = 10;
+
   private final TrialSettings<?> trial;
   private final LongFunction<Scenario> scenarios;
   private final SavedRuns saved;
+
+  /** The result of the first seed; null until it is known. */
+  private @Nullable RunResult firstResult;
 
   /** {@code scenarios} gives the scenario of a seed, on several threads at once. */
   TrialCheck(TrialSettings<?> trial, Application application, LongFunction<Scenario> scenarios) {
@@ -54,11 +63,36 @@ final class TrialCheck {
         only == null
             ? new SeedRange(trial.firstSeed, trial.firstSeed + trial.runs - 1)
             : new SeedRange(only, only);
-    // A saved run has other requests than the given ones, whose verdict a framework relies on.
-    if (only == null && trial.givenRequests.isEmpty()) {
-      saved.all().forEach(this::rerun);
+    Scenario first;
+    SoakReport report;
+    try (StallWatch watch = new StallWatch(StallWatch.INTERVAL, this::note)) {
+      // A saved run has other requests than the given ones, whose verdict a framework relies on.
+      if (only == null && trial.givenRequests.isEmpty()) {
+        saved.all().forEach(this::rerun);
+      }
+      first = scenarios.apply(seeds.first());
+      tryOut(first);
+      int jobs = Runtime.getRuntime().availableProcessors();
+      report = Soak.run(scenarios, seeds, jobs, BUDGET, Soak.UNLIMITED, _ -> watch.progressed());
     }
-    Scenario first = scenarios.apply(seeds.first());
+    if (report.failure() != null) {
+      Scenario failing = scenarios.apply(report.failure().seed());
+      throw withSeed(failing, failed(failing)::found);
+    }
+    requireConclusive(report, only == null);
+    requireAllOf("listed request", trial.givenRequests.size(), Figure.OPERATIONS, report);
+    requireListAnswered(first, report);
+    if (trial.faults && trial.schedule != null) {
+      int scheduled = first.faults().faults().size();
+      requireAllOf("fault of " + trial.schedule.getFileName(), scheduled, Figure.FAULTS, report);
+    }
+    requireTellingReplies(first.application(), report);
+    noteOpenRequests(report);
+    return report;
+  }
+
+  /** Checks that the code under test can be simulated at all. */
+  private void tryOut(Scenario first) {
     if (first.application() instanceof RealServer server) {
       // Each run compares two copies, and a difference between them can be shrunk.
       RealServerRuns.requireAnswers(first.fabric(), Workload.DEFAULT, server)
@@ -66,27 +100,19 @@ final class TrialCheck {
               each ->
                   System.getLogger(Trial.class.getName()).log(System.Logger.Level.WARNING, each));
     } else {
-      DeterminismCheck.check(first);
+      firstResult = withSeed(first, () -> DeterminismCheck.check(first));
     }
-    SoakReport report =
-        Soak.run(
-            scenarios,
-            seeds,
-            Runtime.getRuntime().availableProcessors(),
-            BUDGET,
-            Soak.UNLIMITED,
-            status -> {});
-    if (report.failure() != null) {
-      throw failed(scenarios.apply(report.failure().seed())).found();
+  }
+
+  /** Adds the seed to a mistake that the model makes during this work. */
+  private <T> T withSeed(Scenario scenario, Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (ModelFailure e) {
+      throw new AssertionError(
+          "%s cannot check seed %d: %s".formatted(trial.name, scenario.seed(), e.getMessage()),
+          e.getCause());
     }
-    requireConclusive(report, only == null);
-    requireAllOf("listed request", trial.givenRequests.size(), Figure.OPERATIONS, report);
-    if (trial.faults && trial.schedule != null) {
-      int scheduled = scenarios.apply(seeds.first()).faults().faults().size();
-      requireAllOf("fault of " + trial.schedule.getFileName(), scheduled, Figure.FAULTS, report);
-    }
-    noteOpenRequests(report);
-    return report;
   }
 
   private static @Nullable Long onlySeed() {
@@ -106,8 +132,19 @@ final class TrialCheck {
     }
   }
 
-  private static RunResult run(Scenario scenario) {
-    return Run.execute(scenario, Outputs.NONE, Progress.NONE, BUDGET);
+  private RunResult run(Scenario scenario) {
+    return withSeed(scenario, () -> Run.execute(scenario, Outputs.NONE, Progress.NONE, BUDGET));
+  }
+
+  /** A campaign keeps only totals, so this repeats runs until one has the property. */
+  private boolean anyRun(SoakReport report, Predicate<RunResult> property) {
+    SeedRange seeds = report.seeds();
+    if (firstResult == null) {
+      firstResult = run(scenarios.apply(seeds.first()));
+    }
+    return property.test(firstResult)
+        || LongStream.range(1, seeds.size())
+            .anyMatch(i -> property.test(run(scenarios.apply(seeds.first() + i))));
   }
 
   private FailedRun failed(Scenario scenario) {
@@ -155,13 +192,62 @@ final class TrialCheck {
         "%d of %d in %s; %s"
             .formatted(
                 report.total(figure), each * report.done(), counted(report.done(), "run"), why);
-    boolean hadAllOnce =
-        LongStream.rangeClosed(report.seeds().first(), report.seeds().last())
-            .anyMatch(seed -> run(scenarios.apply(seed)).count(figure) >= each);
-    if (!hadAllOnce) {
+    if (!anyRun(report, run -> run.count(figure) >= each)) {
       throw inconclusive("no run had every " + what + ": " + had);
     }
     note("not every run had every " + what + ": " + had);
+  }
+
+  /**
+   * A client gives a request up if its session expires or its connection breaks, and the service
+   * may then never see the request. In that case, a further run without faults sends the list.
+   */
+  private void requireListAnswered(Scenario first, SoakReport report) {
+    long listed = trial.givenRequests.size();
+    long unanswered = listed * report.done() - report.total(Figure.ANSWERED);
+    if (unanswered <= 0) {
+      return;
+    }
+    Scenario calm = trial.calm(first);
+    RunResult result = run(calm);
+    if (result.outcome() == RunResult.Outcome.VIOLATION) {
+      throw withSeed(calm, failed(calm)::found);
+    }
+    if (result.outcome() == RunResult.Outcome.UNKNOWN) {
+      throw inconclusive("the checker ran out of time on the run without faults");
+    }
+    long answered = result.count(Figure.ANSWERED);
+    String text =
+        "%s got no reply in %s; a further run without faults had replies to %d of %d"
+            .formatted(
+                counted(unanswered, "listed request"),
+                counted(report.done(), "run"),
+                answered,
+                listed);
+    // A real server need not answer every request.
+    if (answered < listed && !(first.application() instanceof RealServer)) {
+      throw inconclusive(text);
+    }
+    note(text);
+  }
+
+  /** Rejects a trial that any service would have passed. */
+  private void requireTellingReplies(Application application, SoakReport report) {
+    if (trial.model != null
+        && !anyRun(report, run -> Replies.wereJudged(run, application, BUDGET))) {
+      throw inconclusive("the model checked no reply, because its answer was always null");
+    }
+    if (trial.sendsDefaultRequests() && !anyRun(report, Replies::showState)) {
+      String text =
+          "the clients sent the default requests, \"request 0\" to \"request 9\", and no reply"
+              + " depended on an earlier request; call requests(...) with requests of your service";
+      boolean hasRepeatedRequests =
+          report.total(Figure.ANSWERED) > DEFAULT_REQUESTS * report.done();
+      if (hasRepeatedRequests) {
+        throw inconclusive(text);
+      }
+      note(text);
+    }
   }
 
   /** A run that has passed leaves requests open only if nothing could answer them any more. */

@@ -1,5 +1,7 @@
 package io.quorate.testkit;
 
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.run.Scenario;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.Step;
 import java.nio.file.Path;
@@ -47,6 +49,16 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
 
   /** What is tested where, to tell this trial's saved runs from another's. */
   abstract String subject();
+
+  /** True if neither the test nor its service says what the clients send. */
+  boolean sendsDefaultRequests() {
+    return false;
+  }
+
+  /** The scenario without faults, and without the random settings that can lose a request. */
+  Scenario calm(Scenario drawn) {
+    return drawn.with(new FaultSchedule(List.of()));
+  }
 
   String faultSource() {
     return !faults ? "no faults" : schedule == null ? "random faults" : "" + schedule.getFileName();

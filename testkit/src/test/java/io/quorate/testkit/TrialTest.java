@@ -322,7 +322,11 @@ class TrialTest {
         .hasMessageContaining("answers fit a packet: ")
         .hasMessageContaining("are passed on");
     assertThat(
-            quick(Trial.service(() -> request -> "x".repeat(2_000))).named("long").check().runs())
+            quick(Trial.service(() -> request -> "x".repeat(2_000)))
+                .requests(_ -> "any")
+                .named("long")
+                .check()
+                .runs())
         .isEqualTo(RUNS);
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.fabric.app;
 
+import io.quorate.base.text.Printable;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.model.Model;
 import io.quorate.fabric.Fabric;
@@ -131,7 +132,8 @@ public record OwnService(
 
       @Override
       public Request listed(String command) {
-        return new Request(REQUEST, null, command, command, true);
+        String sent = Printable.inUtf8(command);
+        return new Request(REQUEST, null, sent, sent, true);
       }
 
       @Override

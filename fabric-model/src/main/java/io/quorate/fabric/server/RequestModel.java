@@ -1,5 +1,6 @@
 package io.quorate.fabric.server;
 
+import io.quorate.base.text.Printable;
 import io.quorate.check.history.Call;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.Role;
@@ -11,15 +12,24 @@ import org.jspecify.annotations.Nullable;
 /** Adapts a user's {@link ServiceModel} to the checker's {@link Model}. */
 public final class RequestModel<S> implements Model<S> {
 
+  private final String name;
   private final ServiceModel<S> specification;
+  private volatile boolean hasJudged;
 
   public RequestModel(ServiceModel<S> specification) {
-    this.specification = specification;
+    this.name = specification.getClass().getSimpleName();
+    this.specification =
+        specification instanceof LoneCopy ? specification : new CheckedModel<>(specification);
+  }
+
+  /** True once a reply has been compared with an answer of the model that was not null. */
+  public boolean hasJudged() {
+    return hasJudged;
   }
 
   @Override
   public String name() {
-    return specification.getClass().getSimpleName();
+    return name;
   }
 
   @Override
@@ -31,15 +41,23 @@ public final class RequestModel<S> implements Model<S> {
   public @Nullable S step(S state, Call call) {
     Step<S> next = specification.next(state, String.valueOf(call.input()));
     return switch (call.outcome()) {
-      case OK -> next.answer() == null || next.answer().equals(call.output()) ? next.state() : null;
+      case OK -> accepts(next.answer(), call.output()) ? next.state() : null;
       case FAIL, INFO -> next.state();
     };
+  }
+
+  private boolean accepts(@Nullable String expected, @Nullable Object reply) {
+    if (expected == null) {
+      return true;
+    }
+    hasJudged = true;
+    return expected.equals(reply) || Printable.inUtf8(expected).equals(reply);
   }
 
   @Override
   public @Nullable String refusal(S state, Call call) {
     String answer = specification.next(state, String.valueOf(call.input())).answer();
-    return "the right answer is " + (answer == null ? "any" : '"' + answer + '"');
+    return "the right answer is " + (answer == null ? "any" : '"' + Printable.inUtf8(answer) + '"');
   }
 
   @Override

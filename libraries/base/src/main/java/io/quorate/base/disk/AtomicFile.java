@@ -65,14 +65,14 @@ public final class AtomicFile {
 
   /** Replaces a state file that all users may read, whatever the umask. Does not sync it. */
   public static void replace(Path file, String text) throws IOException {
-    Path next = Files.writeString(next(file), text);
+    Path next = Files.write(next(file), text.getBytes(StandardCharsets.UTF_8));
     Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
     rename(next, file);
   }
 
   /** Replaces a state file so that it survives a power failure. */
   public static void replaceDurably(Path file, String text) throws IOException {
-    syncAndRename(Files.writeString(next(file), text), file);
+    syncAndRename(Files.write(next(file), text.getBytes(StandardCharsets.UTF_8)), file);
   }
 
   /** Renames a file that the caller has synced, and makes its new name durable. */

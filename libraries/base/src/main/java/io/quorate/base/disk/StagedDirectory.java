@@ -2,6 +2,7 @@ package io.quorate.base.disk;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -118,7 +119,8 @@ public final class StagedDirectory {
   }
 
   public void write(String name, String text) throws IOException {
-    Files.writeString(file(name), text);
+    // Files.writeString would refuse half of a surrogate pair, which a user's text may have.
+    Files.write(file(name), text.getBytes(StandardCharsets.UTF_8));
   }
 
   /**

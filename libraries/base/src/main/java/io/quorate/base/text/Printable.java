@@ -2,6 +2,7 @@ package io.quorate.base.text;
 
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
@@ -49,6 +50,11 @@ public final class Printable {
   /** Like {@link #visible}, for a message: also shortens the text to 1,000 characters. */
   public static String line(String text) {
     return visible(shortened(text, LINE_CHARS_MAX));
+  }
+
+  /** The text as it arrives in UTF-8, where half of a surrogate pair becomes a question mark. */
+  public static String inUtf8(String text) {
+    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
   }
 
   /** Replaces each run of line ends and other control characters by one space. */
