@@ -169,4 +169,23 @@ final class SoakVerbTest {
         .containsEntry("/situations/election", "0")
         .containsKeys("/totals/operations", "/slowest-ns");
   }
+
+  @Test
+  void onlyFaultsThatBeganAreCountedAndWithoutAnyTheResultIsUnknown() throws IOException {
+    String late = "{at: 10s, crash: S2, for: 10ms}";
+    Invocation some = soakWith(late + ", {at: 5ms, pause: S3, for: 1ms}");
+    Invocation none = soakWith(late);
+
+    assertThat(some.exitCode()).isZero();
+    assertThat(some.field("faults")).isEqualTo("1: 1 pause");
+    assertThat(some.field("left out")).startsWith("1 of 2 faults");
+    assertThat(none.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(none.field("faults")).isEqualTo("0: none began");
+  }
+
+  private Invocation soakWith(String faults) throws IOException {
+    Path file = Files.writeString(temp.resolve("late.yaml"), "faults: [" + faults + "]");
+    return Invocation.of(
+        "soak", "wan-three-kv", "--faults", file, "--duration", "20ms", "--seeds", 1);
+  }
 }

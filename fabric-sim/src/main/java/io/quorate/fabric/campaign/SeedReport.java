@@ -1,11 +1,15 @@
 package io.quorate.fabric.campaign;
 
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.fault.TimedMoment;
 import io.quorate.fabric.run.FailOvers;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.run.SimulatedReport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,7 +22,7 @@ import java.util.TreeMap;
  * @param figures what was counted
  * @param failOvers how long clients waited when a leader was lost
  * @param drops what programs did not pass on, by reason
- * @param faults faults in the schedule, by kind
+ * @param faults faults of the schedule that began, by kind
  * @param elapsedNs by the machine's clock
  */
 record SeedReport(
@@ -33,14 +37,22 @@ record SeedReport(
 
   /** Of a run that came to its end. */
   static SeedReport of(Scenario scenario, RunResult result, long elapsedNs) {
+    List<Fault> begun = begun(scenario, result);
+    Map<Figure, Long> figures = new TreeMap<>(result.counts());
+    long leftOut = scenario.faults().faults().size() - begun.size();
+    if (leftOut > 0) {
+      figures.put(Figure.FAULTS_LEFT_OUT, leftOut);
+    }
+    Map<String, Long> kinds = new TreeMap<>();
+    begun.forEach(fault -> kinds.merge(fault.kind(), 1L, Long::sum));
     return new SeedReport(
         scenario.seed(),
         result.outcome(),
         SimulatedReport.problems(scenario, result),
-        result.counts(),
+        figures,
         result.failOvers(),
         result.drops(),
-        kinds(scenario),
+        kinds,
         elapsedNs);
   }
 
@@ -59,12 +71,20 @@ record SeedReport(
         0);
   }
 
-  private static Map<String, Long> kinds(Scenario scenario) {
-    Map<String, Long> kinds = new TreeMap<>();
-    for (TimedFault timed : scenario.faults().faults()) {
-      kinds.merge(timed.fault().kind(), 1L, Long::sum);
+  private static List<Fault> begun(Scenario scenario, RunResult result) {
+    List<Fault> scheduled = scenario.faults().faults().stream().map(TimedFault::fault).toList();
+    if (result.count(Figure.FAULTS) >= scheduled.size()) {
+      return scheduled;
     }
-    return kinds;
+    Map<String, Fault> byWords = new TreeMap<>();
+    scheduled.forEach(fault -> byWords.put(fault.describe(), fault));
+    List<Fault> begun = new ArrayList<>();
+    for (TimedMoment each : result.moments()) {
+      if (each.moment() instanceof Moment.Begins(String words, _) && byWords.containsKey(words)) {
+        begun.add(byWords.get(words));
+      }
+    }
+    return begun;
   }
 
   long figure(Figure figure) {

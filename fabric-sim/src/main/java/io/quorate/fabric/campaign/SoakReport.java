@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param outcomes the number of runs with each outcome
  * @param unknown the first seeds whose verdict is unknown, at most {@link #UNKNOWN_LISTED_MAX}
  * @param totals figures, summed
- * @param faults faults in the schedules, by kind
+ * @param faults faults of the schedules that began, by kind
  * @param probes in how many runs each situation came about
  * @param failOvers how long clients waited when a leader was lost
  * @param failure the lowest seed that failed, or null

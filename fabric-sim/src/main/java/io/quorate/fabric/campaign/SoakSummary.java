@@ -33,7 +33,11 @@ public final class SoakSummary {
 
   /** {@code command} gives the command line that runs one seed. */
   public static Report of(SoakReport soak, LongFunction<String> command) {
-    RunOutcome outcome = RealServerRuns.outcome(soak.outcome(), soak.totals());
+    boolean lacksFaults =
+        soak.failure() == null && scheduled(soak) > 0 && soak.total(Figure.FAULTS) == 0;
+    RunOutcome outcome =
+        RealServerRuns.outcome(soak.outcome(), soak.totals())
+            .worse(lacksFaults ? RunOutcome.UNKNOWN : RunOutcome.FINE);
     boolean controller = soak.totals().containsKey(Figure.COMMITS);
     boolean paxos = !controller && !soak.totals().containsKey(Figure.PACKET_INS);
     List<Line> other =
@@ -60,6 +64,11 @@ public final class SoakSummary {
             Line.field("situations", byWord(soak.probes(), Probe::word)))
         .plus(paxos ? situations(soak) : List.of())
         .plus(verdicts(soak), unknown(soak, command))
+        .plus(
+            Line.of(
+                    Label.UNKNOWN,
+                    "no fault began in any run; use a longer --duration or earlier faults")
+                .when(lacksFaults))
         .plus(failure(soak, command));
   }
 
@@ -109,18 +118,19 @@ public final class SoakSummary {
   }
 
   private static Line faults(SoakReport soak) {
+    String none = scheduled(soak) == 0 ? "none scheduled" : "none began";
     String kinds =
         soak.faults().entrySet().stream()
             .map(each -> each.getValue() + " " + each.getKey())
             .collect(Collectors.joining(", "));
     return Line.of(
-            Label.FAULTS,
-            soak.total(Figure.FAULTS) + ": " + (kinds.isEmpty() ? "none scheduled" : kinds))
+            Label.FAULTS, soak.total(Figure.FAULTS) + ": " + (kinds.isEmpty() ? none : kinds))
         .with("faults", soak.faults());
   }
 
   private static long scheduled(SoakReport soak) {
-    return soak.faults().values().stream().mapToLong(Long::longValue).sum();
+    return soak.faults().values().stream().mapToLong(Long::longValue).sum()
+        + soak.total(Figure.FAULTS_LEFT_OUT);
   }
 
   private static List<Line> situations(SoakReport soak) {

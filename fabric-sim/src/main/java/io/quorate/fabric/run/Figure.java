@@ -147,12 +147,15 @@ public enum Figure {
   /** The next figures are counted only with the habits of servers that cause them. */
   REQUESTS_SKIPPED("fatal requests that were skipped"),
   IMAGES_REFUSED("times that a host was refused a damaged image"),
-  /** The figures from here on are counted only with a real server. */
+  /** The next figures are counted only with a real server. */
   SERVER_STEPS("steps that both copies of a real server ran"),
   SERVER_REFUSALS("connections and datagrams for which a real server had no socket"),
   SERVER_REPLIES("steps in which a real server replied to a client"),
   FILE_REQUESTS("different requests in the file of requests"),
-  FILE_REQUESTS_SENT("of these, requests that were sent");
+  FILE_REQUESTS_SENT("of these, requests that were sent"),
+
+  /** Counted only by campaigns. */
+  FAULTS_LEFT_OUT("scheduled faults that did not begin");
 
   private final String meaning;
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Records the moments of a run, and notifies a listener of those it awaits. */
 final class Moments {
 
-  /** Only the first moments are logged. */
+  /** Beyond so many moments, only the beginnings of faults are logged. */
   private static final int LOGGED_MAX = 10_000;
 
   /** Is told of a moment that was awaited, when it comes. */
@@ -87,7 +87,7 @@ final class Moments {
   }
 
   private void happened(Moment moment) {
-    if (log.size() < LOGGED_MAX) {
+    if (log.size() < LOGGED_MAX || moment instanceof Moment.Begins) {
       log.add(new TimedMoment(nowNs.getAsLong(), moment));
     }
     if (!awaited.isEmpty()) {
