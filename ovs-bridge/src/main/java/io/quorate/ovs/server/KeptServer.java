@@ -2,6 +2,7 @@ package io.quorate.ovs.server;
 
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -14,7 +15,13 @@ final class KeptServer {
   /** The time that a server gets between its socket for IPv6 and that for IPv4. */
   private static final long IPV6_ONLY_NS = 10_000_000_000L;
 
+  /** The time that a server gets between its socket for TCP and that for UDP. */
+  private static final Duration TCP_ONLY = Duration.ofSeconds(15);
+
+  private static final Duration LOOK = Duration.ofSeconds(1);
+
   private final String host;
+  private final int port;
   private final PortSockets sockets;
 
   /** Starts an empty server, with an empty log. */
@@ -28,8 +35,9 @@ final class KeptServer {
   /** Why a server has last ended by itself; empty if none has. */
   private String ending = "";
 
-  KeptServer(String host, PortSockets sockets, Supplier<Server> starter) {
-    this.host = host;
+  KeptServer(ServicePort on, PortSockets sockets, Supplier<Server> starter) {
+    this.host = on.host().name();
+    this.port = on.port();
     this.sockets = sockets;
     this.starter = starter;
     this.server = starter.get();
@@ -38,27 +46,37 @@ final class KeptServer {
   /** Waits for the socket, or the switch would take a slow start for another failure. */
   synchronized void awaitListening() {
     sinceIpv6Ns = Long.MAX_VALUE;
-    Wait.until(
-        START_TIMEOUT,
-        "the server on " + host + " is not listening",
-        () -> {
-          if (!server.isAlive()) {
-            throw new TopologyException(ending());
-          }
-          if (sockets.isBound()) {
-            return true;
-          }
-          sinceIpv6Ns =
-              sockets.hasWildcardOfIpv6()
-                  ? Math.min(sinceIpv6Ns, System.nanoTime())
-                  : Long.MAX_VALUE;
-          if (sinceIpv6Ns < System.nanoTime() - IPV6_ONLY_NS) {
-            throw new TopologyException(
-                "the server on %s takes only IPv6; let it listen on $HOST_ADDRESS or 0.0.0.0"
-                    .formatted(host));
-          }
-          return false;
-        });
+    int tcpLooks = 0;
+    for (int looks = 1; !Wait.atMost(LOOK, this::isListening); looks++) {
+      OpenPorts open =
+          server instanceof HostCommand command
+              ? OpenPorts.read(Path.of("/proc/" + command.pid() + "/net"))
+              : OpenPorts.NONE;
+      tcpLooks = open.hasOnlyTcp(port) ? tcpLooks + 1 : 0;
+      if (tcpLooks > TCP_ONLY.dividedBy(LOOK) || looks >= START_TIMEOUT.dividedBy(LOOK)) {
+        // A failed start removes the run directory, so the message quotes the server's log.
+        throw new TopologyException(
+            "the server on %s %s; its last output: %s"
+                .formatted(host, open.problem(port), server.lastWords()));
+      }
+    }
+  }
+
+  private boolean isListening() {
+    if (!server.isAlive()) {
+      throw new TopologyException(ending());
+    }
+    if (sockets.isBound()) {
+      return true;
+    }
+    sinceIpv6Ns =
+        sockets.hasWildcardOfIpv6() ? Math.min(sinceIpv6Ns, System.nanoTime()) : Long.MAX_VALUE;
+    if (sinceIpv6Ns < System.nanoTime() - IPV6_ONLY_NS) {
+      throw new TopologyException(
+          "the server on %s takes only IPv6; let it listen on $HOST_ADDRESS or 0.0.0.0"
+              .formatted(host));
+    }
+    return false;
   }
 
   /** The process that was started as the user's server. */

@@ -200,7 +200,7 @@ public final class ServersMain {
   }
 
   private KeptServer keep(ServicePort port, Supplier<Server> starter) {
-    return new KeptServer(port.host().name(), PortSockets.open(live, port), starter);
+    return new KeptServer(port, PortSockets.open(live, port), starter);
   }
 
   private Record execute(ServerRequest request) {

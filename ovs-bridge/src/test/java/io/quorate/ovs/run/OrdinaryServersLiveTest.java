@@ -70,6 +70,10 @@ final class OrdinaryServersLiveTest {
     String command =
         "mkdir -p %s/$HOST_NAME; cd %1$s/$HOST_NAME && python3 %s %s"
             .formatted(folder, SERVER, habits);
+    return startCommand(command);
+  }
+
+  private TestFabric startCommand(String command) throws IOException {
     HostOptions hosts =
         new HostOptions(
             null, HostSetup.LOG_BYTES_MIN, null, null, false, null, isDeterministic, false);
@@ -338,6 +342,15 @@ final class OrdinaryServersLiveTest {
   @Test
   void aServerThatTakesOnlyIpv6IsNamedAtTheStart() {
     assertThatThrownBy(() -> start("six")).hasMessageContaining("takes only IPv6");
+  }
+
+  @Tag("long")
+  @Test
+  void aServerThatTakesOnlyTcpIsNamedAtTheStart() {
+    String command =
+        "python3 -c \"import socket; socket.create_server(('', $SERVICE_PORT)).accept()\"";
+
+    assertThatThrownBy(() -> startCommand(command)).hasMessageContaining("TCP only; add --tcp");
   }
 
   @Tag("long")
