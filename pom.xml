@@ -45,6 +45,7 @@
     <module>services/controller-sim</module>
     <module>services/controller-redis</module>
     <module>services/controller-zookeeper</module>
+    <module>build/fabric-module</module>
     <module>build/bom</module>
   </modules>
 

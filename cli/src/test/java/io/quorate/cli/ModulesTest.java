@@ -78,7 +78,10 @@ final class ModulesTest {
   }
 
   private static Stream<MatchResult> declarations(String module) throws IOException {
-    return OWN_DEPENDENCY.matcher(Files.readString(folder(module).resolve("pom.xml"))).results();
+    return OWN_DEPENDENCY
+        .matcher(Files.readString(folder(module).resolve("pom.xml")))
+        .results()
+        .filter(each -> !each.group(1).equals("fabric-module")); // That jar has no code.
   }
 
   private static List<String> dependencies(String module, boolean optional) throws IOException {
