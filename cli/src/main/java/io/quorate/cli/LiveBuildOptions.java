@@ -97,6 +97,7 @@ final class LiveBuildOptions {
 
   @Option(
       names = "--server",
+      converter = ShippedRecipes.ShellCommand.class,
       paramLabel = "COMMAND",
       description =
           "Shell command that each service host runs, with $HOST_NAME, $HOST_ADDRESS,"

@@ -49,6 +49,7 @@ final class QualifyVerb implements Callable<Integer> {
 
   @Option(
       names = "--server",
+      converter = ShippedRecipes.ShellCommand.class,
       required = true,
       paramLabel = "COMMAND",
       description =
@@ -58,6 +59,7 @@ final class QualifyVerb implements Callable<Integer> {
 
   @Option(
       names = "--client",
+      converter = ShippedRecipes.ShellCommand.class,
       required = true,
       paramLabel = "COMMAND",
       description =

@@ -25,6 +25,7 @@ final class ServerOptions {
 
   @Option(
       names = "--server",
+      converter = ShippedRecipes.ShellCommand.class,
       paramLabel = "COMMAND",
       description =
           "Shell command that runs a real server in deterministic mode, with $SERVICE_PORT and the other"

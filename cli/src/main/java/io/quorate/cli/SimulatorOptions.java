@@ -30,6 +30,7 @@ final class SimulatorOptions extends ScenarioOptions {
 
   @Option(
       names = "--requests",
+      converter = ShippedRecipes.InputFile.class,
       paramLabel = "FILE",
       description =
           "What clients send to that server: a request on each line, or a recording from qualify"

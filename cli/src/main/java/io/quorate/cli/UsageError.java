@@ -19,7 +19,7 @@ final class UsageError {
         e instanceof UnmatchedArgumentException unmatched
             ? unmatched(command, unmatched.getUnmatched())
             : String.valueOf(e.getMessage());
-    return what + "; see " + command.qualifiedName() + " --help";
+    return what + (what.endsWith("?") ? " See " : "; see ") + command.qualifiedName() + " --help";
   }
 
   /** Reports the first unknown option, because later words may be its value. */
@@ -28,7 +28,7 @@ final class UsageError {
         words.stream().filter(UsageError::isOption).findFirst().orElseGet(words::getFirst);
     if (isOption(word)) {
       String name = word.replaceFirst("=.*", "");
-      return "unknown option '" + name + "'" + near(name, command.optionsMap().keySet());
+      return "unknown option '" + name + "'" + adviceOn(name, command);
     }
     CommandLine line = command.commandLine();
     if (!line.getSubcommands().isEmpty()) {
@@ -40,6 +40,13 @@ final class UsageError {
           + (advice.isEmpty() ? "; the commands are " + String.join(", ", verbs) : advice);
     }
     return "unexpected argument '" + word + "'";
+  }
+
+  private static String adviceOn(String option, CommandSpec command) {
+    // Every letter is one edit away from every other letter.
+    String near = option.length() > 2 ? near(option, command.optionsMap().keySet()) : "";
+    boolean takesCommand = command.userObject() instanceof PreloadVerb;
+    return near.isEmpty() && takesCommand ? "; write -- before the server's command" : near;
   }
 
   private static boolean isOption(String word) {

@@ -103,7 +103,9 @@ final class BadInputTest {
           run EMPTY                                           | the file name is empty
           run WAN --out EMPTY                                 | '--out': '' is not a file or directory name
           replay EMPTY                                        | '' is not a file or directory name
-          run WAN --sed 1                                     | unknown option '--sed'; did you mean --seed?
+          run WAN --sed 1                                     | unknown option '--sed'; did you mean --seed? See
+          run WAN -u                                          | unknown option '-u'; see
+          preload --port 7000 memcached -u nobody             | write -- before the server's command
           run WAN more                                        | unexpected argument 'more'
           run WAN --out @a --no-out                           | mutually exclusive
           run WAN --seed 1 --seed 2                           | --seed

@@ -111,6 +111,39 @@ final class PackageIT {
     assertThat(shipped.out()).contains("read -> 1").doesNotContain("?");
   }
 
+  @Tag("long")
+  @Test
+  void aRecipeIsFoundFromAnyFolder() throws IOException, InterruptedException {
+    assumeTrue(System.getProperty("os.name").equals("Linux"), "real servers need Linux");
+    Programs.assumeOnPath("cc");
+    Programs.assumeOnPath("redis-server");
+    preventCaches();
+    String recipe = "examples/servers/redis/";
+
+    Invocation run =
+        call(
+            temp,
+            unpacked() + "/bin/quorate",
+            "run",
+            recipe + "fabric.yaml",
+            "--tcp",
+            "--server=" + recipe + "serve",
+            "--requests=" + recipe + "requests",
+            "--duration=300ms",
+            "--no-out");
+
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+  }
+
+  @Tag("long")
+  @Test
+  void aCommandThatEndsAFabricMakesNoStartupCache() throws IOException, InterruptedException {
+    Invocation down = call(temp, unpacked() + "/bin/quorate", "live", "down", "--help");
+
+    assertThat(down.exitCode()).as(down.err()).isZero();
+    assertThat(temp.resolve(".cache")).doesNotExist();
+  }
+
   @Test
   void theArchiveRunsWhereItIsUnpacked() throws IOException, InterruptedException {
     preventCaches();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -242,7 +243,8 @@ public record Workload(
     int colon = text.indexOf(':');
     String kind = colon < 0 ? text : text.substring(0, colon);
     Protocol protocol =
-        Protocol.named(kind).orElseThrow(() -> bad(text, "unknown kind \"" + kind + "\"", EXAMPLE));
+        Protocol.named(kind)
+            .orElseThrow(() -> bad(text, "unknown kind \"" + kind + "\"", adviceOn(kind)));
     Map<String, Long> settings = DEFAULT.settings();
     Set<String> given = new LinkedHashSet<>();
     for (String part : colon < 0 ? new String[0] : text.substring(colon + 1).split(",", -1)) {
@@ -273,6 +275,12 @@ public record Workload(
     }
   }
 
+  private static String adviceOn(String kind) {
+    return Nearest.of(kind, Stream.of(Protocol.values()).map(Protocol::text).toList())
+        .map(near -> "did you mean \"" + near + "\"?")
+        .orElse(EXAMPLE);
+  }
+
   private static BadFile bad(String text, String what, String mend) {
     return BadFile.whole("workload \"" + text + "\"", what, mend);
   }
@@ -282,18 +290,19 @@ public record Workload(
   }
 
   private static long value(String text, String setting, String value) {
+    Units.Complaint complaint = (what, fix) -> bad(text, "setting " + setting + ": " + what, fix);
     if (isTime(setting)) {
-      return Units.timeNs(
-          (what, mend) -> bad(text, "setting " + setting + ": " + what, mend),
-          value,
-          0,
-          TIME_NS_MAX);
+      return Units.timeNs(complaint, value, 0, TIME_NS_MAX);
     }
-    if (!COUNT.matcher(value).matches()) {
+    if (setting.equals("bytes") && !COUNT.matcher(value).matches()) {
+      return Units.bytes(complaint, value, 0, Protocol.REDIS.valueBytesMax());
+    }
+    String number = setting.equals("reads") ? value.replaceFirst(" ?%$", "") : value;
+    if (!COUNT.matcher(number).matches()) {
       throw bad(
           text, "setting " + setting + " cannot be \"" + value + "\"", "write a whole number");
     }
-    return Long.parseLong(value);
+    return Long.parseLong(number);
   }
 
   private static Workload of(

@@ -8,6 +8,11 @@ import java.util.TreeMap;
 /** Counts the drops and other exceptional events of a switch's programs, by reason. */
 public final class ProgramCounters {
 
+  /** A count with the meaning of its reason, which is always a plural. */
+  public static String counted(long count, String meaning) {
+    return count + (count == 1 ? " of the " : " ") + meaning;
+  }
+
   public enum Reason {
     MALFORMED_FRAME("Paxos frames that could not be read"),
     WRONG_PROGRAM("Paxos frames that a flow sent to the wrong program"),

@@ -52,6 +52,9 @@ class WorkloadTest {
       value = {
         "sql:keys=1|unknown kind \"sql\"",
         "''|unknown kind",
+        "Redis|did you mean \"redis\"?",
+        "kv:bytes=1MiB|bytes is out of range",
+        "kv:keys=5%|write a whole number",
         "kv:|\"\" is not of the form setting=value",
         "kv:keys|\"keys\" is not of the form setting=value",
         "kv:client=2|did you mean \"clients\"?",
@@ -79,5 +82,11 @@ class WorkloadTest {
         .hasMessageStartingWith("workload \"" + text + "\": ")
         .hasMessageContaining(message)
         .hasMessageNotContaining("\n");
+  }
+
+  @Test
+  void sizesAndPercentagesMayHaveTheirUnits() {
+    assertThat(Workload.parse("redis:bytes=1MiB,reads=20%"))
+        .isEqualTo(Workload.parse("redis:bytes=1048576,reads=20"));
   }
 }

@@ -297,7 +297,10 @@ public final class SimulatedReport {
   private List<String> losses() {
     return Stream.of(ProgramCounters.Reason.values())
         .filter(reason -> reason.isLoss() && result.drops().containsKey(reason.meaning()))
-        .map(reason -> result.drops().get(reason.meaning()) + " " + reason.meaning())
+        .map(
+            reason ->
+                ProgramCounters.counted(
+                    result.drops().getOrDefault(reason.meaning(), 0L), reason.meaning()))
         .toList();
   }
 

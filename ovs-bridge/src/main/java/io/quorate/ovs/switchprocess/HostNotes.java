@@ -175,7 +175,7 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
       describe(host, lines);
     }
     if (differing() > 0) {
-      lines.add(differing() + " " + DIFFERING);
+      lines.add(ProgramCounters.counted(differing(), DIFFERING));
     }
     Set<HostEvent.Kind> told =
         EnumSet.of(HostEvent.Kind.DISK_FULL); // The status says if it still is.
@@ -258,6 +258,8 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
 
   /** One text for each reason, with its count. */
   public List<String> describeLosses() {
-    return losses().entrySet().stream().map(each -> each.getValue() + " " + each.getKey()).toList();
+    return losses().entrySet().stream()
+        .map(each -> ProgramCounters.counted(each.getValue(), each.getKey()))
+        .toList();
   }
 }

@@ -117,9 +117,17 @@ public final class Units {
 
   /** A number of bytes, {@code 1500 bytes} or {@code 64MiB}, within the bounds. */
   public static long bytes(Entry entry, long min, long max) {
-    String text = entry.text("a number of bytes");
-    long bytes = whole(entry::bad, text, parsed(entry::bad, text, SizeUnits::exactBytes), " byte");
-    return within(entry::bad, text, bytes, min, max, Long.toString(min), Long.toString(max));
+    return bytes(entry::bad, entry.text("a number of bytes"), min, max);
+  }
+
+  /**
+   * A number of bytes that does not come from a file.
+   *
+   * @param complaint creates the exception for invalid text
+   */
+  public static long bytes(Complaint complaint, String text, long min, long max) {
+    long bytes = whole(complaint, text, parsed(complaint, text, SizeUnits::exactBytes), " byte");
+    return within(complaint, text, bytes, min, max, Long.toString(min), Long.toString(max));
   }
 
   /** A probability, 0..1, from {@code 0.1%} or {@code 0.001}. */
