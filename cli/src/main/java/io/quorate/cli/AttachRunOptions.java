@@ -32,7 +32,8 @@ final class AttachRunOptions {
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description =
-          "Run built-in clients for this long, then check. Default: record yours until Ctrl-C.")
+          "Run built-in clients for this long, then check. Default: record your own clients"
+              + " until Ctrl-C.")
   private @Nullable Long durationNs;
 
   @Option(
@@ -45,8 +46,8 @@ final class AttachRunOptions {
       names = "--faults",
       paramLabel = "FILE|random|none",
       description =
-          "Faults to inject: a fault file (docs/files/fault-file.md), or drawn from the seed."
-              + " Default: none.")
+          "Faults to inject: a fault file (docs/files/fault-file.md), or random faults from"
+              + " the seed. Default: none.")
   private String faults = ScenarioOptions.NONE;
 
   @Option(
@@ -68,7 +69,7 @@ final class AttachRunOptions {
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Run directory. Default: runs/attach-NAME, with a number if taken.")
+      description = "Run directory. Default: runs/attach-NAME, with a number added if that exists.")
   private @Nullable Path out;
 
   @Option(

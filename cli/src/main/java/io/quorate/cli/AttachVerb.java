@@ -59,8 +59,8 @@ final class AttachVerb implements Callable<Integer> {
       split = ",",
       paramLabel = "S",
       description =
-          "Switches that run a replica, separated by commas. Default: all of up to five, or else"
-              + " three with hosts.")
+          "Switches that run a replica, separated by commas. Default: all switches if there"
+              + " are at most five, otherwise three switches that have hosts.")
   private List<String> switches = List.of();
 
   @Option(
@@ -96,7 +96,8 @@ final class AttachVerb implements Callable<Integer> {
       names = "--hosts",
       split = ",",
       paramLabel = "H",
-      description = "Hosts that run the service. Default: the others at the replicas.")
+      description =
+          "Hosts that run the service. Default: the other hosts on the replicas' switches.")
   private List<String> hosts = List.of();
 
   @Option(
@@ -112,8 +113,8 @@ final class AttachVerb implements Callable<Integer> {
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description =
-          "Shortest silence of the leader after which it is replaced. Default: ten round trips"
-              + " between the replicas, at least 200ms.")
+          "How long the leader must be silent before an election starts. Default: ten round"
+              + " trips between the replicas, at least 200ms.")
   private @Nullable Long electionNs;
 
   @Option(
@@ -133,7 +134,8 @@ final class AttachVerb implements Callable<Integer> {
   @Option(
       names = "--fast-path",
       description =
-          "Let an XDP program on each replica's own port send its proposals and votes. Default: its process sends them.")
+          "Let an XDP program on each replica's own port send its proposals and votes."
+              + " Default: the replica's process sends them.")
   private boolean fastPath;
 
   @Option(

@@ -24,7 +24,8 @@ final class ChosenFabrics {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description = "The fabric of this folder, whether it runs or is stopped. Default: none.")
+      description =
+          "Select the running or stopped fabric whose data is in this folder. Default:" + " none.")
   private @Nullable Path data;
 
   /** The given names, or all names if the user has chosen nothing. */
@@ -44,7 +45,7 @@ final class ChosenFabrics {
       throw BadFile.whole(
           "--data " + data,
           "holds no fabric that this user can see",
-          "give the folder that `live up` had, and run as root");
+          "give the folder that you passed to `live up`, and run as root");
     }
     return folder;
   }

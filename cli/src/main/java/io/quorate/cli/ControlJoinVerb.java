@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
     name = "join",
     header = "Joins this machine's Open vSwitch to the controllers.",
     description = {
-      "Sets up the bridge, its tunnel port and its connections. What is left out stays as an"
-          + " earlier join has set it, and repeating it changes nothing"
+      "Sets up the bridge, its tunnel port and its connections. An omitted option keeps"
+          + " its value from the last join. Repeating the command changes nothing"
           + " (docs/built-on/controller-switches.md)."
     },
     footer = {
@@ -45,16 +45,23 @@ final class ControlJoinVerb implements Callable<Integer> {
   @Option(
       names = "--listen",
       paramLabel = "HOST",
-      description = "Wait for the controllers to dial this address, which is written likewise.")
+      description =
+          "Wait for the controllers to connect to this address: HOST, or"
+              + " HOST:OPENFLOW_PORT:OVSDB_PORT.")
   private @Nullable String listen;
 
-  @Option(names = "--name", paramLabel = "NAME", description = "Unique. Default: the host's name.")
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "A unique name for the switch. Default: the host's name.")
   private String name = "";
 
   @Option(
       names = "--tunnel-ip",
       paramLabel = "ADDRESS",
-      description = "This machine's IPv4 address for VXLAN. Without one, it has no tunnels.")
+      description =
+          "This machine's IPv4 address for VXLAN. Without this address, the switch has no"
+              + " tunnels.")
   private String tunnelIp = "";
 
   @Option(names = "--bridge", paramLabel = "NAME", description = "Default: br-int.")
@@ -63,10 +70,15 @@ final class ControlJoinVerb implements Callable<Integer> {
   @Option(
       names = "--datapath",
       paramLabel = "TYPE",
-      description = "Of a new bridge: system if the kernel's module is loaded, else netdev.")
+      description =
+          "The datapath of a new bridge. Default: system if the kernel's module is loaded,"
+              + " otherwise netdev.")
   private String datapath = "";
 
-  @Option(names = "--certificate", paramLabel = "FILE", description = "The switch's, for TLS.")
+  @Option(
+      names = "--certificate",
+      paramLabel = "FILE",
+      description = "The switch's TLS certificate.")
   private @Nullable Path certificate;
 
   @Option(names = "--key", paramLabel = "FILE", description = "The certificate's private key.")

@@ -22,9 +22,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "control",
     description = {
-      "Serves a subset of OpenStack Neutron's API and a page, and keeps the flows of the switches"
-          + " that have joined. Without FILE, it has a store of its own. Logs to standard error,"
-          + " and exits with 1 if it stops for good (docs/built-on/controller.md)."
+      "Serves a subset of OpenStack Neutron's API and a web page, and maintains the"
+          + " flows of the switches that have joined. Without FILE, the controller runs its"
+          + " own store. Logs to standard error, and exits with 1 if the controller fails"
+          + " permanently (docs/built-on/controller.md)."
     },
     footer = {
       "  ./quorate control",
@@ -45,7 +46,7 @@ final class ControlVerb implements Callable<Integer> {
   @Option(
       names = "--data",
       paramLabel = "DIRECTORY",
-      description = "Where its own store keeps the data. Default: ./control.")
+      description = "Where the controller's own store keeps the data. Default: ./control.")
   private @Nullable Path data;
 
   @Option(
@@ -66,7 +67,9 @@ final class ControlVerb implements Callable<Integer> {
       names = "--ovsdb",
       paramLabel = "HOST:PORT",
       description =
-          "Without FILE, where their databases connect. Default: " + DriverConfig.USUAL_OVSDB + ".")
+          "Without FILE, where the switches' databases connect. Default: "
+              + DriverConfig.USUAL_OVSDB
+              + ".")
   private @Nullable String ovsdb;
 
   @Mixin private RunningTime time = new RunningTime();

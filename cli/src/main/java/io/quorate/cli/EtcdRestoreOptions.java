@@ -22,7 +22,8 @@ final class EtcdRestoreOptions {
       names = "--initial-cluster",
       paramLabel = "NAME=URL,...",
       description =
-          "As in etcd: all members. Restore at each of them, in any order and without --token.")
+          "As in etcd: all members. Run the restore on each member, in any order and"
+              + " without --token.")
   private @Nullable String members;
 
   @Option(names = "--initial-advertise-peer-urls", hidden = true)

@@ -12,9 +12,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description = {
-      "Prints the rule that broke, the faults that this needs and the step at which the run went"
-          + " wrong, with the few steps that show why. Shrink the run first for the clearest"
-          + " story; see docs/test/explain.md."
+      "Prints the rule that was broken, the faults that the failure needs, and the step"
+          + " at which the run went wrong. A few earlier steps show why. Shrink the run first"
+          + " for the clearest story; see docs/test/explain.md."
     },
     footer = {"  ./quorate explain runs/wan-three-1"})
 final class ExplainVerb implements Callable<Integer> {
@@ -26,10 +26,14 @@ final class ExplainVerb implements Callable<Integer> {
   @Option(names = "--json", description = "Print the outcome and the cause as JSON.")
   private boolean json;
 
-  @Option(names = "--story", description = "Tell all that led to it, in at most 40 sentences.")
+  @Option(
+      names = "--story",
+      description = "Describe everything that led to the failure, in at most 40 sentences.")
   private boolean story;
 
-  @Option(names = "--steps", description = "As --story, with a sentence for each routine step.")
+  @Option(
+      names = "--steps",
+      description = "Like --story, but with a sentence for each routine step.")
   private boolean steps;
 
   ExplainVerb(Console console) {

@@ -19,11 +19,12 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "explore",
     description = {
-      "Runs the shipped replica through every order of deliveries, losses, time-outs, crashes and"
-          + " restarts that the counts allow; each count is for one run of the whole group."
-          + " Messages from one member to another keep their order, except for --reorderings. A"
-          + " violation is saved as a shortest run, for view and explain. Exits with 3 if time or"
-          + " memory runs out. See docs/test/explore.md for what this proves."
+      "Runs the shipped replica through every order of deliveries, losses, time-outs,"
+          + " crashes and restarts that the options allow. Each option limits one run of the"
+          + " whole group. Messages from one member to another keep their order, except for"
+          + " --reorderings. A violation is saved as a shortest run, for view and explain."
+          + " Exits with 3 if time or memory runs out. See docs/test/explore.md for what this"
+          + " proves."
     },
     footer = {
       "  ./quorate explore --members 3 --values 2 --losses 1 --crashes 1",

@@ -17,9 +17,10 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     header = "Copies the files of a running service.",
     description = {
-      "Holds one server of this machine between two requests, and copies its $SERVER_DIR. That server has had"
-          + " all acknowledged requests, but the copy lacks what it keeps only in memory."
-          + " `live up --files` restores the copy. Needs deterministic mode (docs/run/operate.md)."
+      "Pauses one server of this machine between two requests, and copies its"
+          + " $SERVER_DIR. That server has received all acknowledged requests. The copy lacks"
+          + " data that the server keeps only in memory. `live up --files` restores the copy."
+          + " Needs deterministic mode (docs/run/operate.md)."
     },
     footer = {
       "  sudo ./quorate live backup monday",

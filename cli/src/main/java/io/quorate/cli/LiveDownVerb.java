@@ -28,7 +28,8 @@ import picocli.CommandLine.Option;
       "Ends their processes and removes their bridges, namespaces and files, including the"
           + " leftovers of a killed run. A fabric that this machine has joined is removed from"
           + " all its machines, with its data. An unknown name is an error.",
-      "First says which data it deletes. On a terminal, it asks before it deletes a folder of --data."
+      "The command first prints which data will be deleted. On a terminal, it asks"
+          + " before deleting a folder of --data."
     },
     footer = {
       "  sudo ./quorate live down",

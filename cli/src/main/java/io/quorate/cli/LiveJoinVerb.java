@@ -24,13 +24,14 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "join",
-    header = "Builds and keeps this machine's part of a fabric on several machines.",
+    header = "Builds and runs this machine's part of a fabric on several machines.",
     description = {
-      "Run it on each machine of the fabric file; the addresses there say which one this is. The"
-          + " first time, it builds nothing until all machines answer and their set-up is right. It"
-          + " stays in the foreground, and starts again what has ended.",
-      "Ctrl-C and SIGTERM keep the logs in /var/lib/quorate for the next start. `live down` on any"
-          + " machine deletes them on all (docs/run/machines.md)."
+      "Run this command on each machine of the fabric file. A machine finds its own"
+          + " entry by its address. The first start waits until all machines answer and are"
+          + " set up correctly. The command stays in the foreground, and restarts processes"
+          + " that end.",
+      "Ctrl-C and SIGTERM keep the logs in /var/lib/quorate for the next start. `live"
+          + " down` on any machine deletes the logs on all machines (docs/run/machines.md)."
     },
     footer = {
       "  sudo ./quorate live join fabrics/three-machines.yaml --keys keys/m1",

@@ -17,9 +17,9 @@ import picocli.CommandLine.Parameters;
     name = "keys",
     header = "Makes the keys for a fabric on several machines.",
     description = {
-      "Creates a directory for each machine of the fabric file, with its TLS key, the certificates"
-          + " of all machines, and the key that authenticates frames. Copy each to its machine, for"
-          + " `live join --keys` (docs/run/machines.md)."
+      "Creates a directory for each machine of the fabric file, with its TLS key, the"
+          + " certificates of all machines, and the key that authenticates frames. Copy each"
+          + " directory to its machine, for `live join --keys` (docs/run/machines.md)."
     },
     footer = {"  ./quorate live keys fabrics/three-machines.yaml keys"})
 final class LiveKeysVerb implements Callable<Integer> {

@@ -14,9 +14,9 @@ import picocli.CommandLine.Parameters;
     name = "reload",
     header = "Applies a changed fabric file to a running fabric.",
     description = {
-      "Sends each switch only the entries that differ, in one bundle. If the file is invalid,"
-          + " nothing changes. In a plain network, switches, hosts and links may come and go"
-          + " (docs/run/live.md)."
+      "Sends each switch only the entries that differ, in one bundle. If the file is"
+          + " invalid, nothing changes. In a plain network, switches, hosts and links may be"
+          + " added and removed (docs/run/live.md)."
     },
     footer = {"  sudo ./quorate live reload fabrics/campus.yaml"})
 final class LiveReloadVerb implements Callable<Integer> {

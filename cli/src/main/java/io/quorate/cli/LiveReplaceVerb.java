@@ -12,18 +12,22 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "replace",
-    header = "Lets an empty machine take the place of a dead one, while the others serve.",
+    header = "Replaces a dead machine with an empty machine, while the service keeps running.",
     description = {
-      "Start `live join` on the new machine, at the dead one's address and with its keys. Then run"
-          + " this on any other. The dead machine's disk must never be used again. If the command"
-          + " is interrupted, run it again (docs/run/machines.md)."
+      "Start `live join` on the new machine, with the dead machine's address and keys."
+          + " Then run this command on any other machine. The dead machine's disk must never"
+          + " be used again. If the command is interrupted, run it again"
+          + " (docs/run/machines.md)."
     },
     footer = {"  sudo ./quorate live replace m3"})
 final class LiveReplaceVerb implements Callable<Integer> {
 
   private final Console console;
 
-  @Parameters(index = "0", paramLabel = "MACHINE", description = "Its name in the fabric file.")
+  @Parameters(
+      index = "0",
+      paramLabel = "MACHINE",
+      description = "The dead machine's name in the fabric file.")
   private String machine = "";
 
   @Option(
@@ -63,7 +67,7 @@ final class LiveReplaceVerb implements Callable<Integer> {
       throw found.isEmpty()
           ? BadFile.whole(
               machine,
-              "is no machine of a fabric that this one has joined",
+              "is not a machine of any fabric that this machine has joined",
               "`quorate live status` lists them")
           : BadFile.whole(machine, "is a machine of several fabrics", "name one with --fabric");
     }

@@ -9,10 +9,10 @@ import picocli.CommandLine.Mixin;
     name = "resync",
     header = "Brings a service host back in step.",
     description = {
-      "Its switch restarts the server and feeds it all packets again, or a saved state and the"
-          + " later ones. Use it after a fault that the switch cannot see, such as a change by"
-          + " hand. With `attach --own-servers`, restart your server empty first"
-          + " (docs/run/services.md)."
+      "The host's switch restarts the server and replays the packet log, from a saved"
+          + " state if one exists. Use this command after a fault that the switch cannot see,"
+          + " such as a change by hand. With `attach --own-servers`, restart your server"
+          + " empty first (docs/run/services.md)."
     },
     footer = {
       "  sudo ./quorate live resync h2",
@@ -30,6 +30,6 @@ final class LiveResyncVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return host.tell(console, LiveFabrics::resync, "being fed again");
+    return host.tell(console, LiveFabrics::resync, "replaying the log");
   }
 }

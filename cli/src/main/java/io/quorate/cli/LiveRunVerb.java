@@ -38,10 +38,11 @@ import picocli.CommandLine.Spec;
     name = "run",
     header = "Runs a workload on a live fabric with real faults, and checks the result.",
     description = {
-      "Uses the fabric that `live up` built, and restarts replicas that have served requests. If it"
-          + " is not up, builds it and removes it afterwards.",
-      "If this machine has joined the fabric, the run uses all its machines, and first erases what"
-          + " they have served (docs/run/machines.md).",
+      "Uses the fabric that `live up` built, and restarts replicas that have served"
+          + " requests. If the fabric is not up, the command builds the fabric and removes it"
+          + " afterwards.",
+      "If this machine has joined the fabric, the run uses all its machines, and first"
+          + " erases the service's data (docs/run/machines.md).",
       "In a plain network, hosts probe each other and `expect` must hold (docs/run/live.md)."
     },
     footer = {
@@ -60,14 +61,14 @@ final class LiveRunVerb implements Callable<Integer> {
       names = "--faults",
       paramLabel = "FILE|random|none",
       description =
-          "Faults to inject: a fault file (docs/files/fault-file.md), or drawn from the seed."
-              + " Default: none.")
+          "Faults to inject: a fault file (docs/files/fault-file.md), or random faults from"
+              + " the seed. Default: none.")
   private String faultsName = ScenarioOptions.NONE;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Run directory. Default: runs/live-FABRIC, with a number if taken.")
+      description = "Run directory. Default: runs/live-FABRIC, with a number added if that exists.")
   private @Nullable Path out;
 
   @Option(names = "--json", description = "Print the summary as JSON, without progress.")
@@ -98,7 +99,9 @@ final class LiveRunVerb implements Callable<Integer> {
     if (!FabricFile.write(joined.fabric()).equals(FabricFile.write(scenario.fabric()))
         || !joined.machines().equals(LiveJoinVerb.machines(console, fabricName))) {
       throw BadFile.whole(
-          fabricName, "differs from the running fabric", "give the file that `live join` has");
+          fabricName,
+          "differs from the running fabric",
+          "give the file that you passed to `live join`");
     }
     try (MachineRun run = new MachineRun(joined, json ? _ -> {} : console::complain);
         LiveRunDirectory directory = LiveRunDirectory.create(place(scenario.fabric()));
@@ -198,7 +201,7 @@ final class LiveRunVerb implements Callable<Integer> {
       console.complain(
           "this machine has not joined "
               + scenario.fabric().name()
-              + ", so it runs all of it alone");
+              + ", so the whole fabric runs on this machine");
     }
     try (LiveFabricHold hold = new LiveFabricHold(console, scenario.fabric().name())) {
       LiveFabric live =

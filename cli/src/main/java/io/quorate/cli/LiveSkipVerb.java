@@ -8,11 +8,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "skip",
-    header = "Lets a service go on without the request at which its servers end or hang.",
+    header =
+        "Skips a request that makes the servers crash or hang, so that the service" + " continues.",
     description = {
-      "`live status` names the request. Its client gets a reset or no answer. A request that a"
-          + " server is known to have finished is never skipped. Needs deterministic mode"
-          + " (docs/run/live.md)."
+      "`live status` names the request. The request's client gets a reset or no answer."
+          + " A request that a server is known to have finished is never skipped. Needs"
+          + " deterministic mode (docs/run/live.md)."
     },
     footer = {"  sudo ./quorate live skip"})
 final class LiveSkipVerb implements Callable<Integer> {

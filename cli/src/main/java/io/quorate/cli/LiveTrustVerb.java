@@ -7,11 +7,11 @@ import picocli.CommandLine.Mixin;
 
 @Command(
     name = "trust",
-    header = "Lets a service host count although its replies have differed.",
+    header = "Lets a service host vote again, although its replies have differed.",
     description = {
-      "A host that is kept out goes on with the state that it has. One that is being fed again is not"
-          + " checked against the replies that clients got. Clients may then see other data than"
-          + " before (docs/run/services.md)."
+      "A host that is kept out continues with its current state. A host that is"
+          + " replaying the log is not checked against the replies that clients got. Clients"
+          + " may then see different data than before (docs/run/services.md)."
     },
     footer = {"  sudo ./quorate live trust h2"})
 final class LiveTrustVerb implements Callable<Integer> {

@@ -43,8 +43,8 @@ final class LiveUpVerb implements Callable<Integer> {
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Keep the fabric's data in this folder, restart processes that end, and record no inputs."
-              + " Default: none; the data ends with the fabric.")
+          "Keep the fabric's data in this folder, restart processes that end, and record no"
+              + " inputs. Default: none; the data is lost when the fabric stops.")
   private @Nullable Path data;
 
   @Mixin private MetricsOption metrics = new MetricsOption();

@@ -11,7 +11,7 @@ final class MetricsOption {
   @Option(
       names = "--metrics",
       paramLabel = "HOST:PORT",
-      description = "Serve /metrics, /health, /readyz and /livez there, by plain HTTP.")
+      description = "Serve /metrics, /health, /readyz and /livez at this address, over plain HTTP.")
   private @Nullable String text;
 
   @Nullable InetSocketAddress address() {

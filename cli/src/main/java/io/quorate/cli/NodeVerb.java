@@ -163,8 +163,9 @@ final class NodeVerb implements Runnable {
       name = "backup",
       header = "Write a backup of a group.",
       description =
-          "A running node needs a majority, and includes every write that was answered before. Of a"
-              + " stopped node, the backup has what its files hold.",
+          "The backup of a running node needs a majority, and includes every write that was"
+              + " answered before. The backup of a stopped node contains what the node's files"
+              + " hold.",
       footer = "  ./quorate node backup data-1 map.backup --group map")
   static final class BackUp extends Subcommand {
     @Parameters(index = "0", paramLabel = "DIRECTORY", description = DIRECTORY)
@@ -190,10 +191,11 @@ final class NodeVerb implements Runnable {
 
   @Command(
       name = "restore",
-      header = "Found a new group from a backup, in the data directories of its founders.",
+      header = "Create a new group from a backup, in the data directories of its founders.",
       description =
-          "The nodes must be stopped, and must not have the group. Begin with the founder that has"
-              + " the lowest id; those on other machines need the token that this prints.",
+          "The nodes must be stopped, and must not have the group. Begin with the founder"
+              + " that has the lowest id. That restore prints a token, which the founders on"
+              + " other machines need.",
       footer = {
         "  ./quorate node restore map.backup a.yaml",
         "  ./quorate node restore map.backup b.yaml --token 1a2b3c4d-5e6f7a8b"
@@ -212,7 +214,7 @@ final class NodeVerb implements Runnable {
     @Option(
         names = "--token",
         paramLabel = "TOKEN",
-        description = "What the first founder's restore printed.")
+        description = "The token that the first founder's restore printed.")
     private @Nullable String token;
 
     Restore(Console console) {
@@ -261,8 +263,9 @@ final class NodeVerb implements Runnable {
       name = "recover",
       header = "After a lost quorum, make a stopped member the only member of a new group.",
       description =
-          "Writes that this member has not stored are lost, even if they were answered. Without"
-              + " --accept-loss, shows what it has and changes nothing.",
+          "Writes that this member has not stored are lost, even if they were answered."
+              + " Without --accept-loss, the command shows what the member has stored, and"
+              + " changes nothing.",
       footer = "  ./quorate node recover data-1 --accept-loss")
   static final class Recover extends Subcommand {
     @Parameters(paramLabel = "DIRECTORY", description = DIRECTORY)

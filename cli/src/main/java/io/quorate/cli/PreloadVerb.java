@@ -19,8 +19,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "preload",
     description = {
-      "For attach --own-servers --deterministic. The server replaces this process, and waits until"
-          + " its switch starts it. Run it as root, on the service host."
+      "For attach --own-servers --deterministic. The server replaces this process, and"
+          + " waits until its switch starts it. Run this command as root, on the service"
+          + " host."
     },
     footer = {
       "  ./quorate preload --port 7000 -- memcached -u nobody -U 7000 -p 0",
@@ -36,7 +37,8 @@ final class PreloadVerb implements Callable<Integer> {
       names = "--address",
       paramLabel = "IPV4",
       description =
-          "The service's address, from which alone the server then takes its steps. Default: none; it takes them from any address.")
+          "The service's address. The server then accepts steps only from this address."
+              + " Default: none; the server accepts steps from any address.")
   private @Nullable String address;
 
   @Parameters(

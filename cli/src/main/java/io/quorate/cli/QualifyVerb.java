@@ -27,11 +27,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "qualify",
     description = {
-      "Runs your client against one copy of the server, feeds its requests to other copies, and"
-          + " names the first reply that differs, the likely cause and what helps"
-          + " (docs/run/qualify.md). Also runs the client against the server on plain Linux."
-          + " Needs no root and no fabric. Exits with 1 if the server cannot"
-          + " be replicated with these options, and with 3 if the experiments do not tell."
+      "Runs your client against one copy of the server, and replays the client's"
+          + " requests on other copies. Reports the first reply that differs, the likely"
+          + " cause and a fix (docs/run/qualify.md). Also runs the client against the server"
+          + " on plain Linux. Needs no root and no fabric. Exits with 1 if the server cannot"
+          + " be replicated with these options, and with 3 if the experiments are"
+          + " inconclusive."
     },
     footer = {
       "  ./quorate qualify --tcp --port 7000 --server examples/servers/redis/serve \\",
@@ -63,19 +64,18 @@ final class QualifyVerb implements Callable<Integer> {
       required = true,
       paramLabel = "COMMAND",
       description =
-          "Shell command that uses the server at $SERVICE_ADDRESS and $SERVICE_PORT, and exits"
-              + " with 0. It may be run twice.")
+          "Shell command that uses the server at $SERVICE_ADDRESS and $SERVICE_PORT, and"
+              + " exits with 0. The command may be run twice.")
   private String client = "";
 
   @Option(
       names = "--deterministic",
-      description = "Qualify the server for a fabric with this option.")
+      description = "Qualify the server for a fabric in deterministic mode.")
   private boolean deterministic;
 
   @Option(
       names = "--tcp",
-      description =
-          "Qualify the server for a fabric with this option, which implies --deterministic.")
+      description = "Qualify the server for a fabric that serves TCP. Implies --deterministic.")
   private boolean tcp;
 
   @Option(
@@ -88,15 +88,17 @@ final class QualifyVerb implements Callable<Integer> {
       names = "--may-differ",
       paramLabel = "REGEX",
       description =
-          "Finds the requests whose replies are not compared, in their first 512 bytes. Default:"
-              + " none.")
+          "Regular expression for the requests whose replies are not compared. It is"
+              + " searched for in the first 512 bytes of a request. Default: none.")
   private @Nullable String mayDiffer;
 
   @Option(
       names = "--budget",
       paramLabel = "TIME",
       converter = TimeConverter.class,
-      description = "Real-time limit, of which a run of the client has a third. Default: 60s.")
+      description =
+          "Real-time limit. One run of the client may take a third of this time. Default:"
+              + " 60s.")
   private long budgetNs = 60_000_000_000L;
 
   QualifyVerb(Console console) {

@@ -21,7 +21,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replay",
     description = {
-      "Reads the fabric, faults, workload and seed from a run directory, repeats the run and compares the digests. Exits with 1 if they differ or the run has a violation, and with 3 if a run recorded by another version, of Quorate or of its real server, differs.",
+      "Reads the fabric, faults, workload and seed from a run directory, repeats the"
+          + " run and compares the digests. Exits with 1 if they differ or the run has a"
+          + " violation. Exits with 3 if the run differs, but was recorded with another"
+          + " version of Quorate or of the real server.",
       "For a live run, replays each replica from its recorded inputs and compares the digests of all effects."
     },
     footer = {

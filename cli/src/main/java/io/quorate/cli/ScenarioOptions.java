@@ -221,7 +221,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
       if (service != null || model != null) {
         throw BadFile.whole(
             "--server",
-            "does not go with --service or --model",
+            "cannot be combined with --service or --model",
             "check a real server against your model with the test kit (docs/test/servers.md)");
       }
       RealServerRuns.requireAnswers(fabric, asked, server)

@@ -35,13 +35,13 @@ final class ServerOptions {
 
   @Option(
       names = "--tcp",
-      description = "The clients of that server use TCP. A saved run knows this.")
+      description = "The clients of --server use TCP. Not needed to repeat a saved run.")
   private boolean tcp;
 
   @Option(
       names = "--files",
       paramLabel = "DIR",
-      description = "Folder that is copied to that server's $SERVER_DIR. Default: none.")
+      description = "Folder that is copied to the real server's $SERVER_DIR. Default: none.")
   private @Nullable Path files;
 
   @Option(
@@ -49,7 +49,8 @@ final class ServerOptions {
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description =
-          "Processor time for one request or timer, after which that server counts as hung. Default: 5s, or that of a saved run.")
+          "Processor time for one request or timer, after which the real server counts as"
+              + " hung. Default: 5s, or the saved run's value.")
   private @Nullable Long stepTimeoutNs;
 
   /**

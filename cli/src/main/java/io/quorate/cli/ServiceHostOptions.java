@@ -64,8 +64,9 @@ final class ServiceHostOptions {
       names = "--may-differ",
       paramLabel = "REGEX",
       description =
-          "Finds the requests whose replies may differ between hosts, such as 'stats', in their"
-              + " first 512 bytes. No host is blamed for such a reply. Default: none.")
+          "Regular expression for the requests whose replies may differ between hosts, such"
+              + " as 'stats'. It is searched for in the first 512 bytes of a request. No host is"
+              + " blamed for such a reply. Default: none.")
   private @Nullable String mayDiffer;
 
   @Option(
@@ -78,14 +79,15 @@ final class ServiceHostOptions {
   @Option(
       names = "--tcp",
       description =
-          "As --deterministic, and serve TCP too, on the same address and port (docs/run/tcp.md).")
+          "Serve TCP too, on the same address and port. Implies --deterministic"
+              + " (docs/run/tcp.md).")
   private boolean tcp;
 
   @Option(
       names = "--no-skip",
       description =
-          "Do not skip a request at which all servers end or hang, but stop and wait for `live"
-              + " skip` (docs/run/operate.md).")
+          "Do not skip a request that makes all servers crash or hang. Halt instead, and"
+              + " wait for `live skip` (docs/run/operate.md).")
   private boolean neverSkips;
 
   @Option(
@@ -93,8 +95,8 @@ final class ServiceHostOptions {
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description =
-          "In deterministic mode, a server that computes for longer without a pause counts as"
-              + " hung. Default: 60s.")
+          "In deterministic mode, a server that computes for longer than this without a"
+              + " pause counts as hung. Default: 60s.")
   private long stepTimeoutNs = Upkeep.DEFAULT.stepTimeoutNs();
 
   /** For a fabric whose files are in memory. */

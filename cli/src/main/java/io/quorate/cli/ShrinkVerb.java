@@ -64,7 +64,8 @@ final class ShrinkVerb implements Callable<Integer> {
       names = "--runs",
       paramLabel = "N",
       description =
-          "Limit on the search's runs; one of more than 10,000 events counts as several. Default: 5000.")
+          "Maximum number of runs in the search. A run with more than 10,000 events counts"
+              + " as several runs. Default: 5000.")
   private @Nullable Integer runsMax;
 
   @Option(
@@ -118,7 +119,7 @@ final class ShrinkVerb implements Callable<Integer> {
           ? BadFile.whole(
               run.toString(),
               "is a live run, whose fabric and faults do not fail in the simulator",
-              "soak its fabric.yaml to find a run that does")
+              "soak its fabric.yaml to find a run that fails there")
           : BadFile.whole(run.toString(), fine(recorded, result), "name a failed run");
     }
     if (!json) {

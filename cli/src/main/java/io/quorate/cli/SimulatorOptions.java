@@ -33,8 +33,8 @@ final class SimulatorOptions extends ScenarioOptions {
       converter = ShippedRecipes.InputFile.class,
       paramLabel = "FILE",
       description =
-          "What clients send to that server: a request on each line, or a recording from qualify"
-              + " --record. Default: the requests of --workload.")
+          "What clients send to the real server: a request on each line, or a recording"
+              + " from qualify --record. Default: the requests of --workload.")
   private @Nullable Path requests;
 
   @Override

@@ -29,10 +29,11 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "soak",
     description = {
-      "Runs each seed like `./quorate run FABRIC --seed N --faults random --knobs`: the faults, the"
-          + " group's settings, the load and the duration are random. Stops at the failing run with"
-          + " the lowest seed, and prints the command that repeats it. Also lists the situations"
-          + " that no run reached."
+      "Runs each seed like `./quorate run FABRIC --seed N --faults random --knobs`: the"
+          + " faults, the group's settings, the load and the duration are random. Stops at"
+          + " the failing run with the lowest seed, and prints the command that repeats it."
+          + " Also lists the situations that no run reached. Exits with 3 if faults were"
+          + " scheduled, but none began."
     },
     footer = {
       "  ./quorate soak --seeds 0..2000",

@@ -63,9 +63,11 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
 
   @Command(
       name = "restore",
-      header = "Found a new store from a backup, at a revision that no client has seen.",
+      header = "Create a new store from a backup, at a revision that no client has seen.",
       description =
-          "The members must be stopped, and must have no data. Begin with the founder that has the lowest id; those on other machines need the token that this prints.",
+          "The members must be stopped, and must have no data. Begin with the founder that"
+              + " has the lowest id. That restore prints a token, which the founders on other"
+              + " machines need.",
       footer = {
         "  ./quorate store restore snapshot.db --data /srv/store",
         "  ./quorate store restore snapshot.db a.yaml b.yaml c.yaml"
@@ -74,13 +76,13 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
     @Parameters(
         index = "0",
         paramLabel = "BACKUP",
-        description = "What `etcdctl snapshot save` or `quorate node backup` wrote.")
+        description = "The file that `etcdctl snapshot save` or `quorate node backup` wrote.")
     private Path backup = Path.of("");
 
     @Option(
         names = "--token",
         paramLabel = "TOKEN",
-        description = "What the first founder's restore printed.")
+        description = "The token that the first founder's restore printed.")
     private @Nullable String token;
 
     @Mixin private EtcdRestoreOptions etcd = new EtcdRestoreOptions();
@@ -134,7 +136,7 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
 
   @Command(
       name = "import",
-      header = "Found a new store from the keys and leases of a running etcd.",
+      header = "Create a new store from the keys and leases of a running etcd.",
       description =
           "Reads etcd at one revision, and changes nothing there. History, users and roles are not copied. For founders on several machines, write a backup with --out, and restore it.",
       footer = {
@@ -169,7 +171,9 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
     @Option(
         names = "--password-file",
         paramLabel = "FILE",
-        description = "Has the user's password, which then does not show in the list of processes.")
+        description =
+            "File with the user's password, so that the password does not show in the list of"
+                + " processes.")
     private @Nullable Path passwordFile;
 
     Import(Console console) {
@@ -194,14 +198,14 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
 
     private NodeReport write(Path backup) {
       if (data != null || !files.isEmpty()) {
-        throw new IllegalArgumentException("--out founds no store; leave out --data and FILE");
+        throw new IllegalArgumentException("--out creates no store; leave out --data and FILE");
       }
       if (Files.exists(backup)) {
         throw BadFile.whole(backup.toString(), "it exists", "name a new file");
       }
       EtcdCopy copy = copy();
       copy.contents().write(backup);
-      return describe(copy).line("next", "found the store with `quorate store restore`");
+      return describe(copy).line("next", "create the store with `quorate store restore`");
     }
 
     private EtcdCopy copy() {

@@ -31,10 +31,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "store",
     description = {
-      "Serves etcd's v3 API, as gRPC and as JSON on one port. Without FILE, the store has one"
-          + " member. Also takes the flags and variables of etcd (docs/built-on/etcd-flags.md)."
-          + " Logs to standard error, and exits with 1 if the member stops for good"
-          + " (docs/built-on/store.md)."
+      "Serves etcd's v3 API, as gRPC and as JSON on one port. Without FILE, the store"
+          + " has one member. Also takes the flags and variables of etcd"
+          + " (docs/built-on/etcd-flags.md). Logs to standard error, and exits with 1 if the"
+          + " member fails permanently (docs/built-on/store.md)."
     },
     footer = {
       "  ./quorate store",

@@ -20,8 +20,8 @@ final class TrialClasses {
 
   static final String OPTION = "--class-path";
   static final String DESCRIPTION =
-      "For a trial's run: the jars and directories with the test and its classes, separated by"
-          + " colons. The test is called up to the trial.";
+      "For a trial's run: the jars and directories with the test and its classes,"
+          + " separated by colons. Quorate runs the test until it reaches the trial.";
 
   /** A trial's directory is named after its class, method and seed. */
   private static final Pattern SAVED =

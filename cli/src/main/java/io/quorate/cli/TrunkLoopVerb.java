@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
     name = "loop",
     header = "Measure round trips and throughput between two trunks.",
     description = {
-      "Without FILE, both trunks run in this process. With it, this process is the trunk of FILE"
-          + " and measures the path to a peer that runs './quorate trunk'."
+      "Without FILE, both trunks run in this process. With FILE, this process runs the"
+          + " configured trunk and measures the path to a peer that runs './quorate trunk'."
     },
     footer = {
       "  ./quorate trunk loop",
@@ -129,7 +129,7 @@ final class TrunkLoopVerb implements Callable<Integer> {
     if (config == null) {
       if (peerId != null) {
         throw BadFile.whole(
-            "--peer", "needs a configuration file", "name the one that lists the peer");
+            "--peer", "needs a configuration file", "name the file that lists the peer");
       }
       return LoopClient.local(withFlags(PeerOptions.DEFAULT));
     }

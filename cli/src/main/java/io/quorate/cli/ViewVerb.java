@@ -48,8 +48,8 @@ final class ViewVerb implements Callable<Integer> {
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description =
-          "Keep the messages from this time on, of a run that is too long for one page."
-              + " Default: those before the failure, or the first ones.")
+          "If the run is too long for one page, keep the messages from this time on."
+              + " Default: the messages before the failure, or else the first messages.")
   private long fromNs = RunPage.ANYWHERE;
 
   ViewVerb(Console console) {

@@ -87,7 +87,7 @@ final class StoreVerbTest {
           store restore @none.db @a.yaml --data @data         | leave out --data
           store import nowhere @a.yaml                        | nowhere
           store import 127.0.0.1:1 @half.yaml                 | the files of all founders [1, 2]
-          store import 127.0.0.1:1 @a.yaml --out @new.backup  | --out founds no store
+          store import 127.0.0.1:1 @a.yaml --out @new.backup  | --out creates no store
           store import 127.0.0.1:1 --out @a.yaml              | it exists
           store import 127.0.0.1:1 @a.yaml --user root        | --user needs NAME:PASSWORD
           store import 127.0.0.1:1 @a.yaml --cert @c.pem      | a client certificate and its key go together
