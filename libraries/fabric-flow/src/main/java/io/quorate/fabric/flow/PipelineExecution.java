@@ -40,6 +40,8 @@ final class PipelineExecution {
     void lookedUp(int table, @Nullable FlowEntry found, FlowKey key);
   }
 
+  private record Learned(Flow flow, int limit) {}
+
   private final Pipeline pipeline;
   private final Datapath datapath;
   private final Outbox outbox;
@@ -49,6 +51,9 @@ final class PipelineExecution {
   private final ArrayDeque<Bits128> stack = new ArrayDeque<>();
   private final Frame frame = new Frame(new byte[0]);
   private State state = State.RUNNING;
+
+  /** As in Open vSwitch, a frame does not match the flows that it has taught in the same pass. */
+  private final ArrayDeque<Learned> learned = new ArrayDeque<>();
 
   /** The entry that is being executed. */
   private @Nullable FlowEntry current;
@@ -105,6 +110,7 @@ final class PipelineExecution {
     }
     inTable(firstTable, inPort);
     executeActionSet();
+    addLearned();
     if (observation != null) {
       observation.finish(bytes, inPort, outbox, state == State.CONSUMED, state == State.OVER_LIMIT);
     }
@@ -357,6 +363,7 @@ final class PipelineExecution {
       action.writes().forEach(write -> remember(connection, write));
     }
     if (action.table() != Action.Track.NOWHERE) {
+      addLearned(); // The copy begins a new pass.
       onCopyWithOwnSet(
           List.of(new Action.Resubmit(Ports.IN_PORT, action.table())), this::showTracked);
       state = state == State.EXITED ? State.RUNNING : state;
@@ -551,6 +558,12 @@ final class PipelineExecution {
 
   private void learn(LearnTemplate template) {
     key.readPayload(frame.bytes());
-    pipeline.learn(Learning.flow(template, key), template.limit(), nowNs);
+    learned.add(new Learned(Learning.flow(template, key), template.limit()));
+  }
+
+  private void addLearned() {
+    for (Learned each = learned.poll(); each != null; each = learned.poll()) {
+      pipeline.learn(each.flow(), each.limit(), nowNs);
+    }
   }
 }

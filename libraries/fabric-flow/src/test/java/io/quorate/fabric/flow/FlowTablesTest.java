@@ -102,7 +102,7 @@ class FlowTablesTest {
   }
 
   @Test
-  void learnedFlowsAreUsedByTheSameFrameAndRespectTheirLimit() {
+  void learnedFlowsAreUsedByLaterFramesAndRespectTheirLimit() {
     RecordingSwitch s1 =
         RecordingSwitch.with(
             "actions=learn(table=1,cookie=0x5,idle_timeout=9,limit=2,dl_type=0x7a01,"

@@ -16,9 +16,13 @@ class OvsFlowSyntaxTest {
 
   /**
    * We keep {@code mod_vlan_vid} as it is written; ovs-ofctl turns it into what a known tag needs.
+   * We also keep the conditions on overlapping registers, of which ovs-ofctl drops the earlier one.
    */
   private static final Set<String> KEPT_AS_WRITTEN =
-      Set.of("table=0,in_port=1,actions=push_vlan:0x8100,mod_vlan_vid:100,3");
+      Set.of(
+          "table=0,in_port=1,actions=push_vlan:0x8100,mod_vlan_vid:100,3",
+          "table=2,priority=93,icmp6,reg1=2/0x3,xxreg0=0x0/0x1"
+              + " actions=output:3,dec_ttl,mod_nw_ttl:1,in_port");
 
   private final List<String> wrong = new ArrayList<>();
   private final SortedMap<String, Integer> unsupported = new TreeMap<>();

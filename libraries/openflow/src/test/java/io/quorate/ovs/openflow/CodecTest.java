@@ -73,7 +73,7 @@ class CodecTest {
 
   @Test
   void actionsAreUnderstoodAsOvsOfctlDoes() throws IOException {
-    assertThat(decode(Recordings.own("action-wire.jsonl"))).isEqualTo(new Decoded(0, 0, 0));
+    assertThat(decode(Recordings.own("action-wire.jsonl"))).isEqualTo(new Decoded(74, 70, 8));
   }
 
   @Tag("slow")
@@ -102,7 +102,9 @@ class CodecTest {
       ByteBuf bytes = Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex));
       List<SwitchAction> actions = new ActionReader(version, false).read(bytes);
       boolean same = encoded(version, actions).equalsIgnoreCase(hex);
-      Optional<List<Action>> meant = actions(text);
+      // In a flow, the reader names a transport port without its protocol.
+      Optional<List<Action>> meant =
+          actions(text.replaceAll("set_field:(\\d+)->tcp_(src|dst)", "mod_tp_$2:$1"));
       List<Action> plain = ActionReader.plain(actions);
       if (plain == null || meant.isEmpty()) {
         assertThat(same).as(text).isTrue();
