@@ -39,7 +39,7 @@ record SeedReport(
   static SeedReport of(Scenario scenario, RunResult result, long elapsedNs) {
     List<Fault> begun = begun(scenario, result);
     Map<Figure, Long> figures = new TreeMap<>(result.counts());
-    long leftOut = scenario.faults().faults().size() - begun.size();
+    long leftOut = (long) scenario.faults().faults().size() - begun.size();
     if (leftOut > 0) {
       figures.put(Figure.FAULTS_LEFT_OUT, leftOut);
     }
