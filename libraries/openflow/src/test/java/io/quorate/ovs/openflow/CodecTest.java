@@ -239,8 +239,12 @@ class CodecTest {
   @Test
   void aLengthThatCannotBeEndsTheConnection() {
     OpenFlowConnection connection = new OpenFlowConnection(List.of(V13), message -> {});
-    EmbeddedChannel channel =
-        new EmbeddedChannel(Connector.handlers(connection, SwitchSettings.usual()));
+    EmbeddedChannel channel = new EmbeddedChannel();
+    channel.freezeTime(); // On a busy machine, the silence would end the connection first.
+    channel
+        .pipeline()
+        .addLast(Connector.handlers(connection, SwitchSettings.usual()))
+        .fireChannelActive();
     channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {4, 0, 0, 7, 0, 0, 0, 0}));
     assertThat(connection.ended()).isCompleted();
     assertThat(connection.ended().join()).hasMessageContaining("has an invalid length of 7");
