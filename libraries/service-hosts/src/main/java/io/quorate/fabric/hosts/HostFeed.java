@@ -194,6 +194,7 @@ final class HostFeed extends Feed {
   @Override
   boolean isIdle() {
     return unread.isEmpty()
+        && !unread.mayHaveCopy()
         && !port.isFull()
         && !held.hasUnverified()
         && !proof.isOpenAt(Long.MAX_VALUE);

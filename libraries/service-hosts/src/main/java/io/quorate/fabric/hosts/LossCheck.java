@@ -10,11 +10,17 @@ import io.quorate.fabric.packet.Icmp;
  */
 final class LossCheck {
 
+  /** More probes than these are not under way at once. */
+  private static final int UNDER_WAY_MAX = 64;
+
   private final Site site;
   private final Host host;
 
-  /** The host's count of probes before the first one that followed the requests; else -1. */
+  /** The most that the host's count can reach without a probe after the requests; else -1. */
   private long before = -1;
+
+  /** The count at which all probes have arrived that were sent since the last proven loss. */
+  private long expected;
 
   /** True if an earlier look has already shown the probe. */
   private boolean hasArrived;
@@ -38,10 +44,16 @@ final class LossCheck {
     if (before >= 0 && look.probes() > before) {
       boolean isSecond = hasArrived;
       hasArrived = true;
+      expected = isSecond ? 0 : expected;
       return isSecond;
     }
-    before = look.probes();
-    probe(site, host);
+    expected = Math.clamp(expected, look.probes(), look.probes() + UNDER_WAY_MAX);
+    before = before < 0 ? expected : Math.min(before, expected);
+    // Earlier probes may be late or lost, so the new ones must outnumber them.
+    for (long count = look.probes(); count <= before; count++) {
+      probe(site, host);
+      expected++;
+    }
     return false;
   }
 

@@ -59,6 +59,9 @@ final class UnreadRequests {
    */
   private long resentNs;
 
+  /** True if a look has counted the host's datagrams since the last request was sent. */
+  private boolean isCounted;
+
   /** After a loss, so many requests are sent one at a time: then a further one leaves no gap. */
   private int cautious;
 
@@ -87,6 +90,11 @@ final class UnreadRequests {
     return requests.isEmpty();
   }
 
+  /** True if only the next look can show whether the server has run a request twice. */
+  boolean mayHaveCopy() {
+    return !isCounted && registers.get(FEARS_COPY) != 0;
+  }
+
   @Nullable SentRequest first() {
     return requests.peek();
   }
@@ -107,6 +115,7 @@ final class UnreadRequests {
     assert isEmpty() || requests.getLast().request.offset() < sent.request.offset()
         : "requests are sent in the log's order";
     requests.add(sent);
+    isCounted = false;
     bytes += sent.request.payload().length;
     cautious = Math.max(0, cautious - 1);
     lossCheck.reset();
@@ -183,6 +192,7 @@ final class UnreadRequests {
     if (askedNs >= resentNs + COPY_PATIENCES * site.patienceNs) {
       registers.set(FEARS_COPY, 0);
     }
+    isCounted = true;
     // The host may have other UDP traffic, which must not hide a later loss.
     ignoreTrafficSoFar(look);
     for (SentRequest each : requests) {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server restarts while a request is on its link. */
+/** A request that is long on its link runs only once. */
 class SlowLinkTest {
 
   private final Rack rack = new Rack("majority", Programs::counter).started();
@@ -27,6 +27,39 @@ class SlowLinkTest {
 
     assertThat(server.handled).containsExactly("add");
     assertThat(rack.status("h1").hasAll()).isTrue();
+  }
+
+  @Test
+  void theProbesForAnEarlierRequestDoNotProveALoss() {
+    server.delayNs = 700 * Rack.MS;
+    rack.send("add");
+    rack.send("add");
+    rack.run(5_000);
+
+    assertThat(server.handled).containsExactly("add", "add");
+    assertThat(server.starts).isOne();
+  }
+
+  @Test
+  void aSaveDoesNotHideARequestThatRanTwice() {
+    Rack saved = new Rack("majority", Programs::counter);
+    saved.logBytes = 1 << 15;
+    saved.canSave = true;
+    Server h1 = saved.started().server("h1");
+    h1.loses = "add"::equals;
+    saved.ask("add");
+    h1.loses = _ -> false;
+    saved.run(300);
+    h1.received++;
+    for (int each = 0; each < 20; each++) {
+      saved.send("x".repeat(1_000));
+    }
+    saved.run(1_000);
+
+    assertThat(saved.events(HostEvent.Kind.MISSED))
+        .singleElement()
+        .asString()
+        .contains("h1", "repeated");
   }
 
   @Test
