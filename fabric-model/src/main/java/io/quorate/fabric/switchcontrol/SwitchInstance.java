@@ -244,6 +244,7 @@ public final class SwitchInstance {
   /** Loses what a process loses when it ends, in an instance that outlives its process. */
   public void forget() {
     programs.forget();
+    clock.forgetSetback();
   }
 
   /** True if the member has its state, its log and its ticks. */

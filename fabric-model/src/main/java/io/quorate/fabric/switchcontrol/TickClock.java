@@ -106,6 +106,11 @@ public final class TickClock {
     behind += ticks;
   }
 
+  /** A new process counts from its own start, so it cannot notice an earlier setback. */
+  void forgetSetback() {
+    behind = 0;
+  }
+
   private long passed(long nowNs) {
     return nowNs < nextNs ? 0 : (nowNs - nextNs) / intervalNs + 1;
   }

@@ -104,6 +104,23 @@ final class DiskStoriesTest {
     assertThat(run.troubles()).singleElement().asString().startsWith("S3: it has lost its disk");
   }
 
+  @Tag("slow")
+  @Test
+  void aMemberThatRestartsHasItsTicksAlthoughItsClockWasSetBack() {
+    RunResult run =
+        scenario(DURABLE)
+            .asking("clients=1,think=20ms")
+            .at("10ms", "clock-jump: {on: S2, back: 5000 ticks}")
+            .at("10ms", "clock-jump: {on: S3, back: 5000 ticks}")
+            .at("20ms", "reboot: S2")
+            .at("20ms", "reboot: S3")
+            .at("50ms", "pause: S1", "for: 700ms")
+            .lasting("0.7s")
+            .isFine();
+
+    assertThat(run.count(Figure.ELECTIONS)).isPositive();
+  }
+
   /**
    * Only P1 and L1 hold what the copy lacks. They answer L3, and fail before it gets a snapshot,
    * for it first asks the two silent members for the values.
