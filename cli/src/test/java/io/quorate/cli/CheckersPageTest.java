@@ -29,6 +29,7 @@ final class CheckersPageTest {
 
   @TempDir private Path temp = Path.of("");
 
+  @Tag("long")
   @Tag("real")
   @Test
   @Tag("recorded")

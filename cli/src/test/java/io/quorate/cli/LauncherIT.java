@@ -65,6 +65,7 @@ final class LauncherIT {
     assertThat(flows.err()).isEmpty();
   }
 
+  @Tag("long")
   @Test
   void everySpellingOfItsPathIsTheSame() throws IOException, InterruptedException {
     Path root = Invocation.ROOT.toRealPath();

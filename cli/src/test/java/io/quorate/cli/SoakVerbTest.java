@@ -133,6 +133,7 @@ final class SoakVerbTest {
     assertThat(soak.field("seeds")).startsWith("3 of -1..1");
   }
 
+  @Tag("long")
   @Tag("real")
   @Test
   void anInterruptedCampaignPrintsItsReport() throws Exception {

@@ -93,6 +93,7 @@ final class StorePageTest {
                 .toList());
   }
 
+  @Tag("long")
   @Tag("real")
   @Test
   void theCommandsWork() throws Exception {

@@ -70,8 +70,8 @@ class TimedTrialTest {
         .hasMessageContaining("the right answer is");
   }
 
+  @Tag("long")
   @Test
-  @Tag("slow")
   void anExceptionOfATimerIsShrunkAndRepeated() {
     Trial trial = Trial.service(Fragile::new).keptIn(runs).runs(1).named("fragile");
 

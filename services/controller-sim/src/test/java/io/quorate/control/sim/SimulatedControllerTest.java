@@ -101,7 +101,7 @@ final class SimulatedControllerTest {
   }
 
   /** Tries seeds until the switch that crashes is a gateway. */
-  @Tag("slow")
+  @Tag("long")
   @Test
   void aGatewayMovesInTime() {
     FaultSchedule crash =
