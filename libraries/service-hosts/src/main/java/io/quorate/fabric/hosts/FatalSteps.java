@@ -74,7 +74,9 @@ final class FatalSteps {
     if (site.nowNs() >= roundNs) {
       roundNs = site.nowNs() + site.patienceNs / 2;
       List<HostSupervisor> fed =
-          local.stream().filter(each -> isServing && !each.isStranded()).toList();
+          local.stream()
+              .filter(each -> isServing && !each.isStranded(troubles.finished()))
+              .toList();
       tellOthers(fed);
       fed.forEach(this::endHang);
       proposeRuling(fed);

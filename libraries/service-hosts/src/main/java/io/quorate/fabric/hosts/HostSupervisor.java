@@ -91,11 +91,12 @@ final class HostSupervisor {
 
   /**
    * True if it has no say on a fatal step, because it cannot get a server that would try the step.
+   * A failure at a step up to {@code finished}, which another server has passed, gives it none.
    */
-  boolean isStranded() {
+  boolean isStranded(long finished) {
     boolean lacksState =
         awaitsState() && (states.origin() == null || replacement.hasFailedToLoad());
-    return (lacksState || standing.phase() == Phase.KEPT) && breakdowns.fatalStep() == 0;
+    return (lacksState || standing.phase() == Phase.KEPT) && breakdowns.fatalStep() <= finished;
   }
 
   Health health() {

@@ -59,6 +59,26 @@ final class FatalRequestsTest {
   }
 
   @Test
+  void hostsThatWereGivenUpAtAnEarlierRequestDoNotPreventASkip() {
+    rack.logBytes = 1 << 14;
+    start();
+    rack.logBytes = HostSetup.LOG_BYTES_DEFAULT;
+    rack.node("S3").start();
+    List.of("h1", "h2")
+        .forEach(host -> rack.server(host).endsAt = text -> text.contains("add old"));
+    rack.send("add old");
+    rack.run(6_000);
+    for (int more = 0; more < 1_000; more++) {
+      rack.send("time");
+      rack.run(1);
+    }
+    rack.run(6_000);
+    sendBad();
+
+    assertThat(rack.events(Kind.SKIPPED)).isNotEmpty();
+  }
+
+  @Test
   void hostsThatAreKeptOutDoNotPreventASkip() {
     start();
     for (String host : List.of("h1", "h2")) {
