@@ -95,6 +95,13 @@ final class Standing {
     registers.set(PHASE, next.ordinal());
   }
 
+  /**
+   * A failed proof is judged at the next look. A switch that restarts sooner must not forget it.
+   */
+  static void storeFailure(Feed feed) {
+    feed.registers.set(PHASE, (feed.voter().isOriginal() ? Phase.KEPT : Phase.WRONG).ordinal());
+  }
+
   /** Takes the feed's progress; true if the host has just come back. */
   boolean follow() {
     if (feed.isCutOff()) {

@@ -300,9 +300,12 @@ final class StepFeed extends Feed {
     activeNs = outcome.isActivity() ? timeNs : activeNs;
     breakdowns.finished(outcome, packets.rulings.on(entry.number()), timeNs);
     registers.set(FINISHED, Math.max(registers.get(FINISHED), entry.number()));
+    failure = proof.check(outcome);
+    if (failure != null) {
+      Standing.storeFailure(this);
+    }
     registers.set(READ_NUMBER, entry.number());
     site.output.finished(host, entry.number());
-    failure = proof.check(outcome);
     if (failure == null) {
       advance();
     } else {

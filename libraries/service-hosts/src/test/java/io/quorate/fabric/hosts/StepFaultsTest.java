@@ -29,6 +29,25 @@ final class StepFaultsTest {
     rack.run(10);
   }
 
+  @Test
+  void aSwitchThatRestartsBeforeItsNextLookRemembersAFailedProof() {
+    Rack slow = Rack.stepped().started();
+    Server h1 = slow.server("h1");
+    slow.ask("add");
+    slow.lookDelayNs = 20 * Rack.MS;
+    h1.onStart = server -> server.count = 100;
+    h1.restart();
+    for (int ms = 0; ms < 5_000 && h1.clockwork.count == 100; ms++) {
+      slow.run(1);
+    }
+    slow.run(1);
+
+    slow.node("S1").start();
+    slow.run(15_000);
+
+    assertThat(slow.status("h1").state()).isEqualTo(HostStatus.State.KEPT_OUT);
+  }
+
   @Tag("long")
   @Test
   void aRestartedServerGetsAnHourOfLogInSeconds() {
