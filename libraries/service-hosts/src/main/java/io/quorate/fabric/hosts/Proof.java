@@ -213,6 +213,8 @@ final class Proof {
   @Nullable Failure looked(long unseen, long askedNs, long read, boolean isQuiet) {
     if (expected.isEmpty()) {
       if (isQuiet || lost == Long.MAX_VALUE) {
+        // The switch's former process may have excused any of them.
+        excusedNs = lost == Long.MAX_VALUE && unseen > 0 ? site.nowNs() : excusedNs;
         lost = unseen;
         countedNs = site.nowNs();
       }

@@ -95,6 +95,27 @@ class LateRepliesTest {
   }
 
   @Test
+  void repliesThatAFormerSwitchTookForLostDoNotHideALaterLoss() {
+    List.of("parts 3", "long 4", "long 5").forEach(rack::ask);
+    rack.send(4_002, "add");
+    rack.run(333);
+    h1.holdsBack = true;
+    h1.loses =
+        text -> {
+          if (text.equals("long 4")) {
+            rack.after(Rack.MS, rack.node("S1")::start);
+          }
+          h1.holdsBack &= !text.equals("long 5");
+          return text.equals("=1");
+        };
+
+    h1.restart();
+    rack.run(15_000);
+
+    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+  }
+
+  @Test
   void theEndOfAReplyThatTheOthersLostIsNotHeldAgainstTheNextRequest() {
     h2.loses = h3.loses = "=0.2"::equals;
     rack.ask("parts 2");
