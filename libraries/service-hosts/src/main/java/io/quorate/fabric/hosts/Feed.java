@@ -162,6 +162,11 @@ abstract sealed class Feed permits HostFeed, StepFeed {
   /** Takes an intact datagram from the service's port. Only one that {@code isFed} may vote. */
   abstract void received(byte[] frame, int ip, int udp, boolean isFed);
 
+  /** True while the feed waits for a late reply at the end of a replay. */
+  boolean awaitsLateReply() {
+    return false;
+  }
+
   /** Takes the news of a datagram from another port. */
   void countDatagram() {}
 

@@ -316,6 +316,11 @@ final class HostFeed extends Feed {
   }
 
   @Override
+  boolean awaitsLateReply() {
+    return replayEnd.isWaiting();
+  }
+
+  @Override
   void countDatagram() {
     datagrams++;
   }

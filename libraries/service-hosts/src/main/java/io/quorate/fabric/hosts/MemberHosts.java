@@ -125,9 +125,18 @@ final class MemberHosts {
       keepNs = site.nowNs() + site.mode.digestsEveryNs();
       digests.keep();
     }
-    retention.pump(!local.isEmpty(), fatal != null && fatal.troubles.isHalted());
+    retention.pump(!local.isEmpty(), isHeldUp());
     dueNs = Math.min(dueNs, Math.min(copyStates(), votes.pump()));
     return packets.sync.hasWork() ? site.nowNs() : dueNs;
+  }
+
+  private boolean isHeldUp() {
+    for (HostSupervisor each : local) {
+      if (each.feed.awaitsLateReply()) {
+        return true;
+      }
+    }
+    return fatal != null && fatal.troubles.isHalted();
   }
 
   private long feed() {

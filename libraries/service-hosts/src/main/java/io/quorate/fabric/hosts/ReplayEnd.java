@@ -24,6 +24,7 @@ final class ReplayEnd {
   private final ReplyMatcher matcher;
   private final LongSupplier arrived;
   private boolean isAhead;
+  private long waitsUntilNs = Long.MIN_VALUE;
 
   /** True if the switch's former process has missed a reply. */
   private boolean wasLacking;
@@ -93,8 +94,17 @@ final class ReplayEnd {
 
   /** Call before a new request; false while the pause lasts. */
   boolean tryToPass() {
-    isAhead = isAhead && dueNs() > site.nowNs();
+    if (isAhead) {
+      long dueNs = dueNs();
+      isAhead = dueNs > site.nowNs();
+      waitsUntilNs = dueNs == Long.MAX_VALUE ? Long.MIN_VALUE : dueNs;
+    }
     return !isAhead;
+  }
+
+  /** True while only the time for a late reply has yet to pass. */
+  boolean isWaiting() {
+    return isAhead && site.nowNs() < waitsUntilNs;
   }
 
   /** When the pause ends; the longest if a reply or a look must come first. */

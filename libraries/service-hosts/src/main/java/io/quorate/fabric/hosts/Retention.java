@@ -39,8 +39,8 @@ final class Retention {
   }
 
   /**
-   * @param isHalted true while the servers wait before a fatal request. Clients' retries then fill
-   *     the log
+   * @param isHalted true while the servers wait before a fatal request, or for a late reply.
+   *     Clients' retries then fill the log
    */
   void pump(boolean hasHosts, boolean isHalted) {
     heldUntil = isHalted ? log.end() + site.setup.logBytes() : heldUntil;

@@ -48,6 +48,23 @@ class LateRepliesTest {
   }
 
   @Test
+  void theLogDoesNotOverflowWhileAReplayWaitsForALateReply() {
+    Rack small = new Rack("majority", Programs::counter);
+    small.logBytes = 1 << 15;
+    small.started().ask("quiet");
+    small.server("h1").restart();
+    small.run(500);
+
+    for (int each = 0; each < 100; each++) {
+      small.send("x".repeat(1_000));
+      small.run(10);
+    }
+    small.run(5_000);
+
+    assertThat(small.status("h1").hasAll()).isTrue();
+  }
+
+  @Test
   void aReplayDoesNotWaitForAReplyThatTheLinkHasLost() {
     all.forEach(each -> each.loses = "=1"::equals);
     rack.ask("add");
