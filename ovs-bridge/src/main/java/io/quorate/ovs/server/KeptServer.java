@@ -15,11 +15,6 @@ final class KeptServer {
   /** The time that a server gets between its socket for IPv6 and that for IPv4. */
   private static final long IPV6_ONLY_NS = 10_000_000_000L;
 
-  /** The time that a server gets between its socket for TCP and that for UDP. */
-  private static final Duration TCP_ONLY = Duration.ofSeconds(15);
-
-  private static final Duration LOOK = Duration.ofSeconds(1);
-
   private final String host;
   private final int port;
   private final PortSockets sockets;
@@ -46,19 +41,15 @@ final class KeptServer {
   /** Waits for the socket, or the switch would take a slow start for another failure. */
   synchronized void awaitListening() {
     sinceIpv6Ns = Long.MAX_VALUE;
-    int tcpLooks = 0;
-    for (int looks = 1; !Wait.atMost(LOOK, this::isListening); looks++) {
+    if (!Wait.atMost(START_TIMEOUT, this::isListening)) {
       OpenPorts open =
           server instanceof HostCommand command
               ? OpenPorts.read(Path.of("/proc/" + command.pid() + "/net"))
               : OpenPorts.NONE;
-      tcpLooks = open.hasOnlyTcp(port) ? tcpLooks + 1 : 0;
-      if (tcpLooks > TCP_ONLY.dividedBy(LOOK) || looks >= START_TIMEOUT.dividedBy(LOOK)) {
-        // A failed start removes the run directory, so the message quotes the server's log.
-        throw new TopologyException(
-            "the server on %s %s; its last output: %s"
-                .formatted(host, open.problem(port), server.lastWords()));
-      }
+      // A failed start removes the run directory, so the message quotes the server's log.
+      throw new TopologyException(
+          "the server on %s %s; its last output: %s"
+              .formatted(host, open.problem(port), server.lastWords()));
     }
   }
 

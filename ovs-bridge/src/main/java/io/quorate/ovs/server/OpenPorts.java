@@ -39,13 +39,9 @@ record OpenPorts(List<Integer> udp, List<Integer> tcp) {
     }
   }
 
-  boolean hasOnlyTcp(int port) {
-    return tcp.contains(port) && !udp.contains(port);
-  }
-
   /** Why a server with these ports gets no datagram of the service, and what to do. */
   String problem(int port) {
-    if (hasOnlyTcp(port)) {
+    if (tcp.contains(port) && !udp.contains(port)) {
       return "listens on port " + port + " for TCP only; add --tcp";
     }
     if (udp.contains(port)) {
