@@ -32,7 +32,10 @@ final class Choices {
     this.noticeable = new Boolean[part.crashed.length];
   }
 
-  /** Adds the pending updates that the state allows, one of each kind, to the trail. */
+  /**
+   * Adds the pending updates that the state allows, one of each kind, to the trail. An update that
+   * changes nothing is tried first, since a model may not say which of its calls are reads.
+   */
   void addPending(Trail trail) {
     round++;
     foundCount = 0;
@@ -42,11 +45,19 @@ final class Choices {
       }
     }
     latestFirst();
+    int state = position.state();
+    int likelyReads = 0;
     for (int i = 0; i < foundCount; i++) {
-      int next = transitions.step(position.state(), part.kind[found[i]]);
-      if (next != Transitions.REFUSED) {
+      int kind = part.kind[found[i]];
+      int next = transitions.step(state, kind);
+      if (next == state && part.roles.get(kind) == Role.UPDATE) {
+        found[likelyReads++] = found[i];
+      } else if (next != Transitions.REFUSED) {
         trail.addChoice(found[i], next);
       }
+    }
+    for (int i = 0; i < likelyReads; i++) {
+      trail.addChoice(found[i], state);
     }
   }
 
