@@ -23,6 +23,9 @@ final class HeldReplies {
   /** {@code serial} numbers the datagrams that have come from the host. */
   private record Held(SentRequest sent, Reply reply, long serial, long cameNs) {}
 
+  /** A retry that is answered after the datagram with this serial number. */
+  private record Retry(long offset, LogEntry entry, long serial) {}
+
   private final Site site;
   private final HostRegisters registers;
   private final Proof proof;
@@ -34,6 +37,7 @@ final class HeldReplies {
   private final ArrayDeque<Held> held = new ArrayDeque<>();
 
   private final ArrayDeque<Held> voted = new ArrayDeque<>();
+  private final ArrayDeque<Retry> retries = new ArrayDeque<>();
 
   /** The datagrams up to this serial number are known to come from the server that is fed. */
   private long verified;
@@ -53,9 +57,9 @@ final class HeldReplies {
     this.firstReplies = new FirstReplies(retryReachBytes);
   }
 
-  /** The datagrams that have yet to vote. */
+  /** The datagrams and retries that have yet to vote. */
   int size() {
-    return held.size();
+    return held.size() + retries.size();
   }
 
   /** Takes the datagram that {@code sent} has just counted. */
@@ -103,6 +107,10 @@ final class HeldReplies {
           && offset < registers.get(READ)
           && (offset < registers.get(COUNTS_FROM) || !proof.isOpenAt(offset))) {
         release(voter, each);
+        while (!retries.isEmpty() && retries.element().serial() <= each.serial()) {
+          Retry retry = retries.remove();
+          answer(voter, retry.offset(), retry.entry());
+        }
       } else {
         held.add(each);
       }
@@ -126,8 +134,20 @@ final class HeldReplies {
     }
   }
 
-  /** Answers the retry at this offset with the first reply, or abstains if that is not known. */
+  /**
+   * Answers the retry at this offset after the replies that are held. The feed goes on meanwhile,
+   * so one look serves many retries.
+   */
   void repeat(Note.Voter voter, long offset, LogEntry retry) {
+    if (held.isEmpty()) {
+      answer(voter, offset, retry);
+    } else {
+      retries.add(new Retry(offset, retry, held.getLast().serial()));
+    }
+  }
+
+  /** Votes with the first reply, or abstains if that reply is not known. */
+  private void answer(Note.Voter voter, long offset, LogEntry retry) {
     List<Reply> first = firstReplies.to(retry.original());
     site.output.count(first.isEmpty() ? Count.RETRY_UNANSWERED : Count.RETRY_ANSWERED);
     if (first.isEmpty()) {
@@ -170,5 +190,7 @@ final class HeldReplies {
     voted.clear();
     held.forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
     held.clear();
+    retries.forEach(_ -> site.output.count(Count.RETRY_UNANSWERED));
+    retries.clear();
   }
 }

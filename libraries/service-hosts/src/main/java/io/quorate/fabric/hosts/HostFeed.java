@@ -1,7 +1,6 @@
 package io.quorate.fabric.hosts;
 
 import static io.quorate.fabric.hosts.HostRegisters.Field.COUNTS_FROM;
-import static io.quorate.fabric.hosts.HostRegisters.Field.FEARS_COPY;
 import static io.quorate.fabric.hosts.HostRegisters.Field.READ;
 import static io.quorate.fabric.hosts.HostRegisters.Field.READ_NUMBER;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SENT;
@@ -64,7 +63,7 @@ final class HostFeed extends Feed {
     this.proof = new Proof(site, host, range);
     this.matcher = new ReplyMatcher(site, registers);
     this.unread = new UnreadRequests(site, host, registers);
-    this.drain = new LinkDrain(site, host, port);
+    this.drain = new LinkDrain(site, new Probes(site, host, registers), port);
     this.replayEnd = new ReplayEnd(site, registers, unread, proof, matcher, () -> datagrams);
     this.held =
         new HeldReplies(
@@ -170,7 +169,7 @@ final class HostFeed extends Feed {
 
   @Override
   void forget() {
-    if (read() < lastSent() || registers.get(FEARS_COPY) != 0) {
+    if (read() < lastSent() || registers.fearsCopy()) {
       drain.begin();
     }
     matcher.clear();
@@ -178,7 +177,7 @@ final class HostFeed extends Feed {
     held.clear();
     unread.clear();
     port.clear();
-    registers.set(FEARS_COPY, 0);
+    registers.setFearsCopy(false);
   }
 
   @Override
@@ -301,7 +300,7 @@ final class HostFeed extends Feed {
     }
     Request request = Request.of(offset, retry.number(), retry.packet());
     // It waits for the requests before it, so that the client gets its replies in order.
-    boolean isNext = unread.isEmpty() && held.size() == 0;
+    boolean isNext = unread.isEmpty() && held.size() < (proof.isOpenAt(offset) ? 1 : BEHIND_MAX);
     long doneNs = isNext ? matcher.closesNs(request, retry.original()) : Long.MAX_VALUE;
     if (doneNs > nowNs) {
       return doneNs;

@@ -34,8 +34,8 @@ final class HostRegisters {
      * ReplayEnd#saved}.
      */
     UNANSWERED,
-    /** 1 while a request that was sent again may arrive twice. */
-    FEARS_COPY
+    /** {@link #fearsCopy} in the lowest bit, and {@link #expectedProbes} above. */
+    LINK
   }
 
   /** A {@link StepFeed} has no use for this one, and keeps its server's next timer there. */
@@ -62,6 +62,24 @@ final class HostRegisters {
 
   long get(Field field) {
     return values[field.ordinal()];
+  }
+
+  /** True while a request that was sent again may arrive twice. */
+  boolean fearsCopy() {
+    return (get(Field.LINK) & 1) != 0;
+  }
+
+  void setFearsCopy(boolean fearsCopy) {
+    set(Field.LINK, (get(Field.LINK) & ~1L) | (fearsCopy ? 1 : 0));
+  }
+
+  /** The host's count of {@link Probes} once those that are under way have arrived. */
+  long expectedProbes() {
+    return get(Field.LINK) >>> 1;
+  }
+
+  void setExpectedProbes(long count) {
+    set(Field.LINK, (count << 1) | (get(Field.LINK) & 1));
   }
 
   void set(Field field, long value) {

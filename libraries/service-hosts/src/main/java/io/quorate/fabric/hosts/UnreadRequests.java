@@ -1,6 +1,5 @@
 package io.quorate.fabric.hosts;
 
-import static io.quorate.fabric.hosts.HostRegisters.Field.FEARS_COPY;
 import static io.quorate.fabric.hosts.HostRegisters.Field.READ_NUMBER;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SENT_NUMBER;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SURPLUS;
@@ -70,7 +69,7 @@ final class UnreadRequests {
   UnreadRequests(Site site, Host host, HostRegisters registers) {
     this.site = site;
     this.registers = registers;
-    this.lossCheck = new LossCheck(site, host);
+    this.lossCheck = new LossCheck(new Probes(site, host, registers));
     this.progressNs = site.nowNs();
     this.resentNs = progressNs;
   }
@@ -92,7 +91,7 @@ final class UnreadRequests {
 
   /** True if only the next look can show whether the server has run a request twice. */
   boolean mayHaveCopy() {
-    return !isCounted && registers.get(FEARS_COPY) != 0;
+    return !isCounted && registers.fearsCopy();
   }
 
   @Nullable SentRequest first() {
@@ -161,7 +160,7 @@ final class UnreadRequests {
     long surplus = count - registers.get(SENT_NUMBER);
     // A count below the replies means that one of them was taken for that of a lost request.
     boolean isMisled = count < asked.read() && !look.hasQueue();
-    if (isMisled || (surplus > 0 && registers.get(FEARS_COPY) != 0)) {
+    if (isMisled || (surplus > 0 && registers.fearsCopy())) {
       return Fate.GAP;
     }
     if (surplus >= 0 && !look.hasQueue()) {
@@ -183,14 +182,14 @@ final class UnreadRequests {
       caution = Math.min(CAUTION_MAX, 4 * caution);
       return Fate.GAP;
     }
-    registers.set(FEARS_COPY, 1);
+    registers.setFearsCopy(true);
     resentNs = site.nowNs();
     return Fate.LOST;
   }
 
   private void markAllRead(HostKeeper.Look look, long askedNs) {
     if (askedNs >= resentNs + COPY_PATIENCES * site.patienceNs) {
-      registers.set(FEARS_COPY, 0);
+      registers.setFearsCopy(false);
     }
     isCounted = true;
     // The host may have other UDP traffic, which must not hide a later loss.

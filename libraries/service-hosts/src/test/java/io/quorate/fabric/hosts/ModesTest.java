@@ -20,7 +20,7 @@ final class ModesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "HostFeed|UnreadRequests|ReplyMatcher|Proof|LossCheck|LinkDrain|ReplayEnd|UnsureReplies|HeldReplies|SentRequest, Feed|GuessingMode",
+    "HostFeed|UnreadRequests|ReplyMatcher|Proof|Probes|LossCheck|LinkDrain|ReplayEnd|UnsureReplies|HeldReplies|SentRequest, Feed|GuessingMode",
     "StepFeed|StepPort|StepProof|StepStart|StepVotes, Feed|StepMode|MemberHosts|FatalSteps|Breakdowns"
   })
   void theClassesOfAFeedHaveNoOtherUsers(String classes, String users) throws IOException {

@@ -29,6 +29,21 @@ class RetriesTest {
   }
 
   @Test
+  void oneSlowLookServesManyRetries() {
+    Rack rack = withRequestIds();
+    rack.ask("00add");
+    rack.hasQuickCheck = false;
+    rack.lookDelayNs = 20 * Rack.MS;
+    for (int id = 10; id < 30; id++) {
+      rack.send(id + "add");
+      rack.send(id + "add");
+    }
+    rack.run(100);
+
+    assertThat(rack.replies).endsWith("28=20", "28=20", "29=21", "29=21");
+  }
+
+  @Test
   void theSameIdIsANewRequestFromAnotherPortWithOtherContentOrMuchLater() {
     Rack rack = withRequestIds();
     rack.ask("01add");

@@ -41,6 +41,31 @@ class SlowLinkTest {
   }
 
   @Test
+  void theProbesOfASwitchsFormerProcessDoNotProveALoss() {
+    server.delayNs = 700 * Rack.MS;
+    rack.send("add");
+    rack.send("add");
+    rack.run(750);
+    rack.node("S1").start();
+    rack.run(5_000);
+
+    assertThat(server.handled).containsExactly("add", "add");
+    assertThat(server.starts).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {150, 200, 300, 400})
+  void oldProbesDoNotEndTheWaitForAnEmptyLink(long laterMs) {
+    server.delayNs = 700 * Rack.MS;
+    rack.send("add");
+    rack.run(700 + laterMs);
+    restartDuringARequest(1_500);
+    rack.run(12_000);
+
+    assertThat(server.handled).containsExactly("add", "add");
+  }
+
+  @Test
   void aSaveDoesNotHideARequestThatRanTwice() {
     Rack saved = new Rack("majority", Programs::counter);
     saved.logBytes = 1 << 15;
