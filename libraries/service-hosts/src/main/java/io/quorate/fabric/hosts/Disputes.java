@@ -39,6 +39,9 @@ final class Disputes {
   /** Whether most replies have no majority is judged after so many, and by the latest 64. */
   private static final int POLLS_MIN = 4;
 
+  /** A late host gets this part of a patience for its next datagram. */
+  private static final int GAPS_PER_PATIENCE = 10;
+
   private final Site site;
   private final Electorate electorate;
   private final IntConsumer withdraw;
@@ -107,7 +110,10 @@ final class Disputes {
    * that has lost one of its datagrams sends the following ones a round early.
    */
   private long wholeNs(Poll poll) {
-    return (poll.rounds.size() > 1 ? poll.votedNs : poll.agreedNs) + site.patienceNs;
+    return poll.rounds.size() > 1
+        ? poll.votedNs + site.patienceNs
+        : Math.max(
+            poll.agreedNs + site.patienceNs, poll.votedNs + site.patienceNs / GAPS_PER_PATIENCE);
   }
 
   /** An original has voted, and so still stands by its earlier votes. */
@@ -162,8 +168,8 @@ final class Disputes {
     BitSet alsoRight = poll.senders(right.payload);
     for (Option each : List.copyOf(round.options)) {
       BitSet wrong = poll.sure(each.hosts);
-      wrong.andNot(alsoRight);
-      if (wrong.isEmpty() || poll.wasAgreed(each.payload)) {
+      // A host that has sent both datagrams shows that the rounds have only shifted by a loss.
+      if (wrong.isEmpty() || each.hosts.intersects(alsoRight) || poll.wasAgreed(each.payload)) {
         continue;
       }
       Difference difference = site.difference(each.payload, right.payload);

@@ -1,6 +1,7 @@
 package io.quorate.fabric.hosts;
 
 import static io.quorate.fabric.hosts.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.HostRegisters.Field.HAS_LONG_REPLIES;
 import static io.quorate.fabric.hosts.HostRegisters.Field.READ;
 import static io.quorate.fabric.hosts.HostRegisters.Field.READ_NUMBER;
 import static io.quorate.fabric.hosts.HostRegisters.Field.SENT;
@@ -88,7 +89,8 @@ final class HostFeed extends Feed {
       }
       at += entry.length();
     }
-    if (registers.get(UNANSWERED) != Long.MAX_VALUE) {
+    // The rest of a long reply may wait in the host too, although its request counts as answered.
+    if (registers.get(UNANSWERED) != Long.MAX_VALUE || registers.get(HAS_LONG_REPLIES) != 0) {
       matcher.expectUnknownReplies();
     }
     replayEnd.resume();

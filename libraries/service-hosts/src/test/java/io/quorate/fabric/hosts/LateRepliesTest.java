@@ -22,6 +22,25 @@ class LateRepliesTest {
     Stream.of(servers).forEach(each -> each.send(7_000, 4_000, text));
   }
 
+  @Test
+  void theRestOfALongReplyMayComeAfterTheSwitchHasRestarted() {
+    rack.ask("parts 2");
+    Stream.of("S1", "S2", "S3").map(rack::node).forEach(Rack.Node::start);
+    rack.run(100);
+    all.forEach(each -> each.stall(true));
+    rack.send("add");
+    rack.run(5);
+    answer("rest", h1, h2, h3);
+    all.forEach(each -> each.stall(false));
+    rack.run(333);
+
+    h1.restart();
+    rack.run(8_000);
+
+    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    rack.assertAllInStep();
+  }
+
   @ParameterizedTest
   @CsvSource({"false, false", "true, false", "false, true"})
   void aLateReplyDoesNotComeAgainAfterAReplay(boolean switchesRestart, boolean digestsAreLost) {

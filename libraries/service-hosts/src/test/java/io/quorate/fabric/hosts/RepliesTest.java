@@ -45,7 +45,7 @@ class RepliesTest {
     assertThat(rack.ask("add")).containsExactly("=1");
 
     rack.server("h1").stall(false);
-    rack.run(1);
+    rack.run(20);
 
     assertThat(rack.events(Kind.CONTRADICTED)).hasSize(1);
     assertThat(rack.replies).containsExactly("=1");
@@ -335,6 +335,20 @@ class RepliesTest {
     rack.run(333);
 
     assertThat(rack.replies).containsExactly("=0.1");
+  }
+
+  @Test
+  void hostsThatLoseDifferentDatagramsOfAReplyKeepTheirPlaces() {
+    Rack rack = counters();
+    rack.server("h1").loses = "=0.0"::equals;
+    rack.server("h3").loses = "=0.1"::equals;
+    List.of("h2", "h3").forEach(each -> rack.server(each).stall(true));
+    rack.ask("parts 2");
+
+    List.of("h2", "h3").forEach(each -> rack.server(each).stall(false));
+    rack.run(1_000);
+
+    rack.assertAllInStep();
   }
 
   @Test
