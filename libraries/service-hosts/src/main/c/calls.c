@@ -239,6 +239,7 @@ long answer_call(struct call *call) {
     server->changes++;
   }
   ME->call_number = call->number;
+  if (server->bypass.unread) call_init();
   long result = server->is_translated ? dispatch_translated(call) : dispatch(call);
   ME->call_number = -1;
   if (call->is_interrupted && call->mask != own_mask) run_handlers(call->mask);

@@ -7,6 +7,7 @@
 #include <linux/sockios.h>
 #include <sys/sysmacros.h>
 
+#include "bypass.h"
 #include "calls.h"
 #include "scheduler.h"
 #include "sockets.h"
@@ -114,6 +115,7 @@ long await_descriptor(int fd, short events, int message_flags, ns *until) {
 long on_close(int fd) {
   forget_descriptor(fd);
   forget_timers(fd, fd);
+  forget_readers(ME->process, fd, fd);
   return forward();
 }
 
@@ -122,6 +124,7 @@ long on_close_range(unsigned first, unsigned last, int flags) {
   if (error || flags & CLOSE_RANGE_CLOEXEC) return error;
   memset(ME->process->descriptors, 0, sizeof ME->process->descriptors);
   forget_timers(first, last);
+  forget_readers(ME->process, first, last);
   return 0;
 }
 
@@ -130,6 +133,7 @@ long on_dup(int fd) {
   if (copy < 0 || copy == fd) return copy;
   forget_descriptor(copy);
   forget_timers(copy, copy);
+  forget_readers(ME->process, copy, copy);
   if (duplicate_timer(fd, copy)) return copy;
   KERNEL(close, copy);
   return -EMFILE;

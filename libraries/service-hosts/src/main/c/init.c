@@ -8,6 +8,7 @@
 #include <netinet/in.h>
 #include <sys/resource.h>
 
+#include "bypass.h"
 #include "calls.h"
 #include "piped.h"
 #include "scheduler.h"
@@ -36,6 +37,7 @@ static void run_threads(void) {
     report_outbox();
     if (server->needs_init) {
       server->needs_init = false;
+      spill_input();
       if (server->offer.stream) adopt_listener();
       bury_processes();
       while (await_outsiders()) continue;

@@ -1,6 +1,7 @@
 /* poll, select and epoll: each asks the kernel without a timeout, and waits in the scheduler. */
 #include <sys/epoll.h>
 
+#include "bypass.h"
 #include "calls.h"
 #include "scheduler.h"
 #include "sockets.h"
@@ -118,9 +119,15 @@ long on_pselect6(int end, uint64_t *in, uint64_t *out, uint64_t *urgent, struct 
 
 /* -------------------------------------------------------------------------------------- epoll */
 
+static long ready_events(int fd, struct epoll_event *events, int most) {
+  long found = bypassed_events(fd, events, most);
+  return found ? found : KERNEL(epoll_wait, fd, events, most);
+}
+
 static long epoll_until(int fd, struct epoll_event *events, int most, ns until) {
-  struct wait wait = {.until = until, .fds = &(struct pollfd){fd, POLLIN, 0}, .count = 1};
-  return UNTIL_FOUND(KERNEL(epoll_wait, fd, events, most), wait);
+  struct pollfd own = {fd, POLLIN, 0};
+  struct wait wait = {.until = until, .fds = &own, .count = 1, .is_epoll = true, .epoll = fd};
+  return UNTIL_FOUND(ready_events(fd, events, most), wait);
 }
 
 long on_epoll_wait(int fd, struct epoll_event *events, int most, int span_ms) {
@@ -141,7 +148,10 @@ long on_epoll_pwait2(int fd, struct epoll_event *events, int most, const struct 
 
 long on_epoll_ctl(int epoll, int operation, int fd, const struct epoll_event *event) {
   long error = forward();
-  if (error || operation == EPOLL_CTL_DEL) return error;
+  if (error) return error;
+  if (operation == EPOLL_CTL_DEL) event = NULL;
+  if (kind_of(fd) == STREAM) note_reader(descriptor_of(fd)->stream, epoll, fd, event);
+  if (!event) return 0;
   if (event->events & EPOLLET && event->events & EPOLLOUT) server->watches_for_room = true;
   if (server->has_streams && kind_of(fd) == SOCKET) remember_registration(epoll, fd, event);
   return 0;

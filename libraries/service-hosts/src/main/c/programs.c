@@ -3,6 +3,7 @@
 #include <sys/shm.h>
 #include <sys/stat.h>
 
+#include "bypass.h"
 #include "calls.h"
 #include "piped.h"
 #include "scheduler.h"
@@ -200,6 +201,7 @@ void rejoin_order(void) {
   process->has_port = process == server->binder;
   release_parent(process);
   forget_timers_at_exec();
+  forget_readers(process, 0, UINT_MAX);
   seed_program();
   begin_trapping();
   process->is_loading = false;

@@ -33,6 +33,8 @@ struct wait {
   ns until;
   const struct pollfd *fds;
   nfds_t count;
+  bool is_epoll; /* the thread is in epoll_wait, for the following descriptor */
+  int epoll;
   bool retries;      /* no descriptor shows the end, so the thread tries after each change */
   bool for_children; /* it ends when a process does */
   bool is_pause;     /* the thread is busy; see busy.c */
@@ -141,6 +143,19 @@ struct timer {
   int overruns;
 };
 
+/* Some bytes in the memory of the bypass. */
+struct span {
+  uint32_t at, bytes;
+};
+
+/* A connection that a process has given to a level-triggered epoll, only for reading. */
+struct reader {
+  const struct process *process; /* null if the place is free */
+  const struct stream *stream;
+  int epoll, fd;
+  uint64_t data;
+};
+
 /* What the server is shown of a listener or a connection; see tcp.c. */
 struct stream {
   int mark;     /* which the server's Unix socket has too; see sockets.h */
@@ -155,6 +170,14 @@ struct stream {
   uint32_t address, client;
   size_t written; /* an upper bound of the memory that the server's unread writes take */
   int options[STREAM_OPTIONS_MAX];
+
+  /* See bypass.c. */
+  struct span input, output;
+  struct reader *reader;
+  unsigned socket_inputs; /* so many more inputs must not take the bypass */
+  bool is_drained;        /* a read has found the socket's last input */
+  bool is_shut_down;      /* by the server, in either direction */
+  bool has_room;          /* init can take a short answer at once */
 };
 
 /* The number and the times that a file is shown with; see inodes.c. */
@@ -223,11 +246,22 @@ struct server {
   size_t outbox_bytes;
   uint8_t outbox[4 * 65536]; /* the server's datagrams, each behind a struct sent */
 
-  unsigned threads_used, processes_used, timers_used, next_stream;
+  struct {
+    size_t used;
+    uint8_t bytes[1 << 16];
+    unsigned given, unread; /* counts of the inputs */
+    struct bypassed {
+      struct stream *stream;
+      int fd; /* init's */
+    } inputs[64];
+  } bypass;
+
+  unsigned threads_used, processes_used, timers_used, readers_used, next_stream;
   struct thread threads[THREADS_MAX];
   struct process processes[PROCESSES_MAX];
   struct timer timers[TIMERS_MAX];
   struct stream streams[STREAMS_MAX];
+  struct reader readers[STREAMS_MAX];
 
   uint32_t inodes_used, free_inode, buckets[FILE_BUCKETS];
   uint64_t created_files, found_files, nameless_files, unlinks;

@@ -189,6 +189,7 @@ long on_shutdown(int fd, int how) {
   long error = forward();
   if (error) return error;
   stream->is_listening = false;
+  stream->is_shut_down = true;
   stream->has_output_ended |= how != SHUT_RD;
   return 0;
 }

@@ -5,6 +5,7 @@
  */
 #include <sys/mman.h>
 
+#include "bypass.h"
 #include "init.h"
 #include "sockets.h"
 
@@ -106,6 +107,7 @@ static void prepare_error(const struct stream *stream) {
  */
 static void drop(struct connection *connection) {
   struct stream *stream = connection->stream;
+  if (stream->input.bytes) spill_input();
   stream->is_broken = true;
   stream->has_error =
       !stream->has_input_ended || !(stream->has_output_ended || stream->has_written_after_end);
@@ -146,11 +148,11 @@ static void take_input(struct connection *connection, const struct segment *segm
   if (be64toh(segment->offset) > connection->taken || connection->stream->has_input_ended) return;
   uint64_t known = connection->taken - be64toh(segment->offset);
   if (known < count) {
-    long sent =
-        KERNEL(sendto, connection->fd, bytes + known, count - known, MSG_DONTWAIT | MSG_NOSIGNAL);
+    long sent = give_input(connection->stream, connection->fd, bytes + known, count - known);
     if (sent == -EPIPE || sent == -ECONNRESET) sent = count - known;
     if (sent != -EAGAIN) connection->taken += must(sent, "give the server its bytes");
   } else if (known == 0 && segment->flags & END) {
+    if (connection->stream->input.bytes) spill_input();
     KERNEL(shutdown, connection->fd, SHUT_WR);
     connection->taken++;
     connection->stream->has_input_ended = true;
@@ -292,9 +294,19 @@ static bool give_up_silent_edges(void) {
   return has_lost;
 }
 
+static bool may_make_parcels(const struct connection *of) {
+  return of->parcels - of->acknowledged < WINDOW_PARCELS;
+}
+
+static void show_room(const struct connection *of) {
+  of->stream->has_room =
+      may_make_parcels(of) && of->output_bytes + SHORT_TRANSFER_MAX <= WINDOW_BYTES;
+}
+
 bool tend_connections(void) {
   static struct epoll_event events[CONNECTIONS_MAX];
-  bool has_changed = give_up_silent_edges();
+  bool has_changed = spill_input();
+  has_changed |= give_up_silent_edges();
   if (connections_end == connections) return has_changed;
   long ready = must(KERNEL(epoll_wait, epoll, events, CONNECTIONS_MAX), "watch the connections");
   for (long i = 0; i < ready; i++) {
@@ -302,10 +314,11 @@ bool tend_connections(void) {
     connection->events |= events[i].events;
   }
   EACH_CONNECTION (each) {
-    if (each->events && each->parcels - each->acknowledged < WINDOW_PARCELS) {
-      has_changed |= read_output(each);
-    }
+    each->output_bytes += take_output(each->stream, each->output + each->output_bytes);
+    if (each->events && may_make_parcels(each)) has_changed |= read_output(each);
+    show_room(each);
   }
+  clear_bypass();
   return has_changed;
 }
 
@@ -357,6 +370,7 @@ ns report_connections(void) {
   size_t step_bytes = 0;
   EACH_CONNECTION (each) {
     make_parcels(each);
+    show_room(each);
     bool has_news = each->sent < each->parcels;
     if (has_news && (step_bytes < STEP_BYTES_MAX || (each->stamp && step_segments == 1))) {
       step_bytes += report_new_parcels(each);

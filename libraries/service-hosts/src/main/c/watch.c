@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <sys/wait.h>
 
+#include "bypass.h"
 #include "calls.h"
 #include "init.h"
 #include "piped.h"
@@ -85,6 +86,7 @@ static void bury(struct process *process) {
     if (each->process == process) orphan_children_of(each);
   }
   leave_order(process);
+  forget_readers(process, 0, UINT_MAX);
   process->is_used = false;
   if (process == server->binder) find_next_binder();
   EACH_PROCESS (each) {
