@@ -232,6 +232,7 @@ long answer_call(struct call *call) {
   signal_set own_mask = *mask_of(call->context) | ME->hidden_mask;
   call->mask = own_mask;
   ME->call = call;
+  server->last_caller = ME;
   server->calls++;
   server->changes++;
   if (is_busy()) {

@@ -114,13 +114,16 @@ static void look(void) {
   }
 }
 
-/* A thread whose process must look, by preference the calling process; null if none must. */
+/*
+ * A thread whose process must look, by preference the calling process; null if none must. Any
+ * thread of a process finds the same. The last caller probably runs next, which spares a switch.
+ */
 static struct thread *next_looker(void) {
   struct thread *found = NULL;
   EACH_THREAD (each) {
     if (!wait_needs_look(each) && !signals_need_look(each->process)) continue;
     if (each->process == ME->process) return ME;
-    if (!found) found = each;
+    if (!found || (each == server->last_caller && each->process == found->process)) found = each;
   }
   return found;
 }

@@ -209,6 +209,7 @@ struct server {
   uint64_t tickets, calls, calls_at_pause;
   uint64_t changes; /* counts whatever may end a wait for descriptors */
   struct thread init;
+  struct thread *last_caller; /* has made the latest trapped call; null before the first */
 
   struct process *binder; /* has bound the service's port; null before that, and after its end */
   bool was_bound, is_bound_again;

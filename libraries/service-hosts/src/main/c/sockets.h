@@ -53,6 +53,10 @@ long name_udp_peer(int fd, void *peer, socklen_t *room);
 int real_udp_option(int level, int name);
 long set_udp_option(int fd, int level, int name, const void *value, socklen_t length);
 long send_udp(int fd, struct msghdr *message, int flags);
+
+/* True if send_udp would only put the datagram into the outbox, and so keep the turn. */
+bool fits_outbox(int fd, const struct msghdr *message);
+
 long receive_udp(int fd, struct msghdr *message, int flags);
 bool is_resolver(int fd);
 

@@ -199,6 +199,15 @@ static void append_to_outbox(const void *bytes, size_t count) {
   server->outbox_bytes += count;
 }
 
+static bool outbox_has_room(size_t bytes) {
+  return sizeof(struct sent) + bytes <= sizeof server->outbox - server->outbox_bytes;
+}
+
+bool fits_outbox(int fd, const struct msghdr *message) {
+  union address to = {0};
+  return server->was_bound && find_client(fd, message, &to) && outbox_has_room(bytes_in(message));
+}
+
 long send_udp(int fd, struct msghdr *message, int flags) {
   union address to = {0};
   if (!server->was_bound || !find_client(fd, message, &to)) {
@@ -217,7 +226,7 @@ long send_udp(int fd, struct msghdr *message, int flags) {
                                 .address = ipv4_of(&to),
                                 .port = to.four.sin_port,
                                 .source_port = port_of(fd)};
-  if (sizeof sent + sent.bytes > sizeof server->outbox - server->outbox_bytes) call_init();
+  if (!outbox_has_room(sent.bytes)) call_init();
   append_to_outbox(&sent, sizeof sent);
   for (size_t i = 0; i < message->msg_iovlen; i++) {
     append_to_outbox(message->msg_iov[i].iov_base, message->msg_iov[i].iov_len);
