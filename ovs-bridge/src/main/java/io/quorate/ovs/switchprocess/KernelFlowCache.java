@@ -34,6 +34,9 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   /** Switches without other turns wake for their leases together, at multiples of this time. */
   private static final long IDLE_RENEW_NS = 2 * CacheLease.LEASE_NS / 5;
 
+  /** The entries outlast a lease that ended so long ago, as after a garbage collection. */
+  private static final long LAPSE_NS_MAX = 10 * CacheLease.LEASE_NS;
+
   private static final List<Long> TYPES =
       Stream.of(EtherType.values()).map(type -> (long) type.code()).toList();
 
@@ -49,6 +52,7 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
 
   private final Consumer<String> logger;
   private Runnable check = () -> {};
+  private @Nullable OpenFlowSwitch followed;
 
   /** Null while the entries are withdrawn. */
   private volatile @Nullable Source source;
@@ -69,6 +73,7 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   private volatile long leaseEndNs;
   private volatile long renewNs = System.nanoTime();
   private boolean awaitsOthers;
+  private boolean awaitsReports;
   private boolean closed;
   private String trouble = "";
 
@@ -83,6 +88,7 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   @Override
   public synchronized void follow(OpenFlowSwitch connection, Runnable check) {
     this.check = check;
+    this.followed = connection;
     connection.listen(this);
   }
 
@@ -153,6 +159,7 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   @Override
   public synchronized void withdraw() {
     withdrawals++;
+    awaitsReports = false;
     source = null;
     if (!closed) {
       cache.shut();
@@ -170,13 +177,31 @@ final class KernelFlowCache implements FlowCache, SwitchListener {
   }
 
   private synchronized void renewLease(long nowNs) {
-    if (source != null && nowNs > leaseEndNs) {
-      doubt(); // The process was paused, and has yet to hear what happened meanwhile.
+    if (source != null && nowNs > leaseEndNs + LAPSE_NS_MAX) {
+      doubt();
+    } else if (source != null && nowNs > leaseEndNs) {
+      resumeAfterReports(nowNs);
     } else if (source != null) {
       extend(nowNs);
     } else if (awaitsOthers && lease.version() != CacheLease.CHANGING) {
       awaitsOthers = false;
       check.run();
+    }
+  }
+
+  /** The process was paused, and must first hear what the switch has reported meanwhile. */
+  private void resumeAfterReports(long askedNs) {
+    if (!awaitsReports && followed != null) {
+      awaitsReports = true;
+      long withdrawalsBefore = withdrawals;
+      var _ = followed.hearReports().thenRun(() -> resume(withdrawalsBefore, askedNs));
+    }
+  }
+
+  private synchronized void resume(long withdrawalsBefore, long askedNs) {
+    if (withdrawals == withdrawalsBefore) {
+      awaitsReports = false;
+      extend(askedNs);
     }
   }
 

@@ -3,6 +3,7 @@ package io.quorate.ovs.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
@@ -10,10 +11,14 @@ import io.quorate.ovs.switchprocess.CacheLease;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,10 +43,28 @@ final class CachedFabricTest {
           () -> Patience.until("S2 keeps its entries", () -> entries(fabric) == 0));
       Patience.until("S2 does not cache again", () -> entries(fabric) > 0);
 
+      fabric.processes.signal("S2", "STOP");
+      CacheLease.change(fabric.live, "S2", () -> {});
+      fabric.processes.signal("S2", "CONT");
+      awaitCaching(fabric);
+      fabric.processes.signal("S2", "STOP");
+      Wait.sleep(100);
+      fabric.processes.signal("S2", "CONT");
+      awaitCaching(fabric);
+
       assertThat(port(fabric)).contains("xdp");
       fabric.processes.kill("S2");
       Patience.until("the program outlives its process", () -> !port(fabric).contains("xdp"));
     }
+  }
+
+  /** Heartbeats are counted. The first change of the counts may be from before a pause. */
+  private static void awaitCaching(TestFabric fabric) {
+    Path counts = fabric.live.runDirectory().resolve("switches/S2/cache.counts");
+    Set<String> seen = new HashSet<>();
+    Patience.until(
+        "the cache of S2 stays shut",
+        () -> seen.add(UncheckedIo.get(() -> Files.readString(counts))) && seen.size() == 3);
   }
 
   private static int entries(TestFabric fabric) {

@@ -358,6 +358,14 @@ public final class OpenFlowSwitch implements AutoCloseable {
   }
 
   /**
+   * Sends a barrier, without blocking. The future completes once the listeners have heard all that
+   * the switch has reported before the barrier.
+   */
+  public CompletableFuture<Void> hearReports() {
+    return packetsOut(List.of()).thenRunAsync(() -> {}, events::run);
+  }
+
+  /**
    * Sends packet-outs in order, without blocking. The future completes when the switch confirms
    * them, and fails if it rejects one or the connection breaks.
    */
