@@ -1,7 +1,8 @@
 # Three switches with a server each, and two clients behind a fourth.
 fabric: redis
 service: {ip: 10.0.0.100, port: 6379}
-paxos: {members: [S1, S2, S3], durability: durable, heartbeat: 50 ticks, election: 300..600 ticks}
+# A slot holds many requests, so a short window is enough, and spares memory.
+paxos: {members: [S1, S2, S3], durability: durable, heartbeat: 50 ticks, election: 300..600 ticks, window: 8192 slots}
 switches: [WAN0, S1, S2, S3]
 hosts:
   - {clients: [c1, c2], on: WAN0}

@@ -121,6 +121,9 @@ final class HostSupervisor {
     if (standing.phase() != Phase.FED) {
       return looks.nextNs(Math.max(standing.phaseNs(), feed.newsNs()), Long.MAX_VALUE);
     }
+    if (feed.detectsRestarts() && feed.isInStep()) {
+      return looks.nextNs(feed.lookNs(), standing.phaseNs()); // The reports show all that matters.
+    }
     boolean isIdle = feed.isIdle() && feed.sent() == log.end();
     return looks.nextNs(feed.lookNs(), isIdle ? feed.quietNs() : Long.MAX_VALUE);
   }

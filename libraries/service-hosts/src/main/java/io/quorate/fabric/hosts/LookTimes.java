@@ -45,7 +45,7 @@ final class LookTimes {
    * regular ones are at the same times for all hosts, so that an idle machine wakes once for them.
    *
    * @param doubtNs from when something is in doubt; the longest if nothing is
-   * @param idleNs since when the host has had nothing to do; the longest if it has work
+   * @param idleNs since when the host needs no regular looks; otherwise the longest
    */
   long nextNs(long doubtNs, long idleNs) {
     long soonNs =

@@ -17,8 +17,13 @@ final class Gathering {
   /** With so many earlier segments under way, an entry waits. */
   private static final int BUSY_SEGMENTS = 2;
 
-  /** On a long path, segments that are under way do not mean that the servers are busy. */
-  private static final long WAIT_NS_MAX = 1_000_000;
+  /**
+   * On a long path, segments that are under way do not mean that the servers are busy. So an entry
+   * waits as long as segments queue anyway, within these bounds.
+   */
+  private static final long WAIT_NS_MIN = 1_000_000;
+
+  private static final long WAIT_NS_MAX = 4_000_000;
 
   private final StreamEdge.Output output;
   private final Pace pace;
@@ -49,7 +54,7 @@ final class Gathering {
     }
     if (senders.isEmpty()) {
       first = segment;
-      dueNs = nowNs + WAIT_NS_MAX;
+      dueNs = nowNs + Math.clamp(pace.queueingNs(), WAIT_NS_MIN, WAIT_NS_MAX);
     }
     senders.add(sender);
     if (sender.underWay() > 1) {

@@ -20,6 +20,8 @@ final class Pace {
   private final long patienceNs;
   private final int allowedMax;
   private long roundTripNs;
+  private long shortestNs = Long.MAX_VALUE;
+  private long queueingNs;
   private long answeredNs;
   private long strainedUntilNs;
   private int underWay;
@@ -48,6 +50,8 @@ final class Pace {
   void answered(long sentNs, long nowNs, boolean isLong) {
     long afterNs = nowNs - sentNs;
     answeredNs = nowNs;
+    shortestNs = Math.min(shortestNs, afterNs);
+    queueingNs += (Math.min(afterNs - shortestNs, longestNs()) - queueingNs) / SMOOTHING;
     roundTripNs += (Math.min(afterNs, longestNs()) - roundTripNs) / SMOOTHING;
     if (isLong && afterNs > patienceNs / TIMEOUTS_PER_PATIENCE) {
       strainedUntilNs = nowNs + longestNs();
@@ -55,6 +59,11 @@ final class Pace {
     } else {
       allowed = Math.min(allowedMax, allowed + 1);
     }
+  }
+
+  /** By how much the usual round trip exceeds the shortest one. */
+  long queueingNs() {
+    return queueingNs;
   }
 
   /** True if a long answer has recently come late. */

@@ -181,6 +181,22 @@ final class CrowdedEdgeTest implements StreamEdge.Output {
   }
 
   @Test
+  void anEntryWaitsLongerWhileSegmentsQueueAnyway() {
+    List<Client> clients = connect(10);
+    clients.forEach(each -> each.ask(LITTLE));
+    edge.pump();
+    nowNs += 20 * MS;
+    pass(1);
+
+    for (Client each : clients) {
+      each.ask(LITTLE);
+      edge.pump();
+    }
+
+    assertThat(edge.dueNs()).isEqualTo(nowNs + 4 * MS);
+  }
+
+  @Test
   void onlyTheThirdClientWaitsForOthersAndNotForLong() {
     List<Client> clients = connect(10);
     long before = steps;
