@@ -55,6 +55,8 @@ public final class EtcdTable {
   /** Long enough to include a snapshot of the store, at least with 1,000 clients. */
   private static final Duration PUTS_TIME = ROW_TIME.multipliedBy(4);
 
+  private static final Duration COLD_TIME = Duration.ofSeconds(10);
+
   private static final int WATCH_STREAMS = 100;
   private static final int WATCHES_PER_STREAM = 100;
   private static final int WATCHED_PUTS = 100;
@@ -244,11 +246,11 @@ public final class EtcdTable {
       throw new IllegalStateException(members.kind().title + " has lost keys");
     }
     recorder.add("restart of all members, ms", (System.nanoTime() - startNs) / 1e6);
-    recorder.add("resident memory after a restart, MiB", members.residentMiB());
     try (Clients many = connect(members, 64)) {
-      Clients.Load puts = many.run(64, "KV/Put", i -> put(scattered(i)), ROW_TIME);
-      recorder.add("puts a second, 64 clients, just after a restart", puts.perSecond());
+      Clients.Load puts = many.run(64, "KV/Put", i -> put(scattered(i)), COLD_TIME);
+      recorder.add("puts a second, 64 clients, in the 10 s after a restart", puts.perSecond());
     }
+    recorder.add("resident memory after those 10 s, MiB", members.residentMiB());
   }
 
   private static void fill(Members members) throws IOException {
