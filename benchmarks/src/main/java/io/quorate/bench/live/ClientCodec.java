@@ -167,7 +167,9 @@ interface ClientCodec {
     @Override
     public byte[] request(Host from, Value command) {
       latest.put(socket(from.ipv4(), portOf(command.session())), command);
-      byte[] payload = SocketProtocol.MEMCACHED.request(command);
+      String[] put = new String(command.bytes(), StandardCharsets.ISO_8859_1).split(" ", 3);
+      String set = "set " + put[1] + " 0 3600 " + put[2].length() + "\r\n" + put[2] + "\r\n";
+      byte[] payload = new MemcachedFrame((char) command.sequence(), set).bytes();
       return server.frame(from, command.session(), payload);
     }
 

@@ -1,9 +1,7 @@
 package io.quorate.bench.live;
 
-import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.topology.Wait;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -26,7 +24,6 @@ record Entrant(String title, Testbed testbed, LoadGenerator clients, boolean use
   record Clients(int count, boolean poll) {
     static final Clients ONE = new Clients(1, false);
     static final Clients ONE_POLLING = new Clients(1, true);
-    static final Clients FIFTY = new Clients(50, false);
     static final Clients MANY = new Clients(64, false);
 
     @Override
@@ -68,8 +65,8 @@ record Entrant(String title, Testbed testbed, LoadGenerator clients, boolean use
     long cpuNs =
         ProcessCpuTime.since(cpuBefore, testbed.live).values().stream()
             .reduce(seen.cpuNs(), Long::sum);
-    if (!hostsOutOfStep().isEmpty()) {
-      throw new IllegalStateException(title + " ran without " + hostsOutOfStep());
+    if (usesGroup && !testbed.areHostsInStep()) {
+      throw new IllegalStateException(title + " has lost a host: " + testbed.statuses());
     }
     pause();
     return new Reading(
@@ -78,13 +75,6 @@ record Entrant(String title, Testbed testbed, LoadGenerator clients, boolean use
         seen.latencies().getMean() / 1e3,
         seen.latencies().getValueAtPercentile(99) / 1e3,
         cpuNs / 1e3 / seen.answered());
-  }
-
-  private List<HostStatus> hostsOutOfStep() {
-    return testbed.statuses().values().stream()
-        .flatMap(member -> member.hosts().stream())
-        .filter(host -> usesGroup && host.state() != HostStatus.State.IN_STEP)
-        .toList();
   }
 
   /** The part of the proposals and votes that the kernel sends during one interval. */
@@ -100,7 +90,7 @@ record Entrant(String title, Testbed testbed, LoadGenerator clients, boolean use
   private void begin(Clients load) {
     testbed.resume();
     testbed.awaitLed();
-    Wait.until("a host stays out of step", () -> hostsOutOfStep().isEmpty());
+    Wait.until("a host stays out of step", () -> !usesGroup || testbed.areHostsInStep());
     clients.ask(new LoadGenerator.Pace(load.count(), 0, TIMEOUT_NS, load.poll()));
     clients.awaitAnswers(load.count());
     Wait.sleep(SETTLE_MS);

@@ -2,12 +2,10 @@ package io.quorate.bench.live;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.bench.Command;
 import io.quorate.bench.live.ClientCodec.Server;
 import io.quorate.fabric.Host;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LiveFabric;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,12 +24,6 @@ final class LiveContenders implements AutoCloseable {
 
   /** With one worker thread, since it has no more under the log's clock. */
   private static final String MEMCACHED = "exec memcached -u nobody -p 0 -t 1 -U ";
-
-  /** Without snapshots, since memcached keeps nothing either. */
-  private static final String REDIS = "exec redis-server --save '' --protected-mode no --port ";
-
-  /** The replicas get their first copy at once, and their links outlast the fabric's pauses. */
-  private static final String REPLICATION = " --repl-diskless-sync-delay 0 --repl-timeout 86400";
 
   /** A shipped fabric, and the durability that it is given. */
   enum Setup {
@@ -97,77 +89,18 @@ final class LiveContenders implements AutoCloseable {
   }
 
   Entrant memcached(String... options) {
-    return enter(
-        ("memcached, three hosts " + String.join(" ", options)).strip(),
-        () -> onThreeHosts(MEMCACHED, options),
-        live -> new ClientCodec.Memcached(Server.of(live.fabric().service())));
+    return memcached(checkout, options);
   }
 
-  Entrant memcachedBySockets(String... options) {
-    return enterWith(
-        ("memcached by UDP sockets, three hosts " + String.join(" ", options)).strip(),
-        () -> onThreeHosts(MEMCACHED, options),
-        live -> sockets(live, Server.of(live.fabric().service()), SocketProtocol.MEMCACHED));
-  }
-
-  Entrant redis() {
-    return enterWith(
-        "Redis, three hosts --tcp",
-        () -> onThreeHosts(REDIS, "--tcp"),
-        live -> sockets(live, Server.of(live.fabric().service()), SocketProtocol.REDIS));
-  }
-
-  Entrant unreplicatedRedis() {
-    return enterWith(
-        "Redis, unreplicated",
-        this::forwarding,
-        live -> sockets(live, startRedis(live, 0), SocketProtocol.REDIS));
-  }
-
-  /** A primary and two replicas, on the hosts of {@link #redis}. */
-  Entrant redisWithReplicas() {
-    return enterWith(
-        "Redis, its own replication with WAIT",
-        this::forwarding,
-        live -> sockets(live, startRedis(live, 2), SocketProtocol.REDIS_WITH_WAIT));
-  }
-
-  /** Returns the primary once its replicas follow it. */
-  private Server startRedis(LiveFabric live, int replicas) {
-    List<Host> hosts = EndHosts.members(live.fabric());
-    Server primary = Server.on(hosts.getFirst(), live.fabric().service().udpPort() + 1);
-    for (int i = 0; i <= replicas; i++) {
-      String name = "redis-" + i;
-      String command =
-          "%s%d%s --dir '%s' --dbfilename %s.rdb"
-              .formatted(REDIS, primary.port(), REPLICATION, folder, name);
-      String role =
-          i == 0 ? "" : " --replicaof " + primary.address().getHostString() + " " + primary.port();
-      var _ = live.startOn(hosts.get(i).name(), name, List.of("sh", "-c", command + role));
-    }
-    String namespace = "--net=" + live.hostNamespace(hosts.getFirst().name());
-    ProcessBuilder info =
-        new ProcessBuilder("nsenter", namespace, "redis-cli", "-p", "" + primary.port(), "info")
-            .redirectErrorStream(true);
-    Wait.until(
-        "Redis or its replicas do not start",
-        () -> {
-          String said = Command.output(UncheckedIo.get(info::start));
-          return said.contains("role:master")
-              && said.lines().filter(line -> line.contains("state=online")).count() == replicas;
-        });
-    return primary;
-  }
-
-  private static ClientPorts sockets(LiveFabric live, Server server, SocketProtocol protocol) {
-    return new SocketClientPorts(live, server.address(), protocol);
-  }
-
-  /** The server's command ends where its port goes. */
-  private Testbed onThreeHosts(String server, String... options) {
-    List<String> all = new ArrayList<>(List.of("--server", server + "$SERVICE_PORT"));
+  /** As this checkout runs it. */
+  Entrant memcached(Path by, String... options) {
+    List<String> all = new ArrayList<>(List.of("--server", MEMCACHED + "$SERVICE_PORT"));
     all.addAll(List.of(options));
-    return launch(checkout, text(Setup.THREE_HOSTS), all.toArray(String[]::new));
+    return enter(
+        ("memcached, three hosts " + String.join(" ", options)).strip()
+            + (by.equals(checkout) ? "" : ", other checkout"),
+        () -> launch(by, text(Setup.THREE_HOSTS), all.toArray(String[]::new)),
+        live -> new ClientCodec.Memcached(Server.of(live.fabric().service())));
   }
 
   /** It has a port of its own, so that nothing of Quorate's watches it. */
@@ -195,7 +128,9 @@ final class LiveContenders implements AutoCloseable {
   }
 
   private Testbed launch(Path by, String fabric, String... options) {
-    Testbed testbed = Testbed.launch(by, write(fabric), disk, List.of(options));
+    List<String> all = new ArrayList<>(Testbed.TUNED);
+    all.addAll(List.of(options));
+    Testbed testbed = Testbed.launch(by, write(fabric), disk, all);
     testbeds.add(testbed);
     if (testbed.live.datapath() != DatapathKind.XDP && !List.of(options).contains("--datapath")) {
       System.out.println("This machine has no XDP cache, so expect far lower figures.");
@@ -205,11 +140,6 @@ final class LiveContenders implements AutoCloseable {
 
   private Entrant enter(
       String title, Supplier<Testbed> fabric, Function<LiveFabric, ClientCodec> service) {
-    return enterWith(title, fabric, live -> new RawClientPorts(live, service.apply(live)));
-  }
-
-  private Entrant enterWith(
-      String title, Supplier<Testbed> fabric, Function<LiveFabric, ClientPorts> service) {
     return byTitle.computeIfAbsent(
         title,
         _ -> {

@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -49,15 +48,15 @@ public final class LiveTable {
   private final Samples shipped = new Samples();
   private final Samples others = new Samples();
 
-  /** The titles of the services that are compared, by the clients whose rate is compared. */
-  private final Map<Clients, Set<List<String>>> pairs = new LinkedHashMap<>();
+  /** The titles of the services that are compared. */
+  private final Set<List<String>> pairs = new LinkedHashSet<>();
 
   /** The rows that have been read in this round. */
   private final Set<String> round = new HashSet<>();
 
   private final Map<String, Runnable> rows = new LinkedHashMap<>();
 
-  private LiveTable(LiveContenders contenders) {
+  private LiveTable(LiveContenders contenders, RedisTable redis) {
     this.contenders = contenders;
     rows.put("shipped", this::shipped);
     rows.put("hosts", this::hosts);
@@ -66,15 +65,18 @@ public final class LiveTable {
     rows.put("packets", this::packets);
     rows.put("nine", this::nineHosts);
     rows.put("memcached", this::memcached);
-    rows.put("redis", this::redis);
+    rows.put("deterministic", this::deterministic);
+    rows.put("redis", redis::round);
   }
 
   /** Arguments: the number of rounds, the rows or "all", the number of leaders to kill. */
   public static void main(String[] args) throws IOException {
     boolean known = true;
     if (Integer.parseInt(args[0]) > 0) {
-      try (LiveContenders contenders = new LiveContenders(ROOT, FOLDER)) {
-        known = new LiveTable(contenders).run(args[0], args[1]);
+      try (LiveContenders contenders = new LiveContenders(ROOT, FOLDER);
+          RedisTable redis = new RedisTable(ROOT, FOLDER)) {
+        known = new LiveTable(contenders, redis).run(args[0], args[1]);
+        redis.print();
       }
     }
     if (!known) {
@@ -108,10 +110,8 @@ public final class LiveTable {
     print(shipped, 0, "live run", "answers/s", "p50, µs", "mean, µs", "p99, µs");
     Samples byService = readings.sorted(Comparator.comparing(row -> row.split(":", -1)[0]));
     print(byService, 0, "service: clients", "answers/s", "p50, µs", "mean", "p99", "processor");
-    pairs.forEach(this::printRatios);
-    if (chosen.contains("redis")) {
-      printAims(contenders.memcachedBySockets());
-      printAims(contenders.memcachedBySockets("--deterministic"));
+    if (!pairs.isEmpty()) {
+      printRatios();
     }
     print(others, 2, "figure", "median (min – max)");
     return true;
@@ -124,11 +124,11 @@ public final class LiveTable {
     }
   }
 
-  private void printRatios(Clients many, Set<List<String>> compared) {
+  private void printRatios() {
     System.out.printf(
-        "| ratio | one client: p50 | mean | polling: p50 | mean | rate of %s |%n", many);
+        "| ratio | one client: p50 | mean | polling: p50 | mean | rate of %s |%n", Clients.MANY);
     System.out.println("| --- |" + " ---: |".repeat(5));
-    for (List<String> pair : compared) {
+    for (List<String> pair : pairs) {
       System.out.printf(
           "| %s | %s | %s | %s | %s | %s |%n",
           String.join(" ÷ ", pair),
@@ -136,24 +136,9 @@ public final class LiveTable {
           ratio(pair, Clients.ONE, MEAN),
           ratio(pair, Clients.ONE_POLLING, P50),
           ratio(pair, Clients.ONE_POLLING, MEAN),
-          ratio(pair, many, RATE));
+          ratio(pair, Clients.MANY, RATE));
     }
     System.out.println();
-  }
-
-  private void printAims(Entrant memcached) {
-    Entrant redis = contenders.redis();
-    System.out.printf(
-        Locale.ROOT,
-        "%s ÷ %s, of the medians: p50 %.2f (aim: at most 1.5), rate %.2f (aim: at least 0.7)%n",
-        redis.title(),
-        memcached.title(),
-        median(redis, Clients.ONE, P50) / median(memcached, Clients.ONE, P50),
-        median(redis, Clients.FIFTY, RATE) / median(memcached, Clients.FIFTY, RATE));
-  }
-
-  private double median(Entrant entrant, Clients clients, int column) {
-    return readings.series(row(entrant.title(), clients), column).median();
   }
 
   private String ratio(List<String> pair, Clients clients, int column) {
@@ -176,14 +161,8 @@ public final class LiveTable {
   }
 
   private void compare(Entrant one, Entrant other) {
-    compare(one, other, Clients.MANY);
-  }
-
-  private void compare(Entrant one, Entrant other, Clients many) {
-    pairs
-        .computeIfAbsent(many, _ -> new LinkedHashSet<>())
-        .add(List.of(one.title(), other.title()));
-    for (Clients clients : List.of(Clients.ONE, Clients.ONE_POLLING, many)) {
+    pairs.add(List.of(one.title(), other.title()));
+    for (Clients clients : List.of(Clients.ONE, Clients.ONE_POLLING, Clients.MANY)) {
       read(one, clients);
       read(other, clients);
     }
@@ -253,13 +232,12 @@ public final class LiveTable {
     compare(contenders.memcached("--deterministic"), contenders.memcached());
   }
 
-  /** TCP needs the kernel's sockets, so memcached's clients use them too. */
-  private void redis() {
-    Entrant redis = contenders.redis();
-    compare(redis, contenders.memcachedBySockets(), Clients.FIFTY);
-    compare(redis, contenders.memcachedBySockets("--deterministic"), Clients.FIFTY);
-    compare(redis, contenders.redisWithReplicas(), Clients.FIFTY);
-    compare(redis, contenders.unreplicatedRedis(), Clients.FIFTY);
+  private void deterministic() {
+    Entrant peer =
+        BESIDE == null
+            ? contenders.memcached()
+            : contenders.memcached(Path.of(BESIDE), "--deterministic");
+    compare(contenders.memcached("--deterministic"), peer);
   }
 
   /** Latency over load. */

@@ -57,7 +57,7 @@ final class LoadGenerator implements AutoCloseable {
     }
   }
 
-  private final ClientPorts ports;
+  private final RawClientPorts ports;
   private final List<byte[]> commands =
       IntStream.range(0, KEYS).mapToObj(LoadGenerator::command).toList();
   private final List<Host> hosts;
@@ -78,12 +78,11 @@ final class LoadGenerator implements AutoCloseable {
 
   /** Clients of the service that the fabric replicates. */
   LoadGenerator(LiveFabric live) {
-    this(live, new RawClientPorts(live, ClientCodec.of(live.fabric())));
+    this(live, ClientCodec.of(live.fabric()));
   }
 
-  LoadGenerator(LiveFabric live, ClientPorts ports) {
-    this.ports = ports;
-
+  LoadGenerator(LiveFabric live, ClientCodec codec) {
+    this.ports = new RawClientPorts(live, codec);
     this.hosts =
         live.fabric().hosts().stream().filter(each -> each.role() == Host.Role.CLIENT).toList();
     running =

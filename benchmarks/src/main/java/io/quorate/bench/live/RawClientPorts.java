@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /** One raw port on each client host. The frames that come of one look at them leave together. */
-final class RawClientPorts implements ClientPorts {
+final class RawClientPorts implements AutoCloseable {
 
   private final LiveFabric live;
   private final ClientCodec codec;
@@ -38,8 +38,8 @@ final class RawClientPorts implements ClientPorts {
     this.codec = codec;
   }
 
-  @Override
-  public void connect(Host from, long session) {
+  /** Gives a session its socket, until {@link #disconnect}. */
+  void connect(Host from, long session) {
     Path namespace = live.hostNamespace(from.name());
     if (!ports.containsKey(from.name())) {
       PortOptions options = PortOptions.defaults().withEtherTypes(codec.types());
@@ -65,14 +65,14 @@ final class RawClientPorts implements ClientPorts {
         });
   }
 
-  @Override
-  public void send(Host from, Value command) {
+  /** Sends a session's command, or repeats it after a timeout. */
+  void send(Host from, Value command) {
     byte[] frame = codec.request(from, command);
     Objects.requireNonNull(ports.get(from.name())).send(frame, frame.length);
   }
 
-  @Override
-  public void poll(long timeoutNs, Consumer<Value> answered) {
+  /** Waits at most so long for answers, and gives the session and sequence of each. */
+  void poll(long timeoutNs, Consumer<Value> answered) {
     this.answered = answered;
     poller.poll(timeoutNs);
   }
@@ -83,18 +83,18 @@ final class RawClientPorts implements ClientPorts {
     }
   }
 
-  @Override
-  public void flush() {
+  /** Sends what has been held back to leave together. */
+  void flush() {
     poller.flush();
   }
 
-  @Override
-  public void wakeUp() {
+  /** Ends a {@link #poll}; any thread may call. */
+  void wakeUp() {
     poller.wakeUp();
   }
 
-  @Override
-  public void disconnect() {
+  /** Closes the sockets of all sessions. */
+  void disconnect() {
     sinks.forEach(DatagramSocket::close);
     sinks.clear();
   }

@@ -5,6 +5,7 @@ import io.quorate.base.disk.UncheckedIo;
 import io.quorate.bench.Command;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.switchprocess.FastPathStatus;
@@ -28,8 +29,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** A temporary live fabric with direct links. It is removed on close or at exit. */
+/** A temporary live fabric. It is removed on close or at exit. */
 final class Testbed implements AutoCloseable {
+
+  /** The options of {@code live up} that give the highest speed. */
+  static final List<String> TUNED = List.of("--links", "direct", "--no-record");
 
   final LiveFabric live;
 
@@ -71,7 +75,7 @@ final class Testbed implements AutoCloseable {
   /** Has a checkout's {@code quorate live up} build a fabric and start its processes. */
   static Testbed launch(Path checkout, Path file, Path folder, List<String> options) {
     List<String> command = new ArrayList<>(List.of(checkout.resolve("quorate").toString()));
-    command.addAll(List.of("live", "up", file.toString(), "--links", "direct", "--no-record"));
+    command.addAll(List.of("live", "up", file.toString()));
     command.addAll(options);
     return inNewRoot(
         folder,
@@ -158,6 +162,12 @@ final class Testbed implements AutoCloseable {
           return !found[0].isEmpty();
         });
     return found[0];
+  }
+
+  boolean areHostsInStep() {
+    return statuses().values().stream()
+        .flatMap(member -> member.hosts().stream())
+        .allMatch(host -> host.state() == HostStatus.State.IN_STEP);
   }
 
   /** The status of each member whose process answers. */
