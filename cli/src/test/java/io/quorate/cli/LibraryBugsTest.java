@@ -44,6 +44,13 @@ final class LibraryBugsTest {
               REDIS,
               "input once"),
           new Bug(
+              "bypassed-input-lost",
+              "bypass.c",
+              "server->bypass.unread++;\n  wake(waiter);",
+              "stream->input.bytes = 0;",
+              REDIS,
+              "liveness"),
+          new Bug(
               "only-first-waiter-polled",
               "scheduler.c",
               "i < each->wait.count; i++",
