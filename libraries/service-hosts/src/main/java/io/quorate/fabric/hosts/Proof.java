@@ -254,7 +254,10 @@ final class Proof {
         warnOnce();
       }
       site.output.count(Count.UNCHECKED_REPLY);
-      lacksDatagram |= isShort && !reply.isExcused;
+      // Replies that had waited in a host came at once, and were taken for one long reply.
+      boolean wasBacklog =
+          sent.datagrams > 0 && reply.digest.isLate() && unsure.isCutElsewhere(sent, reply.digest);
+      lacksDatagram |= isShort && !reply.isExcused && !wasBacklog;
       sent.isAwaited = false;
       all.remove();
     }

@@ -17,6 +17,9 @@ final class ReplayEnd {
 
   private static final long LACKS_DATAGRAM = 1;
 
+  /** Datagrams may wait in the host, but every replayed request has had a reply. */
+  private static final long ALL_ANSWERED = 2;
+
   private final Site site;
   private final HostRegisters registers;
   private final UnreadRequests unread;
@@ -63,11 +66,12 @@ final class ReplayEnd {
 
   /** Call when the switch has restarted. */
   void resume() {
-    boolean isLacking = registers.get(UNANSWERED) == LACKS_DATAGRAM;
+    long saved = registers.get(UNANSWERED);
+    boolean isLacking = saved == LACKS_DATAGRAM;
     begin(isLacking || registers.get(SENT) < registers.get(COUNTS_FROM));
     wasLacking = isLacking;
-    formerReplyDueNs =
-        registers.get(UNANSWERED) == Long.MAX_VALUE ? Long.MIN_VALUE : site.nowNs() + site.lateNs;
+    boolean wasAnyDue = saved != Long.MAX_VALUE && saved != ALL_ANSWERED;
+    formerReplyDueNs = wasAnyDue ? site.nowNs() + site.lateNs : Long.MIN_VALUE;
   }
 
   /** Takes a look, before which so many datagrams had arrived. */
@@ -78,6 +82,9 @@ final class ReplayEnd {
 
   /** The value of the register {@code UNANSWERED} while a reply is due. */
   long saved() {
+    if (isAhead && Math.max(formerReplyDueNs, matcher.lastReplyDueNs()) <= site.nowNs()) {
+      return ALL_ANSWERED;
+    }
     return isAhead && lacksDatagram() ? LACKS_DATAGRAM : 0;
   }
 

@@ -41,11 +41,15 @@ final class UnsureReplies {
 
   /** True if the server has sent another reply of the same length, and the former reply nowhere. */
   boolean isMissing(SentRequest sent, ReplyDigest former) {
-    boolean isCutElsewhere = sent.first != former.first() && hashes.contains(former.first());
     return sent.datagrams == former.datagrams()
         && sent.sum != former.sum()
         && !hashes.contains(former.sum())
-        && !isCutElsewhere;
+        && !isCutElsewhere(sent, former);
+  }
+
+  /** True if the former reply began with a datagram that has now come for another request. */
+  boolean isCutElsewhere(SentRequest sent, ReplyDigest former) {
+    return sent.first != former.first() && hashes.contains(former.first());
   }
 
   /** Counts the missing reply to this request; true if the proof has failed. */

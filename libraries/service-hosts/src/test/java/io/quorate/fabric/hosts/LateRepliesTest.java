@@ -94,6 +94,25 @@ class LateRepliesTest {
   }
 
   @Test
+  void aReplayDoesNotWaitForRepliesThatHadWaitedInTheHost() {
+    rack.ask("get");
+    all.forEach(each -> each.loses = text -> text.startsWith("="));
+    rack.ask("get");
+    rack.ask("add");
+    rack.run(600);
+    all.forEach(each -> each.loses = "=2"::equals);
+    answer("=0", h1, h2, h3);
+    answer("=1", h1, h2, h3);
+    rack.run(333);
+    rack.ask("add");
+
+    all.forEach(Server::restart);
+    rack.run(1_000);
+
+    assertThat(rack.ask("add")).containsExactly("=3");
+  }
+
+  @Test
   void twoEqualRepliesDoNotMakeThreeMajorities() {
     rack.ask("quiet");
     rack.ask("quiet");
