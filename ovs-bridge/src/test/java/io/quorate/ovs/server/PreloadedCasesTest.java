@@ -128,7 +128,8 @@ final class PreloadedCasesTest {
                   titled(
                       "With (-) and without (+) namespaces, the lines differ:",
                       Differences.between(
-                          bench.underLibrary(name, 0).lines(), bench.translated(name))));
+                          withoutRealIds(name, bench.underLibrary(name, 0).lines()),
+                          withoutRealIds(name, bench.translated(name)))));
       tests.add(DynamicTest.dynamicTest(name, () -> demandNone(name, faults.get())));
     }
     return tests;
@@ -228,6 +229,13 @@ final class PreloadedCasesTest {
       }
     }
     return made;
+  }
+
+  /** Without namespaces, the id of a System V object depends on what the machine has run before. */
+  private static List<String> withoutRealIds(String name, List<String> lines) {
+    return lines.stream()
+        .filter(each -> !name.startsWith("system_v") || !each.startsWith("# its result"))
+        .toList();
   }
 
   private static List<String> matches(String pattern, String text) {
