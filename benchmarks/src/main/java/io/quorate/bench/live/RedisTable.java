@@ -38,7 +38,7 @@ final class RedisTable implements AutoCloseable {
   /** The replicas get their first copy at once, and their links outlast the fabric's pauses. */
   private static final String PEER =
       "exec redis-server --save '' --protected-mode no --repl-diskless-sync-delay 0"
-          + " --repl-timeout 86400 --port %d --dir '%s' --dbfilename %s.rdb";
+          + " --repl-timeout 86400";
 
   private static final String[] HEADER = {
     "Redis", "one client: p50, µs", "mean", "50 clients: answers/s", "with -P 16"
@@ -143,7 +143,9 @@ final class RedisTable implements AutoCloseable {
     String follow = " --replicaof " + primary.address().getHostString() + " " + primary.port();
     for (int i = 0; i <= replicas; i++) {
       String name = "redis-" + replicas + "-" + i;
-      String command = PEER.formatted(primary.port(), folder, name) + (i == 0 ? "" : follow);
+      String command =
+          "%s --port %d --dir '%s' --dbfilename %s.rdb%s"
+              .formatted(PEER, primary.port(), folder, name, i == 0 ? "" : follow);
       var _ = live.startOn(hosts.get(i).name(), name, List.of("sh", "-c", command));
     }
     RedisBenchmark redis =
