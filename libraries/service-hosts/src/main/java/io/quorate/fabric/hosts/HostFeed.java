@@ -61,7 +61,7 @@ final class HostFeed extends Feed {
 
   HostFeed(Parts parts) {
     super(parts);
-    this.proof = new Proof(site, host, range);
+    this.proof = new Proof(site, host, range, registers);
     this.matcher = new ReplyMatcher(site, registers);
     this.unread = new UnreadRequests(site, host, registers);
     this.drain = new LinkDrain(site, new Probes(site, host, registers), port);
@@ -75,6 +75,9 @@ final class HostFeed extends Feed {
 
   @Override
   boolean resume() {
+    if (registers.isDoubted() && !voter().isOriginal()) {
+      return false; // Only a new replay can show that reply again.
+    }
     LogEntry next = log.peek(sent());
     if (next != null && next.kind() == LogEntry.Kind.REQUEST && next.number() == lastSent()) {
       registers.set(SENT, sent() + next.length()); // It may have left just before the process died.

@@ -34,7 +34,7 @@ final class HostRegisters {
      * ReplayEnd#saved}.
      */
     UNANSWERED,
-    /** {@link #fearsCopy} in the lowest bit, and {@link #expectedProbes} above. */
+    /** From the lowest bit on: {@link #fearsCopy}, {@link #expectedProbes}, {@link #isDoubted}. */
     LINK
   }
 
@@ -47,6 +47,8 @@ final class HostRegisters {
   static final Field PERHAPS_FINISHED = Field.REPLIES;
 
   static final int COUNT = Field.values().length;
+
+  private static final long DOUBTED = Long.MIN_VALUE;
 
   private final HostOutput output;
   private final int first;
@@ -75,11 +77,20 @@ final class HostRegisters {
 
   /** The host's count of {@link Probes} once those that are under way have arrived. */
   long expectedProbes() {
-    return get(Field.LINK) >>> 1;
+    return (get(Field.LINK) & ~DOUBTED) >>> 1;
   }
 
   void setExpectedProbes(long count) {
-    set(Field.LINK, (count << 1) | (get(Field.LINK) & 1));
+    set(Field.LINK, (count << 1) | (get(Field.LINK) & (DOUBTED | 1)));
+  }
+
+  /** True while a reply of a replay is wrong or overdue, and the {@link Proof} still waits. */
+  boolean isDoubted() {
+    return (get(Field.LINK) & DOUBTED) != 0;
+  }
+
+  void setDoubted(boolean isDoubted) {
+    set(Field.LINK, (get(Field.LINK) & ~DOUBTED) | (isDoubted ? DOUBTED : 0));
   }
 
   void set(Field field, long value) {

@@ -5,7 +5,9 @@ import io.quorate.fabric.hosts.Feed.Failure;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +38,17 @@ final class Proof {
   private final Site site;
   private final Host host;
   private final ProofRange range;
+  private final HostRegisters registers;
   private final UnsureReplies unsure = new UnsureReplies();
 
   /** The requests whose replies are still to be checked, oldest first. */
   private final LinkedHashMap<SentRequest, Expected> expected = new LinkedHashMap<>();
+
+  /**
+   * Those of a replay whose replies are wrong or overdue. A restart of the switch must not clear
+   * them.
+   */
+  private final Set<SentRequest> doubted = new LinkedHashSet<>();
 
   /** True if no datagram has come since one was excused, so that the next need not be awaited. */
   private boolean isLosing;
@@ -59,7 +68,8 @@ final class Proof {
   private boolean hasWarned;
   private boolean lacksDatagram;
 
-  Proof(Site site, Host host, ProofRange range) {
+  Proof(Site site, Host host, ProofRange range, HostRegisters registers) {
+    this.registers = registers;
     this.host = host;
     this.site = site;
     this.range = range;
@@ -67,6 +77,8 @@ final class Proof {
 
   void forget() {
     expected.clear();
+    doubted.clear();
+    registers.setDoubted(false);
     unsure.clear();
     range.forget();
     lacksDatagram = false;
@@ -108,6 +120,8 @@ final class Proof {
   /** The requests from this offset on were lost, and will be sent again. */
   void forgetFrom(long offset) {
     expected.keySet().removeIf(each -> each.request.offset() >= offset);
+    doubted.retainAll(expected.keySet());
+    registers.setDoubted(!doubted.isEmpty());
   }
 
   /** Takes a datagram that {@code sent} has counted. */
@@ -146,6 +160,17 @@ final class Proof {
     } else if (reply.suspect == null || (reply.hasFirst && sent.datagrams <= digest.datagrams())) {
       reply.suspect = datagram;
     }
+    doubt(sent, reply, expected.containsKey(sent));
+  }
+
+  private void doubt(SentRequest sent, Expected reply, boolean isOpen) {
+    boolean isReplayed = sent.request.offset() < registers.get(HostRegisters.Field.COUNTS_FROM);
+    if (isOpen && isReplayed && !reply.isExcused && isChecked(sent, reply)) {
+      doubted.add(sent);
+    } else {
+      doubted.remove(sent);
+    }
+    registers.setDoubted(!doubted.isEmpty());
   }
 
   private boolean isUnsureAndMissing(SentRequest sent, Expected reply) {
@@ -239,6 +264,9 @@ final class Proof {
         isLosing = true;
         sent.isAwaited = false;
       }
+      if (isMissing) {
+        doubt(sent, reply, !reply.digest.isLate() || reply.suspect != null);
+      }
       if (askedNs - sent.activeNs < waitNs(sent, reply)) {
         continue;
       }
@@ -260,6 +288,7 @@ final class Proof {
       lacksDatagram |= isShort && !reply.isExcused && !wasBacklog;
       sent.isAwaited = false;
       all.remove();
+      doubt(sent, reply, false);
     }
     return null;
   }

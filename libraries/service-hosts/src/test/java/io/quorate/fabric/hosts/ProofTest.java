@@ -492,6 +492,23 @@ class ProofTest {
         .isEqualTo(new ReplyDigest(ReplyDigest.Source.HOST, 5, 9, 2, 3, false, false));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"hushed add", "signed parts 2"})
+  void aRestartOfTheSwitchDoesNotExcuseAReplyThatItWasStillChecking(String request) {
+    writeAndExpire(request);
+    rack.server("h2").restart();
+    while (rack.server("h2").handled.isEmpty()) {
+      rack.run(1);
+    }
+    rack.run(60);
+    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    rack.node("S2").start();
+    rack.run(15_000);
+
+    assertThat(rack.events(Kind.BACK)).isEmpty();
+    assertThat(rack.events(Kind.UNPROVEN)).isNotEmpty();
+  }
+
   @Test
   void aReplyStillBindsAfterTheOnlyHostThatGaveItHasRestarted() {
     rack.started().ask("get");
