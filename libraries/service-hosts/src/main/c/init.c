@@ -195,19 +195,31 @@ static void run_until(ns time) {
   server->now = MAX(server->now, time);
 }
 
-static void hand_over_request(void) {
+static void serve_datagram(const struct datagram *datagram) {
   uint64_t calls = server->calls;
+  if (!hand_over_datagram(datagram)) return;
+  server->changes++;
+  run_server();
+  if (server->calls != calls) return;
+  await_delivery();
+  server->changes++;
+  run_server();
+}
+
+static void queue_datagram(const struct datagram *datagram) {
+  hand_over_datagram(datagram);
+}
+
+static void hand_over_request(void) {
   server->changes++;
   if (take_segments()) {
     run_server();
-  } else if (hand_over_datagram()) {
-    run_server();
-    if (server->calls != calls) return;
-    await_delivery();
-    server->changes++;
+  } else if (has_joined_datagrams() && !server->has_small_udp_buffer) {
+    take_datagrams(queue_datagram);
+    await_delivery(); /* Otherwise the servers of two hosts could find different queues. */
     run_server();
   } else {
-    server->signs |= NO_SOCKET;
+    take_datagrams(serve_datagram);
   }
 }
 

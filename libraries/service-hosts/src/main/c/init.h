@@ -58,10 +58,26 @@ void report_datagram(struct report addresses, const struct iovec *parts, int cou
 void report_outbox(void);
 void report_rest(ns timer);
 
-/* Sends the request to the server's UDP socket; false if the server has none on that port. */
-bool hand_over_datagram(void);
+/* -------------------------------------------------------------------------------- datagrams.c */
 
-/* Returns when the kernel has delivered that datagram. */
+struct datagram {
+  uint32_t client;
+  uint16_t client_port, port;
+  struct iovec payload;
+};
+
+typedef void datagram_taker(const struct datagram *datagram);
+
+/* True if the step's request holds the datagrams of several clients, and is well-formed. */
+bool has_joined_datagrams(void);
+
+/* Passes on each joined datagram of the step's request, or else the request itself. */
+void take_datagrams(datagram_taker *take);
+
+/* Sends a datagram to the server's UDP socket; false if the server has none on that port. */
+bool hand_over_datagram(const struct datagram *datagram);
+
+/* Returns when the kernel has delivered those datagrams. */
 void await_delivery(void);
 
 /* ---------------------------------------------------------------------------------- streams.c */

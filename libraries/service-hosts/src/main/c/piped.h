@@ -90,7 +90,8 @@ uint32_t loopback_of_copy(void);
 void open_relay(void);
 
 /* Sends the step's request from the relay to a real port of the server. */
-void relay_request(uint16_t port);
+struct datagram;
+void relay_request(const struct datagram *datagram, uint16_t port);
 
 long bind_relayed(int fd, const union address *address);
 long connect_relayed(int fd, const union address *client);

@@ -101,6 +101,12 @@ struct descriptor {
   struct file_id file;
   struct stream *stream; /* of a LISTENER or a STREAM */
   int mark;
+  /* Of a UDP socket. It holds as long as `changes` equals the server's udp_changes. */
+  struct sender {
+    uint64_t changes;
+    uint16_t port;
+    uint8_t tos;
+  } sender;
 };
 
 struct process {
@@ -213,8 +219,10 @@ struct server {
 
   struct process *binder; /* has bound the service's port; null before that, and after its end */
   bool was_bound, is_bound_again;
-  bool has_tcp_in_vain;  /* it has bound the port for TCP, which the fabric does not carry */
-  bool watches_for_room; /* it has asked epoll for each moment at which a socket gets room */
+  bool has_tcp_in_vain;      /* it has bound the port for TCP, which the fabric does not carry */
+  bool watches_for_room;     /* it has asked epoll for each moment at which a socket gets room */
+  bool has_small_udp_buffer; /* a socket may lack the room for the joined datagrams of a step */
+  uint64_t udp_changes;      /* counts the binds, connects and new options of UDP sockets */
   uint8_t udp_ports[65536 / 8];
   /* Those that are bound to first_host. server-image makes that address local on another host. */
   uint8_t first_host_ports[65536 / 8];

@@ -90,14 +90,18 @@ static void add_to_bundle(const void *part, size_t bytes) {
   bundle_bytes += bytes;
 }
 
+static bool is_joined(void) {
+  return ntohl(server->step.kind) == REQUEST && !server->step.port;
+}
+
 static void tell(const void *report, size_t bytes) {
   if (piped.folder) {
     write_frame(report, bytes);
     return;
   }
   if (bundle_bytes + LENGTH_BYTES + bytes > BUNDLE_MAX) send_bundle();
-  /* One step may have reports on a thousand connections. */
-  bool is_bundled = incoming.is_bundle || (server && server->has_streams);
+  /* One step may have reports on a thousand connections, or on joined datagrams. */
+  bool is_bundled = incoming.is_bundle || (server && (server->has_streams || is_joined()));
   if (!is_bundled || MARK_BYTES + LENGTH_BYTES + bytes > BUNDLE_MAX) {
     send_back(report, bytes);
     return;
@@ -250,42 +254,4 @@ bool take_step(void) {
 
 void refuse_steps(void) {
   for (struct step step; receive_step(&step);) tell_state(NOT_STARTED);
-}
-
-/* ----------------------------------------------------------------------------------- requests */
-
-static void send_raw(uint32_t source, struct udphdr udp, uint32_t destination, struct iovec bytes) {
-  struct iphdr ip = {.version = 4, .ihl = 5, .ttl = 64, .protocol = IPPROTO_UDP};
-  ip.saddr = source;
-  ip.daddr = destination;
-  udp.len = htons(sizeof udp + bytes.iov_len);
-  struct sockaddr_in to = {.sin_family = AF_INET, .sin_addr = {destination}};
-  struct iovec parts[] = {{&ip, sizeof ip}, {&udp, sizeof udp}, bytes};
-  struct msghdr message = {&to, sizeof to, parts, COUNT(parts), NULL, 0, 0};
-  must(KERNEL(sendmsg, RAW_FD, &message), "give the server its request (is the interface lo up?)");
-}
-
-bool hand_over_datagram(void) {
-  const struct step *step = &server->step;
-  if (!isset(server->udp_ports, step->port)) return false;
-  if (server->is_translated) {
-    relay_request(real_port(step->port));
-    return true;
-  }
-  struct udphdr udp = {.source = step->client_port, .dest = real_port(step->port)};
-  uint32_t host = isset(server->first_host_ports, step->port) ? server->first_host : step->host;
-  send_raw(step->client, udp, host, request);
-  return true;
-}
-
-/* The kernel may deliver a datagram late, but does so before one that has followed it. */
-void await_delivery(void) {
-  struct sockaddr_in own = {.sin_family = AF_INET, .sin_addr = {htonl(INADDR_LOOPBACK)}};
-  socklen_t length = sizeof own;
-  int fd = must(KERNEL(socket, AF_INET, SOCK_DGRAM), "open a socket");
-  must(KERNEL(bind, fd, &own, length), "use 127.0.0.1 (is the interface lo up?)");
-  KERNEL(getsockname, fd, &own, &length);
-  KERNEL(sendto, fd, "", 1, 0, &own, length);
-  events_of(fd, POLLIN, SECOND);
-  KERNEL(close, fd);
 }

@@ -87,12 +87,12 @@ static uint32_t alias_of(uint32_t address, uint16_t port) {
   return htonl(ALIASES + index);
 }
 
-void relay_request(uint16_t port) {
+void relay_request(const struct datagram *datagram, uint16_t port) {
   _Alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(struct in_pktinfo))] = {0};
-  struct in_pktinfo from = {
-      .ipi_spec_dst = {alias_of(server->step.client, server->step.client_port)}};
+  struct in_pktinfo from = {.ipi_spec_dst = {alias_of(datagram->client, datagram->client_port)}};
   union address to = address_of(AF_INET, loopback_of_copy(), port);
-  struct msghdr message = {&to, sizeof to, &request, 1, control, sizeof control, 0};
+  struct iovec payload = datagram->payload;
+  struct msghdr message = {&to, sizeof to, &payload, 1, control, sizeof control, 0};
   struct cmsghdr header = {CMSG_LEN(sizeof from), IPPROTO_IP, IP_PKTINFO};
   memcpy(mempcpy(control, &header, sizeof header), &from, sizeof from);
   must(KERNEL(sendmsg, RAW_FD, &message), "give the server its request (is the interface lo up?)");

@@ -15,6 +15,9 @@
 /* These ports lie above those that Linux chooses. */
 enum { ASIDE_PORT = 61000, CHOSEN_PORTS = 61002, CHOICES_MAX = 100, DNS_PORT = 53 };
 
+/* With this SO_RCVBUF, a socket holds the joined datagrams of any step. */
+enum { ROOMY_BUFFER_BYTES = 1 << 16 };
+
 static uint16_t aside_port(void) {
   return htons(ASIDE_PORT + (ntohs(server->service_port) == ASIDE_PORT));
 }
@@ -66,6 +69,7 @@ static long bind_to_chosen_port(int fd, union address *address, socklen_t length
 }
 
 long bind_udp(int fd, union address *address, socklen_t length) {
+  server->udp_changes++;
   replace_address(ipv4_place(address), server->service, server->first_host);
   replace_address(ipv4_place(address), server->step.host, server->first_host);
   uint16_t port = address->four.sin_port;
@@ -145,6 +149,7 @@ static uint16_t port_of(int fd) {
  * name server by itself, and its step waits for the answer.
  */
 long connect_udp(int fd, const void *address, socklen_t length) {
+  server->udp_changes++;
   union address peer;
   bool is_ip = copy_address(&peer, address, length);
   bool wants_errors =
@@ -174,13 +179,18 @@ int real_udp_option(int level, int name) {
 }
 
 long set_udp_option(int fd, int level, int name, const void *value, socklen_t length) {
+  server->udp_changes++;
   if (level == SOL_UDP) return refuse("an option of UDP, such as UDP_GRO", ENOPROTOOPT);
   if (level != SOL_SOCKET) return forward();
   if (name == SO_TIMESTAMPING) return refuse("SO_TIMESTAMPING", ENOPROTOOPT);
   if (name == SO_ATTACH_FILTER || name == SO_ATTACH_BPF || name == SO_DETACH_FILTER) {
     return refuse("a filter on a UDP socket", ENOPROTOOPT);
   }
-  return KERNEL(setsockopt, fd, level, real_udp_option(level, name), value, length);
+  long error = KERNEL(setsockopt, fd, level, real_udp_option(level, name), value, length);
+  if (!error && (name == SO_RCVBUF || name == SO_RCVBUFFORCE)) {
+    server->has_small_udp_buffer |= *(const int *)value < ROOMY_BUFFER_BYTES;
+  }
+  return error;
 }
 
 /* ---------------------------------------------------------------------------------- datagrams */
@@ -192,6 +202,16 @@ static bool find_client(int fd, const struct msghdr *message, union address *to)
                       ? copy_address(to, message->msg_name, message->msg_namelen)
                       : name_udp_peer(fd, to, &length) == 0;
   return is_known && is_client(to);
+}
+
+/* Spares each datagram two system calls. */
+static struct sender sender_of(int fd) {
+  struct sender *known = &descriptor_of(fd)->sender;
+  if (!known->port || known->changes != server->udp_changes) {
+    uint16_t port = port_of(fd);
+    *known = (struct sender){server->udp_changes, port, option_of(fd, IPPROTO_IP, IP_TOS)};
+  }
+  return *known;
 }
 
 static void append_to_outbox(const void *bytes, size_t count) {
@@ -222,10 +242,11 @@ long send_udp(int fd, struct msghdr *message, int flags) {
     server->signs |= DROPPED;
     return -EMSGSIZE;
   }
-  sent.report = (struct report){.tos = option_of(fd, IPPROTO_IP, IP_TOS),
+  struct sender sender = sender_of(fd);
+  sent.report = (struct report){.tos = sender.tos,
                                 .address = ipv4_of(&to),
                                 .port = to.four.sin_port,
-                                .source_port = port_of(fd)};
+                                .source_port = sender.port};
   if (!outbox_has_room(sent.bytes)) call_init();
   append_to_outbox(&sent, sizeof sent);
   for (size_t i = 0; i < message->msg_iovlen; i++) {

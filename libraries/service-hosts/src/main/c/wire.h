@@ -51,8 +51,8 @@ struct report {
 
 enum { REPORTS_MAX = 8192, REPORTED_BYTES_MAX = DATAGRAM_MAX - sizeof(struct report) };
 
-/* The kinds of a segment, and its flags. */
-enum { OPEN = 0x10, DATA, CLOSE, BEAT, CUT, JOINED };
+/* The kinds of a request to port 0, and the flags of a segment. */
+enum { OPEN = 0x10, DATA, CLOSE, BEAT, CUT, JOINED, JOINED_DATAGRAMS };
 enum { END = 1, CLOSED = 2, REFUSED = 4, AGAIN = 8, MAY_DIFFER = 16, RESET = 32, JOINS = 64 };
 
 enum { EDGES_MAX = 1024 };

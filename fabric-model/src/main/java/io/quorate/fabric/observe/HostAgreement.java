@@ -62,7 +62,7 @@ public final class HostAgreement implements Observer {
   private final Map<String, Integer> latest = new LinkedHashMap<>();
 
   private final LogCursor cursor = new LogCursor();
-  private long retries;
+  private long datagrams;
   private boolean hasSeed;
 
   /** {@code requestId} is null if a retry is a request like any other. */
@@ -93,12 +93,12 @@ public final class HostAgreement implements Observer {
     }
     long session = SessionId.ofSender(delivery.value().session(), packet);
     byte[] payload = Payloads.of(packet);
+    datagrams += Payloads.partsOf(packet).size();
     int original = originalOf(session, payload);
     if (original < 0) {
       log.add(payload);
       listener.request(session, payload);
     } else {
-      retries++;
       listener.retry(session, original);
     }
   }
@@ -205,6 +205,6 @@ public final class HostAgreement implements Observer {
 
   /** Client datagrams that were ordered whole, retries included. */
   public long ordered() {
-    return log.size() + retries;
+    return datagrams;
   }
 }

@@ -1,10 +1,12 @@
 package io.quorate.fabric.observe;
 
+import io.quorate.fabric.hosts.Payloads;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.stream.Collectors;
 
 /** Values as people know them: a client's datagram by what it says. */
 public final class ValueText {
@@ -17,12 +19,13 @@ public final class ValueText {
     if (value.isBatch()) {
       return "batch " + value.parts().stream().map(ValueText::of).toList();
     }
-    byte[] payload = HostAgreement.payload(value);
-    return payload.length == 0
+    String text =
+        Payloads.partsOf(value.bytes()).stream()
+            .map(each -> new String(each, StandardCharsets.UTF_8))
+            .collect(Collectors.joining("' + '"));
+    return text.isEmpty()
         ? value.toString()
-        : "'%s' (%x:%d)"
-            .formatted(
-                new String(payload, StandardCharsets.UTF_8), value.session(), value.sequence());
+        : "'%s' (%x:%d)".formatted(text, value.session(), value.sequence());
   }
 
   /** How the second of two unequal values with the same name or text differs; else empty. */

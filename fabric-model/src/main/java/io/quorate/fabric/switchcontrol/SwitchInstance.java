@@ -307,9 +307,12 @@ public final class SwitchInstance {
       effects.fastPath.beforeFrame(program, tag, frame.bytes());
     }
     // A replay has no packet log, so this frame is dropped before the driver records it.
-    return paxos != null && paxos.isEarlySnapshot(frame.bytes())
-        ? Verdict.STOP
-        : run(program, frame);
+    if (paxos != null && paxos.isEarlySnapshot(frame.bytes())) {
+      return Verdict.STOP;
+    }
+    // Nor can a replay decide which datagrams wait, so the recorded program says that.
+    boolean waits = program == Programs.INGRESS && programs.gathers(frame.bytes());
+    return run(waits ? Programs.GATHER : program, frame);
   }
 
   /** Runs a program on a frame. Only for a driver that has neither turns nor a fast path. */

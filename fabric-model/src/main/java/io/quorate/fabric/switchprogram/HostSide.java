@@ -79,6 +79,14 @@ public interface HostSide {
     return null;
   }
 
+  /** True if this frame of a client must go to {@code Programs.GATHER}. */
+  default boolean gathers(byte[] frame) {
+    return false;
+  }
+
+  /** Takes a client's checked datagram, which comes back from {@link #nextSegment}. */
+  default void gather(byte[] frame) {}
+
   /** Removes the next frame for {@code Programs.STREAM}; null if there is none. */
   default byte @Nullable [] nextSegment() {
     return null;

@@ -3,6 +3,7 @@ package io.quorate.fabric.switchprogram;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.hosts.Payloads;
 import io.quorate.fabric.hosts.RequestPiece;
 import io.quorate.fabric.hosts.Stamps;
 import io.quorate.fabric.hosts.Step;
@@ -101,7 +102,8 @@ public final class Ingress {
     return packetBytesMax > valueBytesMax;
   }
 
-  Verdict run(Frame frame) {
+  /** With a {@code gatherer}, a datagram goes there instead of to the leader. */
+  Verdict run(Frame frame, @Nullable HostSide gatherer) {
     byte[] bytes = frame.bytes();
     if (Ethernet.isWhole(bytes) && Ethernet.type(bytes) == EtherType.REFUSAL.code()) {
       return expired(bytes);
@@ -123,7 +125,7 @@ public final class Ingress {
       return Verdict.STOP;
     }
     return switch (Ipv4.protocol(whole, ip)) {
-      case Ipv4.PROTOCOL_UDP -> datagram(frame, whole, ip, client);
+      case Ipv4.PROTOCOL_UDP -> datagram(frame, whole, client, gatherer);
       case Ipv4.PROTOCOL_ICMP -> ping(whole, ip);
       default -> refuse(whole, ip, Icmp.CODE_PROTOCOL, Reason.NOT_UDP);
     };
@@ -137,7 +139,8 @@ public final class Ingress {
     return whole;
   }
 
-  private Verdict datagram(Frame frame, byte[] bytes, int ip, Host client) {
+  private Verdict datagram(Frame frame, byte[] bytes, Host client, @Nullable HostSide gatherer) {
+    int ip = Ipv4.at(bytes);
     int udp = Udp.at(bytes, ip);
     if (udp < 0 || !Udp.isIntact(bytes, ip, udp)) {
       return drop(Reason.BAD_PACKET);
@@ -155,12 +158,17 @@ public final class Ingress {
     if (isCopy(bytes, ip, udp, client)) {
       return drop(Reason.DUPLICATE_PACKET);
     }
+    if (gatherer != null) {
+      gatherer.gather(bytes.clone());
+      return Verdict.STOP;
+    }
     return order(frame, bytes, ip, Udp.sourcePort(bytes, udp));
   }
 
   /**
-   * Orders a datagram that this switch has made of a client's connection. All of one client share a
-   * session, or short connections would push idle ones and other clients out of the group's table.
+   * Orders a datagram that this switch has made of clients' connections or datagrams. All of one
+   * client share a session, or short connections would push idle ones and other clients out of the
+   * group's table.
    */
   Verdict segment(Frame frame) {
     byte[] bytes = frame.bytes();
@@ -185,7 +193,7 @@ public final class Ingress {
     if (wallNs != null) {
       packet = Stamps.stamped(packet, wallNs.getAsLong());
     }
-    stamped++;
+    stamped += sessionPort == Segment.PORT ? Payloads.partsOf(packet).size() : 1;
     long sequence = stamp(session);
     if (packet.length <= valueBytesMax) {
       frame.replace(submit(Value.of(session, sequence, packet)));

@@ -176,6 +176,17 @@ final class LoggedHostSide implements HostSide, HostOutput {
     return hosts.streams();
   }
 
+  /** A datagram must not overtake those that wait for the end of the turn. */
+  @Override
+  public boolean gathers(byte[] frame) {
+    return !segments.isEmpty() || hosts.gathers(frame);
+  }
+
+  @Override
+  public void gather(byte[] frame) {
+    hosts.gather(frame);
+  }
+
   @Override
   public byte @Nullable [] nextSegment() {
     return segments.poll();
@@ -323,6 +334,7 @@ final class LoggedHostSide implements HostSide, HostOutput {
           case CONNECTION_LOST -> Reason.CONNECTION_LOST;
           case CONNECTION_DISPUTED -> Reason.CONNECTION_DISPUTED;
           case SEGMENT_REPEATED -> Reason.SEGMENT_REPEATED;
+          case SKIPPED_NEIGHBOUR -> Reason.SKIPPED_NEIGHBOUR;
         });
   }
 

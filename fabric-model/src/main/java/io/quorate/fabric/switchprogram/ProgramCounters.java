@@ -65,7 +65,9 @@ public final class ProgramCounters {
     SEGMENT_REPEATED("times that a connection had no answer in time, or its server did not read"),
     PACKET_LOG_REPAIRED("damaged entries of the packet log, which were copied from another member"),
     EARLY_SNAPSHOT("pieces of snapshots that came before the packet log had synced their slots"),
-    DIGEST_DAMAGED("stored digests of answers that were damaged");
+    DIGEST_DAMAGED("stored digests of answers that were damaged"),
+    SKIPPED_NEIGHBOUR(
+        "datagrams that shared the entry of a fatal request, and whose edge has restarted");
 
     private final String meaning;
 

@@ -124,7 +124,8 @@ public final class SwitchPrograms {
       case Programs.ON_ACCEPT -> order(frame, ACCEPT);
       case Programs.ON_LEARN -> order(frame, LEARN);
       case Programs.ON_CONTROL -> order(frame, Programs.control());
-      case Programs.INGRESS -> ingress.run(frame);
+      case Programs.INGRESS -> ingress.run(frame, null);
+      case Programs.GATHER -> ingress.run(frame, hosts);
       case Programs.STREAM -> ingress.segment(frame);
       case Programs.ON_REPLY -> hosts.onReply(frame);
       case Programs.CONSOLIDATE -> packets ? hosts.consolidate(frame) : passOn(frame);
@@ -158,6 +159,11 @@ public final class SwitchPrograms {
   /** Feeds the hosts and passes on replies. Call it after frames, and at {@link #dueNs}. */
   public void pump() {
     hosts.pump();
+  }
+
+  /** True if this frame for {@link Programs#INGRESS} must go to {@link Programs#GATHER}. */
+  public boolean gathers(byte[] frame) {
+    return hosts.gathers(frame);
   }
 
   /** Removes the next frame that {@link #pump} has left for {@link Programs#STREAM}, or null. */

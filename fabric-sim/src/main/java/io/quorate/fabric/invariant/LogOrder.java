@@ -1,9 +1,9 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.client.SessionPlace;
+import io.quorate.fabric.hosts.Payloads;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.index.SequenceMap;
-import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.LogCursor;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.SequenceTable;
@@ -140,7 +140,7 @@ public final class LogOrder implements Observer {
     if (session != null && number != null) {
       places.of(session.process).putIfAbsent(number, place);
     } else {
-      datagram(HostAgreement.payload(value), place);
+      Payloads.partsOf(value.bytes()).forEach(each -> datagram(each, place));
     }
   }
 

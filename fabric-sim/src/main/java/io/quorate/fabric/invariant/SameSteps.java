@@ -1,6 +1,7 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.hosts.JoinedDatagrams;
 import io.quorate.fabric.hosts.Ruling;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +35,7 @@ public final class SameSteps implements HostAgreement.Listener {
   private record Ordered(long number, long session, byte[] payload) {
 
     boolean isJoined() {
-      return !Joined.decode(payload).isEmpty();
+      return !Joined.decode(payload).isEmpty() || JoinedDatagrams.decode(payload) != null;
     }
 
     boolean isSkippedBy(Ruling ruling) {
@@ -60,6 +62,7 @@ public final class SameSteps implements HostAgreement.Listener {
   private LongConsumer skips = _ -> {};
   private long ordered;
   private long idleTicks;
+  private long joinedSteps;
 
   public SameSteps(
       Function<Step, List<StepReport>> reference,
@@ -188,6 +191,7 @@ public final class SameSteps implements HostAgreement.Listener {
       return wrong(host, step, "gets " + text(step) + ", which is not the log's next request");
     }
     idleTicks += step.kind() == Step.Kind.TICK && step.timeNs() < timerNs() ? 1 : 0;
+    joinedSteps += step.hasJoinedDatagrams() ? 1 : 0;
     List<StepReport> reports = reference.apply(step);
     steps.add(new First(host, step, reports));
     answers.sent(reports, next != null);
@@ -218,7 +222,10 @@ public final class SameSteps implements HostAgreement.Listener {
         switch (step.kind()) {
           case START -> "a start";
           case TICK -> "a tick";
-          case REQUEST -> "'" + HostAgreement.text(step.payload()) + "'";
+          case REQUEST ->
+              step.parts().stream()
+                  .map(each -> "'" + HostAgreement.text(each.payload()) + "'")
+                  .collect(Collectors.joining(" + "));
         };
     return "as step %d %s at %d ns with the seed %x"
         .formatted(step.number(), what, sinceStart(step.timeNs()), step.seed().low());
@@ -241,6 +248,11 @@ public final class SameSteps implements HostAgreement.Listener {
   /** The single copy's next timer. */
   public long timerNs() {
     return steps.isEmpty() ? SteppedServer.NEVER : steps.getLast().reports().getLast().timerNs();
+  }
+
+  /** The steps with the datagrams of several clients. */
+  public long joinedSteps() {
+    return joinedSteps;
   }
 
   /** The ticks that have fired no timer. */

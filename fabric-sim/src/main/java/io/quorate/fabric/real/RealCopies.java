@@ -118,7 +118,7 @@ public final class RealCopies implements AutoCloseable {
                 each ->
                     each.step.kind() == Step.Kind.REQUEST && each.output().findAny().isPresent())
             .limit(1)
-            .map(each -> each.step.payload()),
+            .flatMap(each -> each.step.parts().stream().map(Step::payload)),
         script == null
             ? Stream.empty()
             : script.sessions().stream().flatMap(List::stream).map(server::bytes));

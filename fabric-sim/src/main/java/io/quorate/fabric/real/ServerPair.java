@@ -155,7 +155,10 @@ final class ServerPair implements AutoCloseable {
       return switch (step.kind()) {
         case START -> "its start";
         case TICK -> "a timer";
-        case REQUEST -> excerpt(step.payload(), 0);
+        case REQUEST ->
+            String.join(
+                " together with ",
+                step.parts().stream().map(each -> excerpt(each.payload(), 0)).toList());
       };
     }
     return String.join(

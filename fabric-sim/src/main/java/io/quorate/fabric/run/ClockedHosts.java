@@ -23,7 +23,6 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.real.RealCopies;
 import io.quorate.fabric.real.RepeatingHost;
 import io.quorate.fabric.server.AnsweringProgram;
-import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.sim.ClockedServer;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.SimulatedServer;
@@ -245,8 +244,7 @@ final class ClockedHosts {
       }
       return reports;
     } catch (ServiceFailure e) {
-      throw new BrokenRule(
-          e.breach().at(host).aboutRequest(DuplicateRequestCache.request(step.payload())));
+      throw new BrokenRule(EqualAnswers.about(step, e.breach().at(host)));
     }
   }
 

@@ -104,10 +104,9 @@ final class EqualAnswers {
     if (!hasDropped && Arrays.deepEquals(encoded(expected), encoded(reports))) {
       return;
     }
-    List<Segment> segments = step.segments();
     String cause =
         step.kind() == Step.Kind.REQUEST
-            ? "to '" + text(segments.isEmpty() ? step.payload() : Joined.content(segments)) + "'"
+            ? "to '" + text(step) + "'"
             : "in step " + step.number() + ", which has no request,";
     Breach breach;
     if (hasDropped) {
@@ -123,7 +122,21 @@ final class EqualAnswers {
     } else {
       return;
     }
-    report.violation(breach.at(host).aboutRequest(DuplicateRequestCache.request(step.payload())));
+    report.violation(about(step, breach.at(host)));
+  }
+
+  /** Adds the step's requests to the breach. */
+  static Breach about(Step step, Breach breach) {
+    step.parts()
+        .forEach(each -> breach.aboutRequest(DuplicateRequestCache.request(each.payload())));
+    return breach;
+  }
+
+  private static String text(Step step) {
+    List<Segment> segments = step.segments();
+    return segments.isEmpty()
+        ? String.join("' and '", step.parts().stream().map(each -> text(each.payload())).toList())
+        : text(Joined.content(segments));
   }
 
   private static Object[] encoded(List<StepReport> reports) {

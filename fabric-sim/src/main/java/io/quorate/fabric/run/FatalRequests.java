@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Draws the requests at which the servers of one service end or hang, and plays their operator. */
 final class FatalRequests {
@@ -71,8 +72,8 @@ final class FatalRequests {
 
   private long dueNs;
 
-  /** The segments that have made a joined step fatal, and are fatal again when they come alone. */
-  private final List<Segment> culprits = new ArrayList<>();
+  /** The parts that have made a joined step fatal, and are fatal again when they come alone. */
+  private final List<Predicate<Step>> culprits = new ArrayList<>();
 
   FatalRequests(RunContext context, int serviceIndex) {
     this.context = context;
@@ -87,7 +88,7 @@ final class FatalRequests {
 
   /** What this step makes of a host's server. */
   Fate fateOf(String host, Step step) {
-    if (step.number() > latest && culprits.removeIf(each -> repeats(step, each))) {
+    if (step.number() > latest && culprits.removeIf(each -> each.test(step))) {
       bySteps.put(step.number(), new Fatal(step, Kind.ALWAYS, Fate.ENDS, host, new TreeMap<>()));
     } else if (step.number() > latest && isDue(step)) {
       Kind kind = random.nextBoolean() ? Kind.ALWAYS : Kind.values()[1 + random.nextInt(3)];
@@ -95,9 +96,8 @@ final class FatalRequests {
       bySteps.put(
           step.number(),
           new Fatal(step, kind, hangs ? Fate.HANGS : Fate.ENDS, host, new TreeMap<>()));
-      List<Segment> segments = step.segments();
-      if (kind == Kind.ALWAYS && segments.size() > 1) {
-        culprits.add(segments.get(random.nextInt(segments.size())));
+      if (kind == Kind.ALWAYS) {
+        chooseCulprit(step);
       }
       dueNs += random.nextBoolean() ? 0 : random.nextLong(2 * context.scenario.durationNs());
     }
@@ -119,6 +119,18 @@ final class FatalRequests {
   /** True if the step is fatal, or if faults may have made it look so. */
   boolean mayBeSkipped(long step) {
     return bySteps.containsKey(step) || otherFaults.holds();
+  }
+
+  private void chooseCulprit(Step step) {
+    List<Segment> segments = step.segments();
+    List<Step> datagrams = step.parts();
+    if (segments.size() > 1) {
+      Segment culprit = segments.get(random.nextInt(segments.size()));
+      culprits.add(later -> repeats(later, culprit));
+    } else if (datagrams.size() > 1) {
+      Step culprit = datagrams.get(random.nextInt(datagrams.size()));
+      culprits.add(later -> Arrays.equals(later.payload(), culprit.payload()));
+    }
   }
 
   private static boolean repeats(Step step, Segment original) {

@@ -142,7 +142,7 @@ public enum Figure {
   CONNECTIONS("connections begun"),
   CONNECTIONS_BROKEN("connections of the workload that broke"),
   CUTS("times that all connections were reset for a save"),
-  JOINED_STEPS("steps with the segments of several connections"),
+  JOINED_STEPS("steps with the requests of several clients"),
 
   /** The next figures are counted only with the habits of servers that cause them. */
   REQUESTS_SKIPPED("fatal requests that were skipped"),

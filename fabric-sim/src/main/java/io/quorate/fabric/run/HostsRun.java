@@ -357,6 +357,9 @@ final class HostsRun {
     figures.merge(Figure.HOSTS_SILENT, count(HostEvent.Kind.SILENT), Long::sum);
     figures.merge(Figure.HOSTS_BACK, count(HostEvent.Kind.BACK), Long::sum);
     figures.merge(Figure.HOSTS_SAVED, count(HostEvent.Kind.SAVED), Long::sum);
+    if (clocked != null) {
+      figures.merge(Figure.JOINED_STEPS, clocked.steps.joinedSteps(), Long::sum);
+    }
     if (clocked != null && habits.contains(ServerHabit.FATAL_REQUESTS)) {
       figures.merge(Figure.REQUESTS_SKIPPED, clocked.steps.skipped(), Long::sum);
     }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.run;
 
+import io.quorate.fabric.hosts.JoinedDatagrams;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.packet.Ipv4;
@@ -122,6 +123,9 @@ final class RequestNames implements TraceLog {
   }
 
   private String ofSegment(Value value) {
+    if (JoinedDatagrams.decode(HostAgreement.payload(value)) instanceof JoinedDatagrams joined) {
+      return names.getOrDefault(identity(value), ofJoined(joined));
+    }
     long session = SessionId.ofSender(value.session(), value.bytes());
     Supplier<String> request = connections.get(session);
     List<Segment> segments =
@@ -137,7 +141,7 @@ final class RequestNames implements TraceLog {
     return request == null || (namesBySender && isOpening)
         ? ""
         : names.getOrDefault(
-            identity(value), datagrams.getOrDefault(value.session() + key(value), request.get()));
+            identity(value), datagrams.getOrDefault(session + key(value), request.get()));
   }
 
   /** A vote on a reply may have the session and sequence of a later datagram. */
@@ -154,6 +158,19 @@ final class RequestNames implements TraceLog {
         .map(session -> connections.getOrDefault(session, () -> "").get())
         .filter(name -> !name.isEmpty())
         .collect(Collectors.joining(", "));
+  }
+
+  private String ofJoined(JoinedDatagrams joined) {
+    return joined.parts().stream()
+        .map(this::ofDatagram)
+        .filter(name -> !name.isEmpty())
+        .collect(Collectors.joining(", "));
+  }
+
+  private String ofDatagram(JoinedDatagrams.Part part) {
+    String key = key(part.payload());
+    long session = SessionId.ofPacket(part.client(), part.clientPort());
+    return datagrams.getOrDefault(session + key, names.getOrDefault(key, ""));
   }
 
   private static String connection(Segment of) {

@@ -93,6 +93,13 @@ final class HostBugs {
                   ".sorted(Comparator.comparingInt(RequestPiece::index))",
                   ""),
           named(
+                  "joined-under-one-sender",
+                  "All datagrams of a joined entry seem to come from its first client.")
+              .in(
+                  "fabric/hosts/Step",
+                  "part.client(), part.clientPort(), toPort",
+                  "client, clientPort, toPort"),
+          named(
                   "long-reply-passed-on-unfinished",
                   "A long reply counts when its last part has come, whether or not the others have.")
               .in(

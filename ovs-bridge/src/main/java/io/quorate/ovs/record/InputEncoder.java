@@ -32,7 +32,8 @@ final class InputEncoder {
 
   /**
    * Raise it with each new {@code ProgramRevision}, and add the last one to {@code Revisions}.
-   * Format 7 differs only in that no tick offers a revision of the log.
+   * Format 7 differs only in that no tick offers a revision of the log, and no datagram is
+   * gathered.
    */
   static final int FORMAT = 8;
 

@@ -3,6 +3,7 @@ package io.quorate.ovs.replay;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.breach.Breach;
+import io.quorate.fabric.hosts.Payloads;
 import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.packet.Ethernet;
@@ -177,7 +178,8 @@ final class ReplayTrace {
 
     private String requests(Value value) {
       return value.parts().stream()
-          .map(part -> DuplicateRequestCache.request(HostAgreement.payload(part)))
+          .flatMap(part -> Payloads.partsOf(part.bytes()).stream())
+          .map(DuplicateRequestCache::request)
           .filter(request -> namesRequests && REQUEST.matcher(request).matches())
           .collect(Collectors.joining(", "));
     }

@@ -51,7 +51,7 @@ final class KeyValueServer implements Server {
             datagram,
             step -> {
               if (server.isNext(step)) {
-                log.received(step.client(), step.clientPort(), step.payload());
+                SteppedLog.add(step, log);
               }
               return server.take(step);
             });

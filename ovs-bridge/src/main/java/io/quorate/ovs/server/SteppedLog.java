@@ -36,8 +36,13 @@ final class SteppedLog {
       last = last == NOT_STARTED ? started : last;
     } else if (last != NOT_STARTED && step.number() == last + 1) {
       last++;
-      log.received(step.client(), step.clientPort(), step.payload());
+      add(step, log);
     }
+  }
+
+  /** Joined datagrams are logged as their clients have sent them. */
+  static void add(Step step, DatagramLog log) {
+    step.parts().forEach(each -> log.received(each.client(), each.clientPort(), each.payload()));
   }
 
   /** The log has been emptied. A server is started before it is {@code loaded}. */

@@ -223,7 +223,7 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
   @Override
   public void arrived(int program, Frame frame) {
     long nowNs = now();
-    if (program == Programs.INGRESS || program == Programs.STREAM) {
+    if (program == Programs.INGRESS || program == Programs.STREAM || program == Programs.GATHER) {
       followWallClock(nowNs);
     }
     if (program != Programs.ON_REPLY) {

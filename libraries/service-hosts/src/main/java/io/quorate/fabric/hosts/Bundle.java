@@ -64,16 +64,18 @@ public final class Bundle {
     return out.array();
   }
 
-  /** A server's datagrams for one of steps. Only a bundle is answered with bundles. */
+  /** A server's datagrams for one of steps. Only a bundle or a joined step gets bundles. */
   public static List<byte[]> answer(byte[] datagram, Function<Step, List<StepReport>> server) {
     List<byte[]> parts = split(datagram);
     List<byte[]> reports = new ArrayList<>();
+    boolean isBundled = parts.size() > 1;
     for (byte[] part : parts) {
       Step step = Step.decode(part);
       if (step != null) {
+        isBundled |= step.hasJoinedDatagrams();
         server.apply(step).forEach(each -> reports.add(each.encode()));
       }
     }
-    return parts.size() == 1 ? reports : join(reports);
+    return isBundled ? join(reports) : reports;
   }
 }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *       reply waits to see which ruling comes first.
  * </ol>
  *
- * <p>A fatal entry with joined segments is left out in the same way. The edge has sent each segment
- * again alone, so a second round finds the fatal segment.
+ * <p>A fatal entry with joined segments or datagrams is left out in the same way. The edge orders
+ * each part again alone, so a second round finds the fatal part.
  */
 final class FatalSteps {
 

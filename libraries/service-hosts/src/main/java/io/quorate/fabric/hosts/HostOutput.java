@@ -35,7 +35,8 @@ public interface HostOutput {
     CONNECTION_REFUSED,
     CONNECTION_LOST,
     CONNECTION_DISPUTED,
-    SEGMENT_REPEATED
+    SEGMENT_REPEATED,
+    SKIPPED_NEIGHBOUR
   }
 
   /** A monotonic clock. */
@@ -52,7 +53,7 @@ public interface HostOutput {
   /** Asks the leader to order a tick or a cut, which may be lost; false if no leader is known. */
   boolean propose(byte[] tick);
 
-  /** Has a frame with a segment of a local client ordered, as that client's datagrams are. */
+  /** Orders a frame that the edge has made of a local client's segments or datagrams. */
   void order(byte[] frame);
 
   /** Sends a frame to a local service host; false if its port cannot take one now. */

@@ -153,6 +153,12 @@ sealed interface Note {
   /** To a client's edge: a request of this connection is skipped. */
   record Skipped(long connection) implements Note {}
 
+  /** To every edge, repeatedly while the servers answer datagrams: the log takes joined ones. */
+  record MayJoin() implements Note {}
+
+  /** To the edge that has joined these datagrams: the servers have left their entry out. */
+  record Split(JoinedDatagrams entry) implements Note {}
+
   /** To every member, from the edge of this client after a power cut: where does the log end? */
   record EndWanted(int client, long question) implements Note {}
 
@@ -179,6 +185,8 @@ sealed interface Note {
           case Paused(Voter voter) -> put(begin(18, 0), voter);
           case Trouble trouble -> encode(trouble);
           case Skipped(long connection) -> begin(20, 0).putLong(connection);
+          case MayJoin _ -> begin(23, 0);
+          case Split(JoinedDatagrams entry) -> encode(entry);
           case EndWanted(int client, long question) ->
               begin(21, 0).putInt(client).putLong(question);
           case End(long question, long offset) -> begin(22, 0).putLong(question).putLong(offset);
@@ -231,6 +239,11 @@ sealed interface Note {
     return out.put((byte) note.stance().ordinal());
   }
 
+  private static ByteBuffer encode(JoinedDatagrams entry) {
+    byte[] bytes = entry.encode();
+    return begin(24, bytes.length).put(bytes);
+  }
+
   private static ByteBuffer begin(int kind, int moreBytes) {
     return ByteBuffer.allocate(HEADER_BYTES + moreBytes).put((byte) kind);
   }
@@ -280,6 +293,11 @@ sealed interface Note {
         case 20 -> new Skipped(in.getLong());
         case 21 -> new EndWanted(in.getInt(), in.getLong());
         case 22 -> new End(in.getLong(), offset(in));
+        case 23 -> new MayJoin();
+        case 24 ->
+            JoinedDatagrams.decode(rest(in)) instanceof JoinedDatagrams entry
+                ? new Split(entry)
+                : null;
         default -> null;
       };
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {

@@ -4,6 +4,7 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,14 @@ public final class Payloads {
   /** True if the value is a client's whole packet. */
   public static boolean isDatagram(byte[] value) {
     return Request.isDatagram(value);
+  }
+
+  /** The payload of each datagram that a value joins; for any other value, {@link #of}. */
+  public static List<byte[]> partsOf(byte[] value) {
+    JoinedDatagrams joined = isDatagram(value) ? Request.of(0, 0, value).joinedDatagrams() : null;
+    return joined == null
+        ? List.of(of(value))
+        : joined.parts().stream().map(JoinedDatagrams.Part::payload).toList();
   }
 
   /**

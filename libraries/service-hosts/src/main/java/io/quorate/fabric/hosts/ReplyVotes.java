@@ -35,6 +35,9 @@ final class ReplyVotes {
   /** Gets the segments among the replies; null unless clients of this switch may use TCP. */
   final @Nullable StreamEdge streams;
 
+  /** Null without deterministic mode. */
+  final @Nullable DatagramGathering datagrams;
+
   final AnsweredMark mark;
 
   private final Site site;
@@ -67,6 +70,9 @@ final class ReplyVotes {
     this.disputes = new Disputes(site, electorate, this::withdraw);
     this.outlet = new ReplyOutlet(site, answeredRegister);
     this.streams = outlet.streams;
+    HostSetup.Deterministic sources = site.setup.deterministic();
+    this.datagrams =
+        sources == null ? null : new DatagramGathering(site, sources.wallNs().getAsLong());
   }
 
   /** Takes a vote on the request with this number, of the client at this socket. */
@@ -88,6 +94,9 @@ final class ReplyVotes {
       polls.put(poll.request, poll);
       timed.add(poll);
       disputes.opened();
+      if (datagrams != null) {
+        datagrams.answered(socket);
+      }
     } else {
       bytes -= poll.bytes;
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param number counts the requests that hosts get, from 1; for people
  * @param socket the client's address and port, as {@link #socket(int, int)} joins them
  * @param segment what the payload says, if it is a single segment
- * @param isJoined true if the payload has the segments of several connections
+ * @param isJoined true if the payload has the segments of several connections, or several datagrams
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record Request(
@@ -44,7 +44,7 @@ record Request(
         socket,
         payload,
         isSegment ? Segment.decode(payload) : null,
-        isSegment && Joined.isMarked(payload));
+        isSegment && (Joined.isMarked(payload) || JoinedDatagrams.isMarked(payload)));
   }
 
   /** Of a step or a retry. A tick has the socket 0, which no client has. */
@@ -56,6 +56,16 @@ record Request(
 
   boolean isTick() {
     return socket == 0;
+  }
+
+  /** Null unless the payload has the datagrams of several clients. */
+  @Nullable JoinedDatagrams joinedDatagrams() {
+    return isJoined ? JoinedDatagrams.decode(payload) : null;
+  }
+
+  /** True for the datagram of a UDP client, and for joined ones. */
+  boolean isOfUdp() {
+    return !isTick() && segment == null && (!isJoined || JoinedDatagrams.isMarked(payload));
   }
 
   boolean is(Segment.Kind kind) {
@@ -98,6 +108,11 @@ record Request(
   }
 
   String describe() {
+    if (joinedDatagrams() instanceof JoinedDatagrams joined) {
+      return "request %s, which joins %s datagrams, first %s"
+          .formatted(
+              number, joined.parts().size(), excerpt(joined.parts().getFirst().payload(), 0));
+    }
     if (isJoined) {
       List<Segment> all = Joined.decode(payload);
       return "request "

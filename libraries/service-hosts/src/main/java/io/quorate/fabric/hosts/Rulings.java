@@ -89,7 +89,7 @@ final class Rulings {
   /**
    * What the servers get in place of a skipped request: a tick, or the end of its connection. They
    * then refuse the connection's later segments, among them the edge's repetitions. A joined entry
-   * becomes a tick, as if the entry were lost.
+   * becomes a tick, and its edge orders the parts again.
    */
   static LogEntry substitute(Site site, LogEntry skipped) {
     Request request = Request.of(0, skipped);

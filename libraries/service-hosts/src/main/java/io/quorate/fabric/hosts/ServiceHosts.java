@@ -10,6 +10,7 @@ import io.quorate.fabric.packet.Reassembly;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.stream.StreamEdge;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,11 +98,16 @@ public final class ServiceHosts {
     if (votes.streams != null) {
       votes.streams.pump();
     }
+    if (votes.datagrams != null) {
+      votes.datagrams.pump();
+    }
   }
 
   /** When to call {@link #pump}, which may be in the past. */
   public long dueNs() {
-    return votes.streams == null ? dueNs : Math.min(dueNs, votes.streams.dueNs());
+    long streamsNs = votes.streams == null ? Long.MAX_VALUE : votes.streams.dueNs();
+    long datagramsNs = votes.datagrams == null ? Long.MAX_VALUE : votes.datagrams.dueNs();
+    return Math.min(dueNs, Math.min(streamsNs, datagramsNs));
   }
 
   /** Takes the connections of this switch's clients; null unless they may use TCP. */
@@ -167,6 +173,19 @@ public final class ServiceHosts {
   }
 
   // ---------------------------------------------------------------- frames
+
+  /**
+   * Call for each frame of a client. True if its datagram is to share an entry with others, and so
+   * must go to {@link #gather} instead of the leader.
+   */
+  public boolean gathers(byte[] frame) {
+    return votes.datagrams != null && votes.datagrams.wants(frame);
+  }
+
+  /** Takes a frame with a client's whole and intact datagram. Only in deterministic mode. */
+  public void gather(byte[] frame) {
+    Objects.requireNonNull(votes.datagrams).add(frame);
+  }
 
   /** Takes a frame that a local host has sent by UDP. */
   public void fromHost(byte[] frame) {
@@ -235,6 +254,7 @@ public final class ServiceHosts {
   /** False if the note is not one for this switch as an edge. */
   private boolean takeAtEdge(Note note, boolean isOwnClient) {
     StreamEdge streams = votes.streams;
+    DatagramGathering datagrams = votes.datagrams;
     switch (note) {
       case Note.Withdrawn withdrawn -> votes.take(withdrawn);
       case Note.Unproven unproven -> votes.take(unproven);
@@ -245,6 +265,9 @@ public final class ServiceHosts {
           streams.abort(connection);
         }
       }
+      case Note.MayJoin _ when datagrams != null -> datagrams.permit();
+      case Note.Split(JoinedDatagrams entry) when datagrams != null && isOwnClient ->
+          datagrams.split(entry);
       default -> {
         return false;
       }

@@ -2,9 +2,11 @@ package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.stream.Segment;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +21,7 @@ final class Site {
   static final long MS = 1_000_000;
 
   private static final int LATE_PATIENCES = 30;
+  private static final int JOINED_BYTES_MAX = 1 << 13;
 
   final Fabric fabric;
 
@@ -142,6 +145,18 @@ final class Site {
 
   void note(HostEvent.Kind kind, String host, String text) {
     output.noted(new HostEvent(kind, host, text));
+  }
+
+  /** The longest payload of a joined request, which fits one value, and whose step one frame. */
+  int joinedBytesMax() {
+    int room = Math.min(noteBytesMax - Long.BYTES, fabric.mtuBytes() - Step.HEADER_BYTES);
+    return Math.clamp(room - Ipv4.HEADER_BYTES - Udp.BYTES, 0, JOINED_BYTES_MAX);
+  }
+
+  /** A frame that this switch orders in the name of a client's socket. */
+  byte[] frameToService(int address, int port, int toPort, byte[] payload) {
+    Service service = fabric.service();
+    return Udp.frame(service.mac(), service.mac(), address, service.ipv4(), port, toPort, payload);
   }
 
   /** A client's packet as a frame to one of the hosts. */

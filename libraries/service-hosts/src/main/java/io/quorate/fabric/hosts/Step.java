@@ -91,6 +91,24 @@ public record Step(
     return kind == Kind.REQUEST && port == Segment.PORT ? Joined.segmentsOf(payload) : List.of();
   }
 
+  /** True if the request holds the datagrams of several clients. */
+  public boolean hasJoinedDatagrams() {
+    return kind == Kind.REQUEST && port == Segment.PORT && JoinedDatagrams.isMarked(payload);
+  }
+
+  /** Each joined datagram as a request of its own, with this step's number; otherwise this step. */
+  public List<Step> parts() {
+    JoinedDatagrams joined = hasJoinedDatagrams() ? JoinedDatagrams.decode(payload) : null;
+    return joined == null
+        ? List.of(this)
+        : joined.parts().stream().map(each -> of(each, joined.port())).toList();
+  }
+
+  private Step of(JoinedDatagrams.Part part, int toPort) {
+    return new Step(
+        kind, host, number, timeNs, seed, part.client(), part.clientPort(), toPort, part.payload());
+  }
+
   public byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + payload.length);
     out.putShort(MARK).put((byte) revision).put((byte) kind.ordinal());

@@ -39,6 +39,7 @@ final class StepFeed extends Feed {
   private final StepPort steps;
   private final StepProof proof;
   private final StepStart start;
+  private final JoinNotes joins;
 
   /** The steps that are not known to be done, oldest first. */
   private final ArrayDeque<Sent> open = new ArrayDeque<>();
@@ -74,6 +75,7 @@ final class StepFeed extends Feed {
     this.steps = new StepPort(site, host, port);
     this.proof = new StepProof(site, range);
     this.start = new StepStart(site, host, log, steps);
+    this.joins = new JoinNotes(site);
     this.votes =
         new StepVotes(site, host, parts.votes(), parts.digests(), packets.retryReachBytes());
     this.next = registers.get(READ);
@@ -213,7 +215,11 @@ final class StepFeed extends Feed {
         return untilNs;
       }
       registers.set(SENT_NUMBER, Math.max(lastSent(), entry.number()));
-      LogEntry given = packets.rulings.skips(entry) ? Rulings.substitute(site, entry) : entry;
+      LogEntry given = entry;
+      if (packets.rulings.skips(entry)) {
+        given = Rulings.substitute(site, entry);
+        joins.skipped(entry, registers.get(FINISHED));
+      }
       open.add(new Sent(next, given));
       openBytes += given.length();
       steps.add(given.step(host.ipv4()));
@@ -311,7 +317,11 @@ final class StepFeed extends Feed {
     } else {
       foundNs = site.nowNs();
     }
-    votes.cast(voter(), outcome, failure == null && counts(step.offset()));
+    boolean counts = failure == null && counts(step.offset());
+    votes.cast(voter(), outcome, counts);
+    if (counts) {
+      joins.answered(outcome.request(), entry.clock().revision());
+    }
   }
 
   // ---------------------------------------------------------------- looks

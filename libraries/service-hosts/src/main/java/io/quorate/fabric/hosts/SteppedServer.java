@@ -99,8 +99,12 @@ public final class SteppedServer implements StepTaker {
         streams.take(
             each, step.client(), step.clientPort(), step.number(), nowNs, program.streams(this));
       }
-    } else if (step.kind() == Step.Kind.REQUEST && !program.received(step, this)) {
-      signs |= StepReport.NO_SOCKET;
+    } else if (step.kind() == Step.Kind.REQUEST) {
+      for (Step each : step.parts()) {
+        if (!program.received(each, this)) {
+          signs |= StepReport.NO_SOCKET;
+        }
+      }
     }
     if (!staysDue) {
       fireTimersUpTo(nowNs); // The request may have set a timer that is due at once.

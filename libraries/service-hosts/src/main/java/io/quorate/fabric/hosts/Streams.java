@@ -2,7 +2,6 @@ package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
-import io.quorate.fabric.Service;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
@@ -24,9 +23,6 @@ final class Streams implements StreamEdge.Output {
   private static final int PIECE_BYTES_MIN = 1 << 8;
 
   private static final int PIECE_BYTES_MAX = 1 << 11;
-
-  /** Joined segments fit one value, and their step fits one frame. */
-  private static final int JOINED_BYTES_MAX = 1 << 13;
 
   private final Site site;
 
@@ -57,9 +53,8 @@ final class Streams implements StreamEdge.Output {
             bytes -> Payloads.matches(site.setup.mayDiffer(), bytes));
     PaxosGroup group = site.fabric.group();
     long leaderRoom = (long) group.windowSlots() * group.limits().batchValues();
-    int room = Math.min(site.noteBytesMax - Long.BYTES, site.fabric.mtuBytes() - Step.HEADER_BYTES);
-    int joinedBytes = Math.clamp(room - Ipv4.HEADER_BYTES - Udp.BYTES, 0, JOINED_BYTES_MAX);
-    return new StreamEdge(setup, new Streams(site, answeredRegister), leaderRoom, joinedBytes);
+    return new StreamEdge(
+        setup, new Streams(site, answeredRegister), leaderRoom, site.joinedBytesMax());
   }
 
   /** Proposes to reset all connections. It has the log's time, and so does not move the clock. */
@@ -70,14 +65,8 @@ final class Streams implements StreamEdge.Output {
 
   /** A segment from this address and port, as the log has it. */
   static byte[] packet(Site site, int address, int port, Segment segment) {
-    byte[] frame = frame(site, address, port, segment.encode());
+    byte[] frame = site.frameToService(address, port, Segment.PORT, segment.encode());
     return Arrays.copyOfRange(frame, Ethernet.HEADER_BYTES, frame.length);
-  }
-
-  private static byte[] frame(Site site, int address, int port, byte[] datagram) {
-    Service service = site.fabric.service();
-    return Udp.frame(
-        service.mac(), service.mac(), address, service.ipv4(), port, Segment.PORT, datagram);
   }
 
   @Override
@@ -90,7 +79,7 @@ final class Streams implements StreamEdge.Output {
     if (site.output.register(answeredRegister) == 0) {
       site.output.setRegister(answeredRegister, 1); // The entry at 0 is a tick without an answer.
     }
-    site.output.order(frame(site, address, port, datagram));
+    site.output.order(site.frameToService(address, port, Segment.PORT, datagram));
   }
 
   @Override

@@ -62,6 +62,10 @@ class HostileNotesProperties {
           new Note.Paused(new Note.Voter(0, 0)).encode(),
           new Note.Trouble(1, 1, 3, 2, 0, 2, Stance.CONSENTS).encode(),
           new Note.Skipped(1).encode(),
+          new Note.MayJoin().encode(),
+          new Note.Split(
+                  new JoinedDatagrams(1, 2, List.of(new JoinedDatagrams.Part(3, 4, new byte[5]))))
+              .encode(),
           new Note.EndWanted(0x0a00_0001, 1).encode(),
           new Note.End(1, 0).encode(),
           new Ruling(2, true, 3, 0, false).encode(),

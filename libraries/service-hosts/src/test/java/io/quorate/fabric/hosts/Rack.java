@@ -70,6 +70,10 @@ final class Rack {
   int ticks;
 
   int notes;
+
+  /** The entries that {@link #offer} has led to. */
+  long entries;
+
   long logBytes = HostSetup.LOG_BYTES_DEFAULT;
   @Nullable RequestId requestId;
   @Nullable Pattern mayDiffer;
@@ -213,6 +217,24 @@ final class Rack {
             : RequestPiece.cut(packet, port, slot, VALUE_BYTES_MAX).reversed()) {
       order(value);
     }
+  }
+
+  byte[] frameOfClient(int port, String request) {
+    return Udp.frame(1, 2, client.ipv4(), fabric.service().ipv4(), port, 7_000, bytes(request));
+  }
+
+  /** A datagram of the client reaches the edge, which may join it with others. */
+  void offer(int port, String request) {
+    byte[] frame = frameOfClient(port, request);
+    Node edge = node(client.attachedTo());
+    edge.act(
+        hosts -> {
+          if (hosts.gathers(frame)) {
+            hosts.gather(frame);
+          } else {
+            edge.order(frame);
+          }
+        });
   }
 
   void order(byte[] value) {
@@ -418,6 +440,7 @@ final class Rack {
     @Override
     public void order(byte[] frame) {
       byte[] packet = Stamps.stamped(Arrays.copyOfRange(frame, IP, frame.length), wallNs());
+      entries++;
       after(4 * HOP_NS, () -> Rack.this.order(packet));
     }
 

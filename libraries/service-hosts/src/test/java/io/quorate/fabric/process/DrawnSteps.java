@@ -2,12 +2,14 @@ package io.quorate.fabric.process;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.quorate.fabric.hosts.JoinedDatagrams;
 import io.quorate.fabric.hosts.Revision;
 import io.quorate.fabric.hosts.Step;
 import io.quorate.fabric.hosts.StepReport;
 import io.quorate.fabric.hosts.SteppedServer;
 import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -98,7 +100,8 @@ final class DrawnSteps {
       return Step.without(Step.Kind.TICK, 0, number + oneOf(0, 1, 1, 1, 2), nowNs, seed);
     }
     if (has(hasStreams ? 10 : 90)) {
-      return requestStep(TwinProgram.PORT + (has(10) ? 1 : 0), request());
+      int port = TwinProgram.PORT + (has(10) ? 1 : 0);
+      return has(25) ? requestStep(Segment.PORT, datagrams(port)) : requestStep(port, request());
     }
     if (!open.isEmpty() && has(15)) {
       return requestStep(Segment.PORT, joined());
@@ -174,6 +177,16 @@ final class DrawnSteps {
       datagram[random.nextInt(3)] ^= (byte) oneOf(1, 4, 0x80);
     }
     return has(5) ? Arrays.copyOf(datagram, random.nextInt(datagram.length + 2)) : datagram;
+  }
+
+  private byte[] datagrams(int port) {
+    List<JoinedDatagrams.Part> parts = new ArrayList<>();
+    for (int left = oneOf(1, 2, 5, 32); left > 0; left--) {
+      byte[] payload = drawn(commands, oneOf(0, 1, 1, 2)).getBytes(US_ASCII);
+      parts.add(new JoinedDatagrams.Part(CLIENT + random.nextInt(3), 4_000 + left, payload));
+    }
+    byte[] joined = new JoinedDatagrams(number, port, parts).encode();
+    return has(10) ? Arrays.copyOf(joined, random.nextInt(joined.length + 2)) : joined;
   }
 
   private Segment dataAfter(Segment last) {

@@ -35,8 +35,14 @@ public final class Programs {
   /** The highest number; all from 1 to this exist. */
   public static final int LAST = PROXY_ARP;
 
-  /** A segment of a client's TCP connection enters the fabric. No flow can name this one. */
+  /** A segment or a gathered datagram of a client enters the fabric. No flow can name this one. */
   public static final int STREAM = LAST + 1;
+
+  /**
+   * As {@link #INGRESS}, but the edge keeps a datagram for a shared entry. No flow can name this
+   * one.
+   */
+  public static final int GATHER = LAST + 2;
 
   private static final Set<EtherType> CONTROL =
       Collections.unmodifiableSet(

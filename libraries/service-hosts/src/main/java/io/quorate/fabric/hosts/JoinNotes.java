@@ -1,0 +1,41 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.fabric.Host;
+
+/** What the feed of a host tells the edges' {@link DatagramGathering}s. */
+final class JoinNotes {
+
+  private final Site site;
+  private long renewalNs = Long.MIN_VALUE;
+
+  JoinNotes(Site site) {
+    this.site = site;
+  }
+
+  /**
+   * Call when a host that counts has finished a step. The first revision cannot read joined
+   * datagrams, and the log finds retries only among single ones.
+   */
+  void answered(Request request, int revision) {
+    if (site.nowNs() >= renewalNs
+        && request.isOfUdp()
+        && revision > Revision.FIRST
+        && site.setup.requestId() == null) {
+      renewalNs = site.nowNs() + site.patienceNs;
+      site.toAllEdges(new Note.MayJoin());
+    }
+  }
+
+  /**
+   * Call when a host gets a substitute for this entry. Joined datagrams go back to their edge,
+   * unless a server of the host has {@code finished} that step before.
+   */
+  void skipped(LogEntry entry, long finished) {
+    Request request = Request.of(0, entry);
+    JoinedDatagrams joined = request.joinedDatagrams();
+    Host client = site.client(Request.address(request.socket()));
+    if (joined != null && client != null && entry.number() > finished) {
+      site.output.toEdge(client, request.socket(), 0, new Note.Split(joined).encode());
+    }
+  }
+}
