@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.fixture.Programs;
 import io.quorate.fixture.Recorded;
 import io.quorate.testkit.Trial;
 import java.io.IOException;
@@ -86,6 +87,32 @@ class TutorialTest {
   @Test
   @Tag("recorded")
   void theBugIsFoundAndTheCommandsPrintWhatIsShown() throws IOException, InterruptedException {
+    String output = follow();
+
+    assertThat(output)
+        .as("what the tutorial's prose relies on")
+        .contains("Shrunk to no fault, 4 requests by 1 client", "The failure needs no fault.");
+    Recorded.quotations(PAGE, "(?ms)^```text\n(.*?)^```", _ -> output);
+  }
+
+  @Tag("long")
+  @Tag("browser")
+  @Test
+  void thePicturesShowTodaysPages() throws IOException, InterruptedException {
+    Programs.assumeOnPath("chromium", "pngquant");
+    follow();
+
+    Process pictures =
+        new ProcessBuilder(ROOT.resolve("build/pictures").toString(), "--check")
+            .redirectErrorStream(true)
+            .start();
+    String said = new String(pictures.getInputStream().readAllBytes(), UTF_8);
+
+    assertThat(pictures.waitFor()).as(said).isZero();
+  }
+
+  /** Does what the tutorial says, and returns all that is printed. */
+  private String follow() throws IOException, InterruptedException {
     assumeTrue(Files.isExecutable(Path.of("/bin/bash")), "the commands need bash");
     createProject();
     StringBuilder output = new StringBuilder(failure().replace(PROJECT + "/", "") + "\n");
@@ -96,11 +123,7 @@ class TutorialTest {
     for (String command : found("^    \\./quorate (.*?)$", Files.readString(PAGE))) {
       output.append(quorate(command));
     }
-
-    assertThat(output)
-        .as("what the tutorial's prose relies on")
-        .contains("Shrunk to no fault, 4 requests by 1 client", "The failure needs no fault.");
-    Recorded.quotations(PAGE, "(?ms)^```text\n(.*?)^```", _ -> output.toString());
+    return output.toString();
   }
 
   private void createProject() throws IOException {
