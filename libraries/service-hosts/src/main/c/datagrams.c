@@ -4,6 +4,7 @@
  */
 #include <netinet/ip.h>
 #include <netinet/udp.h>
+#include <sched.h>
 #include <sys/socket.h>
 
 #include "init.h"
@@ -89,4 +90,21 @@ void await_delivery(void) {
   KERNEL(sendto, fd, "", 1, 0, &own, length);
   events_of(fd, POLLIN, SECOND);
   KERNEL(close, fd);
+}
+
+static void queue_datagram(const struct datagram *datagram) {
+  hand_over_datagram(datagram);
+}
+
+/* Each processor has its own queue of late datagrams, so init stays on one processor meanwhile. */
+void hand_over_joined_datagrams(void) {
+  cpu_set_t allowed = {0}, present = {0};
+  unsigned processor = 0;
+  KERNEL(getcpu, &processor, NULL, NULL);
+  CPU_SET(processor, &present);
+  bool is_pinned = KERNEL(sched_getaffinity, 0, sizeof allowed, &allowed) > 0 &&
+                   KERNEL(sched_setaffinity, 0, sizeof present, &present) == 0;
+  read_joined(queue_datagram);
+  await_delivery();
+  if (is_pinned) KERNEL(sched_setaffinity, 0, sizeof allowed, &allowed);
 }

@@ -206,17 +206,12 @@ static void serve_datagram(const struct datagram *datagram) {
   run_server();
 }
 
-static void queue_datagram(const struct datagram *datagram) {
-  hand_over_datagram(datagram);
-}
-
 static void hand_over_request(void) {
   server->changes++;
   if (take_segments()) {
     run_server();
   } else if (has_joined_datagrams() && !server->has_small_udp_buffer) {
-    take_datagrams(queue_datagram);
-    await_delivery(); /* Otherwise the servers of two hosts could find different queues. */
+    hand_over_joined_datagrams();
     run_server();
   } else {
     take_datagrams(serve_datagram);

@@ -77,8 +77,11 @@ void take_datagrams(datagram_taker *take);
 /* Sends a datagram to the server's UDP socket; false if the server has none on that port. */
 bool hand_over_datagram(const struct datagram *datagram);
 
-/* Returns when the kernel has delivered those datagrams. */
+/* Returns when the kernel has delivered that datagram. */
 void await_delivery(void);
+
+/* Returns when all the joined datagrams wait in the server's socket, in their order. */
+void hand_over_joined_datagrams(void);
 
 /* ---------------------------------------------------------------------------------- streams.c */
 

@@ -55,7 +55,7 @@ public final class ProgramCounters {
     CLIENT_GONE("ICMP errors of clients, which no server gets"),
     REFUSED_TICK("ticks that were refused, and are proposed again"),
     LOST_REPORT("steps of service hosts of which reports were lost"),
-    NO_RECIPIENT("datagrams of servers' timers for an address that is no client's"),
+    NO_RECIPIENT("datagrams of timers or shared steps for an address that is no client's"),
     NO_SOCKET("times that a host had no socket on a request's port"),
     DROPPED_DATAGRAM("steps before or in which a host dropped a datagram of its server"),
     UNCOVERED_CALL("steps in which a server made a call that Quorate does not cover"),
@@ -67,7 +67,7 @@ public final class ProgramCounters {
     EARLY_SNAPSHOT("pieces of snapshots that came before the packet log had synced their slots"),
     DIGEST_DAMAGED("stored digests of answers that were damaged"),
     SKIPPED_NEIGHBOUR(
-        "datagrams that shared the entry of a fatal request, and whose edge has restarted");
+        "neighbours of a fatal datagram that their edge did not repeat after its restart");
 
     private final String meaning;
 

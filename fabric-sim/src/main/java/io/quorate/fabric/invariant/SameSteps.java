@@ -1,5 +1,6 @@
 package io.quorate.fabric.invariant;
 
+import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.hosts.JoinedDatagrams;
 import io.quorate.fabric.hosts.Ruling;
@@ -205,11 +206,10 @@ public final class SameSteps implements HostAgreement.Listener {
   }
 
   private List<StepReport> wrong(String host, Step step, String what) {
-    report.violation(
-        Invariant.SAME_PACKETS_IN_THE_SAME_ORDER
-            .broken(host + " " + what)
-            .at(host)
-            .aboutRequest(DuplicateRequestCache.request(step.payload())));
+    Breach breach = Invariant.SAME_PACKETS_IN_THE_SAME_ORDER.broken(host + " " + what).at(host);
+    step.parts()
+        .forEach(each -> breach.aboutRequest(DuplicateRequestCache.request(each.payload())));
+    report.violation(breach);
     return List.of();
   }
 

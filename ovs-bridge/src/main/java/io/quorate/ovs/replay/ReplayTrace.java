@@ -5,7 +5,6 @@ import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.hosts.Payloads;
 import io.quorate.fabric.observe.BreachLog;
-import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.server.DuplicateRequestCache;
@@ -29,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,8 +69,12 @@ final class ReplayTrace {
   }
 
   void violated(Breach breach) {
-    breach.nameRequests(value -> DuplicateRequestCache.request(HostAgreement.payload(value)));
+    breach.nameRequests(value -> String.join(", ", namesIn(value).toList()));
     BreachLog.note(timeline, nowNs, breach, breach.what());
+  }
+
+  private static Stream<String> namesIn(Value value) {
+    return Payloads.partsOf(value.bytes()).stream().map(DuplicateRequestCache::request);
   }
 
   Instance of(InstanceMachine.Position position) {
@@ -178,8 +182,7 @@ final class ReplayTrace {
 
     private String requests(Value value) {
       return value.parts().stream()
-          .flatMap(part -> Payloads.partsOf(part.bytes()).stream())
-          .map(DuplicateRequestCache::request)
+          .flatMap(ReplayTrace::namesIn)
           .filter(request -> namesRequests && REQUEST.matcher(request).matches())
           .collect(Collectors.joining(", "));
     }

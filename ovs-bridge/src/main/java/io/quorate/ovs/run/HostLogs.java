@@ -150,7 +150,8 @@ public record HostLogs(
         unchecked.add("the packets of " + host + ": " + Files.readString(cut));
       }
       List<ByteBuffer> packets = packets(ByteBuffer.wrap(Files.readAllBytes(file)));
-      // Ticks, which have no sender, go on while the logs and the claims are collected.
+      // Ticks go on while the logs and the claims are collected, and a joined step has several
+      // packets. Both leave a record without a sender.
       if (packets.removeIf(each -> each.getLong(0) == 0) && claim.packets() >= 0) {
         claim = new Claim(packets.size(), claim.disturbed());
       }

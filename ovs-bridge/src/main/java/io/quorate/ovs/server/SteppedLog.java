@@ -40,8 +40,15 @@ final class SteppedLog {
     }
   }
 
-  /** Joined datagrams are logged as their clients have sent them. */
+  /**
+   * Joined datagrams are logged as their clients have sent them. A record without a sender precedes
+   * them, which tells the reader, as a tick does, that this log does not have a record for each
+   * step.
+   */
   static void add(Step step, DatagramLog log) {
+    if (step.hasJoinedDatagrams()) {
+      log.received(0, 0, new byte[0]);
+    }
     step.parts().forEach(each -> log.received(each.client(), each.clientPort(), each.payload()));
   }
 

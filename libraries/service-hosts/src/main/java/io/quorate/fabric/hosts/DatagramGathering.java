@@ -17,7 +17,8 @@ import java.util.TreeSet;
  * servers have earlier work of this edge, so one or two clients never wait.
  *
  * <p>The edge joins only while the members {@linkplain Note.MayJoin allow that}. If the servers
- * fail at a joined entry, the members hand the entry back, and each datagram is ordered alone.
+ * fail at a joined entry, the members hand the entry back, and each datagram is ordered alone,
+ * behind those that have come meanwhile.
  */
 final class DatagramGathering {
 

@@ -220,7 +220,10 @@ final class FatalSteps {
           "",
           "the servers get the parts of request "
               + skipped.number()
-              + " one at a time, to find the fatal part");
+              + " one at a time, to find the fatal part"
+              + (skipped.isOfUdp()
+                  ? "; these datagrams are lost if their clients' switch is away or has restarted"
+                  : ""));
       return;
     }
     site.note(HostEvent.Kind.SKIPPED, "", "the service goes on without " + skipped.describe());

@@ -14,13 +14,15 @@ final class JoinNotes {
 
   /**
    * Call when a host that counts has finished a step. The first revision cannot read joined
-   * datagrams, and the log finds retries only among single ones.
+   * datagrams, and the log finds retries only among single ones. A fatal entry may cost its
+   * neighbours their requests, which a fabric without skips must not risk.
    */
   void answered(Request request, int revision) {
     if (site.nowNs() >= renewalNs
         && request.isOfUdp()
         && revision > Revision.FIRST
-        && site.setup.requestId() == null) {
+        && site.setup.requestId() == null
+        && site.setup.upkeep().skips()) {
       renewalNs = site.nowNs() + site.patienceNs;
       site.toAllEdges(new Note.MayJoin());
     }

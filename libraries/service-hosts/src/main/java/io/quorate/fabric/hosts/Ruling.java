@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param copiesUpTo the later requests up to this step are skipped too if their bytes have the same
  *     {@code hash}. A client that waits sends such copies. All joined entries up to this step are
  *     left out as well, since they may hold a copy
- * @param isSplit true if the skipped step is a joined entry. That loses no request, because the
+ * @param isSplit true if the skipped step is a joined entry. That skips no request, because the
  *     edge orders each segment or datagram again in an entry of its own
  */
 public record Ruling(long step, boolean isSkip, long copiesUpTo, int hash, boolean isSplit) {

@@ -319,7 +319,8 @@ final class StepFeed extends Feed {
     }
     boolean counts = failure == null && counts(step.offset());
     votes.cast(voter(), outcome, counts);
-    if (counts) {
+    // Only a step of its own shows whose request a datagram to another address answers.
+    if (counts && !votes.hasSentElsewhere()) {
       joins.answered(outcome.request(), entry.clock().revision());
     }
   }

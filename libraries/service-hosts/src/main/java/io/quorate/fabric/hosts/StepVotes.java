@@ -69,6 +69,7 @@ final class StepVotes {
   private final List<StepReport> reports = new ArrayList<>();
 
   private long reportBytes;
+  private boolean hasSentElsewhere;
 
   StepVotes(Site site, Host host, LocalVotes votes, ReplyDigests digests, long retryReachBytes) {
     this.site = site;
@@ -122,11 +123,25 @@ final class StepVotes {
     return new Outcome(request, replies, isWhole, signs);
   }
 
-  /** The client's socket by which a datagram leaves: its recipient's, or else the request's. */
+  /**
+   * The client's socket by which a datagram leaves: its recipient's, or else the request's. 0 if
+   * the step has no single sender.
+   */
   private long socket(StepReport.Datagram sent, Request request) {
-    return site.client(sent.address()) == null
+    if (site.client(sent.address()) != null) {
+      return Request.socket(sent.address(), sent.port());
+    }
+    hasSentElsewhere |= !request.isTick();
+    JoinedDatagrams joined = request.joinedDatagrams();
+    int first = Request.address(request.socket());
+    return joined == null || joined.parts().stream().allMatch(each -> each.client() == first)
         ? request.socket()
-        : Request.socket(sent.address(), sent.port());
+        : 0;
+  }
+
+  /** True once a server has answered a request to an address that is no client's. */
+  boolean hasSentElsewhere() {
+    return hasSentElsewhere;
   }
 
   /** One for each edge that gets the step's votes. */
@@ -176,7 +191,8 @@ final class StepVotes {
       votes.abstain(voter, request);
     }
     for (Reply reply : outcome.replies()) {
-      Outgoing sent = request.isTick() ? Outgoing.decode(reply.payload()) : null;
+      Outgoing sent =
+          request.isTick() || hasSentElsewhere ? Outgoing.decode(reply.payload()) : null;
       if (sent != null && sent.client() == 0) {
         site.output.count(Count.NO_RECIPIENT);
       }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.HostEvent.Kind;
 import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.stream.Segment;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -113,6 +114,38 @@ final class JoinedDatagramsTest {
     rack.run(1_000);
 
     assertThat(entriesFor(echoes(12))).isEqualTo(12);
+  }
+
+  @Test
+  void nothingIsJoinedWithoutSkips() {
+    rack.upkeep = new Upkeep(Upkeep.Storage.MEMORY, false, Upkeep.DEFAULT.stepTimeoutNs());
+    start();
+
+    assertThat(entriesFor(echoes(12))).isEqualTo(12);
+  }
+
+  @Test
+  void nothingIsJoinedForAServerThatAnswersToOtherAddresses() {
+    rack.started().ask("relay");
+    rack.offer(4_000, "time");
+    rack.run(5);
+
+    assertThat(entriesFor(echoes(12))).isEqualTo(12);
+  }
+
+  @Test
+  void anAnswerToAnotherAddressIsCountedAndNotGivenToTheWrongOneOfTwoClients() {
+    start();
+    JoinedDatagrams.Part first =
+        new JoinedDatagrams.Part(rack.client.ipv4(), 1, Rack.bytes("time"));
+    JoinedDatagrams.Part second =
+        new JoinedDatagrams.Part(rack.fabric.host("c2").ipv4(), 2, Rack.bytes("relay"));
+    byte[] entry = new JoinedDatagrams(1, Clockwork.PORT, List.of(first, second)).encode();
+    rack.send(rack.client, 1, Segment.PORT, Rack.text(entry));
+    rack.run(20);
+
+    assertThat(rack.routes).containsExactly("W c1 7000>c1:1");
+    assertThat(rack.count(Count.NO_RECIPIENT)).isEqualTo(HOSTS.size());
   }
 
   private void sendFatalBurst() {
