@@ -34,7 +34,7 @@ final class DatagramGathering {
   private static final long WAIT_NS_MIN = Site.MS / 10;
   private static final long WAIT_NS_MAX = 4 * Site.MS;
 
-  /** Members renew their permission once in a patience, as long as the servers answer. */
+  /** Members renew their permission once in a patience, as long as the servers are busy. */
   private static final int PERMITTED_PATIENCES = 3;
 
   private static final int REMEMBERED_MAX = 1 << 12;

@@ -13,12 +13,14 @@ final class JoinNotes {
   }
 
   /**
-   * Call when a host that counts has finished a step. The first revision cannot read joined
-   * datagrams, and the log finds retries only among single ones. A fatal entry may cost its
-   * neighbours their requests, which a fabric without skips must not risk.
+   * Call when a host that counts has finished a step. Joining pays only if steps queue up. The
+   * first revision cannot read joined datagrams, and the log finds retries only among single ones.
+   * A fatal entry may cost its neighbours their requests, which a fabric without skips must not
+   * risk.
    */
-  void answered(Request request, int revision) {
+  void answered(Request request, int revision, boolean hasMoreSteps) {
     if (site.nowNs() >= renewalNs
+        && (hasMoreSteps || request.isJoined())
         && request.isOfUdp()
         && revision > Revision.FIRST
         && site.setup.requestId() == null

@@ -153,7 +153,7 @@ sealed interface Note {
   /** To a client's edge: a request of this connection is skipped. */
   record Skipped(long connection) implements Note {}
 
-  /** To every edge, repeatedly while the servers answer datagrams: the log takes joined ones. */
+  /** To every edge, repeatedly while datagrams queue for the servers: the log takes joined ones. */
   record MayJoin() implements Note {}
 
   /** To the edge that has joined these datagrams: the servers have left their entry out. */

@@ -321,7 +321,7 @@ final class StepFeed extends Feed {
     votes.cast(voter(), outcome, counts);
     // Only a step of its own shows whose request a datagram to another address answers.
     if (counts && !votes.hasSentElsewhere()) {
-      joins.answered(outcome.request(), entry.clock().revision());
+      joins.answered(outcome.request(), entry.clock().revision(), !open.isEmpty());
     }
   }
 

@@ -17,9 +17,14 @@ final class JoinedDatagramsTest {
 
   private final Rack rack = Rack.stepped();
 
-  /** The members allow joining once their servers have answered a datagram. */
+  /** The members allow joining once datagrams have queued for their servers. */
   private void start() {
-    rack.started().offer(4_000, "time");
+    rack.started();
+    queueDatagrams();
+  }
+
+  private void queueDatagrams() {
+    List.of(4_000, 4_001).forEach(port -> rack.offer(port, "time"));
     rack.run(5);
     rack.replies.clear();
     rack.routes.clear();
@@ -127,8 +132,7 @@ final class JoinedDatagramsTest {
   @Test
   void nothingIsJoinedForAServerThatAnswersToOtherAddresses() {
     rack.started().ask("relay");
-    rack.offer(4_000, "time");
-    rack.run(5);
+    queueDatagrams();
 
     assertThat(entriesFor(echoes(12))).isEqualTo(12);
   }
