@@ -85,7 +85,13 @@ final class ReplayEnd {
     if (isAhead && Math.max(formerReplyDueNs, matcher.lastReplyDueNs()) <= site.nowNs()) {
       return ALL_ANSWERED;
     }
-    return isAhead && lacksDatagram() ? LACKS_DATAGRAM : 0;
+    // A datagram that is still under way looks lost, and would excuse a silence for good.
+    boolean mayLack = isAhead && (lacksDatagram() || (awaitsReply() && matcher.hasMoreSilences(0)));
+    return mayLack ? LACKS_DATAGRAM : 0;
+  }
+
+  private boolean awaitsReply() {
+    return !unread.isEmpty() || proof.isOpenAt(Long.MAX_VALUE);
   }
 
   private boolean lacksDatagram() {
@@ -116,7 +122,7 @@ final class ReplayEnd {
 
   /** When the pause ends; the longest if a reply or a look must come first. */
   long dueNs() {
-    if (!unread.isEmpty() || proof.isOpenAt(Long.MAX_VALUE)) {
+    if (awaitsReply()) {
       return Long.MAX_VALUE;
     }
     return lacksDatagram() ? Math.max(formerReplyDueNs, matcher.lastReplyDueNs()) : Long.MIN_VALUE;
