@@ -156,9 +156,16 @@ final class Disputes {
         accuse(poll, round, agreed, _ -> true);
       }
     }
-    if (isWorthTelling && !poll.differs && !poll.sure(poll.rounds.getFirst().voted).isEmpty()) {
+    if (isWorthTelling && !poll.differs && !witnessesOf(poll).isEmpty()) {
       settle(poll);
     }
+  }
+
+  /** The hosts whose word on the reply counts, or else those that have restarted since. */
+  private static BitSet witnessesOf(Poll poll) {
+    Round first = poll.rounds.getFirst();
+    return poll.sure(
+        first.voted.isEmpty() && first.passed != null ? first.passed.senders : first.voted);
   }
 
   private void accuse(Poll poll, Round round, Option right, IntPredicate among) {
@@ -231,7 +238,8 @@ final class Disputes {
     int first = 0;
     int sum = 0;
     // The rounds of hosts that have lost different datagrams do not add up to any host's reply.
-    BitSet witnesses = poll.sure(poll.rounds.getFirst().voted);
+    BitSet witnesses = witnessesOf(poll);
+    BitSet senders = witnessesOf(poll);
     boolean holds = !poll.differs && site.fabric.service().agree() == Service.MAJORITY;
     Option last = poll.agreed == 0 ? null : poll.rounds.get(poll.agreed - 1).agreed;
     if (holds && !site.mode.mayEndWith(last)) {
@@ -240,20 +248,22 @@ final class Disputes {
     for (int index = poll.agreed - 1; index >= 0; index--) {
       Option agreed = poll.rounds.get(index).agreed;
       witnesses.and(agreed == null ? new BitSet() : agreed.hosts);
+      senders.and(agreed == null ? new BitSet() : agreed.senders);
       first = agreed == null ? 0 : ReplyDigest.hash(agreed.payload);
       sum += first;
     }
+    Source source =
+        holds && poll.agreed > 0 && !witnesses.isEmpty() ? Source.EDGE : Source.UNSURE_EDGE;
     if (holds && witnesses.isEmpty() && !poll.hasDissent()) {
-      return; // The witnesses have restarted. That must not overrule the members' digests.
+      if (senders.isEmpty() || poll.agreed == 0) {
+        return;
+      }
+      // The witnesses have restarted. Their word still binds, but overrules no member's digest.
+      source = Source.HOST;
     }
     ReplyDigest digest =
         new ReplyDigest(
-            holds && poll.agreed > 0 && !witnesses.isEmpty() ? Source.EDGE : Source.UNSURE_EDGE,
-            first,
-            sum,
-            Math.max(1, poll.agreed),
-            ReplyDigest.OVERLAP_UNKNOWN,
-            false);
+            source, first, sum, Math.max(1, poll.agreed), ReplyDigest.OVERLAP_UNKNOWN, false);
     site.toAllMembers(new Note.Settled(poll.number, digest));
   }
 

@@ -165,7 +165,10 @@ final class Proof {
 
   private void doubt(SentRequest sent, Expected reply, boolean isOpen) {
     boolean isReplayed = sent.request.offset() < registers.get(HostRegisters.Field.COUNTS_FROM);
-    if (isOpen && isReplayed && !reply.isExcused && isChecked(sent, reply)) {
+    if (isOpen
+        && isReplayed
+        && !reply.isExcused
+        && (isChecked(sent, reply) || isUnsureAndMissing(sent, reply))) {
       doubted.add(sent);
     } else {
       doubted.remove(sent);

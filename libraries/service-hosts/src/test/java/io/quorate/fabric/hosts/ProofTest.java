@@ -505,8 +505,7 @@ class ProofTest {
     rack.node("S2").start();
     rack.run(15_000);
 
-    assertThat(rack.events(Kind.BACK)).isEmpty();
-    assertThat(rack.events(Kind.UNPROVEN)).isNotEmpty();
+    assertThat(rack.status("h2").state()).isEqualTo(State.KEPT_OUT);
   }
 
   @Test
@@ -527,14 +526,53 @@ class ProofTest {
     assertThat(rack.status("h1").state()).isEqualTo(State.KEPT_OUT);
   }
 
+  @Test
+  void aReplyBindsAlthoughItsOnlyHostEndsAtOnceAndItsMemberGoesAway() {
+    rack.started().ask("get");
+    List.of("h2", "h3").forEach(host -> rack.server(host).stall(true));
+    rack.send("signed add");
+    rack.run(110);
+    assertThat(rack.replies).contains("=1");
+    rack.server("h1").socket = 0;
+    rack.send(4_001, "get");
+    rack.run(80);
+    rack.node("S1").isOff = true;
+    rack.run(200);
+    hasExpired = true;
+
+    rack.server("h2").restart();
+    rack.server("h2").stall(false);
+    rack.run(15_000);
+
+    assertThat(rack.status("h2").state()).isEqualTo(State.KEPT_OUT);
+  }
+
+  @Test
+  void aRestartOfTheSwitchDoesNotExcuseUnsureRepliesThatAReplayLacks() {
+    writeUnsurely(3);
+    rack.server("h1").restart();
+    while (rack.server("h1").handled.size() < 4) {
+      rack.run(1);
+    }
+    rack.run(10);
+    rack.node("S1").start();
+    rack.run(15_000);
+
+    assertThat(rack.status("h1").state()).isEqualTo(State.KEPT_OUT);
+  }
+
   private void replayUnsureWrites(int writes) {
+    writeUnsurely(writes);
+    restartAndWait("h1");
+  }
+
+  private void writeUnsurely(int writes) {
     rack.started().ask("quiet");
     for (int round = 0; round < writes; round++) {
       rack.send("signed add");
     }
     rack.run(333);
     hasExpired = true;
-    restartAndWait("h1");
   }
 
   @Test
