@@ -123,7 +123,8 @@ final class RequestNames implements TraceLog {
   }
 
   private String ofSegment(Value value) {
-    if (JoinedDatagrams.decode(HostAgreement.payload(value)) instanceof JoinedDatagrams joined) {
+    JoinedDatagrams joined = JoinedDatagrams.decode(HostAgreement.payload(value));
+    if (joined != null) {
       return names.getOrDefault(identity(value), ofJoined(joined));
     }
     long session = SessionId.ofSender(value.session(), value.bytes());

@@ -294,10 +294,7 @@ sealed interface Note {
         case 21 -> new EndWanted(in.getInt(), in.getLong());
         case 22 -> new End(in.getLong(), offset(in));
         case 23 -> new MayJoin();
-        case 24 ->
-            JoinedDatagrams.decode(rest(in)) instanceof JoinedDatagrams entry
-                ? new Split(entry)
-                : null;
+        case 24 -> split(in);
         default -> null;
       };
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
@@ -321,6 +318,11 @@ sealed interface Note {
     require(length <= Reply.PAYLOAD_BYTES_MAX);
     require(datagram < Reply.DATAGRAMS_MAX || datagram == Vote.NO_REPLY);
     return new Vote(request, datagram, mayDiffer, isOfStep, tos, length, from, voters, rest(in));
+  }
+
+  private static @Nullable Split split(ByteBuffer in) {
+    JoinedDatagrams entry = JoinedDatagrams.decode(rest(in));
+    return entry == null ? null : new Split(entry);
   }
 
   /** Release 0.5.0 neither writes nor reads the last two fields. */

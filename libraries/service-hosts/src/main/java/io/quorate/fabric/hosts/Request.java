@@ -108,7 +108,8 @@ record Request(
   }
 
   String describe() {
-    if (joinedDatagrams() instanceof JoinedDatagrams joined) {
+    JoinedDatagrams joined = joinedDatagrams();
+    if (joined != null) {
       return "request %s, which joins %s datagrams, first %s"
           .formatted(
               number, joined.parts().size(), excerpt(joined.parts().getFirst().payload(), 0));
