@@ -340,6 +340,7 @@ final class HostFeed extends Feed {
     } else {
       long socket = Request.socket(Ipv4.destination(frame, ip), Udp.destinationPort(frame, udp));
       replied(socket, Ipv4.tos(frame, ip), Udp.payload(frame, udp));
+      replayEnd.received();
     }
   }
 

@@ -85,19 +85,31 @@ final class ReplayEnd {
     if (isAhead && Math.max(formerReplyDueNs, matcher.lastReplyDueNs()) <= site.nowNs()) {
       return ALL_ANSWERED;
     }
-    // A datagram that is still under way looks lost, and would excuse a silence for good.
-    boolean mayLack = isAhead && (lacksDatagram() || (awaitsReply() && matcher.hasMoreSilences(0)));
-    return mayLack ? LACKS_DATAGRAM : 0;
+    return isAhead && lacksDatagram() ? LACKS_DATAGRAM : 0;
   }
 
-  private boolean awaitsReply() {
-    return !unread.isEmpty() || proof.isOpenAt(Long.MAX_VALUE);
+  /**
+   * Call after each datagram from the host. The latest look may have taken that datagram for lost,
+   * and the register must then stop excusing a missing reply with that loss.
+   */
+  void received() {
+    boolean wasUnderWay = sent - arrived.getAsLong() >= lostBefore;
+    if (isAhead
+        && wasUnderWay
+        && registers.get(UNANSWERED) == 0
+        && matcher.hasMoreSilences(lost())) {
+      registers.set(UNANSWERED, LACKS_DATAGRAM);
+    }
+  }
+
+  /** The datagrams of the replay that the latest look has counted, and that have not arrived. */
+  private long lost() {
+    long unseen = sent - arrived.getAsLong();
+    return unseen > lostBefore ? unseen - lostBefore : 0;
   }
 
   private boolean lacksDatagram() {
-    long unseen = sent - arrived.getAsLong();
-    long lost = unseen > lostBefore ? unseen - lostBefore : 0;
-    return wasLacking || proof.lacksDatagram() || matcher.hasMoreSilences(lost);
+    return wasLacking || proof.lacksDatagram() || matcher.hasMoreSilences(lost());
   }
 
   /** True until the pause is over. */
@@ -122,7 +134,7 @@ final class ReplayEnd {
 
   /** When the pause ends; the longest if a reply or a look must come first. */
   long dueNs() {
-    if (awaitsReply()) {
+    if (!unread.isEmpty() || proof.isOpenAt(Long.MAX_VALUE)) {
       return Long.MAX_VALUE;
     }
     return lacksDatagram() ? Math.max(formerReplyDueNs, matcher.lastReplyDueNs()) : Long.MIN_VALUE;

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A late datagram without a request id reaches its client at most once, and fails no proof. */
 class LateRepliesTest {
@@ -64,6 +65,58 @@ class LateRepliesTest {
     rack.run(4_000);
 
     assertThat(rack.replies).containsExactly("=2");
+  }
+
+  @Test
+  void aDatagramThatWasOnlyDelayedExcusesNoLateReplyAfterASwitchRestarts() {
+    List.of("quiet", "get", "long 5").forEach(rack::ask);
+    answer("late", h1, h2, h3);
+    rack.run(333);
+    for (Server each : all) {
+      each.holdsBack = true;
+      each.loses =
+          text -> {
+            if (text.equals("long 5")) {
+              each.stall(true);
+              each.holdsBack = false;
+              each.flush();
+            }
+            return false;
+          };
+      each.restart();
+    }
+    while (all.stream().anyMatch(each -> each.holdsBack)) {
+      rack.run(1);
+    }
+    rack.run(1);
+
+    Stream.of("S1", "S2", "S3").map(rack::node).forEach(Rack.Node::start);
+    all.forEach(each -> each.stall(false));
+    rack.run(1_000);
+    rack.ask("add");
+    answer("late", h1, h2, h3);
+    rack.run(4_000);
+
+    assertThat(rack.replies).containsExactly("=2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5, 20, 40, 80})
+  void aSwitchThatRestartsInAReplayDoesNotWaitForAReplyThatTheLinkHasLost(int delayMs) {
+    all.forEach(each -> each.loses = "=1"::equals);
+    rack.ask("add");
+    rack.send(4_001, "long 5");
+    rack.run(333);
+    all.forEach(Server::restart);
+    while (all.stream().anyMatch(each -> each.handled.isEmpty())) {
+      rack.run(1);
+    }
+    rack.run(delayMs);
+
+    Stream.of("S1", "S2", "S3").map(rack::node).forEach(Rack.Node::start);
+    rack.run(1_000);
+
+    assertThat(rack.ask("add")).containsExactly("=2");
   }
 
   @Test

@@ -250,6 +250,10 @@ final class Server {
     if (!loses.test(text)) {
       unsent.addAll(Ipv4.fragments(frame, IP, 1_500));
     }
+    flush();
+  }
+
+  void flush() {
     while (!holdsBack && !unsent.isEmpty()) {
       rack.fromHost(host, doubles.getAsBoolean() ? unsent.element() : unsent.remove());
     }
