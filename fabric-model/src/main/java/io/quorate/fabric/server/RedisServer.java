@@ -1,5 +1,6 @@
 package io.quorate.fabric.server;
 
+import io.quorate.spi.ServiceContext;
 import io.quorate.spi.StreamService;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -14,6 +15,11 @@ public final class RedisServer implements StreamService {
 
   /** The beginning of each connection's next command. */
   private final Map<Connection, StringBuilder> inputs = new LinkedHashMap<>();
+
+  @Override
+  public void start(ServiceContext context) {
+    inputs.clear(); // A server that keeps its data across a restart still loses its connections.
+  }
 
   @Override
   public void received(Connection from, byte[] bytes) {

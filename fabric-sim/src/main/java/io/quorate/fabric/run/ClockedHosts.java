@@ -28,6 +28,7 @@ import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.SimulatedServer;
 import io.quorate.fabric.sim.WallClocks;
 import io.quorate.fabric.switchprogram.BrokenRule;
+import io.quorate.spi.StreamService;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -177,7 +178,7 @@ final class ClockedHosts {
           return does;
         };
     return new ClockedServer(
-        real == null ? takers(program(ofHost, strays)) : new RepeatingHost(real),
+        programs(ofHost, strays),
         this::getsTick,
         habits.contains(ServerHabit.IMAGES),
         step -> fatal == null ? SimulatedServer.Fate.RUNS : fatal.fateOf(host, step),
@@ -185,6 +186,18 @@ final class ClockedHosts {
             fatal == null || step.kind() == Step.Kind.START
                 ? run(host, step, before, runner)
                 : runUnchecked(host, step, before, runner.get()));
+  }
+
+  /** The programs of a server and of its successors, which inherit the state of its service. */
+  private Supplier<Supplier<StepTaker>> programs(
+      UnaryOperator<UdpService> ofHost, BooleanSupplier strays) {
+    if (real == null && streams != null) {
+      StreamService kept = streams.server(strays);
+      return () -> takers(AnsweringProgram.of(kept, fabric.service().udpPort()));
+    }
+    Supplier<StepTaker> kept =
+        real == null ? takers(program(ofHost, strays)) : new RepeatingHost(real);
+    return () -> kept;
   }
 
   /**
@@ -215,9 +228,6 @@ final class ClockedHosts {
   /** The clients of the other built-in protocols would take further datagrams for answers. */
   private SteppedServer.Program program(UnaryOperator<UdpService> ofHost, BooleanSupplier strays) {
     int port = fabric.service().udpPort();
-    if (streams != null) {
-      return AnsweringProgram.of(streams.server(strays), port);
-    }
     if (!(application instanceof Protocol)) {
       return AnsweringProgram.of(application, port);
     }

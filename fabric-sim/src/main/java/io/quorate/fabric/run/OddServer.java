@@ -51,6 +51,10 @@ final class OddServer implements StreamService {
   @Override
   public void start(ServiceContext given) {
     context = given;
+    // A server that keeps its files still loses its connections and timers when it restarts.
+    open.clear();
+    timers.clear();
+    redis.start(given);
   }
 
   private ServiceContext context() {

@@ -28,6 +28,7 @@ public final class ClockedServer implements SimulatedServer {
     List<StepReport> run(Step step, long before, Supplier<List<StepReport>> runner);
   }
 
+  private final Supplier<Supplier<StepTaker>> programs;
   private final Supplier<StepTaker> program;
   private final boolean hasImages;
   private final Function<Step, Fate> fates;
@@ -41,20 +42,22 @@ public final class ClockedServer implements SimulatedServer {
   private final List<Step> state = new ArrayList<>();
 
   /**
-   * @param program gives servers that wait for a start, and that all share one service's state
+   * @param programs gives the program of this server, and that of each {@link #successor}. A
+   *     program gives servers that wait for a start, and that all share one service's state.
    * @param getsTick false for the time of a late timer, so that a run with periodic ones can end
    * @param hasImages true if a saved state holds the connections and timers too
    * @param fates says whether the server survives its next step
    */
   public ClockedServer(
-      Supplier<StepTaker> program,
+      Supplier<Supplier<StepTaker>> programs,
       LongPredicate getsTick,
       boolean hasImages,
       Function<Step, Fate> fates,
       Watcher watcher) {
     this.hasImages = hasImages;
     this.fates = fates;
-    this.program = program;
+    this.programs = programs;
+    this.program = programs.get();
     this.server = program.get();
     this.getsTick = getsTick;
     this.watcher = watcher;
@@ -133,6 +136,6 @@ public final class ClockedServer implements SimulatedServer {
 
   @Override
   public SimulatedServer successor() {
-    return new ClockedServer(program, getsTick, hasImages, fates, watcher);
+    return new ClockedServer(programs, getsTick, hasImages, fates, watcher);
   }
 }

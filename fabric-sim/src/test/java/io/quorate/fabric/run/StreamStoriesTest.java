@@ -107,6 +107,24 @@ final class StreamStoriesTest {
 
   @Tag("slow")
   @Test
+  void keptFilesHoldNoConnectionsOrTimers() {
+    long back = 0;
+    for (long seed = 1; seed <= 4; seed++) {
+      RunResult run =
+          passing(
+              redis("think=10ms,reads=100")
+                  .seed(seed)
+                  .at("0s", "servers: odd-streams")
+                  .at("0s", "servers: kept-files")
+                  .at("150ms", "reboot: h2"));
+
+      assertThat(run.count(Figure.HOSTS_OUTVOTED)).as("seed %d", seed).isZero();
+      back += run.count(Figure.HOSTS_BACK);
+    }
+    assertThat(back).isPositive();
+  }
+
+  @Test
   void aClientThatOnlyListensIsResetEvenIfItsEdgeHasMissedTheCut() {
     Story story =
         redis("think=500us,readers=1")
