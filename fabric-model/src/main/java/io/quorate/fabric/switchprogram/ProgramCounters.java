@@ -67,7 +67,7 @@ public final class ProgramCounters {
     EARLY_SNAPSHOT("pieces of snapshots that came before the packet log had synced their slots"),
     DIGEST_DAMAGED("stored digests of answers that were damaged"),
     SKIPPED_NEIGHBOUR(
-        "neighbours of a fatal datagram that their edge did not repeat after its restart");
+        "datagrams lost because they shared a log entry with a fatal one, and their edge restarted");
 
     private final String meaning;
 
