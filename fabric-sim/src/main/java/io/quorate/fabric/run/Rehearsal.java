@@ -31,9 +31,6 @@ public final class Rehearsal {
 
   private long checkNs = PaxosRun.SLICE_NS;
 
-  /** True if an added fault shares its time with an event, which it would precede in the run. */
-  private boolean isOutOfOrder;
-
   /** Starts the fabric, the clients and the scenario's own faults. */
   public Rehearsal(Scenario scenario) {
     this.scenario = scenario;
@@ -110,11 +107,11 @@ public final class Rehearsal {
     return timed;
   }
 
-  /** Adds a fault that begins at a later time. */
-  public void add(TimedFault timed) {
+  /** Adds a fault that begins at a later time, or at the first free nanosecond after that time. */
+  public void add(TimedFault wanted) {
     if (!isOver()) {
+      TimedFault timed = wanted.at(freeNs(wanted.atNs()));
       added.add(timed);
-      claim(timed.atNs());
       context.faults.schedule(new FaultSchedule(List.of(timed)));
     }
   }
@@ -125,17 +122,24 @@ public final class Rehearsal {
     if (index >= 0 && !isOver()) {
       long endNs = nextChangeNs();
       added.set(index, timed.lasting(endNs - timed.atNs()));
-      claim(endNs);
       context.faults.endAt(timed, endNs);
     }
   }
 
-  private void claim(long timeNs) {
-    isOutOfOrder |= timeNs == nowNs() || !context.faults.isFree(timeNs);
+  /**
+   * The first time from this one on at which no event is due. A fault would follow such an event in
+   * the rehearsal, but precede it in the run, and the run would take another course.
+   */
+  private long freeNs(long fromNs) {
+    long timeNs = Math.max(fromNs, nowNs() + 1);
+    while (!context.faults.isFree(timeNs)) {
+      timeNs++;
+    }
+    return timeNs;
   }
 
   private long nextChangeNs() {
-    changedNs = Math.max(changedNs, nowNs()) + 1;
+    changedNs = freeNs(changedNs + 1);
     return changedNs;
   }
 
@@ -185,8 +189,7 @@ public final class Rehearsal {
   /** True if all that has happened would happen in the run of {@link #result}, in this order. */
   boolean canGoOn() {
     Scenario whole = result();
-    return !isOutOfOrder
-        && !run.isViolated()
+    return !run.isViolated()
         && !(scenario.application() instanceof OwnMachine)
         && !scenario.fabric().hasNetwork()
         && !whole.faults().faults().isEmpty()

@@ -94,16 +94,17 @@ final class RehearsalTest {
   }
 
   @Test
-  void aFaultThatTiesWithAnEventIsRunFromTheStart() {
+  void aFaultThatWouldTieWithAnEventComesJustAfterIt() {
     Rehearsal rehearsal = rehearsed(FEW, new TimedFault(MS, 59 * MS, PAUSE));
     rehearsal.add(new TimedFault(60 * MS, MS, new Fault.Pause("S3")));
     pass(rehearsal, 70 * MS);
 
-    assertEndsAsItsScenario(rehearsal, false);
+    assertThat(rehearsal.result().faults().faults().getLast().atNs()).isEqualTo(60 * MS + 1);
+    assertEndsAsItsScenario(rehearsal, true);
   }
 
   @Test
-  void soIsARehearsalWithoutFaults() {
+  void aRehearsalWithoutFaultsIsRunFromTheStart() {
     assertEndsAsItsScenario(rehearsed(FEW), false);
   }
 
