@@ -169,7 +169,10 @@ final class Disputes {
   }
 
   private void accuse(Poll poll, Round round, Option right, IntPredicate among) {
-    boolean isMajority = 2 * right.hosts.cardinality() > round.voted.cardinality();
+    // A host that was outvoted in another poll still counts here, as if this poll had come first.
+    int outvoted = electorate.outvotedAmong(right.senders);
+    boolean isMajority =
+        2 * (right.hosts.cardinality() + outvoted) > round.voted.cardinality() + outvoted;
     boolean hasOriginal = electorate.hasOriginal(poll.sure(right.hosts));
     String others = isMajority ? "a majority" : names(right);
     BitSet alsoRight = poll.senders(right.payload);

@@ -102,6 +102,11 @@ final class Electorate {
     return voter.epoch() == epochs[voter.host()] ? verdicts[voter.host()] : null;
   }
 
+  /** How many of these hosts this edge has found wrong in their present epoch. */
+  int outvotedAmong(BitSet hosts) {
+    return (int) hosts.stream().filter(host -> verdicts[host] != null).count();
+  }
+
   /** The number of hosts that have voted in a round, or are waited for. */
   int size(Poll poll, Poll.Round round) {
     BitSet all = (BitSet) counting.clone();

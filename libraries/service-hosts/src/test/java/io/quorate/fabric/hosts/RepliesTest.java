@@ -7,6 +7,8 @@ import io.quorate.fabric.hosts.HostEvent.Kind;
 import io.quorate.fabric.hosts.HostOutput.Count;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,24 @@ class RepliesTest {
 
     assertThat(rack.events(Kind.CONTRADICTED)).hasSize(1);
     assertThat(rack.replies).containsExactly("=1");
+  }
+
+  @Test
+  void twoHostsThatAreOutvotedAtOnceAreBothRestarted() {
+    Set<String> errOnce = new TreeSet<>(Set.of("h1", "h2"));
+    Rack rack =
+        new Rack(
+                "majority",
+                host ->
+                    request -> List.of(request.equals(host) && errOnce.remove(host) ? "no" : "yes"))
+            .started();
+
+    rack.send(4_001, "h1");
+    rack.send(4_002, "h2");
+    rack.run(5_000);
+
+    assertThat(rack.events(Kind.CONTRADICTED)).hasSize(2);
+    rack.assertAllInStep();
   }
 
   @Test
