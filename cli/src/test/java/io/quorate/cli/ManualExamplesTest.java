@@ -74,6 +74,8 @@ final class ManualExamplesTest {
   @Test
   @Tag("long")
   void theSimulatedCommandsEndAsThePagesSay() throws IOException, InterruptedException {
+    Programs.assumeOnPath("redis-server", "redis-cli");
+    Files.createSymbolicLink(folder.resolve("examples"), Invocation.ROOT.resolve("examples"));
     List<String> command = new ArrayList<>(List.of("env", "BROWSER=true"));
     command.addAll(JavaCommand.quick(Lines.class, "-Dquorate.root=" + Invocation.ROOT));
     for (Path file : DocumentsTest.writtenPages()) {
