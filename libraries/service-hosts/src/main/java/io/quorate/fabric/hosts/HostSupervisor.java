@@ -221,7 +221,10 @@ final class HostSupervisor {
           replacement.replace(look, askedNs, seen, looks.seenNs());
         }
       }
-      case KEPT -> standing.reconsider();
+      case KEPT -> {
+        replacement.files.warnOthers(look);
+        standing.reconsider();
+      }
     }
     disagreements.warnOthers();
     seen = look;
@@ -229,7 +232,7 @@ final class HostSupervisor {
   }
 
   private void check(Look look, Asked asked) {
-    if (replacement.findsKeptFile(look, asked.timeNs())) {
+    if (replacement.files.keepsOut(look, asked.timeNs())) {
       return;
     }
     Feed.Finding finding = feed.looked(look, asked);
@@ -317,6 +320,7 @@ final class HostSupervisor {
     standing.discard(Kind.MISSED, "is fed anew on request");
     breakdowns.tryAgain();
     disagreements.forgive();
+    replacement.files.forgive();
     calls.backoff.end();
     if (!keeper.canRestart() && !replacement.isLoading()) {
       standing.enter(Phase.EMPTY);
@@ -328,7 +332,7 @@ final class HostSupervisor {
     disagreements.forgive();
     calls.backoff.end();
     feed.range.waive(!standing.reason().isEmpty());
-    replacement.allowKeptFiles();
+    replacement.files.allow();
     if (standing.phase() == Phase.KEPT) {
       standing.readmit(seen);
     }

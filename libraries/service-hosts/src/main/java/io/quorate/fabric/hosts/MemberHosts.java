@@ -251,6 +251,7 @@ final class MemberHosts {
         return nameEnd(wanted);
       }
       case Note.RefeedFails _ -> site.refeedFailsUntilNs = site.nowNs() + site.lateNs;
+      case Note.KeepsFiles _ -> site.keepsFilesUntilNs = site.nowNs() + site.lateNs;
       case Note.LogWanted wanted when isPeer -> repair.serve(node, wanted);
       case Note.LogPart part when isPeer -> repair.take(node, part);
       case Note.StateWanted wanted when isPeer ->

@@ -86,6 +86,9 @@ sealed interface Note {
   /** To every member, repeatedly: a host is kept out because feeding it again does not work. */
   record RefeedFails() implements Note {}
 
+  /** To every member, repeatedly: a server that is kept out has read its predecessor's file. */
+  record KeepsFiles() implements Note {}
+
   /**
    * To every member: hosts differed over the request with this number, and this reply holds. The
    * digest of an unsure host instead announces a late reply.
@@ -186,6 +189,7 @@ sealed interface Note {
           case Trouble trouble -> encode(trouble);
           case Skipped(long connection) -> begin(20, 0).putLong(connection);
           case MayJoin _ -> begin(23, 0);
+          case KeepsFiles _ -> begin(25, 0);
           case Split(JoinedDatagrams entry) -> encode(entry);
           case EndWanted(int client, long question) ->
               begin(21, 0).putInt(client).putLong(question);
@@ -295,6 +299,7 @@ sealed interface Note {
         case 22 -> new End(in.getLong(), offset(in));
         case 23 -> new MayJoin();
         case 24 -> split(in);
+        case 25 -> new KeepsFiles();
         default -> null;
       };
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {

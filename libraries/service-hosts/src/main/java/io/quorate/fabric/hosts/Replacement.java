@@ -2,7 +2,6 @@ package io.quorate.fabric.hosts;
 
 import static io.quorate.fabric.hosts.HostRegisters.Field.SOCKET;
 
-import io.quorate.base.text.Printable;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostEvent.Kind;
 import io.quorate.fabric.hosts.HostKeeper.Look;
@@ -14,11 +13,10 @@ final class Replacement {
   /** A server that has ended gets this long to be restarted by its own service manager. */
   private static final long RESTART_NS = 1_000 * Site.MS;
 
-  /** A new server has read its files by then. */
-  private static final long WATCH_FILES_NS = 10_000 * Site.MS;
-
   /** The longest that a server may take to listen. */
   private static final long LISTEN_NS = 30_000 * Site.MS;
+
+  final FileWatch files;
 
   private final Site site;
   private final Standing standing;
@@ -33,9 +31,6 @@ final class Replacement {
   private boolean hasFailedToLoad;
   private long readyNs = Long.MIN_VALUE;
 
-  /** Until then a file that the new server has read keeps the host out. */
-  private long watchesFilesNs = Long.MIN_VALUE;
-
   Replacement(Site site, Standing standing, KeeperCalls calls, SavedStates states) {
     this.site = site;
     this.standing = standing;
@@ -46,6 +41,7 @@ final class Replacement {
     this.calls = calls;
     this.states = states;
     this.loaded = states.newest();
+    this.files = new FileWatch(site, standing);
   }
 
   /**
@@ -173,31 +169,11 @@ final class Replacement {
     hasFailedToLoad = false;
     if (feed.begin(origin, look)) {
       readyNs = site.nowNs() + standing.disagreements.startNs();
-      watchesFilesNs = readyNs + WATCH_FILES_NS;
+      files.watchFrom(readyNs);
       if (feed.voter().isOriginal()) {
         standing.nextEpoch();
       }
     }
     standing.enter(Phase.FED);
-  }
-
-  /** Keeps the host out, and returns true, if its new server has read the files of the former. */
-  boolean findsKeptFile(Look look, long askedNs) {
-    if (look.keptFile().isEmpty() || askedNs >= watchesFilesNs) {
-      return false;
-    }
-    standing.disagreements.refeedFails();
-    standing.leave(
-        Kind.UNPROVEN,
-        "has not started empty: its server has read %s, which the one before it wrote"
-            .formatted(Printable.line(look.keptFile())),
-        () ->
-            standing.keep(
-                "its server must keep its files in $SERVER_DIR, or delete them when it starts"));
-    return true;
-  }
-
-  void allowKeptFiles() {
-    watchesFilesNs = Long.MIN_VALUE;
   }
 }

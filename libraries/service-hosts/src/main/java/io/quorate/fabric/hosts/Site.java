@@ -57,6 +57,9 @@ final class Site {
   /** Until then some host is known to be kept out, because feeding it again does not work. */
   long refeedFailsUntilNs = Long.MIN_VALUE;
 
+  /** Until then the server of some host is known to keep files across its restarts. */
+  long keepsFilesUntilNs = Long.MIN_VALUE;
+
   private final int[] hostsByNode;
   private final LongMap<Host> clients = new LongMap<>();
 

@@ -5,6 +5,7 @@ import static io.quorate.fabric.hosts.HostRegisters.Field.PHASE;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.HostEvent.Kind;
+import java.util.function.LongSupplier;
 
 /**
  * Whether one local host counts, and why not. An unmodified server cannot undo a request, so the
@@ -30,6 +31,8 @@ final class Standing {
     KEPT
   }
 
+  private static final LongSupplier FOR_EVER = () -> Long.MAX_VALUE;
+
   final Host host;
   final Feed feed;
   final HostRegisters registers;
@@ -45,8 +48,8 @@ final class Standing {
   /** While it is silent, the last request that it had read; otherwise -1. */
   private long silentAt = -1;
 
-  /** True if it is kept only until no host fails to be fed again. */
-  private boolean isKeptForNow;
+  /** When a host that is kept may be restarted. */
+  private LongSupplier keptUntilNs = FOR_EVER;
 
   /** {@code setback} is called when the host falls silent or stops counting. */
   Standing(Site site, Host host, Feed feed, HostRegisters registers, Runnable setback) {
@@ -155,8 +158,10 @@ final class Standing {
       leave(
           kind,
           why,
-          () -> keep("it may have writes that no other host has, so it is not restarted"));
-      isKeptForNow = mayRestart;
+          () ->
+              keepUntil(
+                  mayRestart ? () -> site.refeedFailsUntilNs : FOR_EVER,
+                  "it may have writes that no other host has, so it is not restarted"));
     }
   }
 
@@ -171,9 +176,13 @@ final class Standing {
   }
 
   void keep(String advice) {
+    keepUntil(FOR_EVER, advice);
+  }
+
+  void keepUntil(LongSupplier untilNs, String advice) {
     enter(Phase.KEPT);
     feed.forget();
-    isKeptForNow = false;
+    keptUntilNs = untilNs;
     String text = host.name() + ": " + advice + "; see " + HostEvent.HELP;
     site.output.noted(new HostEvent(Kind.KEPT_OUT, host.name(), text, disagreements.dump()));
   }
@@ -193,7 +202,7 @@ final class Standing {
 
   /** Gives up a kept server whose restart can do no harm any more. */
   void reconsider() {
-    if (isKeptForNow && site.nowNs() >= site.refeedFailsUntilNs) {
+    if (site.nowNs() >= keptUntilNs.getAsLong()) {
       endEpoch();
     }
   }

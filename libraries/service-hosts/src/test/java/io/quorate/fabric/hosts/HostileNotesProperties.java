@@ -51,6 +51,7 @@ class HostileNotesProperties {
           new Note.Outvoted(VOTER, 0, true, true, Difference.of(new byte[3], new byte[4])).encode(),
           new Note.Unproven(VOTER, 0, new byte[3]).encode(),
           new Note.RefeedFails().encode(),
+          new Note.KeepsFiles().encode(),
           new Note.Settled(1, new ReplyDigest(ReplyDigest.Source.EDGE, 1, 2, 3, 4, true)).encode(),
           new Note.DigestsWanted(1, 9).encode(),
           new Note.DigestsPart(1, new byte[2 * ReplyDigest.BYTES]).encode(),

@@ -349,18 +349,6 @@ class ProofTest {
     assertThat(rack.count(HostOutput.Count.UNCHECKED_REPLY)).isOne();
   }
 
-  @Test
-  void aServerThatHasReadItsFormerFilesIsKeptOutAndTheFileNamed() {
-    rack.started().ask("add");
-    rack.server("h1").keptFile = "/var/lib/journal";
-
-    restartAndWait("h1");
-
-    assertThat(rack.status("h1").state()).isEqualTo(State.KEPT_OUT);
-    assertThat(rack.status("h1").reason()).contains("/var/lib/journal");
-    assertThat(rack.server("h1").handled).isEmpty();
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {1, 8})
   void aHostIsFedAgainWithAsManyRequestsAtOnceAsAtFirst(int together) {

@@ -1,0 +1,83 @@
+package io.quorate.fabric.hosts;
+
+import io.quorate.base.text.Printable;
+import io.quorate.fabric.hosts.HostEvent.Kind;
+import io.quorate.fabric.hosts.HostKeeper.Look;
+
+/**
+ * Keeps out a host whose new server has not started empty, because it has read a file that the
+ * former server wrote.
+ *
+ * <p>Some machines cannot see such a read, but all hosts run the same server. So while one host is
+ * kept out for a file, the new servers of the other hosts are kept out too.
+ */
+final class FileWatch {
+
+  /** A new server has read its files by then. */
+  private static final long WATCH_NS = 10_000 * Site.MS;
+
+  private final Site site;
+  private final Standing standing;
+  private long watchesUntilNs = Long.MIN_VALUE;
+  private long warnNs = Long.MIN_VALUE;
+
+  FileWatch(Site site, Standing standing) {
+    this.site = site;
+    this.standing = standing;
+    Feed feed = standing.feed;
+    if (standing.phase() == Standing.Phase.FED
+        && !feed.voter().isOriginal()
+        && !feed.counts(feed.read())) {
+      watchFrom(site.nowNs());
+    }
+  }
+
+  /** Call for a new server that replays the log from this time on. */
+  void watchFrom(long readyNs) {
+    watchesUntilNs = readyNs + WATCH_NS;
+  }
+
+  /** The operator accepts the present server's state. */
+  void allow() {
+    watchesUntilNs = Long.MIN_VALUE;
+  }
+
+  /** The operator has fixed the cause. Hosts that are still kept out will repeat their warning. */
+  void forgive() {
+    site.keepsFilesUntilNs = Long.MIN_VALUE;
+  }
+
+  /** Takes a look at a host that is fed, and returns true if that host is now kept out. */
+  boolean keepsOut(Look look, long askedNs) {
+    if (askedNs >= watchesUntilNs) {
+      return false;
+    }
+    if (!look.keptFile().isEmpty()) {
+      standing.disagreements.refeedFails();
+      standing.leave(
+          Kind.UNPROVEN,
+          "has not started empty: its server has read %s, which the one before it wrote"
+              .formatted(Printable.line(look.keptFile())),
+          () ->
+              standing.keep(
+                  "its server must keep its files in $SERVER_DIR, or delete them when it starts"));
+      warnOthers(look);
+    } else if (site.nowNs() < site.keepsFilesUntilNs) {
+      standing.leave(
+          Kind.UNPROVEN,
+          "may not have started empty: the server of another host has kept a file across its restart",
+          () ->
+              standing.keepUntil(
+                  () -> site.keepsFilesUntilNs, "it is restarted when that other host is fixed"));
+    }
+    return standing.phase() == Standing.Phase.KEPT;
+  }
+
+  /** Takes a look at a host that is kept out. */
+  void warnOthers(Look look) {
+    if (!look.keptFile().isEmpty() && site.nowNs() >= warnNs) {
+      warnNs = site.nowNs() + site.lateNs / 4;
+      site.toAllMembers(new Note.KeepsFiles());
+    }
+  }
+}
