@@ -74,7 +74,7 @@ final class ManualExamplesTest {
   @Test
   @Tag("long")
   void theSimulatedCommandsEndAsThePagesSay() throws IOException, InterruptedException {
-    Programs.assumeOnPath("redis-server", "redis-cli");
+    Programs.assumeOnPath("redis-server", "redis-cli", "memcached", "socat");
     Files.createSymbolicLink(folder.resolve("examples"), Invocation.ROOT.resolve("examples"));
     List<String> command = new ArrayList<>(List.of("env", "BROWSER=true"));
     command.addAll(JavaCommand.quick(Lines.class, "-Dquorate.root=" + Invocation.ROOT));
@@ -82,7 +82,10 @@ final class ManualExamplesTest {
       if (WITH_PROGRAMS.stream().noneMatch(file::endsWith)) {
         String page = Files.readString(file);
         saveFiles(page);
-        SIMULATED.matcher(page).results().forEach(line -> command.add(line.group(1)));
+        SIMULATED
+            .matcher(page.replace("\\\n", ""))
+            .results()
+            .forEach(line -> command.add(line.group(1)));
       }
     }
 
