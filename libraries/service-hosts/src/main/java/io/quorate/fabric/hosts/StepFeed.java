@@ -146,6 +146,7 @@ final class StepFeed extends Feed {
     goBack();
     start.forget();
     range.forget();
+    var _ = proof.endReplay();
     votes.forget();
     reported = 0;
     finding = null;
@@ -241,7 +242,12 @@ final class StepFeed extends Feed {
   }
 
   private void advance() {
-    readUpTo(open.isEmpty() ? next : open.element().offset(), read());
+    long offset = open.isEmpty() ? next : open.element().offset();
+    if (counts(offset) && !proof.endReplay()) {
+      Standing.storeFailure(this);
+      found(Finding.Kind.GAP, "replays the log again, because most replies of its proof were lost");
+    }
+    readUpTo(offset, read());
   }
 
   /** Lost steps are found by their missing reports. */
@@ -280,10 +286,14 @@ final class StepFeed extends Feed {
 
   private void take(StepReport report) {
     reported = Math.max(reported, report.number());
-    while (failure == null && !open.isEmpty() && open.element().entry().number() < reported) {
+    while (foundNs == Long.MAX_VALUE
+        && !open.isEmpty()
+        && open.element().entry().number() < reported) {
       close();
     }
-    if (failure != null || open.isEmpty() || open.element().entry().number() != report.number()) {
+    if (foundNs != Long.MAX_VALUE
+        || open.isEmpty()
+        || open.element().entry().number() != report.number()) {
       return; // The step will be sent again, and the report repeated.
     }
     if (votes.add(report)) {
@@ -306,7 +316,7 @@ final class StepFeed extends Feed {
     activeNs = outcome.isActivity() ? timeNs : activeNs;
     breakdowns.finished(outcome, packets.rulings.on(entry.number()), timeNs);
     registers.set(FINISHED, Math.max(registers.get(FINISHED), entry.number()));
-    failure = proof.check(outcome);
+    failure = proof.check(outcome, !counts(step.offset()));
     if (failure != null) {
       Standing.storeFailure(this);
     }

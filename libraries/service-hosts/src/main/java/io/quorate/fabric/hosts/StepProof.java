@@ -12,6 +12,9 @@ final class StepProof {
   private final Site site;
   private final ProofRange range;
 
+  /** In the present replay, the replies that were lost, less those that were compared. */
+  private long lostMargin;
+
   StepProof(Site site, ProofRange range) {
     this.site = site;
     this.range = range;
@@ -23,14 +26,24 @@ final class StepProof {
     return range.knownNs(number, isWithheld);
   }
 
+  /** Ends a replay. Returns false if most of its replies were lost, so that it proves nothing. */
+  boolean endReplay() {
+    boolean isEnough = lostMargin <= 0;
+    lostMargin = 0;
+    return isEnough;
+  }
+
   /** Null unless the step has failed. */
-  Feed.@Nullable Failure check(StepVotes.Outcome outcome) {
+  Feed.@Nullable Failure check(StepVotes.Outcome outcome, boolean isReplayed) {
     Request step = outcome.request();
     ReplyDigest agreed = range.agreed(step.number());
     // Hosts have sent different numbers of datagrams, and no edge has said which were right.
     boolean isOpen = agreed.source() == ReplyDigest.Source.HOST && agreed.isLate();
     if (isOpen || !range.binds(step, agreed)) {
       return null;
+    }
+    if (isReplayed) {
+      lostMargin += outcome.isWhole() ? -1 : 1;
     }
     if (!outcome.isWhole()) {
       site.output.count(Count.UNCHECKED_REPLY);

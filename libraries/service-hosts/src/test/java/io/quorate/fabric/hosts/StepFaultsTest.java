@@ -48,6 +48,29 @@ final class StepFaultsTest {
     assertThat(slow.status("h1").state()).isEqualTo(HostStatus.State.KEPT_OUT);
   }
 
+  @Test
+  void aReplayWhoseRepliesAreLostProvesNothing() {
+    Server h1 = rack.started().server("h1");
+    add(5);
+    rack.ask("time");
+    h1.onStart = server -> server.count = 100;
+    h1.stepNs = Rack.MS;
+    h1.restart();
+    while (h1.clockwork.count == 100 && h1.steps.nowNs() == 0) {
+      rack.run(1);
+    }
+    h1.stall(true);
+    rack.run(1_000);
+    rack.node("S1").isOff = true;
+    h1.stall(false);
+    rack.run(50);
+
+    rack.node("S1").start();
+    rack.run(15_000);
+
+    assertThat(rack.status("h1").state()).isEqualTo(HostStatus.State.KEPT_OUT);
+  }
+
   @Tag("long")
   @Test
   void aRestartedServerGetsAnHourOfLogInSeconds() {
