@@ -88,7 +88,7 @@ final class HostFeed extends Feed {
         return false;
       }
       if (entry.kind() == LogEntry.Kind.REQUEST) {
-        expect(Request.of(at, entry.number(), entry.packet()));
+        expect(Request.of(at, entry.number(), entry.packet()), true);
       }
       at += entry.length();
     }
@@ -288,12 +288,13 @@ final class HostFeed extends Feed {
       registers.set(SENT_NUMBER, entry.number() - 1);
       return nowNs + HostPort.RETRY_NS;
     }
-    proof.sent(expect(request));
+    proof.sent(expect(request, false));
     return nowNs;
   }
 
-  private SentRequest expect(Request request) {
+  private SentRequest expect(Request request, boolean isInherited) {
     SentRequest sent = new SentRequest(request, port.sentNs());
+    sent.isInherited = isInherited;
     unread.add(sent);
     matcher.add(sent);
     return sent;

@@ -47,6 +47,10 @@ final class ReplyMatcher {
     final SequencedSet<SentRequest> unanswered = new LinkedHashSet<>();
     SentRequest latest;
     int remembered;
+
+    /** The remembered requests that the switch's former process has sent. */
+    int inherited;
+
     boolean wasAnswered;
 
     Client(SentRequest latest) {
@@ -115,7 +119,9 @@ final class ReplyMatcher {
     Client client = clients.get(socket);
     boolean isServerMute = registers.get(REPLIES) == 0 && silences >= SILENCES;
     return isServerMute
-        || (client != null && !client.wasAnswered && client.unanswered.size() > SILENCES);
+        || (client != null
+            && !client.wasAnswered
+            && client.unanswered.size() - client.inherited > SILENCES);
   }
 
   /** The time at which the request at this offset has had all of its reply that it will get. */
@@ -147,6 +153,7 @@ final class ReplyMatcher {
     Client client = clients.computeIfAbsent(request.socket(), _ -> new Client(sent));
     client.latest = sent;
     client.remembered++;
+    client.inherited += sent.isInherited ? 1 : 0;
     client.unanswered.add(sent);
     latestWithId.put(key(request.socket(), request.payload()), sent);
     recent.add(sent);
@@ -182,6 +189,7 @@ final class ReplyMatcher {
     latestWithId.remove(key(request.socket(), request.payload()), sent);
     Client client = Objects.requireNonNull(clients.get(request.socket()));
     client.unanswered.remove(sent);
+    client.inherited -= sent.isInherited ? 1 : 0;
     if (--client.remembered == 0) {
       clients.remove(request.socket());
     }

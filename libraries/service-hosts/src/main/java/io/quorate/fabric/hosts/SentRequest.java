@@ -32,6 +32,9 @@ final class SentRequest {
   /** True if the {@link Proof} has no digest for it. */
   boolean lacksDigest;
 
+  /** True if the switch's former process has sent it, and may have got its reply. */
+  boolean isInherited;
+
   /** The {@link Proof} waits for no more datagrams than these. */
   int datagramsDue = Integer.MAX_VALUE;
 

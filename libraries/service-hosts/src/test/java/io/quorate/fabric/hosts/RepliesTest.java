@@ -72,6 +72,30 @@ class RepliesTest {
   }
 
   @Test
+  void repliesThatAFormerSwitchHasGotDoNotMakeASocketLookMute() {
+    Rack rack = counters();
+    Server h1 = rack.server("h1");
+    rack.ask("get");
+    h1.restart();
+    rack.run(1_000);
+    rack.node("S1").start(); // From now on, only a check of the host shows what it has read.
+    rack.run(10);
+    rack.lookDelayNs = 20 * Rack.MS;
+    IntStream.range(0, 8).forEach(_ -> rack.send("add"));
+    rack.run(1);
+    assertThat(h1.handled).hasSizeGreaterThan(5);
+
+    rack.node("S1").start();
+    rack.send(4_001, "get");
+    IntStream.range(0, 8).forEach(_ -> rack.send("add"));
+    h1.waitedMax = 0;
+    rack.run(5_000);
+
+    assertThat(h1.handled).hasSize(18);
+    assertThat(h1.waitedMax).as("requests that waited behind another").isLessThan(2);
+  }
+
+  @Test
   void theLastLivingHostServesAndOnlyTheFirstRequestWaitsForTheOthers() {
     Rack rack = counters();
     rack.server("h1").stall(true);
