@@ -31,8 +31,6 @@ final class Standing {
     KEPT
   }
 
-  private static final LongSupplier FOR_EVER = () -> Long.MAX_VALUE;
-
   final Host host;
   final Feed feed;
   final HostRegisters registers;
@@ -49,7 +47,7 @@ final class Standing {
   private long silentAt = -1;
 
   /** When a host that is kept may be restarted. */
-  private LongSupplier keptUntilNs = FOR_EVER;
+  private LongSupplier keptUntilNs = () -> Long.MAX_VALUE;
 
   /** {@code setback} is called when the host falls silent or stops counting. */
   Standing(Site site, Host host, Feed feed, HostRegisters registers, Runnable setback) {
@@ -160,7 +158,7 @@ final class Standing {
           why,
           () ->
               keepUntil(
-                  mayRestart ? () -> site.refeedFailsUntilNs : FOR_EVER,
+                  () -> mayRestart ? site.refeedFailsUntilNs : Long.MAX_VALUE,
                   "it may have writes that no other host has, so it is not restarted"));
     }
   }
@@ -176,7 +174,7 @@ final class Standing {
   }
 
   void keep(String advice) {
-    keepUntil(FOR_EVER, advice);
+    keepUntil(() -> Long.MAX_VALUE, advice);
   }
 
   void keepUntil(LongSupplier untilNs, String advice) {

@@ -82,10 +82,10 @@ final class FatalRequestsTest {
   void hostsThatAreKeptOutDoNotPreventASkip() {
     start();
     for (String host : List.of("h1", "h2")) {
-      rack.server(host).keptFile = "journal";
+      rack.server(host).onStart = server -> server.count = 100;
       rack.server(host).restart();
     }
-    rack.run(1_000);
+    rack.run(15_000);
     assertThat(rack.events(Kind.KEPT_OUT)).hasSize(2);
 
     sendBad();
