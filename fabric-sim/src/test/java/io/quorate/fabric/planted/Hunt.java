@@ -23,6 +23,12 @@ final class Hunt {
    */
   static final String STRAY = "-stray";
 
+  /**
+   * Ends the name of a fabric whose only fault is the restart of a server with the habit {@code
+   * batches}. Few runs of a campaign have that habit, and also a long log of single requests.
+   */
+  static final String BATCHES = "-batches";
+
   /** Each fabric has a range of seeds of its own, since a seed turns the same knobs on all. */
   private static final int RANGE = 1_024;
 

@@ -153,6 +153,9 @@ final class PlantedBugsTest {
     if (bug.name().equals("first-reply-wins")) {
       return Hunt.STRAY;
     }
+    if (bug.name().equals("fed-again-at-once")) {
+      return Hunt.BATCHES;
+    }
     return StreamBugs.ALL.contains(bug)
         ? Hunt.REDIS
         : LastingBugs.ALL.contains(bug) ? Hunt.LASTING : "";

@@ -9,8 +9,10 @@ import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.FabricScenarios;
 import io.quorate.fabric.campaign.SeedRun;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.ServerHabit;
+import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.swarm.DrawnServers;
@@ -35,6 +37,7 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
   private static final Budget BUDGET = Budget.of(Duration.ofSeconds(2));
 
   private static final long STRAY_NS = 200_000_000;
+  private static final long BATCHES_NS = 2_000_000_000;
 
   private final Map<String, LongFunction<Scenario>> campaigns = new TreeMap<>();
 
@@ -42,13 +45,20 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
   static LongFunction<Scenario> campaign(String name) {
     Fabric fabric =
         TestFabrics.shipped(
-            name.replace(Hunt.REDIS, "").replace(Hunt.LASTING, "").replace(Hunt.STRAY, ""));
+            name.replaceFirst(
+                String.join("|", Hunt.REDIS, Hunt.LASTING, Hunt.STRAY, Hunt.BATCHES), ""));
     Workload workload = name.endsWith(Hunt.REDIS) ? Workload.parse("redis") : Workload.DEFAULT;
     if (name.endsWith(Hunt.STRAY)) {
       FaultSchedule stray =
           DrawnServers.with(
               EnumSet.of(ServerHabit.DETERMINISTIC, ServerHabit.STRAY), FaultSchedule.NONE);
       return seed -> new Scenario(fabric, workload, stray, seed, STRAY_NS, Protocol.KEY_VALUE);
+    }
+    if (name.endsWith(Hunt.BATCHES)) {
+      TimedFault reboot = new TimedFault(BATCHES_NS / 2, 0, new Fault.HostReboot("h2"));
+      FaultSchedule batches =
+          DrawnServers.with(EnumSet.of(ServerHabit.BATCHES), new FaultSchedule(List.of(reboot)));
+      return seed -> new Scenario(fabric, workload, batches, seed, BATCHES_NS, Protocol.KEY_VALUE);
     }
     FabricScenarios campaign =
         new FabricScenarios(
