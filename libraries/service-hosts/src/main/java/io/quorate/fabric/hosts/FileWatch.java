@@ -27,7 +27,7 @@ final class FileWatch {
     Feed feed = standing.feed;
     if (standing.phase() == Standing.Phase.FED
         && !feed.voter().isOriginal()
-        && !feed.counts(feed.read())) {
+        && !feed.counts(standing.registers.get(HostRegisters.Field.READ))) {
       watchFrom(site.nowNs());
     }
   }

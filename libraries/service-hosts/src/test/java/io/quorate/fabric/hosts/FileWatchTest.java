@@ -53,6 +53,18 @@ class FileWatchTest {
   }
 
   @Test
+  void aTrustedHostStillCountsAfterItsSwitchHasRestarted() {
+    restart("h1", JOURNAL);
+    rack.node("S1").act(hosts -> hosts.trust("h1"));
+    rack.run(2_000);
+
+    rack.node("S1").start();
+    rack.run(2_000);
+
+    assertThat(rack.status("h1").state()).isEqualTo(State.IN_STEP);
+  }
+
+  @Test
   void aSwitchThatRestartsDuringAReplayStillWatchesTheFiles() {
     h1.restart();
     h1.stall(true);
