@@ -178,7 +178,7 @@ final class ClockedHosts {
           return does;
         };
     return new ClockedServer(
-        programs(ofHost, strays),
+        installation(ofHost, strays),
         this::getsTick,
         habits.contains(ServerHabit.IMAGES),
         step -> fatal == null ? SimulatedServer.Fate.RUNS : fatal.fateOf(host, step),
@@ -188,8 +188,7 @@ final class ClockedHosts {
                 : runUnchecked(host, step, before, runner.get()));
   }
 
-  /** The programs of a server and of its successors, which inherit the state of its service. */
-  private Supplier<Supplier<StepTaker>> programs(
+  private ClockedServer.Installation installation(
       UnaryOperator<UdpService> ofHost, BooleanSupplier strays) {
     if (real == null && streams != null) {
       StreamService kept = streams.server(strays);

@@ -28,7 +28,15 @@ public final class ClockedServer implements SimulatedServer {
     List<StepReport> run(Step step, long before, Supplier<List<StepReport>> runner);
   }
 
-  private final Supplier<Supplier<StepTaker>> programs;
+  /** What a server shares with each {@link #successor}: the service and its kept data. */
+  @FunctionalInterface
+  public interface Installation {
+
+    /** Starts a process. Its step takers wait for a start, and share that process's state. */
+    Supplier<StepTaker> launch();
+  }
+
+  private final Installation installation;
   private final Supplier<StepTaker> program;
   private final boolean hasImages;
   private final Function<Step, Fate> fates;
@@ -42,22 +50,20 @@ public final class ClockedServer implements SimulatedServer {
   private final List<Step> state = new ArrayList<>();
 
   /**
-   * @param programs gives the program of this server, and that of each {@link #successor}. A
-   *     program gives servers that wait for a start, and that all share one service's state.
    * @param getsTick false for the time of a late timer, so that a run with periodic ones can end
    * @param hasImages true if a saved state holds the connections and timers too
    * @param fates says whether the server survives its next step
    */
   public ClockedServer(
-      Supplier<Supplier<StepTaker>> programs,
+      Installation installation,
       LongPredicate getsTick,
       boolean hasImages,
       Function<Step, Fate> fates,
       Watcher watcher) {
     this.hasImages = hasImages;
     this.fates = fates;
-    this.programs = programs;
-    this.program = programs.get();
+    this.installation = installation;
+    this.program = installation.launch();
     this.server = program.get();
     this.getsTick = getsTick;
     this.watcher = watcher;
@@ -136,6 +142,6 @@ public final class ClockedServer implements SimulatedServer {
 
   @Override
   public SimulatedServer successor() {
-    return new ClockedServer(programs, getsTick, hasImages, fates, watcher);
+    return new ClockedServer(installation, getsTick, hasImages, fates, watcher);
   }
 }

@@ -21,6 +21,7 @@ final class Disagreements {
 
   private final Site site;
   private final Host host;
+  private final RepeatedWarning warning;
   private int count;
   private long backNs = Long.MAX_VALUE;
 
@@ -32,14 +33,13 @@ final class Disagreements {
 
   private @Nullable Difference difference;
 
-  /** True from a failure to feed the host again until it counts; and when to say so again. */
+  /** True from a failure to feed the host again until it counts. */
   private boolean refeedFails;
-
-  private long warnNs = Long.MIN_VALUE;
 
   Disagreements(Site site, Host host) {
     this.site = site;
     this.host = host;
+    this.warning = new RepeatedWarning(site, new Note.RefeedFails());
   }
 
   void add(long offset, @Nullable Difference replies) {
@@ -73,9 +73,8 @@ final class Disagreements {
 
   /** Call often. Keeps all members from restarting hosts that could not come back either. */
   void warnOthers() {
-    if (refeedFails && site.nowNs() >= warnNs) {
-      warnNs = site.nowNs() + site.lateNs / 4;
-      site.toAllMembers(new Note.RefeedFails());
+    if (refeedFails) {
+      warning.sendIfDue();
     }
   }
 

@@ -18,12 +18,13 @@ final class FileWatch {
 
   private final Site site;
   private final Standing standing;
+  private final RepeatedWarning warning;
   private long watchesUntilNs = Long.MIN_VALUE;
-  private long warnNs = Long.MIN_VALUE;
 
   FileWatch(Site site, Standing standing) {
     this.site = site;
     this.standing = standing;
+    this.warning = new RepeatedWarning(site, new Note.KeepsFiles());
     Feed feed = standing.feed;
     if (standing.phase() == Standing.Phase.FED
         && !feed.voter().isOriginal()
@@ -75,9 +76,8 @@ final class FileWatch {
 
   /** Takes a look at a host that is kept out. */
   void warnOthers(Look look) {
-    if (!look.keptFile().isEmpty() && site.nowNs() >= warnNs) {
-      warnNs = site.nowNs() + site.lateNs / 4;
-      site.toAllMembers(new Note.KeepsFiles());
+    if (!look.keptFile().isEmpty()) {
+      warning.sendIfDue();
     }
   }
 }
