@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -74,7 +75,22 @@ final class ManualExamplesTest {
   @Test
   @Tag("long")
   void theSimulatedCommandsEndAsThePagesSay() throws IOException, InterruptedException {
+    assertThat(runCommands(line -> !line.startsWith("qualify "))).hasSizeGreaterThan(40);
+    assertThat(folder.resolve("runs/clocks-shrunk/summary.txt")).content().contains("fresh reads");
+  }
+
+  @Tag("real")
+  @Test
+  @Tag("long")
+  void theCommandsOfQualifyEndAsThePagesSay() throws IOException, InterruptedException {
     Programs.assumeOnPath("redis-server", "redis-cli", "memcached", "socat");
+
+    assertThat(runCommands(line -> line.startsWith("qualify "))).isNotEmpty();
+  }
+
+  /** Runs the chosen commands of all pages, and returns the commands that have run. */
+  private List<String> runCommands(Predicate<String> isChosen)
+      throws IOException, InterruptedException {
     Files.createSymbolicLink(folder.resolve("examples"), Invocation.ROOT.resolve("examples"));
     List<String> command = new ArrayList<>(List.of("env", "BROWSER=true"));
     command.addAll(JavaCommand.quick(Lines.class, "-Dquorate.root=" + Invocation.ROOT));
@@ -85,15 +101,16 @@ final class ManualExamplesTest {
         SIMULATED
             .matcher(page.replace("\\\n", ""))
             .results()
-            .forEach(line -> command.add(line.group(1)));
+            .map(line -> line.group(1))
+            .filter(isChosen)
+            .forEach(command::add);
       }
     }
 
     Invocation all = Invocation.of(folder, command);
 
     assertThat(all.exitCode()).as(all.out() + all.err()).isZero();
-    assertThat(all.out().lines()).hasSizeGreaterThan(40);
-    assertThat(folder.resolve("runs/clocks-shrunk/summary.txt")).content().contains("fresh reads");
+    return all.out().lines().toList();
   }
 
   @Test
