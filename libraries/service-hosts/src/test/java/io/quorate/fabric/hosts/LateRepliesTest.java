@@ -85,9 +85,7 @@ class LateRepliesTest {
           };
       each.restart();
     }
-    while (all.stream().anyMatch(each -> each.holdsBack)) {
-      rack.run(1);
-    }
+    rack.runUntil(() -> all.stream().noneMatch(each -> each.holdsBack));
     rack.run(1);
 
     Stream.of("S1", "S2", "S3").map(rack::node).forEach(Rack.Node::start);
@@ -108,9 +106,7 @@ class LateRepliesTest {
     rack.send(4_001, "long 5");
     rack.run(333);
     all.forEach(Server::restart);
-    while (all.stream().anyMatch(each -> each.handled.isEmpty())) {
-      rack.run(1);
-    }
+    rack.runUntil(() -> all.stream().noneMatch(each -> each.handled.isEmpty()));
     rack.run(delayMs);
 
     Stream.of("S1", "S2", "S3").map(rack::node).forEach(Rack.Node::start);

@@ -485,9 +485,7 @@ class ProofTest {
   void aRestartOfTheSwitchDoesNotExcuseAReplyThatItWasStillChecking(String request) {
     writeAndExpire(request);
     rack.server("h2").restart();
-    while (rack.server("h2").handled.isEmpty()) {
-      rack.run(1);
-    }
+    rack.runUntil(() -> !rack.server("h2").handled.isEmpty());
     rack.run(60);
     assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
     rack.node("S2").start();
@@ -539,9 +537,7 @@ class ProofTest {
   void aRestartOfTheSwitchDoesNotExcuseUnsureRepliesThatAReplayLacks() {
     writeUnsurely(3);
     rack.server("h1").restart();
-    while (rack.server("h1").handled.size() < 4) {
-      rack.run(1);
-    }
+    rack.runUntil(() -> rack.server("h1").handled.size() >= 4);
     rack.run(10);
     rack.node("S1").start();
     rack.run(15_000);

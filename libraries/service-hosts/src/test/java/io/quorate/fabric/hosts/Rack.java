@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -194,6 +195,14 @@ final class Rack {
       agenda.remove().action().run();
     }
     nowNs = endNs;
+  }
+
+  /** Runs until the condition holds, and fails after a minute of virtual time. */
+  void runUntil(BooleanSupplier condition) {
+    for (int ms = 0; !condition.getAsBoolean(); ms++) {
+      assertThat(ms).as("the virtual milliseconds of a wait").isLessThan(60_000);
+      run(1);
+    }
   }
 
   /** Orders a request from the client's port 4000. */

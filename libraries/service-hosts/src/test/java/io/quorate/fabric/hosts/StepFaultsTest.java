@@ -56,9 +56,7 @@ final class StepFaultsTest {
     h1.onStart = server -> server.count = 100;
     h1.stepNs = Rack.MS;
     h1.restart();
-    while (h1.clockwork.count == 100 && h1.steps.nowNs() == 0) {
-      rack.run(1);
-    }
+    rack.runUntil(() -> h1.clockwork.count != 100 || h1.steps.nowNs() != 0);
     h1.stall(true);
     rack.run(1_000);
     rack.node("S1").isOff = true;
