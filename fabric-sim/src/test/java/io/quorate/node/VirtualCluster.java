@@ -219,6 +219,13 @@ final class VirtualCluster {
     disks.remove(id);
   }
 
+  /** Restarts a node from another disk. */
+  void restartWith(int id, MemoryDisk disk) {
+    crash(id);
+    disks.put(id, disk);
+    start(id);
+  }
+
   SimulatedLoop loop(int id) {
     return transport(id).loop;
   }

@@ -156,12 +156,18 @@ public final class ReplicaDriver {
     return Objects.requireNonNull(takeEffects());
   }
 
-  /** Moves the replica ahead to a durable snapshot, and releases the log before it. */
+  /**
+   * Moves the replica ahead to a durable snapshot, and releases the log before it. A disowned
+   * replica keeps its log.
+   */
   public void install(SnapshotFile.Header snapshot) {
     if (snapshot.slot() > replica.nextSlot()) {
       replica.install(snapshot.slot(), snapshot.replicaState(), effects);
-      long ticket = Objects.requireNonNull(takeEffects()).ticket();
-      afterDeliveries(ticket, () -> log.release(ticket));
+      Mark mark = takeEffects();
+      if (!replica.isDisowned()) {
+        long ticket = Objects.requireNonNull(mark).ticket();
+        afterDeliveries(ticket, () -> log.release(ticket));
+      }
     }
   }
 

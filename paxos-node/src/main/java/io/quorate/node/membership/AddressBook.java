@@ -54,12 +54,16 @@ public final class AddressBook {
     return nodes;
   }
 
-  /** True for a question from a node that lacks the group, unless that node may be a stranger. */
+  /**
+   * True for a question from a node that lacks the group, unless that node may be a stranger. A
+   * member with a wrong disk does not answer, since the other node would adopt that disk's group.
+   */
   public boolean mayAnswer(int peer, int clusterId, NodeFrame frame) {
     boolean isFounder =
         frame instanceof NodeFrame.Discover discover
             && Objects.requireNonNull(metadata.identity()).wasFoundedBy(peer, discover.diskId());
     return Discovery.isQuestion(clusterId, frame)
+        && !replica.isDisowned()
         && (isFounder || group.peers().checks().isVerified(peer));
   }
 

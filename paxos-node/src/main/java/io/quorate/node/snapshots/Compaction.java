@@ -102,6 +102,12 @@ public final class Compaction {
 
   public void tick() {
     requested.removeIf(Request::isDone);
+    if (driver.replica().isDisowned()) {
+      // The operator may need this disk as it is.
+      String why = "cannot write a snapshot: " + driver.replica().trouble();
+      requested.forEach(request -> request.refuse(Reason.FAILED, why, null));
+      return;
+    }
     long share = group.node().config().snapshotAfterBytes() / group.node().groups;
     if (damaged || !requested.isEmpty() || logBytes > Math.max(share, size)) {
       write();

@@ -71,7 +71,8 @@ public final class MemberHealth {
   }
 
   private @Nullable String problem() {
-    if (replica.isRecovering() && replica.configuration().isAcceptor(group.self())) {
+    boolean isVoter = replica.configuration().isAcceptor(group.self());
+    if (replica.isRecovering() && isVoter && !replica.isDisowned()) {
       return "this node has lost its disk, and votes again once a majority of the others has restored it";
     }
     String trouble = replica.trouble();

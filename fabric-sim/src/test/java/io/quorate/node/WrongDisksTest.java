@@ -1,0 +1,78 @@
+package io.quorate.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.node.RefusedException.Reason;
+import io.quorate.node.log.MemoryDisk;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A node starts from an older copy of its disk, or from the disk of another group. */
+final class WrongDisksTest {
+
+  private final VirtualCluster cluster = new VirtualCluster();
+
+  @BeforeEach
+  void found() {
+    cluster.found();
+  }
+
+  private String problem(int id) {
+    return cluster.group(id).status().problem().orElse("");
+  }
+
+  private MemoryDisk foreignDisk(int id) {
+    VirtualCluster other = new VirtualCluster(cluster);
+    other.found();
+    other.founders.forEach(other::crash);
+    return other.disk(id);
+  }
+
+  @Test
+  void anOlderCopyRefusesASnapshotAndKeepsItsAdvice() {
+    MemoryDisk old = cluster.disk(3).copy();
+    cluster.propose(3, "a");
+    cluster.run(Duration.ofSeconds(1));
+    cluster.restartWith(3, old);
+    cluster.runUntil(() -> problem(3).contains("older copy"));
+
+    assertThat(cluster.refusal(Reason.FAILED, cluster.group(3).snapshot()))
+        .hasMessageContaining("older copy");
+    assertThat(problem(3)).contains("older copy");
+  }
+
+  @Test
+  void aDiskThatIsKnownToBeForeignIsNotPassedOnToAnEmptyNode() {
+    cluster.propose(1, "a");
+    MemoryDisk own = cluster.disk(3);
+    cluster.restartWith(3, foreignDisk(3));
+    cluster.run(Duration.ofSeconds(5));
+    cluster.crash(1);
+    cluster.wipe(2);
+    cluster.start(2);
+    cluster.run(Duration.ofSeconds(5));
+
+    cluster.restartWith(3, own);
+    cluster.start(1);
+    cluster.runUntil(() -> cluster.group(2).status().leader() != 0);
+
+    assertThat(cluster.propose(2, "b")).isEqualTo("2");
+  }
+
+  @Test
+  void anEmptyNodeThatHasMetOnlyAForeignDiskReportsTheMismatchLater() {
+    MemoryDisk own = cluster.disk(3);
+    cluster.crash(1);
+    cluster.wipe(2);
+    cluster.restartWith(3, foreignDisk(3));
+    cluster.start(2);
+    cluster.runUntil(() -> problem(2).contains("has lost its disk"));
+
+    cluster.restartWith(3, own);
+    cluster.start(1);
+    cluster.run(Duration.ofSeconds(20));
+
+    assertThat(problem(2)).contains("belongs to another group");
+  }
+}
