@@ -81,6 +81,9 @@ class FaultEffectsTest {
         "{at: 9ms, log-torn: S2} # 9000us S2: starts",
         "{at: 9ms, disk-full: S2} # S2: .*no room for the log",
         "{at: 9ms, disk-lost: S2} # S1: leader 1, voters .1, 3., learners .2.",
+        "{at: 9ms, log-lost: S2} # S2: cannot start: .*the log is damaged",
+        "{at: 9ms, disk-set-back: S2, for: 50ms} # S2: .*an older copy(?s).*which is erased",
+        "{at: 9ms, disk-foreign: S1} # " + NEW_LEADER,
         "{at: 9ms, reconfigure: {remove: S1, add: S5}} # voters .2, 3, 5.",
         "{at: 9ms, reconfigure: {learn: [S3, S4]}} # S1: leader 1, voters .1, 2., learners .3, 4.",
         "{at: 9ms, reconfigure: {learn: S4}}, {at: 99ms, reconfigure: {add: S4}} # promotes S4(?s).*voters .1, 2, 3, 4.",
@@ -150,7 +153,7 @@ class FaultEffectsTest {
   void drawnSchedulesHaveEveryKindThatTheManualPromises() {
     Set<String> promised =
         Set.of(
-            "crash reboot pause hand-over reconfigure link-down partition loss duplication reordering delay corruption clock-rate clock-jump flow-wipe disk-full slow-disk disk-lost log-torn controller-cut data-plane-down"
+            "crash reboot pause hand-over reconfigure link-down partition loss duplication reordering delay corruption clock-rate clock-jump flow-wipe disk-full slow-disk disk-lost disk-set-back disk-foreign log-lost log-torn controller-cut data-plane-down"
                 .split(" ", -1));
     Set<String> kinds = new TreeSet<>();
     for (int seed = 1; seed <= (kinds.containsAll(promised) ? 100 : 1_000); seed++) {

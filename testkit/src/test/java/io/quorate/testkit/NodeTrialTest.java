@@ -418,8 +418,7 @@ class NodeTrialTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "log-lost: S1",
-        "disk-set-back: S2",
+        "clock-jump: {on: S1, back: 5 ticks}",
         "crash: WAN0",
         "reconfigure: {acceptors: [S1, S2, S3], phase2: 1}"
       })

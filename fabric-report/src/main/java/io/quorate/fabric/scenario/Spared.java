@@ -14,7 +14,7 @@ public enum Spared {
       "Paxos assumes that a quorum keeps what it has synced. Otherwise the only copy of a request may be gone, and the operator must [rebuild the group](../guarantees/recovery.md#a-lost-quorum)."),
 
   SILENT_WITNESSES(
-      "faults that may silence or restart a member just when `disk-set-back` restores an old copy, except in scripts that leave a witness",
+      "faults that may silence or restart a member just when `disk-set-back` restores an old copy, except in scripts for switches that leave a witness",
       "Paxos assumes that a disk never goes back. [Only the other members can notice](../guarantees/recovery.md#an-older-copy-of-a-disk) that it has."),
 
   SKIPS_OF_ANSWERED_REQUESTS(
@@ -42,8 +42,8 @@ public enum Spared {
       "A live fabric has no means to inject these faults. The simulator draws them."),
 
   NODES_WITHOUT_MEANS(
-      "for a state machine in nodes: `messages`, clocks that jump back, `log-lost`, `disk-set-back` and `disk-foreign`",
-      "Nodes use TCP and a monotonic clock, so they cannot meet the first two faults. Their simulated computers have no means for the other three. Runs with switches draw those faults for the same replica."),
+      "for a state machine in nodes: `messages`, and clocks that jump back",
+      "Nodes use TCP and a monotonic clock, so they cannot meet these faults."),
 
   DISORDER_ON_HOST_LINKS(
       "duplication and reordering on a service host's own link, unless the run has drawn `deterministic` or uses TCP",

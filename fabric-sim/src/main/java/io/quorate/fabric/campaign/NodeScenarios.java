@@ -15,6 +15,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.nodes.ClusterContext;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Scenario;
+import io.quorate.fabric.scenario.DiskTolerance;
 import io.quorate.fabric.scenario.Spared;
 import io.quorate.fabric.swarm.Swarm;
 import io.quorate.paxos.Durability;
@@ -126,13 +127,23 @@ public final class NodeScenarios {
     FaultSchedule drawn =
         Swarm.drawSparingHosts(fabric, random(seed, "faults"), START_NS, endNs(seed));
     List<TimedFault> faults =
-        Stream.concat(earlyLearner(seed, fabric), drawn.faults().stream())
+        Stream.concat(earlyLearner(seed, fabric), withWitnesses(fabric, drawn.faults()))
             .map(each -> each.with(withMajorities(withoutEdge(each.fault()))))
             .map(each -> disksHang ? each.with(hanging(each.fault())) : each)
             .filter(each -> !Spared.NODES_WITHOUT_MEANS.when(!appliesToNodes(each.fault())))
             .toList();
     List<TimedFault> all = Stream.concat(emptyFounder(seed, faults), faults.stream()).toList();
     return scenario(seed, fabric, FaultSchedule.keeping(all), endNs(seed));
+  }
+
+  /**
+   * Some scripts stop a witness a few ticks after an older copy has started. A node is then still
+   * loading its snapshot, and has asked nobody.
+   */
+  private static Stream<TimedFault> withWitnesses(Fabric fabric, List<TimedFault> faults) {
+    return faults.stream()
+        .filter(
+            other -> faults.stream().noneMatch(each -> DiskTolerance.mayHide(fabric, each, other)));
   }
 
   /** Half of the groups with spare nodes have a learner from the start. */
@@ -155,7 +166,10 @@ public final class NodeScenarios {
             && later.stream()
                 .map(TimedFault::fault)
                 .noneMatch(
-                    each -> each instanceof Fault.DiskLost || each instanceof Fault.Reconfigure);
+                    each ->
+                        each instanceof Fault.DiskLost
+                            || each instanceof Fault.DiskSetBack
+                            || each instanceof Fault.Reconfigure);
     if (Spared.DISKS_OF_A_QUORUM.when(!canSpareOne) || random.nextInt(EMPTY_FOUNDER_ONE_IN) > 0) {
       return Stream.empty();
     }
@@ -255,6 +269,7 @@ public final class NodeScenarios {
       case Fault.Crash _, Fault.Reboot _, Fault.Pause _, Fault.HandOver _, Fault.ClockRate _ ->
           true;
       case Fault.DiskFull _, Fault.SlowDisk _, Fault.LogTorn _, Fault.DiskLost _ -> true;
+      case Fault.LogLost _, Fault.DiskSetBack _, Fault.DiskForeign _ -> true;
       case Fault.ClockJump jump -> jump.ticks() > 0;
       case Fault.OfLink link -> !link.link().contains(EDGE);
       case Fault.Partition sides -> !sides.from().isEmpty() && !sides.to().isEmpty();
@@ -262,8 +277,8 @@ public final class NodeScenarios {
       case Fault.Reconfigure(int _, Change.Whole whole) ->
           whole.phase1() == Change.DEFAULT && whole.phase2() == Change.DEFAULT;
       case Fault.FlowWipe _, Fault.DataPlaneDown _, Fault.ControllerCut _ -> true;
-      case Fault.Messages _, Fault.DiskForeign _, Fault.OfHost _, Fault.Servers _ -> false;
-      case Fault.ControllerDelay _, Fault.LogLost _, Fault.DiskSetBack _, Fault.Reload _ -> false;
+      case Fault.Messages _, Fault.OfHost _, Fault.Servers _ -> false;
+      case Fault.ControllerDelay _, Fault.Reload _ -> false;
     };
   }
 

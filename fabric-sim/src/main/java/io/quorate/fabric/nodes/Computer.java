@@ -3,6 +3,7 @@ package io.quorate.fabric.nodes;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.SimulatedDisk;
 import io.quorate.fabric.sim.SwitchFaults;
@@ -46,6 +47,8 @@ final class Computer implements SwitchFaults {
   private NodeProcess process;
   private boolean powered = true;
   private boolean paused;
+  private boolean wasSetBack;
+  private boolean hasForeignDisk;
 
   /** A computer whose node does not run before {@link #powerOn}. */
   Computer(
@@ -94,11 +97,15 @@ final class Computer implements SwitchFaults {
     context.log(name, TraceEvent.Kind.NOTE, () -> "starts");
     started.loop.setPaused(paused);
     setClockRate();
-    started.open(
-        config(context, id(), addresses::of, addresses.clusterName(id())),
-        disk.content(),
-        random,
-        why -> stopped(started, why));
+    NodeConfig config = config(context, id(), addresses::of, addresses.clusterName(id()));
+    try {
+      started.open(config, disk.content(), random, why -> stopped(started, why));
+    } catch (BadFile damage) {
+      context.log(name, TraceEvent.Kind.NOTE, () -> "cannot start: " + damage.getMessage());
+      if (!disk.hasLostBytes()) {
+        context.violated(Invariant.NODES_RUN.broken(name + ": " + damage.getMessage()).at(name));
+      }
+    }
   }
 
   /** Only a full disk may stop a node, or a machine that was made to throw. */
@@ -268,11 +275,49 @@ final class Computer implements SwitchFaults {
 
   @Override
   public void loseLog(boolean on) {
-    throw new UnsupportedOperationException("log-lost is not supported for nodes");
+    whileStopped(on ? disk::lose : disk::putBack);
+  }
+
+  @Override
+  public void setDiskBack(boolean on) {
+    if (on) {
+      disk.takeImage();
+    } else {
+      wasSetBack = true;
+      whileStopped(disk::putImageBack);
+    }
+  }
+
+  /**
+   * Erases the disk if the node rightly reports an older copy. A node that started empty may also
+   * report that it has adopted the group of a peer's foreign disk.
+   */
+  void eraseWrongDisk() {
+    String problem = isUp() && !hasForeignDisk ? status().problem().orElse("") : "";
+    boolean isOld = wasSetBack && problem.contains("its store is an older copy");
+    if (isOld || ForeignNodeLog.isReportedBy(problem)) {
+      context.log(name, TraceEvent.Kind.NOTE, () -> "has the wrong disk, which is erased");
+      loseDisk();
+    }
+  }
+
+  @Override
+  public void mountForeignDisk(boolean on) {
+    hasForeignDisk = on;
+    Runnable write =
+        () -> ForeignNodeLog.write(disk.content(), config(context, id(), addresses::of, null));
+    whileStopped(on ? () -> disk.setAside(write) : disk::takeBack);
+  }
+
+  private void whileStopped(Runnable change) {
+    disk.crash();
+    change.run();
+    startAgain();
   }
 
   @Override
   public void loseDisk() {
+    wasSetBack = false;
     disk.clear();
     startAgain();
   }

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Adds, promotes and removes nodes until the group has the voters and learners that the schedule
- * requests. A lost disk is left to the group, which is told of new addresses.
+ * requests. A wrong disk is erased. A lost disk is left to the group, which is told of new
+ * addresses.
  */
 final class NodeOperator {
 
@@ -113,6 +114,7 @@ final class NodeOperator {
 
   /** Acts on what a leader reports, since a change with an unknown outcome may take effect late. */
   private void poll() {
+    computers.forEach(Computer::eraseWrongDisk);
     for (Computer leader : computers) {
       if (leader.isUp() && leader.status().isLeader()) {
         Optional<Function<Group, CompletableFuture<Void>>> step = nextStep(leader.status());

@@ -73,9 +73,9 @@ public final class SimulatedDisk implements LogDisk, EventTarget {
     owner = whom;
   }
 
-  /** The disk as a node uses it; another object after the disk was replaced. */
+  /** The disk as a node uses it; another object after the disk was replaced or damaged. */
   public Disk content() {
-    return content;
+    return hasLostBytes() ? content.copyBelow(lostFrom) : content;
   }
 
   @Override
@@ -167,7 +167,7 @@ public final class SimulatedDisk implements LogDisk, EventTarget {
   /** Cuts the power; see {@link MemoryDisk#crash}. */
   public void crash() {
     sync = null;
-    if (lostFrom == NOTHING_LOST) {
+    if (!hasLostBytes()) {
       content.crash(random);
     }
   }
@@ -175,18 +175,22 @@ public final class SimulatedDisk implements LogDisk, EventTarget {
   /** Stops the writer; see {@link MemoryDisk#tear}. */
   public void tear() {
     sync = null;
-    if (lostFrom == NOTHING_LOST) {
+    if (!hasLostBytes()) {
       content.tear(random);
     }
   }
 
   /** Hides some of the durable bytes until {@link #putBack}. The writer has stopped. */
-  void lose() {
+  public void lose() {
     content.cut(durable());
     lostFrom = durable() == start() ? NOTHING_LOST : random.nextLong(start(), durable());
   }
 
-  void putBack() {
+  public boolean hasLostBytes() {
+    return lostFrom != NOTHING_LOST;
+  }
+
+  public void putBack() {
     lostFrom = NOTHING_LOST;
   }
 
@@ -196,12 +200,12 @@ public final class SimulatedDisk implements LogDisk, EventTarget {
   }
 
   /** Remembers what is durable. */
-  void takeImage() {
+  public void takeImage() {
     image = Objects.requireNonNullElse(aside, content).copy();
   }
 
   /** Goes back to the image. The writer has stopped. */
-  void putImageBack() {
+  public void putImageBack() {
     if (image != null) {
       replaceOwn(image);
       image = null;
@@ -212,7 +216,7 @@ public final class SimulatedDisk implements LogDisk, EventTarget {
    * Puts the disk aside with what is durable, and goes on with one that {@code prepare} has
    * written. The writer has stopped.
    */
-  void setAside(Runnable prepare) {
+  public void setAside(Runnable prepare) {
     MemoryDisk own = content.copy();
     int fillsNow = fills;
     clear();
@@ -224,7 +228,7 @@ public final class SimulatedDisk implements LogDisk, EventTarget {
   }
 
   /** Goes back to the disk that was put aside. The writer has stopped. */
-  void takeBack() {
+  public void takeBack() {
     replace(Objects.requireNonNull(aside));
     aside = null;
   }

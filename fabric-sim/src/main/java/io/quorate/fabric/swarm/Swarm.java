@@ -126,10 +126,7 @@ public final class Swarm {
   public static FaultSchedule draw(
       Fabric fabric, RandomGenerator random, long startNs, long endNs) {
     FaultRandom draws = new FaultRandom(random);
-    List<TimedFault> drawn = drawSwitches(fabric, draws, startNs, endNs, true);
-    if (fabric.hasPaxos() && new Swarm(fabric, draws, startNs, endNs).script(fabric).isEmpty()) {
-      drawn = DiskLosses.addTo(drawn, fabric, draws, startNs, endNs);
-    }
+    List<TimedFault> drawn = drawWithDiskLosses(fabric, draws, startNs, endNs);
     drawn.addAll(new HostFaults(fabric, draws, startNs, endNs).beside(drawn));
     return FaultSchedule.inOrder(drawn);
   }
@@ -138,10 +135,10 @@ public final class Swarm {
   public static FaultSchedule drawSparingHosts(
       Fabric fabric, RandomGenerator random, long startNs, long endNs) {
     return FaultSchedule.inOrder(
-        drawSwitches(fabric, new FaultRandom(random), startNs, endNs, true));
+        drawWithDiskLosses(fabric, new FaultRandom(random), startNs, endNs));
   }
 
-  /** Like {@link #drawSparingHosts}, and without {@link RareFaults}. */
+  /** Like {@link #drawSparingHosts}, and without {@link RareFaults} and {@link DiskLosses}. */
   public static FaultSchedule drawCommon(
       Fabric fabric, RandomGenerator random, long startNs, long endNs) {
     return FaultSchedule.inOrder(
@@ -154,6 +151,15 @@ public final class Swarm {
     return Spared.HOSTS_OF_A_USERS_PROTOCOL.when(application.protocol() != null)
         ? drawCommon(fabric, random, 0, endNs)
         : draw(fabric, random, 0, endNs);
+  }
+
+  private static List<TimedFault> drawWithDiskLosses(
+      Fabric fabric, FaultRandom draws, long startNs, long endNs) {
+    List<TimedFault> drawn = drawSwitches(fabric, draws, startNs, endNs, true);
+    if (fabric.hasPaxos() && new Swarm(fabric, draws, startNs, endNs).script(fabric).isEmpty()) {
+      return DiskLosses.addTo(drawn, fabric, draws, startNs, endNs);
+    }
+    return drawn;
   }
 
   private static List<TimedFault> drawSwitches(

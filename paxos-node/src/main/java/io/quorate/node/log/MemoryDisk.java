@@ -76,6 +76,13 @@ public final class MemoryDisk implements Disk {
     return copy;
   }
 
+  /** Like {@link #copy}, but the durable bytes from this offset on have vanished. */
+  public MemoryDisk copyBelow(long offset) {
+    MemoryDisk copy = copy();
+    copy.end = offset;
+    return copy;
+  }
+
   private int index(long offset) {
     return Math.toIntExact(offset - start);
   }

@@ -89,7 +89,7 @@ final class FaultReader {
    *       when the fault ends. The simulator empties a disk that the others have found to be old.
    *   <dt>{@code disk-foreign}
    *   <dd>{@code disk-foreign: S1} restarts a member from the disk of an earlier group, until the
-   *       fault ends. Simulated switches only.
+   *       fault ends. Simulator only.
    *   <dt>{@code servers}
    *   <dd>{@code {at: 0s, servers: own}} gives all servers a habit for the whole run. Simulated
    *       hosts only.
