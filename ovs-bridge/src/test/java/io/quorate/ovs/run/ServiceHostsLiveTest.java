@@ -2,10 +2,14 @@ package io.quorate.ovs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.HostEvent;
 import io.quorate.fabric.hosts.HostSetup;
 import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -89,10 +93,16 @@ final class ServiceHostsLiveTest {
   }
 
   private static TestFabric fabric(Path folder, String text, HostOptions hosts) throws IOException {
+    return fabric(folder, text, hosts, FaultSchedule.NONE);
+  }
+
+  /** The switches that the faults will hit get processes of their own. */
+  private static TestFabric fabric(
+      Path folder, String text, HostOptions hosts, FaultSchedule faults) throws IOException {
     Path file = Files.writeString(folder.resolve("racks.yaml"), text);
     LaunchOptions options = new LaunchOptions(PortKind.FFM, 1, true).withHosts(hosts);
     return new TestFabric(
-        file.toString(), LinkMode.DIRECT, options.withServers(SERVER, ""), _ -> {});
+        file.toString(), LinkMode.DIRECT, faults, options.withServers(SERVER, ""));
   }
 
   private static MemcachedClient client(TestFabric of) {
@@ -279,6 +289,33 @@ final class ServiceHostsLiveTest {
       for (int i = 0; i < 20; i++) {
         assertThat(reader.ask("get tide")).contains("low");
       }
+    }
+  }
+
+  @Tag("long")
+  @Test
+  void joinedDatagramsSurviveRestartsOfAHostAndOfTheLeader(@TempDir Path folder)
+      throws IOException {
+    HostOptions hosts =
+        new HostOptions(null, HostSetup.LOG_BYTES_DEFAULT, null, null, false, null, true, false);
+    FaultSchedule restarts =
+        FaultSchedule.inOrder(
+            List.of(
+                new TimedFault(1_000_000_000L, 0, new Fault.HostReboot("h2")),
+                new TimedFault(2_000_000_000L, 0, new Fault.Reboot("S1"))));
+    try (TestFabric racks = fabric(folder, FABRIC.formatted("", "h3"), hosts, restarts)) {
+      LiveResult result =
+          racks.run(Asked.MOST, restarts, "memcached:clients=32,requests=300,keys=200,timeout=2s");
+
+      assertThat(result.problems()).isEmpty();
+      assertThat(result.outcome()).isEqualTo(RunOutcome.FINE);
+      assertThat(LiveRunTest.hosts(result).differences()).isEmpty();
+      awaitInStep(racks);
+      assertThat(count(racks, HostEvent.Kind.BACK, "h2")).isPositive();
+      assertThat(FabricProcesses.hosts(racks.processes.answering().values(), 0))
+          .as("the hosts, which have run fewer steps than requests")
+          .hasSize(3)
+          .allMatch(each -> each.packets() < 32 * 300);
     }
   }
 
