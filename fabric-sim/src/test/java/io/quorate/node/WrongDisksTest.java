@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.RefusedException.Reason;
 import io.quorate.node.log.MemoryDisk;
+import io.quorate.node.peers.NodeFrame;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +42,34 @@ final class WrongDisksTest {
 
     assertThat(cluster.refusal(Reason.FAILED, cluster.group(3).snapshot()))
         .hasMessageContaining("older copy");
+    assertThat(problem(3)).contains("older copy");
+  }
+
+  @Test
+  void anOlderCopyStoresNoDownloadOnceItIsFoundOut() throws IOException {
+    cluster.propose(3, "a");
+    MemoryDisk old = cluster.disk(3).copy();
+    cluster.propose(3, "b".repeat(50_000));
+    cluster.run(Duration.ofSeconds(1));
+    cluster.crash(3);
+    // Node 2 forgets what node 3 has said, and can offer only a snapshot.
+    cluster.get(cluster.group(2).snapshot());
+    cluster.restartWith(2, cluster.disk(2));
+    AtomicBoolean isFetching = new AtomicBoolean();
+    cluster.loss =
+        (from, to, frame) -> {
+          boolean isChunk = frame instanceof NodeFrame.SnapshotChunk;
+          isFetching.compareAndSet(false, isChunk);
+          return isChunk || (from == 1 && to == 3 && !isFetching.get());
+        };
+    cluster.restartWith(3, old);
+    cluster.runUntil(() -> problem(3).contains("older copy"));
+
+    cluster.loss = (_, _, _) -> false;
+    cluster.run(Duration.ofSeconds(10));
+
+    assertThat(isFetching).isTrue();
+    assertThat(old.snapshots().names()).isEmpty();
     assertThat(problem(3)).contains("older copy");
   }
 

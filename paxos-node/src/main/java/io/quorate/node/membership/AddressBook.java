@@ -56,7 +56,7 @@ public final class AddressBook {
 
   /**
    * True for a question from a node that lacks the group, unless that node may be a stranger. A
-   * member with a wrong disk does not answer, since the other node would adopt that disk's group.
+   * disowned member does not answer, since the other node might adopt a wrong group.
    */
   public boolean mayAnswer(int peer, int clusterId, NodeFrame frame) {
     boolean isFounder =

@@ -153,7 +153,8 @@ public final class CatchUpClient implements SnapshotDownload.Listener {
   }
 
   public void onChunk(int peer, NodeFrame.SnapshotChunk chunk) {
-    if (download != null && peer == source) {
+    // A disowned member lets its download expire, since the operator may need the stored snapshot.
+    if (download != null && peer == source && !replica.isDisowned()) {
       sourceUntil = group.now() + PATIENCE_TICKS;
       download.onChunk(chunk);
     }
