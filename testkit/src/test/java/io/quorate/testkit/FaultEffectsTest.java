@@ -83,7 +83,7 @@ class FaultEffectsTest {
         "{at: 9ms, disk-lost: S2} # S1: leader 1, voters .1, 3., learners .2.",
         "{at: 9ms, log-lost: S2} # S2: cannot start: .*the log is damaged",
         "{at: 9ms, disk-set-back: S2, for: 50ms} # S2: .*an older copy(?s).*which is erased",
-        "{at: 9ms, disk-foreign: S1} # " + NEW_LEADER,
+        "{at: 9ms, disk-foreign: S1} # S2: .*belongs to another group",
         "{at: 9ms, reconfigure: {remove: S1, add: S5}} # voters .2, 3, 5.",
         "{at: 9ms, reconfigure: {learn: [S3, S4]}} # S1: leader 1, voters .1, 2., learners .3, 4.",
         "{at: 9ms, reconfigure: {learn: S4}}, {at: 99ms, reconfigure: {add: S4}} # promotes S4(?s).*voters .1, 2, 3, 4.",

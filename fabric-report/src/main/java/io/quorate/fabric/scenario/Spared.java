@@ -14,7 +14,7 @@ public enum Spared {
       "Paxos assumes that a quorum keeps what it has synced. Otherwise the only copy of a request may be gone, and the operator must [rebuild the group](../guarantees/recovery.md#a-lost-quorum)."),
 
   SILENT_WITNESSES(
-      "faults that may silence or restart a member just when `disk-set-back` restores an old copy, except in scripts for switches that leave a witness",
+      "faults that may silence or restart a member just when `disk-set-back` restores an old copy. Only some scripted runs of switches have such faults, and those scripts leave a witness",
       "Paxos assumes that a disk never goes back. [Only the other members can notice](../guarantees/recovery.md#an-older-copy-of-a-disk) that it has."),
 
   SKIPS_OF_ANSWERED_REQUESTS(

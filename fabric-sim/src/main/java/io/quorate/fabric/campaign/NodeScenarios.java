@@ -137,13 +137,17 @@ public final class NodeScenarios {
   }
 
   /**
-   * Some scripts stop a witness a few ticks after an older copy has started. A node is then still
-   * loading its snapshot, and has asked nobody.
+   * Removes the faults that could silence the witnesses of an older copy. Some scripts stop a
+   * witness a few ticks after an older copy has started. A node is then still loading its snapshot,
+   * and has asked nobody.
    */
   private static Stream<TimedFault> withWitnesses(Fabric fabric, List<TimedFault> faults) {
     return faults.stream()
         .filter(
-            other -> faults.stream().noneMatch(each -> DiskTolerance.mayHide(fabric, each, other)));
+            other ->
+                other.fault() instanceof Fault.Reconfigure
+                    || faults.stream()
+                        .noneMatch(each -> DiskTolerance.mayHide(fabric, each, other)));
   }
 
   /** Half of the groups with spare nodes have a learner from the start. */

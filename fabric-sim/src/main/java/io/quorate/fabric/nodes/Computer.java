@@ -100,6 +100,9 @@ final class Computer implements SwitchFaults {
     NodeConfig config = config(context, id(), addresses::of, addresses.clusterName(id()));
     try {
       started.open(config, disk.content(), random, why -> stopped(started, why));
+      if (disk.hasLostBytes()) {
+        throw new AssertionError(name + " has opened a log that lacks synced records");
+      }
     } catch (BadFile damage) {
       context.log(name, TraceEvent.Kind.NOTE, () -> "cannot start: " + damage.getMessage());
       if (!disk.hasLostBytes()) {

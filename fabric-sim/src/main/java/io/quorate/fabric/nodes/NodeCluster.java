@@ -111,7 +111,7 @@ public final class NodeCluster {
    */
   public void start() {
     computers.forEach(Computer::powerOn);
-    operator.pollLater();
+    operator.start();
     int leader = context.group().node(context.group().leader());
     repeat(
         computers.get(leader - 1),

@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Adds, promotes and removes nodes until the group has the voters and learners that the schedule
- * requests. A wrong disk is erased. A lost disk is left to the group, which is told of new
- * addresses.
+ * requests. A lost disk is left to the group, which is told of new addresses.
  */
 final class NodeOperator {
 
@@ -108,13 +107,23 @@ final class NodeOperator {
     }
   }
 
-  void pollLater() {
+  void start() {
+    pollLater();
+    watchDisks();
+  }
+
+  /** Has its own timer, because a change of members may wait for the node with the wrong disk. */
+  private void watchDisks() {
+    computers.forEach(Computer::eraseWrongDisk);
+    context.simulator().after(POLL_TICKS * context.group().tickNs(), this::watchDisks);
+  }
+
+  private void pollLater() {
     context.simulator().after(POLL_TICKS * context.group().tickNs(), this::poll);
   }
 
   /** Acts on what a leader reports, since a change with an unknown outcome may take effect late. */
   private void poll() {
-    computers.forEach(Computer::eraseWrongDisk);
     for (Computer leader : computers) {
       if (leader.isUp() && leader.status().isLeader()) {
         Optional<Function<Group, CompletableFuture<Void>>> step = nextStep(leader.status());
