@@ -21,6 +21,7 @@ import quorate
 USER = "ovs,datapath=user,failMode=standalone"
 EXAMPLES = Path("/usr/lib/python3/dist-packages/mininet/examples")
 FAULTS = Path(quorate.__file__).parent.parent / "faults"
+LATE_LINK = re.compile(r"<NO-CARRIER,\S*LOWER_UP")
 
 # Runs one of Mininet's examples as it is, on the datapath that needs no kernel module.
 EXAMPLE = """
@@ -93,6 +94,18 @@ def hasten_stp():
 
 
 def state():
+    """The network's settings, once every link that has a carrier is also marked as running.
+
+    Linux marks a new link up to a second after the link has got its carrier.
+    """
+    found = read_state()
+    if LATE_LINK.search(found):
+        await_that(lambda: not LATE_LINK.search(read_state()))
+        return read_state()
+    return found
+
+
+def read_state():
     """Flows, groups, ports and interface settings. What a controller has learnt expires, and is left out."""
     script = "ovs-vsctl --columns=name,other_config list port | sort\n"
     for each in bridges():

@@ -49,7 +49,7 @@ abstract class BesideMininet {
     command.addAll(List.of(args));
     Invocation result = Invocation.of(directory, command);
     assertThat(result.exitCode())
-        .as("%s%s%nlogs are in %s", result.out(), result.err(), directory)
+        .as("%s%s%nlogs are in %s", result.err(), result.out(), directory)
         .isZero();
     return result;
   }
