@@ -10,11 +10,11 @@ package io.quorate.fabric.scenario;
  */
 public enum Spared {
   DISKS_OF_A_QUORUM(
-      "lost, restored or damaged disks of so many members that the rest are no quorum. Random changes of the group could have that effect, so beside a change only a replacement is drawn",
+      "lost, restored or damaged disks of so many members that the rest are no quorum. Random changes of the group could have the same effect. So if a run has these faults, its only change of the group replaces one member",
       "Paxos assumes that a quorum keeps what it has synced. Otherwise the only copy of a request may be gone, and the operator must [rebuild the group](../guarantees/recovery.md#a-lost-quorum)."),
 
   SILENT_WITNESSES(
-      "faults that may silence or restart a member just when `disk-set-back` restores an old copy. Only some scripted runs of switches have such faults, and those scripts leave a witness",
+      "faults that may silence or restart a member just when `disk-set-back` restores an old copy. Some scripted runs of switches do have these faults, but always leave one member that can notice the old copy",
       "Paxos assumes that a disk never goes back. [Only the other members can notice](../guarantees/recovery.md#an-older-copy-of-a-disk) that it has."),
 
   SKIPS_OF_ANSWERED_REQUESTS(
@@ -23,11 +23,11 @@ public enum Spared {
 
   RETRIES_BEYOND_REACH(
       "with request ids: a packet log so short that a retry comes more than half a log after its request",
-      "Such a datagram [is a new request](../guarantees/replication.md#retries) by definition. The simulator's short logs are also below the least `--host-log`."),
+      "Such a datagram [is a new request](../guarantees/replication.md#retries) by definition. The simulator's short logs are also shorter than `--host-log` allows."),
 
   HOSTS_OF_A_USERS_PROTOCOL(
       "with a user's ordering protocol: faults of service hosts, of log files, and of the data plane",
-      "Such a protocol runs only in the simulator, which keeps its records and never feeds a host again."),
+      "A user's protocol runs only in the simulator. The simulator keeps the protocol's records, and never replays a log to a host."),
 
   LIVE_LOSS_OF_MEMORY(
       "in a live run: the restart of a volatile member within six seconds of another",
@@ -41,7 +41,7 @@ public enum Spared {
       "in a live run: `messages`, `disk-foreign`, `servers`, and faults of links that are not emulated",
       "A live fabric has no means to inject these faults. The simulator draws them."),
 
-  NODES_WITHOUT_MEANS(
+  IMPOSSIBLE_FOR_NODES(
       "for a state machine in nodes: `messages`, and clocks that jump back",
       "Nodes use TCP and a monotonic clock, so they cannot meet these faults."),
 
@@ -51,11 +51,11 @@ public enum Spared {
 
   EXPIRY_BEFORE_ANY_REPLY(
       "with `clock`: the expiry of a request if no client has got any reply between that request's first run and the server's restart",
-      "No user can tell that from a request that has arrived too late, which a single server refuses too."),
+      "To a user, this request seems to have arrived too late. A single server would refuse a late request too."),
 
   ENDLESS_OVERLOAD(
       "`slow-looks` after the fourth second, for a server that is `connected` and also `quiet` or `late`",
-      "Such a server gets a request only after a check has shown that it has read the last one. At eight checks a second every workload is an overload, and no time is promised until that ends."),
+      "Such a server gets a request only after a check has shown that it has read the last one. With only eight checks a second, every workload overloads the server. Quorate promises no response time during an overload."),
 
   CHANGES_TO_USERS_SERVICES(
       "for your own service, the habits that change what it answers or keeps, and `deterministic`",

@@ -130,7 +130,7 @@ public final class NodeScenarios {
         Stream.concat(earlyLearner(seed, fabric), withWitnesses(fabric, drawn.faults()))
             .map(each -> each.with(withMajorities(withoutEdge(each.fault()))))
             .map(each -> disksHang ? each.with(hanging(each.fault())) : each)
-            .filter(each -> !Spared.NODES_WITHOUT_MEANS.when(!appliesToNodes(each.fault())))
+            .filter(each -> !Spared.IMPOSSIBLE_FOR_NODES.when(!appliesToNodes(each.fault())))
             .toList();
     List<TimedFault> all = Stream.concat(emptyFounder(seed, faults), faults.stream()).toList();
     return scenario(seed, fabric, FaultSchedule.keeping(all), endNs(seed));
