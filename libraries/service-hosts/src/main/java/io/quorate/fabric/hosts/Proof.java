@@ -108,6 +108,7 @@ final class Proof {
   }
 
   void sent(SentRequest sent) {
+    unsure.sent(sent.request);
     ReplyDigest digest = range.agreed(sent.request.number());
     sent.lacksDigest = digest.source() == ReplyDigest.Source.NOBODY;
     if (!sent.lacksDigest) {
@@ -131,9 +132,6 @@ final class Proof {
         sent.datagrams > sent.datagramsDue && excusedNs > site.nowNs() - site.lateNs;
     if (isSurplus || sent.sentNs < countedNs) {
       cameLate(); // A look may have taken this datagram for lost.
-    }
-    if (expected.isEmpty()) {
-      return;
     }
     int hash = ReplyDigest.hash(datagram);
     unsure.add(sent, hash);
@@ -279,7 +277,7 @@ final class Proof {
         return new Failure(sent.request, reply.suspect);
       }
       if (!reply.isExcused && isUnsureAndMissing(sent, reply)) {
-        if (unsure.countMissing(sent.request.number())) {
+        if (unsure.countMissing(sent.request)) {
           return new Failure(sent.request, reply.suspect);
         }
         warnOnce();

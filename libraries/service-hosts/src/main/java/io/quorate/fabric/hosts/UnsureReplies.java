@@ -1,6 +1,8 @@
 package io.quorate.fabric.hosts;
 
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.SequencedSet;
 
 /**
@@ -9,6 +11,9 @@ import java.util.SequencedSet;
  * <p>Such a reply may belong to a neighbouring request, but a deterministic server still sends the
  * reply at some point of the replay. The exception is a late reply to a request from before the
  * replay. So one missing reply proves nothing, and several close together do.
+ *
+ * <p>After a restart of the switch or the load of a saved state, the server's earlier replies are
+ * unknown. Every client may then have had a late reply, so its first request is not counted.
  */
 final class UnsureReplies {
 
@@ -19,18 +24,36 @@ final class UnsureReplies {
 
   private static final int DISTANCE_MAX = 8;
 
+  /** A late reply from before the first request is expected only for so many requests. */
+  private static final int OPENING_REQUESTS = 256;
+
   /** The hashes of the server's latest datagrams and replies, oldest first. */
   private final SequencedSet<Integer> hashes = new LinkedHashSet<>();
+
+  /** By socket, the number of the request that may have been matched with an unknown reply. */
+  private final Map<Long, Long> firstOfSocket = new LinkedHashMap<>();
+
+  /** The number of the first request that was sent, or 0. */
+  private long first;
 
   private int missing;
   private long lastMissing;
 
   void clear() {
     hashes.clear();
+    firstOfSocket.clear();
+    first = 0;
     missing = 0;
   }
 
-  /** Takes the hash of a datagram that {@code sent} has counted. */
+  void sent(Request request) {
+    first = first == 0 ? request.number() : first;
+    if (first > 1 && request.number() - first < OPENING_REQUESTS) {
+      firstOfSocket.putIfAbsent(request.socket(), request.number());
+    }
+  }
+
+  /** Takes the hash of a datagram that {@code sent} has counted, even outside a replay. */
   void add(SentRequest sent, int hash) {
     hashes.addLast(hash);
     hashes.addLast(sent.sum);
@@ -53,9 +76,13 @@ final class UnsureReplies {
   }
 
   /** Counts the missing reply to this request; true if the proof has failed. */
-  boolean countMissing(long request) {
-    missing = Math.abs(request - lastMissing) <= DISTANCE_MAX ? missing + 1 : 1;
-    lastMissing = request;
+  boolean countMissing(Request request) {
+    long number = request.number();
+    if (firstOfSocket.getOrDefault(request.socket(), 0L) == number) {
+      return false;
+    }
+    missing = Math.abs(number - lastMissing) <= DISTANCE_MAX ? missing + 1 : 1;
+    lastMissing = number;
     return missing >= MISSING_MAX;
   }
 }

@@ -1,0 +1,75 @@
+package io.quorate.fabric.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.hosts.HostEvent.Kind;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The replies of h2 and h3 are so late that they are matched with the next request of each client.
+ * h1 is healthy, but falls behind between the two requests, and is compared with those replies.
+ */
+class ShiftedRepliesTest {
+
+  private static final int CLIENTS = 4;
+
+  private final Rack rack = new Rack("majority", Programs::counter).started();
+  private final List<Server> late = List.of(rack.server("h2"), rack.server("h3"));
+
+  @BeforeEach
+  void onlyH1AnswersInTime() {
+    late.forEach(server -> server.holdsBack = true);
+    eachClientAdds();
+  }
+
+  @Test
+  void aHostThatHasStalledIsNotBlamedForRepliesThatItSentBefore() {
+    rack.server("h1").stall(true);
+    rack.send(5_000, "quiet");
+    rack.send(5_000, "quiet"); // Waits for the first, and so holds up the feed.
+    shiftTheLateReplies();
+
+    rack.server("h1").stall(false);
+
+    assertH1CatchesUp();
+    assertThat(rack.events(Kind.UNCHECKED)).isEmpty();
+  }
+
+  @Test
+  void aHostIsNotBlamedForRepliesThatItSentBeforeItsSwitchRestarted() {
+    rack.node("S1").isOff = true;
+    shiftTheLateReplies();
+
+    rack.node("S1").start();
+
+    assertH1CatchesUp();
+  }
+
+  private void eachClientAdds() {
+    for (int client = 0; client < CLIENTS; client++) {
+      rack.send(4_000 + client, "add");
+    }
+    rack.run(200);
+  }
+
+  private void shiftTheLateReplies() {
+    late.forEach(server -> server.loses = text -> text.startsWith("="));
+    eachClientAdds();
+    for (Server server : late) {
+      server.holdsBack = false;
+      server.flush();
+    }
+    rack.run(333);
+  }
+
+  private void assertH1CatchesUp() {
+    rack.run(15_000);
+
+    assertThat(rack.events(Kind.KEPT_OUT)).isEmpty();
+    assertThat(rack.status("h1")).matches(HostStatus::hasAll);
+    assertThat(rack.server("h1").starts).isOne();
+    assertThat(rack.server("h1").handled).isEqualTo(rack.server("h2").handled);
+  }
+}
