@@ -121,7 +121,7 @@ public final class Rewiring {
     if (!parts.hosts().isEmpty()) {
       Namespaces.create(shell, after.runDirectory(), namespaces(parts));
     }
-    if (after.links() == LinkMode.DIRECT) {
+    if (after.links().present() == LinkMode.DIRECT) {
       after.wiring().lay(parts, 0);
     } else {
       try (LinkControl links = after.linkControl()) {
