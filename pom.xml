@@ -91,7 +91,7 @@
   -->
   <properties>
     <!-- Quorate's version. The manual and examples/starter spell it too, which LibrariesTest checks. -->
-    <revision>0.6.0</revision>
+    <revision>0.7.0</revision>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -795,6 +795,25 @@
                   <outputDirectory>${project.build.directory}/former-0.5.0</outputDirectory>
                 </configuration>
               </execution>
+              <execution>
+                <id>former-0.6.0</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <filters>
+                    <filter>${quorate.root}/build/former-version/0.6.0.properties</filter>
+                  </filters>
+                  <resources>
+                    <resource>
+                      <directory>${quorate.root}/build/former-version</directory>
+                      <filtering>true</filtering>
+                    </resource>
+                  </resources>
+                  <outputDirectory>${project.build.directory}/former-0.6.0</outputDirectory>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -828,6 +847,22 @@
                   <groupId>${project.groupId}</groupId>
                   <artifactId>${project.artifactId}</artifactId>
                   <version>0.5.0</version>
+                  <packaging>pom</packaging>
+                  <extension>pom</extension>
+                  <generatePom>false</generatePom>
+                </configuration>
+              </execution>
+              <execution>
+                <id>former-0.6.0</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>install-file</goal>
+                </goals>
+                <configuration>
+                  <file>${project.build.directory}/former-0.6.0/for-${project.packaging}.xml</file>
+                  <groupId>${project.groupId}</groupId>
+                  <artifactId>${project.artifactId}</artifactId>
+                  <version>0.6.0</version>
                   <packaging>pom</packaging>
                   <extension>pom</extension>
                   <generatePom>false</generatePom>
