@@ -2,9 +2,9 @@ package io.quorate.cli;
 
 import io.quorate.base.unit.SizeUnits;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.HostSetup;
-import io.quorate.fabric.hosts.RequestId;
-import io.quorate.fabric.hosts.Upkeep;
+import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.fabric.hosts.driver.Upkeep;
 import io.quorate.ovs.server.HostOptions;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;

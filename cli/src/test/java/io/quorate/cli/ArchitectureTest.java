@@ -91,6 +91,31 @@ final class ArchitectureTest {
         .check(OURS);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "step, step",
+    "driver, step",
+    "log, driver step",
+    "site, log driver step",
+    "votes, site log driver step",
+    "states, site log driver step",
+    "feed, states votes site log driver step",
+    "packetfeed, feed states votes site log driver step",
+    "stepfeed, feed states votes site log driver step",
+    "supervision, stepfeed feed states votes site log driver step"
+  })
+  void aLayerOfTheHostsKnowsOnlyThoseBelowIt(String name, String below) {
+    String hosts = "io.quorate.fabric.hosts.";
+    String[] allowed =
+        Stream.of((name + " " + below).split(" ")).map(hosts::concat).toArray(String[]::new);
+    noClasses()
+        .that()
+        .resideInAPackage(hosts + name)
+        .should()
+        .dependOnClassesThat(resideInAPackage(hosts + ".").and(not(resideInAnyPackage(allowed))))
+        .check(OURS);
+  }
+
   @Test
   void onlyTheCoreUsesItsInternalPackages() {
     String[] internal = corePackages("state consensus membership catchup restart replica");

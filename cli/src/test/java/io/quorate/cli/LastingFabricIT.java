@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.ReservedPorts;
 import io.quorate.ovs.Live;

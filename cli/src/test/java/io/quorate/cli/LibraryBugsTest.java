@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.hosts.Revision;
+import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fixture.Programs;
 import io.quorate.ovs.server.ClockLibrary;

@@ -47,6 +47,29 @@ final class PackageCyclesTest {
         .containsExactlyInAnyOrderElementsOf(KNOWN);
   }
 
+  @Test
+  void noCycleOfTheServiceHostsHasMoreThanTwentyClasses() {
+    Map<String, Set<String>> uses = new TreeMap<>();
+    for (JavaClass type : MainClasses.OURS) {
+      if (packageOf(type).matches("fabric[.](hosts.*|process|qualify|stream)")) {
+        Set<String> used = uses.computeIfAbsent(fileOf(type), _ -> new TreeSet<>());
+        type.getDirectDependenciesFromSelf()
+            .forEach(each -> used.add(fileOf(each.getTargetClass())));
+      }
+    }
+    Map<String, Set<String>> reaches = new TreeMap<>();
+    uses.keySet().forEach(each -> reaches.put(each, reachedFrom(each, uses)));
+
+    assertThat(reaches.keySet())
+        .isNotEmpty()
+        .allSatisfy(
+            each -> assertThat(cycleOf(each, reaches).split(" ")).hasSizeLessThanOrEqualTo(20));
+  }
+
+  private static String fileOf(JavaClass type) {
+    return type.getBaseComponentType().getName().replaceAll("[$].*", "");
+  }
+
   private static String packageOf(JavaClass type) {
     return type.getBaseComponentType().getPackageName().replace("io.quorate.", "");
   }

@@ -5,7 +5,7 @@ import io.quorate.base.disk.UncheckedIo;
 import io.quorate.bench.Command;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.switchprocess.FastPathStatus;

@@ -1,11 +1,11 @@
 package io.quorate.fabric.observe;
 
 import io.quorate.fabric.breach.Invariant;
-import io.quorate.fabric.hosts.Payloads;
-import io.quorate.fabric.hosts.RequestId;
-import io.quorate.fabric.hosts.RequestPiece;
-import io.quorate.fabric.hosts.Ruling;
-import io.quorate.fabric.hosts.Stamps;
+import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.fabric.hosts.log.RequestPiece;
+import io.quorate.fabric.hosts.log.Ruling;
+import io.quorate.fabric.hosts.log.Stamps;
+import io.quorate.fabric.hosts.site.Payloads;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Effect;

@@ -3,7 +3,7 @@ package io.quorate.fabric.script;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.Units;
-import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.qualify.Recording;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.quorate.fabric.server;
 
 import io.quorate.fabric.app.OwnService;
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
-import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.SteppedServer;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.stream.ServerStreams;
 import io.quorate.spi.ServiceContext;

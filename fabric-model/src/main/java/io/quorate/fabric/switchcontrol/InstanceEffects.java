@@ -2,7 +2,7 @@ package io.quorate.fabric.switchcontrol;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.fastpath.FastPath;
-import io.quorate.fabric.hosts.HostEvent;
+import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.switchprogram.ProgramHost;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;

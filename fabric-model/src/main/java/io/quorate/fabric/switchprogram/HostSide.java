@@ -1,8 +1,8 @@
 package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.flow.Verdict;
-import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.hosts.LogStatus;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.stream.StreamEdge;
 import io.quorate.paxos.Effect;

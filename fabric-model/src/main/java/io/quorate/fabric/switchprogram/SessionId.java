@@ -1,7 +1,7 @@
 package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.hosts.Payloads;
+import io.quorate.fabric.hosts.site.Payloads;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.paxos.machine.Sessions;

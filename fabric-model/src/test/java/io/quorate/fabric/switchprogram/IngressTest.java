@@ -3,9 +3,9 @@ package io.quorate.fabric.switchprogram;
 import static io.quorate.fabric.switchprogram.LoneSwitch.payload;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.Payloads;
-import io.quorate.fabric.hosts.RequestPiece;
-import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.log.RequestPiece;
+import io.quorate.fabric.hosts.site.Payloads;
+import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.packet.BigEndian;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Icmp;

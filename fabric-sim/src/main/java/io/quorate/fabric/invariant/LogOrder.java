@@ -1,7 +1,7 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.client.SessionPlace;
-import io.quorate.fabric.hosts.Payloads;
+import io.quorate.fabric.hosts.site.Payloads;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.index.SequenceMap;
 import io.quorate.fabric.observe.LogCursor;

@@ -1,8 +1,8 @@
 package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.breach.Invariant;
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.script.ScriptLine;
 import io.quorate.fabric.server.ResettableConnection;

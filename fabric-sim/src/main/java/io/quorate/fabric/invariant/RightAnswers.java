@@ -3,7 +3,7 @@ package io.quorate.fabric.invariant;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.breach.Invariant;
-import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;

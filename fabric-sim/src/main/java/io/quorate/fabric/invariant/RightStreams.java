@@ -3,7 +3,7 @@ package io.quorate.fabric.invariant;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.breach.Invariant;
-import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.server.ResettableConnection;

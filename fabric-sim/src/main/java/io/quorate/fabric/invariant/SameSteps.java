@@ -2,11 +2,11 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
-import io.quorate.fabric.hosts.JoinedDatagrams;
-import io.quorate.fabric.hosts.Ruling;
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
-import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.hosts.log.Ruling;
+import io.quorate.fabric.hosts.step.JoinedDatagrams;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.SteppedServer;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.server.DuplicateRequestCache;

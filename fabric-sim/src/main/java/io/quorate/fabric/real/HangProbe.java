@@ -1,7 +1,7 @@
 package io.quorate.fabric.real;
 
 import io.quorate.fabric.breach.Invariant;
-import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.stream.ServerStreams;
 import io.quorate.fabric.switchprogram.BrokenRule;

@@ -1,9 +1,9 @@
 package io.quorate.fabric.real;
 
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
-import io.quorate.fabric.hosts.StepTaker;
-import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.StepTaker;
+import io.quorate.fabric.hosts.step.SteppedServer;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;

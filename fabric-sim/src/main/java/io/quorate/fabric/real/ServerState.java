@@ -1,7 +1,7 @@
 package io.quorate.fabric.real;
 
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import java.io.ByteArrayOutputStream;

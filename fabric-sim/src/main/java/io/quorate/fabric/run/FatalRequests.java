@@ -1,9 +1,9 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.fault.Fault;
-import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.hosts.LogStatus;
-import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.scenario.Spared;
 import io.quorate.fabric.sim.SimulatedInstance;

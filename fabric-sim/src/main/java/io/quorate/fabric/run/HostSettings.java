@@ -7,7 +7,7 @@ import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.scenario.DiskTolerance;
 import io.quorate.fabric.scenario.Spared;
 import io.quorate.fabric.sim.SimulatedKeeper;

@@ -1,8 +1,8 @@
 package io.quorate.fabric.run;
 
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport.Datagram;
-import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.SteppedServer;
 import io.quorate.fabric.invariant.RightAnswers;
 import java.nio.charset.StandardCharsets;
 import java.util.NavigableMap;

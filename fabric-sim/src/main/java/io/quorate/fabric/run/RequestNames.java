@@ -1,7 +1,7 @@
 package io.quorate.fabric.run;
 
-import io.quorate.fabric.hosts.JoinedDatagrams;
-import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.step.JoinedDatagrams;
+import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;

@@ -2,7 +2,7 @@ package io.quorate.fabric.run;
 
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.hosts.HostEvent;
+import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.RecoveredState;
 import io.quorate.fabric.sim.FaultWatcher;

@@ -8,7 +8,7 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.fault.Fault;
-import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.real.RealCopies;

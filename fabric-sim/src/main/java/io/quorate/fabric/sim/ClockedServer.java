@@ -1,10 +1,10 @@
 package io.quorate.fabric.sim;
 
-import io.quorate.fabric.hosts.Bundle;
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
-import io.quorate.fabric.hosts.StepTaker;
-import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.hosts.step.Bundle;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.StepTaker;
+import io.quorate.fabric.hosts.step.SteppedServer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

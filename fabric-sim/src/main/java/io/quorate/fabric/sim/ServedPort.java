@@ -1,7 +1,7 @@
 package io.quorate.fabric.sim;
 
 import io.quorate.fabric.client.DatagramHandler;
-import io.quorate.fabric.hosts.HostKeeper;
+import io.quorate.fabric.hosts.driver.HostKeeper;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.fabric.sim;
 
-import io.quorate.fabric.hosts.HostFiles;
-import io.quorate.fabric.hosts.MemoryFiles;
+import io.quorate.fabric.hosts.driver.HostFiles;
+import io.quorate.fabric.hosts.driver.MemoryFiles;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.sim;
 
-import io.quorate.fabric.hosts.HostFiles;
+import io.quorate.fabric.hosts.driver.HostFiles;
 import io.quorate.fabric.random.SeededRandom;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

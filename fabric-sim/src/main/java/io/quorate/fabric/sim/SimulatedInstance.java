@@ -2,9 +2,9 @@ package io.quorate.fabric.sim;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
-import io.quorate.fabric.hosts.HostEvent;
-import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.hosts.LogStatus;
+import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.ProgramCounters;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.sim;
 
-import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Registers;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.sim;
 
-import io.quorate.fabric.hosts.HostEvent;
+import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Replica;

@@ -13,121 +13,124 @@ final class HostBugs {
                   "first-reply-wins",
                   "The client gets the first reply, whatever the other hosts say.")
               .in(
-                  "fabric/hosts/ReplyVotes",
+                  "fabric/hosts/votes/ReplyVotes",
                   "return leading != null && 2 * leading.hosts.cardinality() > electorate.size(poll, round);",
                   "return leading != null;"),
           named("silent-host-waited-for", "A host counts however long it is silent.")
-              .in("fabric/hosts/ReplyVotes", "electorate.timedOut(poll.request);", ""),
+              .in("fabric/hosts/votes/ReplyVotes", "electorate.timedOut(poll.request);", ""),
           named(
                   "host-goes-on-after-a-gap",
                   "A switch that went on with a snapshot logs what comes next.")
               .in(
-                  "fabric/hosts/OrderedPackets",
+                  "fabric/hosts/log/OrderedPackets",
                   "if (!value.position().equals(log.next()) || !recent.canDecide()) {",
                   "if (!recent.canDecide()) {"),
           named(
                   "restarted-server-goes-on",
                   "A server that has restarted empty is taken for the one before it.")
-              .in("fabric/hosts/HostSupervisor", "if (!isSame) {", "if (false) {"),
+              .in("fabric/hosts/supervision/HostSupervisor", "if (!isSame) {", "if (false) {"),
           named(
                   "reply-of-a-new-server-votes",
                   "A reply votes before its switch has seen that the server is still the same.")
               .in(
-                  "fabric/hosts/HostFeed",
+                  "fabric/hosts/packetfeed/PacketFeed",
                   "&& site.setup.keeper().stillRuns(host, registers.get(SOCKET))",
                   ""),
           named(
                   "all-unanswered-sent-again",
                   "After a loss, a host is sent again even the requests that it has read.")
               .in(
-                  "fabric/hosts/UnreadRequests",
+                  "fabric/hosts/packetfeed/UnreadRequests",
                   "if (count != registers.get(READ_NUMBER) || isAnyAnswered) {",
                   "if (false) {"),
           named(
                   "saved-state-not-loaded",
                   "An empty server goes on where a state was saved, without that state.")
-              .in("fabric/hosts/Replacement", "if (origin.offset() == 0) {", "if (true) {"),
+              .in(
+                  "fabric/hosts/supervision/Replacement",
+                  "if (origin.offset() == 0) {",
+                  "if (true) {"),
           named(
                   "reply-matched-by-count",
                   "A reply is taken for that of the latest request, of whichever client.")
               .in(
-                  "fabric/hosts/ReplyMatcher",
+                  "fabric/hosts/packetfeed/ReplyMatcher",
                   "SentRequest sent = named != null && isNamed ? named : oldestOpen(client);",
                   "SentRequest sent = recent.getLast();"),
           named("proof-never-fails", "A host that is fed again counts whatever it has answered.")
               .in(
-                  "fabric/hosts/Proof",
+                  "fabric/hosts/packetfeed/Proof",
                   "return range.binds(sent.request, reply.digest);",
                   "return false;"),
           named(
                   "kept-socket-taken-for-empty",
                   "A new server counts as empty, whatever it has found in its socket.")
               .in(
-                  "fabric/hosts/Replacement",
+                  "fabric/hosts/supervision/Replacement",
                   "boolean isUnread = look.received() == seen.received() && !look.hasQueue();",
                   "boolean isUnread = true;"),
           named(
                   "fed-again-at-once",
                   "A host that is fed again gets as many requests as it can hold.")
               .in(
-                  "fabric/hosts/Proof",
+                  "fabric/hosts/packetfeed/Proof",
                   "sent.isAwaited = !digest.isLate() || overlap(digest) == 0;",
                   "sent.isAwaited = false;"),
           named("restarts-without-end", "A host is restarted however often it has disagreed.")
               .in(
-                  "fabric/hosts/Disagreements",
+                  "fabric/hosts/supervision/FailedTries",
                   "return counts && count >= TRIES;",
                   "return false;"),
           named(
                   "silence-waited-out",
                   "A request without a reply holds up all later ones for half a minute.")
               .in(
-                  "fabric/hosts/ReplyMatcher",
+                  "fabric/hosts/packetfeed/ReplyMatcher",
                   "(silences >= SILENCES ? LINGER_NS : site.patienceNs / 2)",
                   "10 * site.lateNs"),
           named(
                   "pieces-joined-as-ordered",
                   "The pieces of a long request are joined without sorting them.")
               .in(
-                  "fabric/hosts/RequestPiece",
+                  "fabric/hosts/log/RequestPiece",
                   ".sorted(Comparator.comparingInt(RequestPiece::index))",
                   ""),
           named(
                   "joined-under-one-sender",
                   "All datagrams of a joined entry seem to come from its first client.")
               .in(
-                  "fabric/hosts/Step",
+                  "fabric/hosts/step/Step",
                   "part.client(), part.clientPort(), toPort",
                   "client, clientPort, toPort"),
           named(
                   "long-reply-passed-on-unfinished",
                   "A long reply counts when its last part has come, whether or not the others have.")
               .in(
-                  "fabric/hosts/Poll",
+                  "fabric/hosts/votes/Poll",
                   "partial.known().nextClearBit(0) < vote.length()",
                   "partial.known().length() < vote.length()"),
           named("retry-runs-again", "A switch that restarts forgets the ids of recent requests.")
               .in(
-                  "fabric/hosts/RecentRequests",
+                  "fabric/hosts/log/RecentRequests",
                   "remember(offset, entry); return true;",
                   "return true;"),
           named(
                   "slow-look-always-stale",
                   "A look is too old after a fixed time, however long looks take.")
               .in(
-                  "fabric/hosts/LookTimes",
+                  "fabric/hosts/supervision/LookTimes",
                   "2 * (LOOK_NS + Math.min(tookNs, lookTookNs))",
                   "2 * LOOK_NS"),
           named(
                   "log-time-runs-back",
                   "A step has the time of its edge, even if that is behind the log's.")
-              .in("fabric/hosts/RecentRequests", "Math.max(before.timeNs(), timeNs)", "timeNs"),
+              .in("fabric/hosts/log/RecentRequests", "Math.max(before.timeNs(), timeNs)", "timeNs"),
           named(
                   "started-at-the-present-time",
                   "A server that is fed again starts at the log's latest time.")
-              .in("fabric/hosts/StepStart", "log.clockAt(state.offset())", "log.clock()"),
+              .in("fabric/hosts/stepfeed/StepStart", "log.clockAt(state.offset())", "log.clock()"),
           named("timer-forgotten", "A switch keeps the timer that a server had at its start.")
-              .in("fabric/hosts/StepFeed", "registers.set(TIMER, report.timerNs());", ""));
+              .in("fabric/hosts/stepfeed/StepFeed", "registers.set(TIMER, report.timerNs());", ""));
 
   private HostBugs() {}
 }

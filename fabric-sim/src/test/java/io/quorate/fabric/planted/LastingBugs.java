@@ -13,41 +13,41 @@ final class LastingBugs {
                   "journal-trimmed-before-the-packet-log-is-synced",
                   "A checkpoint deletes deliveries that a power cut can still take from the packet log.")
               .in(
-                  "fabric/hosts/OrderedPackets",
+                  "fabric/hosts/log/OrderedPackets",
                   "securing.forEach(sync::then);",
                   "securing.forEach(Runnable::run);"),
           named(
                   "reply-repeated-after-a-power-cut",
                   "An edge trusts a register that a power cut has set back.")
               .in(
-                  "fabric/hosts/AnsweredMark",
+                  "fabric/hosts/votes/AnsweredMark",
                   "if (sources == null || client == null) {",
                   "if (true) {"),
           named(
                   "only-the-newest-image-kept",
                   "The log is trimmed up to an image that may be damaged.")
               .in(
-                  "fabric/hosts/SavedStates",
+                  "fabric/hosts/states/SavedStates",
                   "State second = trusted.lower(newest());",
                   "State second = newest(); trusted.headSet(second).clear();"),
           named(
                   "image-taken-with-steps-under-way",
                   "A server is saved before it has finished the steps that it was sent.")
               .in(
-                  "fabric/hosts/HostSaves",
+                  "fabric/hosts/supervision/HostSaves",
                   "stage == Stage.DRAINING && feed.isIdle() &&",
                   "stage == Stage.DRAINING &&"),
           named(
                   "images-taken-out-of-turn",
                   "A member pauses its host for an image without asking the others.")
-              .in("fabric/hosts/HostSaves", "&& shelf.turns().tryToBegin(needs)", ""),
+              .in("fabric/hosts/supervision/HostSaves", "&& shelf.turns().tryToBegin(needs)", ""),
           named(
                   "answered-request-skipped",
                   "A request is skipped because most hosts fail at it, although one has answered it.")
               .in(
-                  "fabric/hosts/FatalSteps",
+                  "fabric/hosts/supervision/FatalSteps",
                   "fatal != null && stanceOfAll(fatal.number()) == Stance.CONSENTS",
-                  "fatal != null && troubles.candidate(_ -> false) == fatal.number()"));
+                  "fatal != null && reports.candidate(_ -> false) == fatal.number()"));
 
   private LastingBugs() {}
 }

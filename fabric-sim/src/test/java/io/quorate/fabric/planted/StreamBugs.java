@@ -33,7 +33,7 @@ final class StreamBugs {
                   "Arrays.fill(previous, 0);",
                   "Arrays.fill(previous, 0, 3, 0); previous[5] = 0;"),
           named("saved-with-connections", "A server is saved without a cut, with connections open.")
-              .in("fabric/hosts/HostSaves", "if (site.hasStreams) {", "if (false) {"),
+              .in("fabric/hosts/supervision/HostSaves", "if (site.hasStreams) {", "if (false) {"),
           named(
                   "dead-edge-not-swept",
                   "The heartbeat of an edge that has restarted closes none of its old connections.")

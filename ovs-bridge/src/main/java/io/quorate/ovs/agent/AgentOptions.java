@@ -6,7 +6,7 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Machine;
 import io.quorate.fabric.Machines;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.RequestId;
+import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.machines.MachineReport;
 import io.quorate.fabric.machines.Part;
 import io.quorate.ovs.auth.GroupKey;

@@ -2,7 +2,7 @@ package io.quorate.ovs.agent;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;

@@ -7,7 +7,7 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.PowerFailure;

@@ -1,8 +1,8 @@
 package io.quorate.ovs.launch;
 
 import io.quorate.base.unit.SizeUnits;
-import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.hosts.LogStatus;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.report.Line;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;

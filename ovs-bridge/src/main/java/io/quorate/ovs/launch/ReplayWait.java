@@ -1,6 +1,6 @@
 package io.quorate.ovs.launch;
 
-import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.report.Line;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;

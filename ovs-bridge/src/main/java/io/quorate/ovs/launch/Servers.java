@@ -3,8 +3,8 @@ package io.quorate.ovs.launch;
 import static java.util.stream.Collectors.joining;
 
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.hosts.HostStatus;
-import io.quorate.fabric.hosts.HostStatus.State;
+import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.hosts.supervision.HostStatus.State;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;

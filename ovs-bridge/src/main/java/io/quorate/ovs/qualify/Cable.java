@@ -1,6 +1,6 @@
 package io.quorate.ovs.qualify;
 
-import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Icmp;
 import io.quorate.fabric.packet.Ipv4;

@@ -1,10 +1,10 @@
 package io.quorate.ovs.qualify;
 
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.hosts.Revision;
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
-import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fabric.process.ServerCommand;
 import io.quorate.fabric.process.ServerFailure;
 import io.quorate.fabric.process.ServerProcess;

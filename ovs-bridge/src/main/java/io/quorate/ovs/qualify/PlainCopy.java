@@ -1,6 +1,6 @@
 package io.quorate.ovs.qualify;
 
-import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fabric.qualify.Conditions;
 import io.quorate.fabric.qualify.Copy;
 import io.quorate.fabric.qualify.LabFailure;

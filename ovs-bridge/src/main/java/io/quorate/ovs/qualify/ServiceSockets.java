@@ -1,8 +1,8 @@
 package io.quorate.ovs.qualify;
 
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.hosts.Payloads;
-import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.site.Payloads;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.qualify.Copy;
 import io.quorate.fabric.qualify.LabFailure;

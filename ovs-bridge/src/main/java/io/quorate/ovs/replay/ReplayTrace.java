@@ -3,7 +3,7 @@ package io.quorate.ovs.replay;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.breach.Breach;
-import io.quorate.fabric.hosts.Payloads;
+import io.quorate.fabric.hosts.site.Payloads;
 import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.plan.Addressing;

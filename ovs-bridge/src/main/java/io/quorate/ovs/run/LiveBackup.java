@@ -3,7 +3,7 @@ package io.quorate.ovs.run;
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.machine.JoinedFabric;

@@ -5,7 +5,7 @@ import static io.quorate.fabric.report.Line.counted;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.Units;
-import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;

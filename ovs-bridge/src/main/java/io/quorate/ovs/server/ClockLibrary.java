@@ -1,6 +1,6 @@
 package io.quorate.ovs.server;
 
-import io.quorate.fabric.hosts.Revision;
+import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;

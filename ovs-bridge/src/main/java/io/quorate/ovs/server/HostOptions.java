@@ -2,9 +2,9 @@ package io.quorate.ovs.server;
 
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.client.RetryIds;
-import io.quorate.fabric.hosts.HostSetup;
-import io.quorate.fabric.hosts.RequestId;
-import io.quorate.fabric.hosts.Upkeep;
+import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.fabric.hosts.driver.Upkeep;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.quorate.ovs.server;
 
 import io.quorate.base.disk.FileTrees;
-import io.quorate.fabric.hosts.Revision;
+import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.quorate.ovs.server;
 
-import io.quorate.fabric.hosts.Bundle;
-import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.step.Bundle;
+import io.quorate.fabric.hosts.step.Step;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.HostFiles;
+import io.quorate.fabric.hosts.driver.HostFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

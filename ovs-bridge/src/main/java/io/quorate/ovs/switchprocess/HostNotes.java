@@ -1,7 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.fabric.hosts.HostEvent;
-import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.switchprogram.ProgramCounters;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.base.json.JsonKey;
-import io.quorate.fabric.hosts.HostStatus;
 import io.quorate.fabric.hosts.LogStatus;
-import io.quorate.fabric.hosts.Revision;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchcontrol.TickClock;

@@ -1,7 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.fabric.hosts.HostEvent;
-import io.quorate.fabric.hosts.HostSetup;
+import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;

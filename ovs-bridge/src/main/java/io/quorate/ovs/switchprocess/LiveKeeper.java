@@ -1,7 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.Host;
-import io.quorate.fabric.hosts.HostKeeper;
+import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.PortSockets;
 import io.quorate.ovs.server.ServerOutput;

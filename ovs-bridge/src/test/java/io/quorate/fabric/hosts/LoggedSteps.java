@@ -2,6 +2,10 @@ package io.quorate.fabric.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.MemoryFiles;
+import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.step.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.hosts.HostEvent;
+import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.ovs.switchprocess.HostNotes;
 import java.util.List;
 import java.util.Map;

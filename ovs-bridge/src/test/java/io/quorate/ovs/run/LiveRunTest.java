@@ -1,7 +1,7 @@
 package io.quorate.ovs.run;
 
-import static io.quorate.fabric.hosts.HostEvent.Kind.CONTRADICTED;
-import static io.quorate.fabric.hosts.HostEvent.Kind.RESTARTED;
+import static io.quorate.fabric.hosts.driver.HostEvent.Kind.CONTRADICTED;
+import static io.quorate.fabric.hosts.driver.HostEvent.Kind.RESTARTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

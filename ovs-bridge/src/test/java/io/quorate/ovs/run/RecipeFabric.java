@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.hosts.HostEvent.Kind;
-import io.quorate.fabric.hosts.HostStatus;
-import io.quorate.fabric.hosts.Revision;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.Programs;
 import io.quorate.ovs.launch.FabricProcesses;

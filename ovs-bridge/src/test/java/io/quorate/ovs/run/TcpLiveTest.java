@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.hosts.HostEvent.Kind;
-import io.quorate.fabric.hosts.HostStatus;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.Programs;
 import io.quorate.ovs.Live;

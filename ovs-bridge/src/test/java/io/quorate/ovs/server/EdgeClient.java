@@ -1,7 +1,7 @@
 package io.quorate.ovs.server;
 
-import io.quorate.fabric.hosts.StepReport;
-import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fabric.stream.ClientSocket;
 import io.quorate.ovs.record.Input;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.quorate.ovs.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fixture.Patience;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.quorate.ovs.server;
 
-import io.quorate.fabric.hosts.Revision;
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.process.ServerCommand;
 import io.quorate.fabric.process.ServerProcess;

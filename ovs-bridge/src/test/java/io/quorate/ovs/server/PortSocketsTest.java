@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.Host;
-import io.quorate.fabric.hosts.HostKeeper;
+import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.ReservedPorts;

@@ -2,7 +2,7 @@ package io.quorate.ovs.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.stream.ClientSocket;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.stream.StreamEdge;

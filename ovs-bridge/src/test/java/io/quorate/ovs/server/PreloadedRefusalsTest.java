@@ -2,7 +2,7 @@ package io.quorate.ovs.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.Revision;
+import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import java.io.IOException;

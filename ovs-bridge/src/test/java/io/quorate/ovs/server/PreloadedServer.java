@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.fabric.hosts.Bundle;
-import io.quorate.fabric.hosts.Revision;
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.step.Bundle;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.Programs;
 import java.io.IOException;

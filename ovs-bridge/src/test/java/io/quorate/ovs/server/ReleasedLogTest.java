@@ -3,8 +3,8 @@ package io.quorate.ovs.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.LoggedSteps;
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fixture.Programs;
 import io.quorate.ovs.Live;

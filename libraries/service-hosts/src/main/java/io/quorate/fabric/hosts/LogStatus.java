@@ -1,5 +1,6 @@
 package io.quorate.fabric.hosts;
 
+import io.quorate.fabric.hosts.site.Stance;
 import org.jspecify.annotations.Nullable;
 
 /**

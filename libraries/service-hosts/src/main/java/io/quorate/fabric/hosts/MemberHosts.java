@@ -1,8 +1,37 @@
 package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.Host;
-import io.quorate.fabric.hosts.HostOutput.Count;
-import io.quorate.fabric.hosts.SaveTurns.Health;
+import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.feed.FatalStepSearch;
+import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.feed.HostRegisters;
+import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.OrderedPackets;
+import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.log.SnapshotGate;
+import io.quorate.fabric.hosts.packetfeed.PacketFeed;
+import io.quorate.fabric.hosts.site.Barrier;
+import io.quorate.fabric.hosts.site.LogRepair;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.Note.Health;
+import io.quorate.fabric.hosts.site.ReplyDigests;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.site.UrgentProposal;
+import io.quorate.fabric.hosts.states.Retention;
+import io.quorate.fabric.hosts.states.SavedStates;
+import io.quorate.fabric.hosts.states.Shelf;
+import io.quorate.fabric.hosts.stepfeed.FinishedSteps;
+import io.quorate.fabric.hosts.stepfeed.Signs;
+import io.quorate.fabric.hosts.stepfeed.StepFeed;
+import io.quorate.fabric.hosts.stepfeed.Ticker;
+import io.quorate.fabric.hosts.supervision.FatalSteps;
+import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.hosts.supervision.HostSupervisor;
+import io.quorate.fabric.hosts.supervision.ReplayWarnings;
+import io.quorate.fabric.hosts.votes.LocalVotes;
 import io.quorate.fabric.packet.Ipv4;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +42,14 @@ import org.jspecify.annotations.Nullable;
 /** The part of {@link ServiceHosts} that only members have: the packet log, and the local hosts. */
 final class MemberHosts {
 
+  /** Each step adds a digest, and a write for each would slow the switch down. */
+  private static final long STEP_DIGESTS_EVERY_NS = 25 * Site.MS;
+
   final OrderedPackets packets;
   final SnapshotGate snapshots;
   private final Site site;
+  private final UrgentProposal urgent;
+  private final ReplayWarnings warnings;
   private final LogRepair repair;
   private final Shelf shelf;
   private final Retention retention;
@@ -43,6 +77,8 @@ final class MemberHosts {
   /** {@code wake} is called when the keeper has answered. */
   MemberHosts(Site site, int firstRegister, Runnable wake) {
     this.site = site;
+    this.urgent = new UrgentProposal(site.output, site.patienceNs);
+    this.warnings = new ReplayWarnings(site);
     this.packets = new OrderedPackets(site.setup, site.output, wake);
     this.snapshots = new SnapshotGate(packets);
     this.repair = new LogRepair(site, packets);
@@ -51,35 +87,42 @@ final class MemberHosts {
     this.digests = new ReplyDigests(site, packets.log);
     this.byIndex = new HostSupervisor[site.hosts.size()];
     HostSetup.Deterministic sources = site.setup.deterministic();
-    this.ticker = sources == null ? null : new Ticker(site, sources, packets);
+    this.ticker = sources == null ? null : new Ticker(site, urgent, sources, packets);
     int[] indexes =
         IntStream.range(0, byIndex.length)
             .filter(index -> site.hosts.get(index).attachedTo().equals(site.switchName))
             .toArray();
     this.votes = new LocalVotes(site, indexes, this::isVoting);
+    Signs signs = new Signs(site);
     for (int index : indexes) {
       HostRegisters registers =
           new HostRegisters(site.output, firstRegister + index * HostRegisters.COUNT);
-      Breakdowns breakdowns = new Breakdowns(site, site.hosts.get(index));
+      FatalStepSearch fatalSearch = new FatalStepSearch(site, site.hosts.get(index));
       Feed.Parts parts =
-          new Feed.Parts(site, index, packets, registers, votes, digests, breakdowns);
-      byIndex[index] = new HostSupervisor(site.mode.feed(parts), shelf, wake);
+          new Feed.Parts(site, index, packets, registers, votes, digests, fatalSearch);
+      Feed feed = site.isStepped ? new StepFeed(parts, signs) : new PacketFeed(parts);
+      byIndex[index] = new HostSupervisor(feed, warnings, shelf, wake);
       local.add(byIndex[index]);
     }
     List<HostRegisters> all = local.stream().map(each -> each.registers).toList();
-    this.barrier = sources == null ? null : new Barrier(site, sources, packets.log);
+    this.barrier = sources == null ? null : new Barrier(site, urgent, sources, packets.log);
     this.fatal =
         barrier == null
             ? null
             : new FatalSteps(
-                site, packets, new FinishedSteps(packets.log, barrier, all), digests, local);
+                site,
+                urgent,
+                packets,
+                new FinishedSteps(packets.log, barrier, all),
+                digests,
+                local);
   }
 
   void delivered(LogEntry.Position position, boolean isLast, byte[] value) {
     packets.delivered(position, isLast, value);
     if (barrier != null) {
       barrier.delivered(position, value);
-      site.urgent.delivered(value);
+      urgent.delivered(value);
     }
   }
 
@@ -97,7 +140,7 @@ final class MemberHosts {
     for (HostSupervisor each : local) {
       each.feed.checkSender();
     }
-    site.urgent.pump();
+    urgent.pump();
     snapshots.pump();
     long dueNs = packets.merge() ? site.nowNs() : repair.pump();
     if (fatal != null) {
@@ -122,7 +165,7 @@ final class MemberHosts {
       shelf.states().deleteUnused();
     }
     if (site.nowNs() >= keepNs) {
-      keepNs = site.nowNs() + site.mode.digestsEveryNs();
+      keepNs = site.nowNs() + (site.isStepped ? STEP_DIGESTS_EVERY_NS : 0);
       digests.keep();
     }
     retention.pump(!local.isEmpty(), isHeldUp());
@@ -136,7 +179,7 @@ final class MemberHosts {
         return true;
       }
     }
-    return fatal != null && fatal.troubles.isHalted();
+    return fatal != null && fatal.reports.isHalted();
   }
 
   private long feed() {
@@ -250,8 +293,8 @@ final class MemberHosts {
       case Note.EndWanted wanted -> {
         return nameEnd(wanted);
       }
-      case Note.RefeedFails _ -> site.refeedFailsUntilNs = site.nowNs() + site.lateNs;
-      case Note.KeepsFiles _ -> site.keepsFilesUntilNs = site.nowNs() + site.lateNs;
+      case Note.RefeedFails _ -> warnings.heardOfFailedReplay();
+      case Note.KeepsFiles _ -> warnings.heardOfKeptFiles();
       case Note.LogWanted wanted when isPeer -> repair.serve(node, wanted);
       case Note.LogPart part when isPeer -> repair.take(node, part);
       case Note.StateWanted wanted when isPeer ->
@@ -261,7 +304,7 @@ final class MemberHosts {
       case Note.StatePart part when isPeer -> shelf.copy().take(node, part);
       case Note.TurnWanted wanted when isPeer -> shelf.turns().answer(node, wanted, health());
       case Note.Turn turn when isPeer -> shelf.turns().take(node, turn);
-      case Note.Trouble trouble when isPeer && fatal != null -> fatal.troubles.take(node, trouble);
+      case Note.Trouble trouble when isPeer && fatal != null -> fatal.reports.take(node, trouble);
       case Note.DigestsWanted wanted when isPeer -> digests.serve(node, wanted);
       case Note.DigestsPart part when isPeer -> {
         digests.add(part);
@@ -353,16 +396,16 @@ final class MemberHosts {
   }
 
   private static @Nullable Request haltedAt(HostSupervisor host) {
-    Request ended = host.breakdowns.fatal();
+    Request ended = host.fatalSearch.fatal();
     return ended == null ? host.hangsAt() : ended;
   }
 
   private String halt(HostSupervisor host, Request step) {
     return "%s. %s; see %s"
         .formatted(
-            host.breakdowns.fatal() == null
+            host.fatalSearch.fatal() == null
                 ? host.describeHang(step)
-                : host.breakdowns.describe(step, host.breakdowns.hasHung()),
+                : host.fatalSearch.describe(step, host.fatalSearch.hasHung()),
             fatal == null
                 ? "Only a fabric with --deterministic can skip a request"
                 : fatal.stanceOn(host).advice,

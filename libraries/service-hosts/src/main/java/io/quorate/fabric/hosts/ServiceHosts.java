@@ -3,7 +3,26 @@ package io.quorate.fabric.hosts;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
-import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.hosts.driver.HostFiles;
+import io.quorate.fabric.hosts.driver.HostOutput;
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.feed.HostRegisters;
+import io.quorate.fabric.hosts.log.Consents;
+import io.quorate.fabric.hosts.log.DigestFiles;
+import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.NumberedFiles;
+import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.log.Rulings;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.states.SavedStates;
+import io.quorate.fabric.hosts.step.JoinedDatagrams;
+import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.hosts.votes.AnsweredMark;
+import io.quorate.fabric.hosts.votes.DatagramGathering;
+import io.quorate.fabric.hosts.votes.ReplyVotes;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Reassembly;
@@ -18,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  * makes a new instance, which has only the registers and the files. Not thread-safe.
  */
 public final class ServiceHosts {
-
-  private static final long PATIENCE_MIN_NS = 2 * LookTimes.LOOK_NS;
 
   /** The register of an edge; those of the hosts follow it. */
   private static final int ANSWERED = 0;
@@ -66,7 +83,7 @@ public final class ServiceHosts {
    * look to find a restarted server first.
    */
   public static long patienceNs(PaxosGroup group) {
-    return Math.max(PATIENCE_MIN_NS, group.electionTicksMin() * group.tickNs());
+    return Site.patienceNs(group);
   }
 
   /**
@@ -136,7 +153,7 @@ public final class ServiceHosts {
   }
 
   /**
-   * False while the replica must ignore a snapshot of the slots below this one; see {@link
+   * False while the replica must ignore a snapshot of the slots below this one; see {@code
    * SnapshotGate}.
    */
   public boolean maySkipTo(long slot) {

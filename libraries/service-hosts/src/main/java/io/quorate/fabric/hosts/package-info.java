@@ -1,22 +1,26 @@
 /**
  * Keeps unmodified service hosts in step, and turns their replies into one.
  *
- * <p>Start in {@code ServiceHosts}. A member appends each ordered packet to its {@code PacketLog},
- * and gets what it has missed from other members ({@code LogRepair}). One {@code HostFeed} for each
- * local host sends it the log and matches its replies to their requests; they wait in {@code
- * HeldReplies}. A {@code HostSupervisor} brings it back after a fault, if it passes a {@code Proof}
- * against the {@code ReplyDigests}. The replies travel as votes to the client's edge switch, where
- * {@code ReplyVotes} passes on what a majority has sent.
+ * <p>Start in {@code ServiceHosts}, which is all that a switch calls. A member appends each ordered
+ * packet to its log. A feed sends the log to each local host. The hosts' replies travel as votes to
+ * the client's edge switch, which passes on what a majority has sent.
  *
- * <p>{@code Mode} and {@code Feed} separate that way of feeding from deterministic mode, in which a
- * server has a {@code StepFeed} instead. It sends each entry as a {@code Step}, and {@code
- * StepVotes} makes votes of their reports; the {@code Ticker} moves the clock. Clients' TCP
- * connections travel as such requests and replies; see {@code fabric.stream}.
+ * <p>The subpackages are layers. A layer uses only the layers below it, and neither feed uses the
+ * other.
  *
- * <p>{@code HostSaves} saves a server now and then, and {@code Retention} lets the log forget what
- * the saved states hold. {@code FatalSteps} skips a request that ends all servers.
+ * <pre>
+ *   supervision            a host's life: when it counts, is restarted, or is kept out
+ *   packetfeed | stepfeed  the two feeds: the clients' own packets, or numbered steps
+ *   feed                   what both feeds share
+ *   states | votes         saved states; the choice among the hosts' replies
+ *   site                   the fabric as one switch sees it, and the notes between switches
+ *   log                    the packet log, and the files with the digests of replies
+ *   driver                 what the simulator or a live switch must provide
+ *   step                   the protocol of deterministic mode
+ * </pre>
  *
- * <p>These classes do no I/O: a driver gives them the time, files and a look at the hosts.
+ * <p>To learn when a restarted host counts again, read the documentation of {@code supervision}. No
+ * class here does I/O.
  *
  * <p>Internal: may change in any version.
  */

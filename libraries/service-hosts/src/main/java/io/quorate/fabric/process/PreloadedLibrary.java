@@ -3,7 +3,7 @@ package io.quorate.fabric.process;
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.hosts.Revision;
+import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.random.TextDigest;
 import java.io.IOException;
 import java.net.URISyntaxException;

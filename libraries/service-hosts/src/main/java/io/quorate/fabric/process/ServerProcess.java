@@ -2,8 +2,8 @@ package io.quorate.fabric.process;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.process.ServerFailure.Kind;
 import java.io.DataInputStream;
@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 
 /**
  * One copy of a real server in deterministic mode. The copy takes steps as a {@link
- * io.quorate.fabric.hosts.SteppedServer} does, through pipes that lose nothing. All its processes
- * and files go when the pipe of steps is closed, and so also when this JVM is killed. {@code
- * piped.h} is the other side.
+ * io.quorate.fabric.hosts.step.SteppedServer} does, through pipes that lose nothing. All its
+ * processes and files go when the pipe of steps is closed, and so also when this JVM is killed.
+ * {@code piped.h} is the other side.
  *
  * <p>One thread uses a copy, and any thread may close it.
  */

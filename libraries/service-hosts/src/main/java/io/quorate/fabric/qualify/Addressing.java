@@ -1,6 +1,6 @@
 package io.quorate.fabric.qualify;
 
-import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fabric.qualify.Transcript.Output;
 import io.quorate.fabric.qualify.Transcript.Request;
 import io.quorate.fabric.qualify.Transcript.Talk;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.qualify;
 
-import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import org.jspecify.annotations.Nullable;
 
 /** A running server. Its time is real, unless it is under the library. */

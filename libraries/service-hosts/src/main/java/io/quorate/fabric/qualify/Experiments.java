@@ -1,6 +1,6 @@
 package io.quorate.fabric.qualify;
 
-import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.qualify.Feeds.Pace;
 import io.quorate.fabric.qualify.Verdict.Cause;
 import java.util.regex.Pattern;

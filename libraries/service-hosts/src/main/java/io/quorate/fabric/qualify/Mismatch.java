@@ -1,7 +1,7 @@
 package io.quorate.fabric.qualify;
 
-import io.quorate.fabric.hosts.Difference;
-import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.site.Difference;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fabric.qualify.Transcript.Request;
 import io.quorate.fabric.stream.Segment;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.quorate.fabric.qualify;
 
-import io.quorate.fabric.hosts.StepReport;
-import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fabric.qualify.Feeds.Pace;
 import io.quorate.fabric.qualify.Lab.ClientRun;
 import io.quorate.fabric.qualify.Verdict.Answer;

@@ -1,6 +1,6 @@
 package io.quorate.fabric.qualify;
 
-import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fabric.qualify.Recording.Event;
 import io.quorate.fabric.qualify.Recording.Kind;
 import io.quorate.fabric.stream.Segment;

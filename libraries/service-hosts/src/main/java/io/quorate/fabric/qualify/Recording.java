@@ -2,7 +2,7 @@ package io.quorate.fabric.qualify;
 
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
-import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.step.Step;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.quorate.fabric.qualify;
 
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.stream.Segment;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,8 @@
 package io.quorate.fabric.hosts;
 
-import io.quorate.fabric.hosts.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.SteppedServer;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.stream.ServerStreams;
 import java.util.ArrayList;

@@ -3,9 +3,11 @@ package io.quorate.fabric.hosts;
 import static io.quorate.fabric.hosts.Programs.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.HostEvent.Kind;
-import io.quorate.fabric.hosts.HostOutput.Count;
-import io.quorate.fabric.hosts.HostStatus.State;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.driver.MemoryFiles;
+import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.hosts.supervision.HostStatus.State;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;

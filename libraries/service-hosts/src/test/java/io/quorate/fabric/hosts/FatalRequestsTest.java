@@ -2,7 +2,15 @@ package io.quorate.fabric.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.Upkeep;
+import io.quorate.fabric.hosts.log.Consents;
+import io.quorate.fabric.hosts.log.Rulings;
+import io.quorate.fabric.hosts.site.Stance;
+import io.quorate.fabric.hosts.step.Bundle;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.step.Step;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -278,13 +286,13 @@ final class FatalRequestsTest {
   @Test
   void skippingStopsWhenItDoesNotHelp() {
     start();
-    for (int each = 0; each <= Breakdowns.SKIPS_IN_A_ROW_MAX; each++) {
+    for (int each = 0; each <= Stance.SKIPS_IN_A_ROW_MAX; each++) {
       rack.send("add bad " + each);
     }
     rack.run(30_000);
 
     assertHalted("has not helped");
-    assertThat(rack.node("S1").log().skipped()).isEqualTo(Breakdowns.SKIPS_IN_A_ROW_MAX);
+    assertThat(rack.node("S1").log().skipped()).isEqualTo(Stance.SKIPS_IN_A_ROW_MAX);
     skip();
     assertNextCountIs(2);
   }

@@ -2,6 +2,21 @@ package io.quorate.fabric.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.hosts.driver.HostOutput;
+import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.log.RequestPiece;
+import io.quorate.fabric.hosts.log.Ruling;
+import io.quorate.fabric.hosts.log.Stamps;
+import io.quorate.fabric.hosts.site.Difference;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.Payloads;
+import io.quorate.fabric.hosts.site.Stance;
+import io.quorate.fabric.hosts.step.JoinedDatagrams;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -59,7 +74,7 @@ class HostileNotesProperties {
           new Note.LogPart(0, true, true, ENTRY).encode(),
           new Note.StateWanted(0, 0, 0, 0, false).encode(),
           new Note.TurnWanted(1, 0).encode(),
-          new Note.Turn(1, SaveTurns.Health.FINE).encode(),
+          new Note.Turn(1, Note.Health.FINE).encode(),
           new Note.Paused(new Note.Voter(0, 0)).encode(),
           new Note.Trouble(1, 1, 3, 2, 0, 2, Stance.CONSENTS).encode(),
           new Note.Skipped(1).encode(),

@@ -3,8 +3,10 @@ package io.quorate.fabric.hosts;
 import static io.quorate.fabric.hosts.Programs.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.HostEvent.Kind;
-import io.quorate.fabric.hosts.HostStatus.State;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostOutput;
+import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.supervision.HostStatus.State;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;

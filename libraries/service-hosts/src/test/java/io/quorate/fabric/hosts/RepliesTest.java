@@ -3,8 +3,11 @@ package io.quorate.fabric.hosts;
 import static io.quorate.fabric.hosts.Programs.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.HostEvent.Kind;
-import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.fabric.hosts.site.Site;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

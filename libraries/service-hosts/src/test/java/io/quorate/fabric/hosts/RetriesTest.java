@@ -2,6 +2,7 @@ package io.quorate.fabric.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.hosts.driver.RequestId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,9 +1,15 @@
 package io.quorate.fabric.hosts;
 
-import static io.quorate.fabric.hosts.HostStatus.State.KEPT_OUT;
+import static io.quorate.fabric.hosts.supervision.HostStatus.State.KEPT_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.log.Stamps;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.packet.Ipv4;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,10 @@ package io.quorate.fabric.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.driver.HostKeeper;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.SteppedServer;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Reassembly;

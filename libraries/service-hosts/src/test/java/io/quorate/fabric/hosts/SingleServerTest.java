@@ -3,7 +3,8 @@ package io.quorate.fabric.hosts;
 import static io.quorate.fabric.hosts.Programs.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.RequestId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

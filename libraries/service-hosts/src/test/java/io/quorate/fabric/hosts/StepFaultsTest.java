@@ -1,12 +1,16 @@
 package io.quorate.fabric.hosts;
 
-import static io.quorate.fabric.hosts.HostStatus.State.CATCHING_UP;
-import static io.quorate.fabric.hosts.HostStatus.State.KEPT_OUT;
-import static io.quorate.fabric.hosts.HostStatus.State.SILENT;
+import static io.quorate.fabric.hosts.supervision.HostStatus.State.CATCHING_UP;
+import static io.quorate.fabric.hosts.supervision.HostStatus.State.KEPT_OUT;
+import static io.quorate.fabric.hosts.supervision.HostStatus.State.SILENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.HostEvent.Kind;
-import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;

@@ -3,10 +3,13 @@ package io.quorate.fabric.hosts;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.Step.Kind;
-import io.quorate.fabric.hosts.Step.Seed;
-import io.quorate.fabric.hosts.StepReport.Datagram;
-import io.quorate.fabric.hosts.StepReport.State;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.Step.Kind;
+import io.quorate.fabric.hosts.step.Step.Seed;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
+import io.quorate.fabric.hosts.step.StepReport.State;
+import io.quorate.fabric.hosts.step.SteppedServer;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -123,8 +126,8 @@ class SteppedServerTest {
     assertThat(server.take(request(2, 100, SEED, "long")).getLast().signs())
         .isEqualTo(StepReport.DROPPED_DATAGRAM);
     List<StepReport> many =
-        server.take(request(3, 100, SEED, "time" + " time".repeat(Reply.DATAGRAMS_MAX)));
-    assertThat(many).hasSize(Reply.DATAGRAMS_MAX);
+        server.take(request(3, 100, SEED, "time" + " time".repeat(StepReport.DATAGRAMS_MAX)));
+    assertThat(many).hasSize(StepReport.DATAGRAMS_MAX);
     assertThat(many.getLast().signs()).isEqualTo(StepReport.DROPPED_DATAGRAM);
   }
 }

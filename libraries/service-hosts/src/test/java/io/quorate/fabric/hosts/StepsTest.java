@@ -1,11 +1,15 @@
 package io.quorate.fabric.hosts;
 
-import static io.quorate.fabric.hosts.HostStatus.State.IN_STEP;
+import static io.quorate.fabric.hosts.supervision.HostStatus.State.IN_STEP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Host;
-import io.quorate.fabric.hosts.HostEvent.Kind;
-import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.SteppedServer;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

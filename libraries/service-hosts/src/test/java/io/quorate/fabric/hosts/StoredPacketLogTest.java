@@ -3,6 +3,14 @@ package io.quorate.fabric.hosts;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.MemoryFiles;
+import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.log.Stamps;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.step.Step;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

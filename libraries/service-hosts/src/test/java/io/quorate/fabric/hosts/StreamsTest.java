@@ -2,8 +2,10 @@ package io.quorate.fabric.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.HostEvent.Kind;
-import io.quorate.fabric.hosts.HostOutput.Count;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.step.Bundle;
+import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.stream.ClientSocket;
 import java.util.Arrays;
 import java.util.List;

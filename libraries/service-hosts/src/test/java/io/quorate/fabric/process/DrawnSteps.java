@@ -2,11 +2,11 @@ package io.quorate.fabric.process;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.quorate.fabric.hosts.JoinedDatagrams;
-import io.quorate.fabric.hosts.Revision;
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
-import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.hosts.step.JoinedDatagrams;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.SteppedServer;
 import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import java.util.ArrayList;

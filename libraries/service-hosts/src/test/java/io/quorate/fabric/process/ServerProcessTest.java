@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.hosts.Revision;
-import io.quorate.fabric.hosts.Step;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fixture.Patience;
 import java.io.IOException;
 import java.nio.file.Files;

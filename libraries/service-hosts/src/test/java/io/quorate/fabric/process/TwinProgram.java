@@ -3,9 +3,9 @@ package io.quorate.fabric.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
-import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.SteppedServer;
 import io.quorate.fabric.stream.ServerConnection;
 import io.quorate.fabric.stream.ServerStreams;
 import io.quorate.fixture.Programs;

@@ -3,9 +3,9 @@ package io.quorate.fabric.process;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.quorate.base.text.Printable;
-import io.quorate.fabric.hosts.Step;
-import io.quorate.fabric.hosts.StepReport;
-import io.quorate.fabric.hosts.SteppedServer;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.SteppedServer;
 import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fixture.Rounds;

@@ -3,7 +3,7 @@ package io.quorate.fabric.qualify;
 import static io.quorate.fabric.qualify.PretendedLab.PORT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.StepReport;
+import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.qualify.Lab.ClientRun;
 import io.quorate.fabric.qualify.PretendedLab.Server;
 import io.quorate.fabric.qualify.Verdict.Answer;

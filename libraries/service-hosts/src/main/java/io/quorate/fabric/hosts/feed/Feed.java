@@ -1,0 +1,306 @@
+package io.quorate.fabric.hosts.feed;
+
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.EPOCH;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ_NUMBER;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SENT_NUMBER;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.driver.HostKeeper;
+import io.quorate.fabric.hosts.log.OrderedPackets;
+import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.ReplyDigests;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.states.SavedStates;
+import io.quorate.fabric.hosts.votes.LocalVotes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the log to one host, and turns what its server sends into votes. Its {@code HostSupervisor}
+ * says when, and acts on what it finds.
+ *
+ * <p>This class has what both feeds share: the position in the log, the port and the range of the
+ * proof. The position is in the host's registers. A server has read no more than it was sent:
+ * {@code READ <= sent()} and {@code READ_NUMBER <= SENT_NUMBER}.
+ */
+public abstract class Feed {
+
+  /** Unread requests: so few that the default socket buffer of a stalled server holds them. */
+  public static final int WINDOW = 64;
+
+  public static final int WINDOW_BYTES = 1 << 16;
+
+  /** A host that lacks more requests is far behind. */
+  public static final int BEHIND_MAX = 16 * WINDOW;
+
+  /** The most entries that one call of {@link #send} handles. */
+  public static final int ENTRIES_MAX = 1 << 10;
+
+  /** A request without a reply calls for a look after this time. */
+  public static final long SUSPECT_NS = 10 * Site.MS;
+
+  /** What a member gives the feed of the service host with this index. */
+  public record Parts(
+      Site site,
+      int index,
+      OrderedPackets packets,
+      HostRegisters registers,
+      LocalVotes votes,
+      ReplyDigests digests,
+      FatalStepSearch fatalSearch) {}
+
+  /**
+   * A host has not repeated a reply; {@code sent} is its wrong datagram, or null if it has none.
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  public record Failure(Request request, byte @Nullable [] sent) {
+    public String describe() {
+      return (sent == null ? "did not answer %s as before" : "answered %s otherwise than before")
+          .formatted(request.describe());
+    }
+  }
+
+  /** What is wrong with the host; {@code why} follows its name in a sentence. */
+  public record Finding(Kind kind, String why) {
+    public enum Kind {
+      /** It may come back by itself. */
+      SILENT,
+      /** Its server has had other requests than the log's. */
+      GAP,
+      /** Its server is a new one. */
+      RESTARTED
+    }
+  }
+
+  /** When a look was asked for, and the feed's {@link #read} and {@link #datagrams} then. */
+  public record Asked(long timeNs, long read, long datagrams) {}
+
+  /** Whether a server that is thought to be empty can be loaded and fed. */
+  public enum Readiness {
+    READY,
+    STARTING,
+    NOT_EMPTY
+  }
+
+  public final Site site;
+  public final Host host;
+  public final OrderedPackets packets;
+  public final PacketLog log;
+  public final HostRegisters registers;
+  public final FatalStepSearch fatalSearch;
+  public final HostPort port;
+  public final ProofRange range;
+  private final int index;
+  private Runnable failureStore = () -> {};
+
+  public Feed(Parts parts) {
+    this.site = parts.site();
+    this.index = parts.index();
+    this.host = site.hosts.get(index);
+    this.packets = parts.packets();
+    this.log = packets.log;
+    this.registers = parts.registers();
+    this.fatalSearch = parts.fatalSearch();
+    this.port = new HostPort(site, host);
+    this.range = new ProofRange(site, packets, parts.digests());
+  }
+
+  // ---------------------------------------------------------------- a server's life
+
+  /** Sets the action that writes a failed proof into the registers. */
+  public final void storeFailuresBy(Runnable store) {
+    failureStore = store;
+  }
+
+  /**
+   * A failed proof is reported at the next look. A switch that restarts sooner must not forget it.
+   */
+  public final void storeFailure() {
+    failureStore.run();
+  }
+
+  /** Goes on after a restart of the switch; false if the log lacks what was under way. */
+  public abstract boolean resume();
+
+  /** True if a server says itself whether it is new, and a new server takes no request. */
+  public abstract boolean detectsRestarts();
+
+  /** Call for each look at a new server that is to begin with this state, until it is ready. */
+  public Readiness prepare(SavedStates.State state, HostKeeper.Look look) {
+    return Readiness.READY;
+  }
+
+  /** When a new server last came closer to being ready, which calls for a look. */
+  public long newsNs() {
+    return Long.MIN_VALUE;
+  }
+
+  /** Why a new server is not ready, for its status; empty if there is no reason. */
+  public String awaited() {
+    return "";
+  }
+
+  /**
+   * Begins with a server that has this state.
+   *
+   * @return true if it is fed again: others have served requests that it is to get
+   */
+  public abstract boolean begin(SavedStates.State state, HostKeeper.Look look);
+
+  /** True if other hosts may have served requests before this host's first server began. */
+  public final boolean startsLate() {
+    return log.requests() > 1; // In deterministic mode, a tick precedes every server.
+  }
+
+  /** Goes on with a server that was left alone, and may have read all that it was sent. */
+  public abstract void readmit(HostKeeper.Look look);
+
+  /** Call when the switch starts with a host that has had other servers before. */
+  public void distrustReplies() {}
+
+  /** The server has ended while it was fed. */
+  public abstract void serverEnded(HostKeeper.Look look, Asked asked);
+
+  /** Drops all that came from a server whose state is wrong. */
+  public abstract void forget();
+
+  /** The server was saved; whatever its host has read for that does no harm. */
+  public void ignoreTrafficSoFar(HostKeeper.Look look) {}
+
+  // ---------------------------------------------------------------- events
+
+  /** Sends what may be sent; returns when to call again, if no reply or look comes first. */
+  public abstract long send();
+
+  /** Call after datagrams have come. Lets those vote that no other server can have sent. */
+  public void checkSender() {}
+
+  /** What was sent may have been lost in the switch. */
+  public abstract void doubt();
+
+  /** Takes an intact datagram from the service's port. Only one that {@code isFed} may vote. */
+  public abstract void received(byte[] frame, int ip, int udp, boolean isFed);
+
+  /** True while the feed waits for a late reply at the end of a replay. */
+  public boolean awaitsLateReply() {
+    return false;
+  }
+
+  /** Takes the news of a datagram from another port. */
+  public void countDatagram() {}
+
+  /** Takes a look at the server's socket, which is still the same. */
+  public abstract @Nullable Finding looked(HostKeeper.Look look, Asked asked);
+
+  /** Call after each look at a server that has been fed since this time. */
+  public void survived(long sinceNs) {}
+
+  /** Takes a look that has found no gap. */
+  public abstract @Nullable Failure prove(HostKeeper.Look look, Asked asked);
+
+  // ---------------------------------------------------------------- its state
+
+  public final Note.Voter voter() {
+    return new Note.Voter(index, (int) registers.get(EPOCH));
+  }
+
+  /** True if the reply to the entry at this offset votes. */
+  public final boolean counts(long offset) {
+    return offset >= registers.get(COUNTS_FROM);
+  }
+
+  /** The server has read all entries below this offset, and all requests up to this number. */
+  public final void readUpTo(long offset, long number) {
+    assert offset <= sent() : host.name() + " has read an entry that was not sent";
+    assert number <= lastSent() : host.name() + " has read a request that was not sent";
+    registers.set(READ, offset);
+    registers.set(READ_NUMBER, number);
+  }
+
+  /** The number of the last request that was sent. */
+  public final long lastSent() {
+    return registers.get(SENT_NUMBER);
+  }
+
+  /** The offset of the next entry to send. */
+  public abstract long sent();
+
+  /** The number of the last request that the server is known to have read, with all before it. */
+  public final long read() {
+    return registers.get(READ_NUMBER);
+  }
+
+  /**
+   * The first request that was sent and that the server has not finished; null if there is none.
+   */
+  public abstract @Nullable Request unfinished();
+
+  /** How long the server has not come further in its present step. */
+  public long stalledNs() {
+    return 0;
+  }
+
+  /** How many datagrams have come from the host, if looks are compared with that. */
+  public long datagrams() {
+    return 0;
+  }
+
+  /** True if the server has read all that it was sent, and no reply is still to be checked. */
+  public abstract boolean isIdle();
+
+  /** True unless it is still being fed what others have served before it began. */
+  public boolean hasCounted() {
+    return counts(registers.get(READ));
+  }
+
+  /** True if its replies vote, and it is not far behind. */
+  public boolean isInStep() {
+    return hasCounted() && log.requests() - read() <= BEHIND_MAX;
+  }
+
+  /** True if the last step that was sent has reset all connections. */
+  public boolean isAtCut() {
+    return false;
+  }
+
+  public final boolean isPortFull() {
+    return port.isFull();
+  }
+
+  /** When the server last came further, or had nothing to do. */
+  public abstract long progressNs();
+
+  /** True if the server cannot become idle unless more is sent. */
+  public boolean mustGoOn() {
+    return isPortFull();
+  }
+
+  /** True if the port has long refused a request. */
+  public final boolean isCutOff() {
+    return isPortFull() && site.nowNs() - progressNs() >= site.patienceNs;
+  }
+
+  /** The time after which nothing that was sent is still under way. */
+  public final long quietNs() {
+    return port.sentNs() + site.patienceNs;
+  }
+
+  /**
+   * Takes a look at a host that needs a new server. Returns the time from which that server cannot
+   * run a request that was meant for the former one.
+   */
+  public long drainedNs(HostKeeper.Look look, long askedNs) {
+    return quietNs();
+  }
+
+  /** The time from which a look is needed; {@code Long.MAX_VALUE} if none is. */
+  public abstract long lookNs();
+
+  /** Ends a sentence about a host whose reply has differed; empty if no cause is known. */
+  public String likelyCause() {
+    return "";
+  }
+}

@@ -1,0 +1,104 @@
+package io.quorate.fabric.hosts.feed;
+
+import io.quorate.fabric.hosts.driver.HostOutput;
+import java.util.Arrays;
+
+/** What a switch must still know of one local host after its own restart. */
+@SuppressWarnings("EnumOrdinal") // The layout of the registers.
+public final class HostRegisters {
+
+  public enum Field {
+    /** The phase of the host's life. */
+    PHASE,
+    /** Counts the times that the host's state was found wrong. */
+    EPOCH,
+    /** The server's socket, as a look names it. */
+    SOCKET,
+    /** The host's count of datagrams, less the requests that its server has read. */
+    SURPLUS,
+    /** The offset of the next entry to send, and the number of the last request before it. */
+    SENT,
+    SENT_NUMBER,
+    /** The same for the first entry that the server is not known to have read. */
+    READ,
+    READ_NUMBER,
+    /** Replies to the requests below this offset are withheld. */
+    COUNTS_FROM,
+    /**
+     * Whether the server has replied, and with the ids of the requests; see {@code ReplyMatcher}.
+     */
+    REPLIES,
+    /** 1 if a reply was seen to have several datagrams. */
+    HAS_LONG_REPLIES,
+    /**
+     * The longest, unless the reply to a request that was read may still come; see {@code
+     * ReplayEnd.saved}.
+     */
+    UNANSWERED,
+    /** From the lowest bit on: {@link #fearsCopy}, {@link #expectedProbes}, {@link #isDoubted}. */
+    LINK
+  }
+
+  /** In deterministic mode, this register holds the time of the server's next timer. */
+  public static final Field TIMER = Field.UNANSWERED;
+
+  /** In deterministic mode, this register holds the last finished step. */
+  public static final Field FINISHED = Field.SURPLUS;
+
+  /** In deterministic mode, the last step that may have been finished before a power cut. */
+  public static final Field PERHAPS_FINISHED = Field.REPLIES;
+
+  public static final int COUNT = Field.values().length;
+
+  private static final long DOUBTED = Long.MIN_VALUE;
+
+  private final HostOutput output;
+  private final int first;
+
+  /** A copy, because the registers are read for every packet and live in a mapped file. */
+  private final long[] values = new long[COUNT];
+
+  public HostRegisters(HostOutput output, int first) {
+    this.output = output;
+    this.first = first;
+    Arrays.setAll(values, index -> output.register(first + index));
+  }
+
+  public long get(Field field) {
+    return values[field.ordinal()];
+  }
+
+  /** True while a request that was sent again may arrive twice. */
+  public boolean fearsCopy() {
+    return (get(Field.LINK) & 1) != 0;
+  }
+
+  public void setFearsCopy(boolean fearsCopy) {
+    set(Field.LINK, (get(Field.LINK) & ~1L) | (fearsCopy ? 1 : 0));
+  }
+
+  /** The host's count of {@code Probes} once those that are under way have arrived. */
+  public long expectedProbes() {
+    return (get(Field.LINK) & ~DOUBTED) >>> 1;
+  }
+
+  public void setExpectedProbes(long count) {
+    set(Field.LINK, (count << 1) | (get(Field.LINK) & (DOUBTED | 1)));
+  }
+
+  /** True while a reply of a replay is wrong or overdue, and the {@code Proof} still waits. */
+  public boolean isDoubted() {
+    return (get(Field.LINK) & DOUBTED) != 0;
+  }
+
+  public void setDoubted(boolean isDoubted) {
+    set(Field.LINK, (get(Field.LINK) & ~DOUBTED) | (isDoubted ? DOUBTED : 0));
+  }
+
+  public void set(Field field, long value) {
+    if (values[field.ordinal()] != value) {
+      output.setRegister(first + field.ordinal(), value);
+      values[field.ordinal()] = value;
+    }
+  }
+}

@@ -1,0 +1,226 @@
+package io.quorate.fabric.hosts.log;
+
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.step.Step;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One delivered value in a {@link PacketLog}. Every member derives the same bytes for it, so an
+ * entry's offset names a request at all switches. docs/internals/wire-format.md has the layout.
+ *
+ * @param position where Paxos has ordered it
+ * @param isLast true if its slot has no further value
+ * @param number how many entries up to and including this one are requests or ticks
+ * @param original for a {@link Kind#RETRY}, the offset of the request that it repeats; for a step
+ *     with a clock, the time of the step before
+ * @param packet a whole UDP packet from its IPv4 header on, a {@link RequestPiece}, a {@link
+ *     Ruling}, or nothing
+ * @param clock null unless the log began with a tick
+ */
+@SuppressWarnings({"ArrayRecordComponent", "EnumOrdinal"}) // Never compared; kinds are only added.
+public record LogEntry(
+    Position position,
+    boolean isLast,
+    Kind kind,
+    long number,
+    long original,
+    byte[] packet,
+    @Nullable Clock clock) {
+
+  static final int HEADER_BYTES = 36;
+  private static final int CLOCK_BYTES = 3 * Long.BYTES;
+  public static final int BYTES_MAX = HEADER_BYTES + 0xffff + CLOCK_BYTES + 1;
+
+  /** Beside the kind, the flag for a clock behind the packet. */
+  private static final int HAS_CLOCK = 0x80;
+
+  /** The flag for a revision behind the clock. Release 0.5.0 refuses an entry that has it. */
+  private static final int HAS_REVISION = 0x40;
+
+  private static final int CHECKED_FROM = 2 * Integer.BYTES;
+
+  public enum Kind {
+    /** A no-op, or a value that was not executed. */
+    NOTHING,
+    /** Part of a long request that is not complete yet. */
+    PIECE,
+    /** What the hosts get. */
+    REQUEST,
+    /** A client's repetition of a request, which the hosts do not get. */
+    RETRY,
+    /** Moves the clock of hosts that get {@link Step}s. */
+    TICK,
+    /** A {@link Ruling} on an earlier step. */
+    RULING
+  }
+
+  /**
+   * The log's time, which is the latest that any step so far has had, its seed and its {@link
+   * Revision}.
+   */
+  public record Clock(long timeNs, Step.Seed seed, int revision) {
+
+    Clock at(long otherNs) {
+      return new Clock(otherNs, seed, revision);
+    }
+
+    /** As {@link Step#start}, for a server that is to begin with this clock. */
+    public Step start(int host, long number, int tcpPort) {
+      return Step.start(host, number, timeNs, seed, tcpPort, revision);
+    }
+
+    /** The first revision has no byte. */
+    ByteBuffer put(ByteBuffer out) {
+      out.putLong(timeNs).putLong(seed.high()).putLong(seed.low());
+      return revision == Revision.FIRST ? out : out.put((byte) revision);
+    }
+
+    /** Reads the rest of the buffer. */
+    static Clock get(ByteBuffer in) {
+      long timeNs = in.getLong();
+      Step.Seed seed = new Step.Seed(in.getLong(), in.getLong());
+      return new Clock(
+          timeNs, seed, in.hasRemaining() ? Byte.toUnsignedInt(in.get()) : Revision.FIRST);
+    }
+  }
+
+  /** A slot, and an index in that slot's batch. */
+  public record Position(long slot, int index) implements Comparable<Position> {
+
+    public static final Position FIRST = new Position(0, 0);
+
+    public boolean isBefore(Position other) {
+      return compareTo(other) < 0;
+    }
+
+    @Override
+    public int compareTo(Position other) {
+      return slot == other.slot
+          ? Integer.compare(index, other.index)
+          : Long.compare(slot, other.slot);
+    }
+  }
+
+  /** An entry without a clock. */
+  public LogEntry(
+      Position position, boolean isLast, Kind kind, long number, long original, byte[] packet) {
+    this(position, isLast, kind, number, original, packet, null);
+  }
+
+  /** True if the hosts get it. */
+  public boolean isStep() {
+    return kind == Kind.REQUEST || kind == Kind.TICK;
+  }
+
+  /** The clock as the entries before this one have left it. */
+  @Nullable Clock clockBefore() {
+    return clock != null && isStep() ? clock.at(original) : clock;
+  }
+
+  /** What the host with this address gets for a step with a clock. */
+  public Step step(int host) {
+    Clock now = Objects.requireNonNull(clock);
+    if (kind == Kind.TICK) {
+      return Step.without(Step.Kind.TICK, host, number, now.timeNs(), now.seed());
+    }
+    Request request = Request.of(0, this);
+    return new Step(
+        Step.Kind.REQUEST,
+        host,
+        number,
+        now.timeNs(),
+        now.seed(),
+        Request.address(request.socket()),
+        Request.port(request.socket()),
+        Request.destinationPort(packet),
+        request.payload());
+  }
+
+  /** The position of the following entry. */
+  Position next() {
+    return isLast
+        ? new Position(position.slot() + 1, 0)
+        : new Position(position.slot(), position.index() + 1);
+  }
+
+  public int length() {
+    return HEADER_BYTES + packet.length + clockBytes(clockFlags());
+  }
+
+  private int clockFlags() {
+    if (clock == null) {
+      return 0;
+    }
+    return clock.revision() == Revision.FIRST ? HAS_CLOCK : HAS_CLOCK | HAS_REVISION;
+  }
+
+  private static int clockBytes(int flags) {
+    return flags == 0 ? 0 : CLOCK_BYTES + (flags == HAS_CLOCK ? 0 : 1);
+  }
+
+  public byte[] encode() {
+    ByteBuffer out = ByteBuffer.allocate(length());
+    out.putInt(length()).putInt(0).putLong(position.slot()).putShort((short) position.index());
+    out.put((byte) (isLast ? 1 : 0)).put((byte) (kind.ordinal() | clockFlags()));
+    out.putLong(number).putLong(original).put(packet);
+    if (clock != null) {
+      clock.put(out);
+    }
+    return out.putInt(Integer.BYTES, checksum(out.array(), 0, length())).array();
+  }
+
+  /** The length that the entry at this offset states; 0 if even that is cut off. */
+  public static int statedLength(byte[] bytes, int at) {
+    return bytes.length - at < Integer.BYTES ? 0 : ByteBuffer.wrap(bytes).getInt(at);
+  }
+
+  /** The entry at this offset; null if it is cut short or damaged. */
+  public static @Nullable LogEntry decode(byte[] bytes, int at) {
+    int length = statedLength(bytes, at);
+    if (length < HEADER_BYTES || length > bytes.length - at) {
+      return null;
+    }
+    ByteBuffer in = ByteBuffer.wrap(bytes, at + Integer.BYTES, length - Integer.BYTES);
+    if (in.getInt() != checksum(bytes, at, length)) {
+      return null;
+    }
+    Position position = new Position(in.getLong(), Short.toUnsignedInt(in.getShort()));
+    boolean isLast = in.get() != 0;
+    int flagged = Byte.toUnsignedInt(in.get());
+    int flags = flagged < HAS_CLOCK ? 0 : flagged & (HAS_CLOCK | HAS_REVISION);
+    int kind = flagged - flags;
+    long number = in.getLong();
+    long original = in.getLong();
+    if (kind >= Kind.values().length || in.remaining() < clockBytes(flags)) {
+      return null;
+    }
+    byte[] packet = new byte[in.remaining() - clockBytes(flags)];
+    in.get(packet);
+    Clock clock = flags == 0 ? null : Clock.get(in);
+    LogEntry entry =
+        new LogEntry(position, isLast, Kind.values()[kind], number, original, packet, clock);
+    return entry.length() == length && entry.isSound() ? entry : null;
+  }
+
+  /**
+   * Release 0.5.0 logs the first tick of a later revision as a request; see {@link Stamps}. Such an
+   * entry counts as damaged, so that no member copies it, and an upgrade replaces it.
+   */
+  private boolean isSound() {
+    return switch (kind) {
+      case NOTHING, PIECE -> true;
+      case REQUEST, RETRY -> Request.isDatagram(packet) && !Stamps.isTick(packet);
+      case TICK -> clock != null;
+      case RULING -> clock != null && Ruling.decode(packet) != null;
+    };
+  }
+
+  private static int checksum(byte[] bytes, int at, int length) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes, at + CHECKED_FROM, length - CHECKED_FROM);
+    return (int) crc.getValue();
+  }
+}

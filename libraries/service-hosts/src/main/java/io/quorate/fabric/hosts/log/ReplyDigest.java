@@ -1,0 +1,130 @@
+package io.quorate.fabric.hosts.log;
+
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+/**
+ * What is remembered of the reply to one request. docs/internals/wire-format.md has the layout.
+ *
+ * @param first the {@link #hash} of its first datagram
+ * @param sum of the hashes of all its datagrams
+ * @param overlap how many later requests had been ordered when it came
+ * @param isLate true if some of it may be long in coming, or never: the server took half a second,
+ *     or hosts have sent different numbers of datagrams
+ * @param isGapless true if no datagram before the last one was lost; only for a binding digest of
+ *     several datagrams
+ */
+@SuppressWarnings("EnumOrdinal") // The stored form.
+public record ReplyDigest(
+    Source source,
+    int first,
+    int sum,
+    int datagrams,
+    int overlap,
+    boolean isLate,
+    boolean isGapless) {
+
+  /** Who says so. A later one overrules an earlier one. */
+  public enum Source {
+    NOBODY,
+    /** A host has sent a reply that may differ, or that may belong to another request. */
+    UNSURE_HOST,
+    /** A host that counted. */
+    HOST,
+    /** Such hosts, with different replies. */
+    SEVERAL_HOSTS,
+    /** The client's edge, which has passed this reply on although a host differed. */
+    EDGE,
+    /** The client's edge, which has found no majority. */
+    UNSURE_EDGE
+  }
+
+  public static final int BYTES = 12;
+  public static final int OVERLAP_UNKNOWN = 0x7fff;
+  public static final ReplyDigest NONE = new ReplyDigest(Source.NOBODY, 0, 0, 0, 0, false);
+
+  private static final int DATAGRAMS_BITS = 13;
+  private static final int DATAGRAMS_MAX = (1 << DATAGRAMS_BITS) - 1;
+  private static final int LATE = 0x8000;
+  private static final Source[] SOURCES = Source.values();
+
+  /** The stored sources of gapless digests. Release 0.5.0 ignores such a digest. */
+  private static final int GAPLESS_HOST = 6;
+
+  private static final int GAPLESS_EDGE = 7;
+
+  public ReplyDigest {
+    isGapless &= datagrams > 1 && (source == Source.HOST || source == Source.EDGE);
+  }
+
+  public ReplyDigest(
+      Source source, int first, int sum, int datagrams, int overlap, boolean isLate) {
+    this(source, first, sum, datagrams, overlap, isLate, false);
+  }
+
+  public static int hash(byte[] datagram) {
+    CRC32C crc = new CRC32C();
+    crc.update(datagram);
+    return (int) crc.getValue() + datagram.length;
+  }
+
+  /** True if a host that is fed the request must give this reply. */
+  public boolean isBinding() {
+    return source == Source.HOST || source == Source.EDGE;
+  }
+
+  /** What the two say together. Hosts may have seen more or less of the same reply. */
+  public ReplyDigest merged(ReplyDigest other) {
+    if (source == Source.NOBODY || other.source == Source.NOBODY) {
+      return source == Source.NOBODY ? other : this;
+    }
+    int order =
+        source == other.source ? datagrams - other.datagrams : source.compareTo(other.source);
+    ReplyDigest better = order >= 0 ? this : other;
+    boolean conflict =
+        source == Source.HOST
+            && other.source == Source.HOST
+            && (first != other.first || (order == 0 && sum != other.sum));
+    return new ReplyDigest(
+        conflict ? Source.SEVERAL_HOSTS : better.source,
+        better.first,
+        better.sum,
+        better.datagrams,
+        Math.min(overlap, other.overlap),
+        isLate || other.isLate || (source == other.source && order != 0),
+        better.isGapless || (sum == other.sum && (isGapless || other.isGapless)));
+  }
+
+  public ByteBuffer put(ByteBuffer out) {
+    int gapless = source == Source.HOST ? GAPLESS_HOST : GAPLESS_EDGE;
+    int kind =
+        (isGapless ? gapless : source.ordinal()) << DATAGRAMS_BITS
+            | Math.min(datagrams, DATAGRAMS_MAX);
+    out.putShort((short) kind).putShort((short) (overlap | (isLate ? LATE : 0)));
+    return out.putInt(first).putInt(sum);
+  }
+
+  public static ReplyDigest get(ByteBuffer in) {
+    int kind = Short.toUnsignedInt(in.getShort());
+    int timing = Short.toUnsignedInt(in.getShort());
+    int first = in.getInt();
+    int sum = in.getInt();
+    int stored = kind >> DATAGRAMS_BITS;
+    Source source =
+        switch (stored) {
+          case GAPLESS_HOST -> Source.HOST;
+          case GAPLESS_EDGE -> Source.EDGE;
+          default -> SOURCES[stored];
+        };
+    return source == Source.NOBODY
+        ? NONE
+        : new ReplyDigest(
+            source,
+            first,
+            sum,
+            kind & DATAGRAMS_MAX,
+            timing & ~LATE,
+            timing >= LATE,
+            stored >= GAPLESS_HOST);
+  }
+}

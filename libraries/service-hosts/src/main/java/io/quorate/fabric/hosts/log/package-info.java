@@ -1,0 +1,13 @@
+/**
+ * The packet log: every ordered request, in the same bytes at the same offset on every member.
+ *
+ * <p>Start in {@code OrderedPackets}, which turns a replica's deliveries into a {@code PacketLog}
+ * without gaps. {@code RecentRequests} decides which kind of {@code LogEntry} a value becomes.
+ * {@code DigestFiles} stores a {@code ReplyDigest} for each request. This package sends nothing.
+ *
+ * <p>Internal: may change in any version.
+ */
+@NullMarked
+package io.quorate.fabric.hosts.log;
+
+import org.jspecify.annotations.NullMarked;

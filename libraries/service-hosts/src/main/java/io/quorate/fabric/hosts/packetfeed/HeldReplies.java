@@ -1,0 +1,206 @@
+package io.quorate.fabric.hosts.packetfeed;
+
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.HAS_LONG_REPLIES;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ;
+
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.fabric.hosts.feed.FirstReplies;
+import io.quorate.fabric.hosts.feed.HostRegisters;
+import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.ReplyDigests;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.votes.LocalVotes;
+import io.quorate.fabric.hosts.votes.Reply;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * One host's replies from their arrival to their vote and their digest. A reply votes once the
+ * requests before its own are known to be read, and are proved. Its digest is kept by the next
+ * look.
+ *
+ * <p>A server may restart at any moment, and then answers from an empty state. No vote protects
+ * clients if most of the counting hosts do that. So a reply also waits until the keeper has seen
+ * the same server <em>after</em> the reply came: by its quick check, or else by a look.
+ */
+final class HeldReplies {
+
+  /** {@code serial} numbers the datagrams that have come from the host. */
+  private record Held(SentRequest sent, Reply reply, long serial, long cameNs) {}
+
+  /** A retry that is answered after the datagram with this serial number. */
+  private record Retry(long offset, LogEntry entry, long serial) {}
+
+  private final Site site;
+  private final HostRegisters registers;
+  private final Proof proof;
+  private final LocalVotes votes;
+  private final ReplyDigests digests;
+  private final FirstReplies firstReplies;
+
+  /** Replies that have yet to vote, and those that have voted since the last look; oldest first. */
+  private final ArrayDeque<Held> held = new ArrayDeque<>();
+
+  private final ArrayDeque<Held> voted = new ArrayDeque<>();
+  private final ArrayDeque<Retry> retries = new ArrayDeque<>();
+
+  /** The datagrams up to this serial number are known to come from the server that is fed. */
+  private long verified;
+
+  HeldReplies(
+      Site site,
+      HostRegisters registers,
+      Proof proof,
+      LocalVotes votes,
+      ReplyDigests digests,
+      long retryReachBytes) {
+    this.site = site;
+    this.registers = registers;
+    this.proof = proof;
+    this.votes = votes;
+    this.digests = digests;
+    this.firstReplies = new FirstReplies(retryReachBytes);
+  }
+
+  /** The datagrams and retries that have yet to vote. */
+  int size() {
+    return held.size() + retries.size();
+  }
+
+  /** Takes the datagram that {@code sent} has just counted. */
+  void add(SentRequest sent, int tos, byte[] payload, long serial) {
+    boolean mayDiffer = sent.isUnsure || site.mayDiffer(sent.request);
+    Reply reply = new Reply(sent.request, sent.datagrams - 1, tos, payload, mayDiffer);
+    held.add(new Held(sent, reply, serial, site.nowNs()));
+  }
+
+  /** The keeper has seen the same server after the datagram with this serial number. */
+  void verify(long serial) {
+    verified = Math.max(verified, serial);
+  }
+
+  /** True if a new server may have sent the latest reply. */
+  boolean hasUnverified() {
+    return !held.isEmpty() && held.getLast().serial() > verified;
+  }
+
+  /** When that reply came; {@code Long.MAX_VALUE} if all replies are verified. */
+  long unverifiedNs() {
+    return hasUnverified() ? held.getLast().cameNs() : Long.MAX_VALUE;
+  }
+
+  /** True if a request has been answered that is not known to be read, or follows such a one. */
+  boolean isAnyAhead() {
+    for (Iterator<Held> newestFirst = held.descendingIterator(); newestFirst.hasNext(); ) {
+      if (newestFirst.next().sent().request.offset() >= registers.get(READ)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Lets the replies go that need wait no longer. */
+  void release(Note.Voter voter) {
+    if (held.isEmpty() || held.element().serial() > verified) {
+      return;
+    }
+    for (int left = held.size(); left > 0; left--) {
+      Held each = held.remove();
+      long offset = each.sent().request.offset();
+      // Replies that do not vote need not wait for the proof.
+      if (each.serial() <= verified
+          && offset < registers.get(READ)
+          && (offset < registers.get(COUNTS_FROM) || !proof.isOpenAt(offset))) {
+        release(voter, each);
+        while (!retries.isEmpty() && retries.element().serial() <= each.serial()) {
+          Retry retry = retries.remove();
+          answer(voter, retry.offset(), retry.entry());
+        }
+      } else {
+        held.add(each);
+      }
+    }
+  }
+
+  private void release(Note.Voter voter, Held each) {
+    Reply reply = each.reply();
+    RequestId id = site.setup.requestId();
+    // A datagram that may be an earlier request's would be repeated with every retry of this one.
+    if (id != null
+        && (!each.sent().isUnsure
+            || id.hash(reply.payload()) == id.hash(reply.request().payload()))) {
+      firstReplies.add(reply);
+    }
+    if (reply.request().offset() < registers.get(COUNTS_FROM)) {
+      site.output.count(Count.WITHHELD_REPLY);
+    } else {
+      votes.add(voter, reply);
+      voted.add(each);
+    }
+  }
+
+  /**
+   * Answers the retry at this offset after the replies that are held. The feed goes on meanwhile,
+   * so one look serves many retries.
+   */
+  void repeat(Note.Voter voter, long offset, LogEntry retry) {
+    if (held.isEmpty()) {
+      answer(voter, offset, retry);
+    } else {
+      retries.add(new Retry(offset, retry, held.getLast().serial()));
+    }
+  }
+
+  /** Votes with the first reply, or abstains if that reply is not known. */
+  private void answer(Note.Voter voter, long offset, LogEntry retry) {
+    List<Reply> first = firstReplies.to(retry.original());
+    site.output.count(first.isEmpty() ? Count.RETRY_UNANSWERED : Count.RETRY_ANSWERED);
+    if (first.isEmpty()) {
+      votes.abstain(voter, Request.of(offset, retry.number(), retry.packet()));
+    }
+    for (Reply each : first) {
+      Request again = Request.of(offset, each.request().number(), retry.packet());
+      votes.add(
+          voter, new Reply(again, each.datagram(), each.tos(), each.payload(), each.mayDiffer()));
+    }
+  }
+
+  /** Keeps the digests of the replies that were whole before this time. */
+  void keepDigests(long askedNs) {
+    while (!voted.isEmpty()
+        && voted.element().sent().activeNs <= askedNs - ReplyMatcher.LINGER_NS) {
+      Held each = voted.remove();
+      SentRequest sent = each.sent();
+      digests.add(
+          sent.request.number(),
+          sent.digest(each.reply().mayDiffer(), proof.isLosslessSince(sent.sentNs)));
+    }
+  }
+
+  /**
+   * Keeps digests between looks, in batches, so that a crash of the switch loses few. Only replies
+   * of several datagrams need a look, which shows whether they have gaps.
+   */
+  void keepShortDigests() {
+    if (registers.get(HAS_LONG_REPLIES) == 0
+        && !voted.isEmpty()
+        && voted.element().cameNs() <= site.nowNs() - 2 * ReplyMatcher.LINGER_NS) {
+      keepDigests(site.nowNs());
+    }
+  }
+
+  /** Drops all replies, because the server's state is wrong. */
+  void clear() {
+    firstReplies.clear();
+    voted.clear();
+    held.forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
+    held.clear();
+    retries.forEach(_ -> site.output.count(Count.RETRY_UNANSWERED));
+    retries.clear();
+  }
+}

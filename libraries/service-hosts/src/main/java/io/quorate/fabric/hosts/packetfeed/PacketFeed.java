@@ -1,0 +1,470 @@
+package io.quorate.fabric.hosts.packetfeed;
+
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.HAS_LONG_REPLIES;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ_NUMBER;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SENT;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SENT_NUMBER;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SOCKET;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.UNANSWERED;
+
+import io.quorate.fabric.hosts.driver.HostKeeper;
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.feed.HostPort;
+import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.states.SavedStates;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Udp;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the log to one host, and lets a reply vote only if the server has read every request before
+ * it.
+ *
+ * <p>The server says nothing of what it has read or answers. {@link UnreadRequests} infers the
+ * former, and the {@link ReplyMatcher} the latter. A host that is fed again, or has fallen behind,
+ * must also pass a {@link Proof}.
+ */
+public final class PacketFeed extends Feed {
+
+  /** A request without a reply that blocks others calls for a look after this time. */
+  private static final long BLOCKED_NS = 2 * Site.MS;
+
+  /** So many unsent requests are a backlog. */
+  private static final int BACKLOG = 4;
+
+  private final Proof proof;
+  private final HeldReplies held;
+  private final ReplyMatcher matcher;
+  private final UnreadRequests unread;
+  private final LinkDrain drain;
+  private final ReplayEnd replayEnd;
+  private byte[] lastFrame = {};
+
+  /**
+   * The offset and the number of the latest request with a reply, or else of the server's start.
+   */
+  private long answeredAt;
+
+  private long answered;
+
+  /**
+   * The datagrams that have come from the host, and how many more it had sent at the last start.
+   */
+  private long datagrams;
+
+  private long unseenAtBegin = Long.MIN_VALUE;
+
+  /** The next entry if it was read and had to wait, and its offset. */
+  private @Nullable LogEntry waiting;
+
+  private long waitingAt;
+  private boolean isBlocked;
+
+  public PacketFeed(Parts parts) {
+    super(parts);
+    this.proof = new Proof(site, host, range, registers);
+    this.matcher = new ReplyMatcher(site, registers);
+    this.unread = new UnreadRequests(site, host, registers);
+    this.drain = new LinkDrain(site, new Probes(site, host, registers), port);
+    this.replayEnd = new ReplayEnd(site, registers, unread, proof, matcher, () -> datagrams);
+    this.held =
+        new HeldReplies(
+            site, registers, proof, parts.votes(), parts.digests(), packets.retryReachBytes());
+    this.answeredAt = registers.get(READ);
+    this.answered = registers.get(READ_NUMBER);
+  }
+
+  @Override
+  public boolean resume() {
+    if (registers.isDoubted() && !voter().isOriginal()) {
+      return false; // Only a new replay can show that reply again.
+    }
+    LogEntry next = log.peek(sent());
+    if (next != null && next.kind() == LogEntry.Kind.REQUEST && next.number() == lastSent()) {
+      registers.set(SENT, sent() + next.length()); // It may have left just before the process died.
+    }
+    for (long at = registers.get(READ); at < sent(); ) {
+      LogEntry entry = log.entryAt(at);
+      if (entry == null) {
+        return false;
+      }
+      if (entry.kind() == LogEntry.Kind.REQUEST) {
+        expect(Request.of(at, entry.number(), entry.packet()), true);
+      }
+      at += entry.length();
+    }
+    // The rest of a long reply may wait in the host too, although its request counts as answered.
+    if (registers.get(UNANSWERED) != Long.MAX_VALUE || registers.get(HAS_LONG_REPLIES) != 0) {
+      matcher.expectUnknownReplies();
+    }
+    replayEnd.resume();
+    range.fallBehind();
+    advance();
+    doubt();
+    return true;
+  }
+
+  @Override
+  public void doubt() {
+    unread.doubt();
+  }
+
+  @Override
+  public boolean begin(SavedStates.State state, HostKeeper.Look look) {
+    boolean isFirst = voter().epoch() == 0 && log.requests() <= WINDOW;
+    boolean mayHaveLeftReplies = look.sent() - datagrams != unseenAtBegin;
+    goOnFrom(state.offset(), state.requests(), look, isFirst ? 0 : log.end());
+    if (voter().epoch() != 0 && mayHaveLeftReplies) {
+      matcher.expectUnknownReplies();
+    }
+    unseenAtBegin = look.sent() - datagrams;
+    var _ = proof.looked(unseenAtBegin, site.nowNs(), 0, true);
+    if (!isFirst || startsLate()) {
+      range.fallBehind();
+    }
+    replayEnd.begin(!counts(sent()));
+    replayEnd.looked(look, datagrams);
+    return registers.get(COUNTS_FROM) > 0;
+  }
+
+  @Override
+  public void readmit(HostKeeper.Look look) {
+    goOnFrom(sent(), lastSent(), look, log.end());
+  }
+
+  private void goOnFrom(long offset, long number, HostKeeper.Look look, long countsFrom) {
+    moveTo(offset, number);
+    forget();
+    answeredAt = offset;
+    answered = number;
+    unread.begin(look);
+    registers.set(UNANSWERED, Long.MAX_VALUE);
+    registers.set(COUNTS_FROM, countsFrom);
+  }
+
+  private void moveTo(long offset, long number) {
+    registers.set(SENT, offset);
+    registers.set(SENT_NUMBER, number);
+    readUpTo(offset, number);
+  }
+
+  @Override
+  public boolean detectsRestarts() {
+    return false;
+  }
+
+  @Override
+  public void serverEnded(HostKeeper.Look look, Asked asked) {
+    proof.lostAtMost(look.sent() - asked.datagrams());
+    held.keepDigests(Long.MAX_VALUE);
+    Request first = unfinished();
+    if (first != null) {
+      fatalSearch.add(first, first.number(), false);
+    }
+  }
+
+  @Override
+  public void distrustReplies() {
+    matcher.expectUnknownReplies();
+  }
+
+  @Override
+  public long drainedNs(HostKeeper.Look look, long askedNs) {
+    return Math.max(quietNs(), drain.drainedNs(look, askedNs));
+  }
+
+  @Override
+  public void forget() {
+    if (read() < lastSent() || registers.fearsCopy()) {
+      drain.begin();
+    }
+    matcher.clear();
+    proof.forget();
+    held.clear();
+    unread.clear();
+    port.clear();
+    registers.setFearsCopy(false);
+  }
+
+  @Override
+  public long sent() {
+    return registers.get(SENT);
+  }
+
+  @Override
+  public @Nullable Request unfinished() {
+    return answered < lastSent() ? log.stepAfter(answeredAt, answered) : null;
+  }
+
+  @Override
+  public boolean isIdle() {
+    return unread.isEmpty()
+        && !unread.mayHaveCopy()
+        && !port.isFull()
+        && !held.hasUnverified()
+        && !proof.isOpenAt(Long.MAX_VALUE);
+  }
+
+  @Override
+  public long lookNs() {
+    return Math.min(held.unverifiedNs(), Math.min(doubtNs(), proof.doubtNs()));
+  }
+
+  @Override
+  public long progressNs() {
+    return unread.progressNs();
+  }
+
+  /** The time from which a look must show what the server has read before more is sent. */
+  private long doubtNs() {
+    SentRequest first = unread.first();
+    if (first == null) {
+      return Long.MAX_VALUE;
+    }
+    // An unsure reply needs a look. With a backlog, one look must serve many such replies.
+    if (first.datagrams > 0
+        && log.requests() - lastSent() >= BACKLOG
+        && unread.hasRoomFor(first.request)) {
+      return Math.min(
+          first.sentNs + site.patienceNs / 4, port.sentNs() + BLOCKED_NS + ReplyMatcher.LINGER_NS);
+    }
+    return first.sentNs + (held.isAnyAhead() ? 0 : isBlocked ? BLOCKED_NS : SUSPECT_NS);
+  }
+
+  @Override
+  public long send() {
+    long nowNs = site.nowNs();
+    if (unread.isEmpty() && !port.isFull()) {
+      unread.progress();
+    }
+    if (nowNs >= doubtNs()) {
+      return Long.MAX_VALUE;
+    }
+    for (int step = 0; step < ENTRIES_MAX; step++) {
+      long offset = sent();
+      if (counts(offset) && !replayEnd.tryToPass()) {
+        return replayEnd.dueNs();
+      }
+      LogEntry entry = waiting != null && waitingAt == offset ? waiting : log.writtenAt(offset);
+      isBlocked = false;
+      if (entry == null) {
+        range.reachedEnd();
+        return Long.MAX_VALUE;
+      }
+      long untilNs =
+          switch (entry.kind()) {
+            case NOTHING, PIECE -> nowNs;
+            case REQUEST -> send(offset, entry, nowNs);
+            case TICK, RULING -> throw new AssertionError("a log with ticks needs steps");
+            case RETRY -> repeatReply(offset, entry, nowNs);
+          };
+      if (untilNs > nowNs) {
+        isBlocked = true;
+        waiting = entry;
+        waitingAt = offset;
+        return untilNs;
+      }
+      registers.set(SENT, offset + entry.length());
+      registers.set(SENT_NUMBER, entry.number());
+      advance();
+    }
+    return nowNs;
+  }
+
+  /** Returns the present time if the request has left, and otherwise when to try again. */
+  private long send(long offset, LogEntry entry, long nowNs) {
+    Request request = Request.of(offset, entry.number(), entry.packet());
+    range.lag();
+    if (!port.isFull()) {
+      boolean isFull = held.size() >= BEHIND_MAX || !unread.hasRoomFor(request);
+      long untilNs = isFull ? Long.MAX_VALUE : matcher.holdsBackUntil(request);
+      untilNs = untilNs > nowNs ? untilNs : proof.allowsNs(request.number(), !counts(offset));
+      if (untilNs > nowNs) {
+        return untilNs;
+      }
+      port.add(site.frameTo(host, entry.packet()), entry.number());
+    }
+    registers.set(SENT_NUMBER, entry.number()); // First, so that a restart cannot send it twice.
+    if (!port.flush()) {
+      registers.set(SENT_NUMBER, entry.number() - 1);
+      return nowNs + HostPort.RETRY_NS;
+    }
+    proof.sent(expect(request, false));
+    return nowNs;
+  }
+
+  private SentRequest expect(Request request, boolean isInherited) {
+    SentRequest sent = new SentRequest(request, port.sentNs());
+    sent.isInherited = isInherited;
+    unread.add(sent);
+    matcher.add(sent);
+    return sent;
+  }
+
+  private long repeatReply(long offset, LogEntry retry, long nowNs) {
+    if (!counts(offset)) {
+      return nowNs;
+    }
+    Request request = Request.of(offset, retry.number(), retry.packet());
+    // It waits for the requests before it, so that the client gets its replies in order.
+    boolean isNext = unread.isEmpty() && held.size() < (proof.isOpenAt(offset) ? 1 : BEHIND_MAX);
+    long doneNs = isNext ? matcher.closesNs(request, retry.original()) : Long.MAX_VALUE;
+    if (doneNs > nowNs) {
+      return doneNs;
+    }
+    held.repeat(voter(), offset, retry);
+    return nowNs;
+  }
+
+  @Override
+  public long datagrams() {
+    return datagrams;
+  }
+
+  @Override
+  public boolean awaitsLateReply() {
+    return replayEnd.isWaiting();
+  }
+
+  @Override
+  public void countDatagram() {
+    datagrams++;
+  }
+
+  @Override
+  public void received(byte[] frame, int ip, int udp, boolean isFed) {
+    // A frame that the link has doubled keeps its identification; some hosts always write 0.
+    boolean isCopy = Ipv4.identification(frame, ip) != 0 && Arrays.equals(frame, lastFrame);
+    lastFrame = frame;
+    datagrams += isCopy ? 0 : 1;
+    if (isCopy || !isFed) {
+      site.output.count(Count.WITHHELD_REPLY);
+    } else {
+      long socket = Request.socket(Ipv4.destination(frame, ip), Udp.destinationPort(frame, udp));
+      replied(socket, Ipv4.tos(frame, ip), Udp.payload(frame, udp));
+      replayEnd.received();
+    }
+  }
+
+  private void replied(long socket, int tos, byte[] payload) {
+    SentRequest sent = matcher.match(socket, payload, log.requests());
+    if (sent == null || sent.datagrams > StepReport.DATAGRAMS_MAX) {
+      site.output.count(Count.UNASKED_REPLY);
+      if (sent == null && matcher.expectsUnknownReplies()) {
+        proof.cameLate();
+      }
+      return;
+    }
+    answeredAt = Math.max(answeredAt, sent.request.offset());
+    answered = Math.max(answered, sent.request.number());
+    proof.replied(sent, payload);
+    held.add(sent, tos, payload, datagrams);
+    advance();
+  }
+
+  @Override
+  public void checkSender() {
+    if (held.hasUnverified() && site.setup.keeper().stillRuns(host, registers.get(SOCKET))) {
+      held.verify(datagrams);
+      held.release(voter());
+      held.keepShortDigests();
+    }
+  }
+
+  /** Moves past the requests that are known to be read, and lets their replies go. */
+  private void advance() {
+    unread.dropRead();
+    SentRequest first = unread.first();
+    if (first == null) {
+      readUpTo(sent(), lastSent());
+    } else {
+      readUpTo(first.request.offset(), first.request.number() - 1);
+    }
+    held.release(voter());
+  }
+
+  @Override
+  public boolean hasCounted() {
+    return super.hasCounted()
+        && !replayEnd.isAhead()
+        && !proof.isOpenAt(registers.get(COUNTS_FROM) - 1);
+  }
+
+  @Override
+  public @Nullable Failure prove(HostKeeper.Look look, Asked asked) {
+    long askedNs = asked.timeNs();
+    proof.lostAtMost(look.sent() - asked.datagrams());
+    boolean isQuiet = unread.isEmpty() && askedNs >= quietNs();
+    Failure failure = proof.looked(look.sent() - datagrams, askedNs, registers.get(READ), isQuiet);
+    if (failure == null) {
+      held.verify(asked.datagrams());
+      advance();
+      held.keepDigests(askedNs);
+    }
+    return failure;
+  }
+
+  @Override
+  public @Nullable Finding looked(HostKeeper.Look look, Asked asked) {
+    replayEnd.looked(look, asked.datagrams());
+    return switch (unread.looked(look, asked, quietNs(), held.isAnyAhead())) {
+      case UNDECIDED -> null;
+      case READ -> {
+        registers.set(UNANSWERED, matcher.isAnyReplyDue() ? replayEnd.saved() : Long.MAX_VALUE);
+        advance();
+        yield null;
+      }
+      case QUEUED ->
+          new Finding(
+              Finding.Kind.SILENT,
+              "does not read its socket, where " + unread.describeFirst() + " waits");
+      case MISSING -> unreached(look);
+      case LOST -> {
+        sendAgain();
+        yield unreached(look);
+      }
+      case GAP ->
+          new Finding(
+              Finding.Kind.GAP,
+              "has missed or repeated " + unread.describeFirst() + " or a later one");
+    };
+  }
+
+  private Finding unreached(HostKeeper.Look look) {
+    String cause =
+        look.isConnected()
+            ? "; its server may have connected its only socket to another client"
+            : "";
+    return new Finding(Finding.Kind.SILENT, "has not received request " + (read() + 1) + cause);
+  }
+
+  private void sendAgain() {
+    matcher.forgetFrom(registers.get(READ));
+    proof.forgetFrom(registers.get(READ));
+    moveTo(registers.get(READ), read());
+    unread.clear();
+    port.clear();
+  }
+
+  /** A request may need no reply, which a server shows by living on. */
+  @Override
+  public void survived(long sinceNs) {
+    if (fatalSearch.hasSuspects()) {
+      Request first = unfinished();
+      boolean livesOn = site.nowNs() - sinceNs >= site.lateNs && isIdle();
+      fatalSearch.passed(first == null || livesOn ? read() : first.number() - 1);
+    }
+  }
+
+  @Override
+  public void ignoreTrafficSoFar(HostKeeper.Look look) {
+    unread.ignoreTrafficSoFar(look);
+  }
+}

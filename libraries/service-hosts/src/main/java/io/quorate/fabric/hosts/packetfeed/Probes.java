@@ -1,0 +1,67 @@
+package io.quorate.fabric.hosts.packetfeed;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.hosts.driver.HostKeeper;
+import io.quorate.fabric.hosts.feed.HostRegisters;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.packet.Icmp;
+
+/**
+ * Finds out when all earlier frames have left a host's link. The link keeps its order, so a probe
+ * arrives after those frames. A probe is an ICMP echo reply, which the host's kernel counts and
+ * does not answer.
+ */
+final class Probes {
+
+  /** More probes than these are not under way at once. */
+  private static final int UNDER_WAY_MAX = 64;
+
+  private final Site site;
+  private final Host host;
+  private final HostRegisters registers;
+
+  /** The most that the host's count can reach without a new probe; -1 before the first look. */
+  private long before = -1;
+
+  Probes(Site site, Host host, HostRegisters registers) {
+    this.site = site;
+    this.host = host;
+    this.registers = registers;
+  }
+
+  /** Only the probes that are sent from now on are new. */
+  void begin() {
+    before = -1;
+  }
+
+  /** True if the look shows a new probe. Otherwise sends further probes. */
+  boolean haveArrived(HostKeeper.Look look) {
+    long count = look.probes();
+    if (before >= 0 && count > before) {
+      return true;
+    }
+    long expected = Math.clamp(registers.expectedProbes(), count, count + UNDER_WAY_MAX);
+    before = before < 0 ? expected : Math.min(before, expected);
+    // Earlier probes may be late or lost, so the new ones must outnumber them.
+    long needed = before - count + 1;
+    registers.setExpectedProbes(expected + needed);
+    for (long sent = 0; sent < needed; sent++) {
+      send();
+    }
+    return false;
+  }
+
+  /** Takes all probes that have not arrived for lost. */
+  void writeOff() {
+    registers.setExpectedProbes(0);
+  }
+
+  private void send() {
+    Service service = site.fabric.service();
+    byte[] probe =
+        Icmp.echoRequest(host.mac(), service.mac(), service.ipv4(), host.ipv4(), 1, 0, new byte[0]);
+    Icmp.setType(probe, Icmp.at(probe), Icmp.ECHO_REPLY);
+    var _ = site.output.toHost(host, probe); // The next look sends another.
+  }
+}

@@ -1,0 +1,77 @@
+package io.quorate.fabric.hosts.packetfeed;
+
+import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.Site;
+
+/** A request that one host was sent, and what has become of it. */
+final class SentRequest {
+
+  /** A server that takes longer for a reply has probably put it off on purpose. */
+  private static final long LATE_NS = 500 * Site.MS;
+
+  final Request request;
+  final long sentNs;
+
+  /** True once the server is known to have read it, which was at {@link #activeNs} or before. */
+  boolean isRead;
+
+  /** When it was last known to be read, or got its latest datagram. */
+  long activeNs;
+
+  /** Until then, a datagram for it may be the late reply to an earlier request with its id. */
+  long doubtfulNs = Long.MIN_VALUE;
+
+  /** True if one of its datagrams may belong to another request. */
+  boolean isUnsure;
+
+  /** True while the {@link Proof} knows that a reply is to come, and once all of it has come. */
+  boolean isAwaited;
+
+  boolean isComplete;
+
+  /** True if it was sent while the reply before it could still go on. */
+  boolean isHurried;
+
+  /** True if the {@link Proof} has no digest for it. */
+  boolean lacksDigest;
+
+  /** True if the switch's former process has sent it, and may have got its reply. */
+  boolean isInherited;
+
+  /** The {@link Proof} waits for no more datagrams than these. */
+  int datagramsDue = Integer.MAX_VALUE;
+
+  /** As in a {@link ReplyDigest}. */
+  int datagrams;
+
+  int sum;
+  int first;
+  private int overlap;
+  private boolean isLate;
+
+  SentRequest(Request request, long sentNs) {
+    this.request = request;
+    this.sentNs = sentNs;
+    this.activeNs = sentNs;
+  }
+
+  /** Counts a datagram of the reply; the log has so many requests by now. */
+  void add(byte[] datagram, long requests, long nowNs) {
+    int hash = ReplyDigest.hash(datagram);
+    if (datagrams++ == 0) {
+      first = hash;
+    }
+    overlap = Math.clamp(requests - request.number(), 0, ReplyDigest.OVERLAP_UNKNOWN - 1);
+    isLate |= isRead && nowNs - activeNs >= LATE_NS;
+    sum += hash;
+    activeNs = nowNs;
+  }
+
+  /** {@code isLossless} is true if the host's link has lost nothing since the request. */
+  ReplyDigest digest(boolean mayDiffer, boolean isLossless) {
+    ReplyDigest.Source source =
+        isUnsure || mayDiffer ? ReplyDigest.Source.UNSURE_HOST : ReplyDigest.Source.HOST;
+    return new ReplyDigest(source, first, sum, datagrams, overlap, isLate, isLossless);
+  }
+}

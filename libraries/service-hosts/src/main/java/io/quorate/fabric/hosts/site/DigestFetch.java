@@ -1,0 +1,93 @@
+package io.quorate.fabric.hosts.site;
+
+import io.quorate.fabric.PaxosGroup;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Asks all other members for their {@link ReplyDigests}, a little ahead of one host. Its own member
+ * lacks those of the time when its hosts were away.
+ */
+public final class DigestFetch {
+
+  private static final int NOTES_AHEAD = 8;
+
+  private static final class Peer {
+    final int node;
+
+    /** It has sent, or was asked for, the digests of the requests below these. */
+    long sentBelow;
+
+    long askedBelow;
+    long againNs;
+
+    /** When it was first asked without an answer; the longest if it has answered. */
+    long silentNs = Long.MAX_VALUE;
+
+    Peer(int node) {
+      this.node = node;
+    }
+  }
+
+  private final Site site;
+  private final long retryNs;
+  private final List<Peer> peers = new ArrayList<>();
+
+  public DigestFetch(Site site) {
+    PaxosGroup group = site.fabric.group();
+    this.site = site;
+    this.retryNs = group.retransmitTicks() * group.tickNs();
+    for (int node = 1; node <= group.members().size(); node++) {
+      if (node != site.node) {
+        peers.add(new Peer(node));
+      }
+    }
+  }
+
+  /**
+   * Returns the present time if the digest of a request is known, and otherwise when to ask again.
+   *
+   * @param last the last request whose digest will be needed
+   * @param insists true to wait a patience for each member, and without end for the first one
+   */
+  public long knownNs(long number, long last, boolean insists) {
+    long nowNs = site.nowNs();
+    long limitNs = insists ? site.patienceNs : Math.min(site.patienceNs, retryNs);
+    boolean isAwaited = false;
+    boolean hasAny = peers.isEmpty() || !insists;
+    long againNs = Long.MAX_VALUE;
+    for (Peer peer : peers) {
+      ask(peer, number, last);
+      if (peer.sentBelow > number) {
+        hasAny = true;
+      } else {
+        isAwaited |= nowNs - limitNs < peer.silentNs;
+        againNs = Math.min(againNs, peer.againNs);
+      }
+    }
+    return hasAny && !isAwaited ? nowNs : againNs;
+  }
+
+  private void ask(Peer peer, long number, long last) {
+    long ahead = (long) NOTES_AHEAD * ReplyDigests.perNote(site);
+    peer.sentBelow = Math.max(peer.sentBelow, number);
+    boolean isDue = peer.silentNs == Long.MAX_VALUE || site.nowNs() >= peer.againNs;
+    if (isDue && peer.sentBelow <= Math.min(last, number + ahead)) {
+      peer.askedBelow = Math.min(last + 1, peer.sentBelow + ahead);
+      peer.againNs = site.nowNs() + retryNs;
+      peer.silentNs = Math.min(peer.silentNs, site.nowNs());
+      Note wanted = new Note.DigestsWanted(peer.sentBelow, peer.askedBelow);
+      site.output.toMember(peer.node, wanted.encode());
+    }
+  }
+
+  public void received(int node, Note.DigestsPart part) {
+    for (Peer peer : peers) {
+      long below = Math.min(peer.askedBelow, part.from() + part.count());
+      if (peer.node == node && part.from() <= peer.sentBelow && below > peer.sentBelow) {
+        peer.sentBelow = below;
+        peer.silentNs = below == peer.askedBelow ? Long.MAX_VALUE : site.nowNs();
+      }
+    }
+  }
+}

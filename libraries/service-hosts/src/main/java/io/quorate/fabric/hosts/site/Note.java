@@ -1,0 +1,395 @@
+package io.quorate.fabric.hosts.site;
+
+import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.step.JoinedDatagrams;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What switches tell each other about service hosts, as the value of a REPLY message. Any note may
+ * be lost, repeated or late. docs/internals/wire-format.md has the layouts.
+ */
+@SuppressWarnings({
+  "ArrayRecordComponent",
+  "EnumOrdinal"
+}) // Never compared; constants are only added.
+public sealed interface Note {
+
+  /** The most that a note needs beside its voters and its bytes. */
+  int HEADER_BYTES = 36;
+
+  int VOTER_BYTES = 6;
+
+  /**
+   * A host between two restarts of its server.
+   *
+   * @param host index among the service's hosts
+   */
+  record Voter(int host, int epoch) {
+
+    /** The epochs of an original are the multiples of this. */
+    public static final int ORIGINAL_EPOCHS = 1 << 16;
+
+    /** True if the server has served since the first request, and was never fed again. */
+    public boolean isOriginal() {
+      return epoch % ORIGINAL_EPOCHS == 0;
+    }
+  }
+
+  /**
+   * To the client's edge: these hosts have sent this datagram in reply to a request.
+   *
+   * @param request its offset in the log
+   * @param datagram index within the reply, or {@link #NO_REPLY}
+   * @param mayDiffer as in a {@code Reply}
+   * @param isOfStep true if the payload is an {@code Outgoing}
+   * @param from where {@code bytes} belong in a payload of {@code length}
+   */
+  record Vote(
+      long request,
+      int datagram,
+      boolean mayDiffer,
+      boolean isOfStep,
+      int tos,
+      int length,
+      int from,
+      List<Voter> voters,
+      byte[] bytes)
+      implements Note {
+
+    /** The voters do not know the first reply to a retry. */
+    public static final int NO_REPLY = 0xffff;
+
+    /** The flag for {@code mayDiffer}, beside the index. */
+    private static final int MAY_DIFFER = 0x4000;
+  }
+
+  /** To every member: send the edge of this client's socket the votes on a step, if any. */
+  record VotesWanted(long request, long socket) implements Note {}
+
+  /** To every edge: the host's state is wrong, and so may its last votes be. */
+  record Withdrawn(Voter voter) implements Note {}
+
+  /**
+   * To the host's switch: it has contradicted the agreed reply to the request at this offset.
+   *
+   * @param isMajority true if most voters have sent that reply
+   */
+  record Outvoted(
+      Voter voter, long request, boolean mayRestart, boolean isMajority, Difference replies)
+      implements Note {}
+
+  /** To the client's edge: the host has failed its proof with a datagram that begins like this. */
+  record Unproven(Voter voter, long request, byte[] bytes) implements Note {}
+
+  /** To every member, repeatedly: a host is kept out because feeding it again does not work. */
+  record RefeedFails() implements Note {}
+
+  /** To every member, repeatedly: a server that is kept out has read its predecessor's file. */
+  record KeepsFiles() implements Note {}
+
+  /**
+   * To every member: hosts differed over the request with this number, and this reply holds. The
+   * digest of an unsure host instead announces a late reply.
+   */
+  record Settled(long number, ReplyDigest digest) implements Note {}
+
+  /** To a member: send your digests of the replies to the requests with these numbers. */
+  record DigestsWanted(long from, long below) implements Note {}
+
+  /** Encoded {@link ReplyDigest}s, from the request with this number on. */
+  record DigestsPart(long from, byte[] bytes) implements Note {
+    int count() {
+      return bytes.length / ReplyDigest.BYTES;
+    }
+  }
+
+  /** To a member: send your log from this offset on. */
+  record LogWanted(long from) implements Note {}
+
+  /**
+   * Bytes of the sender's log.
+   *
+   * @param isOldest true if it has nothing before them
+   * @param isLast true if it sends no more until it is asked again
+   */
+  record LogPart(long from, boolean isOldest, boolean isLast, byte[] bytes) implements Note {}
+
+  /**
+   * To a member: send a saved state from which a host can go on at {@code least} or later.
+   *
+   * @param state the one of which the sender has the bytes below {@code from}
+   * @param failed the offset of a state that the sender could not use; 0 for none
+   * @param isSpare true if the sender has a state already, and only wants a newer one
+   */
+  record StateWanted(long least, long state, long from, long failed, boolean isSpare)
+      implements Note {}
+
+  /** Bytes of a state of {@code length}, saved at a log offset after so many requests. */
+  record StatePart(long state, long requests, long length, long from, boolean isLast, byte[] bytes)
+      implements Note {}
+
+  /** To every other member: may the sender, whose newest image has this offset, pause a host? */
+  record TurnWanted(long round, long newest) implements Note {}
+
+  /** How the hosts of a member are, from the best case to the worst. */
+  enum Health {
+    FINE,
+    /** A host is away or behind. */
+    WEAK,
+    /** A host is paused for a save, or is about to be. */
+    PAUSED
+  }
+
+  /** The answer to {@link TurnWanted}. */
+  record Turn(long round, Health health) implements Note {}
+
+  /** To every edge: the host is paused for an image, so do not wait for its votes. */
+  record Paused(Voter voter) implements Note {}
+
+  /**
+   * To every other member, repeatedly while some host fails at a step; see {@code FatalSteps}.
+   *
+   * @param hosts how many hosts the sender feeds
+   * @param hanging how many of them hang, or were restarted for that
+   * @param failing how many of them have failed twice at the step {@code fatal}
+   * @param finished the last step that one of them is known to have finished
+   * @param candidate the step at which most hosts of the service fail; 0 for none
+   * @param stance whether the sender lets the candidate be skipped
+   */
+  record Trouble(
+      int hosts, int hanging, int failing, long fatal, long finished, long candidate, Stance stance)
+      implements Note {}
+
+  /** To a client's edge: a request of this connection is skipped. */
+  record Skipped(long connection) implements Note {}
+
+  /** To every edge, repeatedly while datagrams queue for the servers: the log takes joined ones. */
+  record MayJoin() implements Note {}
+
+  /** To the edge that has joined these datagrams: the servers have left their entry out. */
+  record Split(JoinedDatagrams entry) implements Note {}
+
+  /** To every member, from the edge of this client after a power cut: where does the log end? */
+  record EndWanted(int client, long question) implements Note {}
+
+  /** The answer: all that was chosen before the question lies below this offset. */
+  record End(long question, long offset) implements Note {}
+
+  default byte[] encode() {
+    ByteBuffer out =
+        switch (this) {
+          case Vote vote -> encode(vote);
+          case Withdrawn(Voter voter) -> put(begin(2, 0), voter);
+          case Outvoted outvoted -> encode(outvoted);
+          case Unproven(Voter voter, long request, byte[] bytes) ->
+              put(begin(9, bytes.length), voter).putLong(request).put(bytes);
+          case RefeedFails _ -> begin(10, 0);
+          case Settled(long number, ReplyDigest digest) -> digest.put(begin(11, 0).putLong(number));
+          case DigestsWanted(long from, long below) -> begin(12, 0).putLong(from).putLong(below);
+          case DigestsPart(long from, byte[] bytes) ->
+              begin(13, bytes.length).putLong(from).put(bytes);
+          case VotesWanted(long request, long socket) ->
+              begin(15, 0).putLong(request).putLong(socket);
+          case TurnWanted(long round, long newest) -> begin(16, 0).putLong(round).putLong(newest);
+          case Turn turn -> begin(17, 0).putLong(turn.round()).put((byte) turn.health().ordinal());
+          case Paused(Voter voter) -> put(begin(18, 0), voter);
+          case Trouble trouble -> encode(trouble);
+          case Skipped(long connection) -> begin(20, 0).putLong(connection);
+          case MayJoin _ -> begin(23, 0);
+          case KeepsFiles _ -> begin(25, 0);
+          case Split(JoinedDatagrams entry) -> encode(entry);
+          case EndWanted(int client, long question) ->
+              begin(21, 0).putInt(client).putLong(question);
+          case End(long question, long offset) -> begin(22, 0).putLong(question).putLong(offset);
+          case LogWanted(long from) -> begin(4, 0).putLong(from);
+          case LogPart(long from, boolean isOldest, boolean isLast, byte[] bytes) ->
+              begin(5, bytes.length).putLong(from).put(flag(isOldest)).put(flag(isLast)).put(bytes);
+          case StateWanted wanted ->
+              begin(6, 0)
+                  .putLong(wanted.least())
+                  .putLong(wanted.state())
+                  .putLong(wanted.from())
+                  .putLong(wanted.failed())
+                  .put(flag(wanted.isSpare()));
+          case StatePart part ->
+              begin(7, part.bytes().length)
+                  .putLong(part.state())
+                  .putLong(part.requests())
+                  .putLong(part.length())
+                  .putLong(part.from())
+                  .put(flag(part.isLast()))
+                  .put(part.bytes());
+        };
+    return rest(out.flip());
+  }
+
+  private static ByteBuffer encode(Vote vote) {
+    ByteBuffer out =
+        begin(vote.isOfStep() ? 14 : 1, VOTER_BYTES * vote.voters().size() + vote.bytes().length);
+    int datagram = vote.datagram() | (vote.mayDiffer() ? Vote.MAY_DIFFER : 0);
+    out.putLong(vote.request()).putShort((short) datagram).put((byte) vote.tos());
+    out.putShort((short) vote.length()).putShort((short) vote.from());
+    out.put((byte) vote.voters().size());
+    vote.voters().forEach(voter -> put(out, voter));
+    return out.put(vote.bytes());
+  }
+
+  private static ByteBuffer encode(Outvoted note) {
+    Difference replies = note.replies();
+    ByteBuffer out = put(begin(8, replies.own().length + replies.other().length), note.voter());
+    out.putLong(note.request()).put(flag(note.mayRestart())).put(flag(note.isMajority()));
+    out.putShort((short) replies.from()).putShort((short) replies.ownLength());
+    out.putShort((short) replies.otherLength()).put((byte) replies.own().length);
+    return out.put(replies.own()).put(replies.other());
+  }
+
+  private static ByteBuffer encode(Trouble note) {
+    ByteBuffer out = begin(19, 0).putChar((char) note.hosts());
+    out.putChar((char) note.hanging()).putChar((char) note.failing());
+    out.putLong(note.fatal()).putLong(note.finished()).putLong(note.candidate());
+    return out.put((byte) note.stance().ordinal());
+  }
+
+  private static ByteBuffer encode(JoinedDatagrams entry) {
+    byte[] bytes = entry.encode();
+    return begin(24, bytes.length).put(bytes);
+  }
+
+  private static ByteBuffer begin(int kind, int moreBytes) {
+    return ByteBuffer.allocate(HEADER_BYTES + moreBytes).put((byte) kind);
+  }
+
+  private static ByteBuffer put(ByteBuffer out, Voter voter) {
+    return out.putShort((short) voter.host()).putInt(voter.epoch());
+  }
+
+  private static byte flag(boolean value) {
+    return (byte) (value ? 1 : 0);
+  }
+
+  /** Null if the bytes are no note for a service with so many hosts. */
+  static @Nullable Note decode(byte[] bytes, int hosts) {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    try {
+      return switch (in.get()) {
+        case 1 -> vote(in, hosts, false);
+        case 2 -> new Withdrawn(voter(in, hosts));
+        case 4 -> new LogWanted(offset(in));
+        case 5 -> new LogPart(offset(in), in.get() != 0, in.get() != 0, rest(in));
+        case 6 -> stateWanted(in);
+        case 7 ->
+            new StatePart(offset(in), offset(in), offset(in), offset(in), in.get() != 0, rest(in));
+        case 8 ->
+            new Outvoted(
+                voter(in, hosts), offset(in), in.get() != 0, in.get() != 0, difference(in));
+        case 9 -> new Unproven(voter(in, hosts), offset(in), rest(in));
+        case 10 -> new RefeedFails();
+        case 11 -> new Settled(offset(in), ReplyDigest.get(in));
+        case 12 -> new DigestsWanted(offset(in), offset(in));
+        case 13 -> new DigestsPart(offset(in), rest(in));
+        case 14 -> vote(in, hosts, true);
+        case 15 -> new VotesWanted(offset(in), offset(in));
+        case 16 -> new TurnWanted(in.getLong(), offset(in));
+        case 17 -> new Turn(in.getLong(), constant(in, Health.values()));
+        case 18 -> new Paused(voter(in, hosts));
+        case 19 ->
+            new Trouble(
+                in.getChar(),
+                in.getChar(),
+                in.getChar(),
+                offset(in),
+                offset(in),
+                offset(in),
+                constant(in, Stance.values()));
+        case 20 -> new Skipped(in.getLong());
+        case 21 -> new EndWanted(in.getInt(), in.getLong());
+        case 22 -> new End(in.getLong(), offset(in));
+        case 23 -> new MayJoin();
+        case 24 -> split(in);
+        case 25 -> new KeepsFiles();
+        default -> null;
+      };
+    } catch (BufferUnderflowException | IllegalArgumentException malformed) {
+      return null;
+    }
+  }
+
+  private static Vote vote(ByteBuffer in, int hosts, boolean isOfStep) {
+    long request = offset(in);
+    int field = Short.toUnsignedInt(in.getShort());
+    boolean mayDiffer = field != Vote.NO_REPLY && (field & Vote.MAY_DIFFER) != 0;
+    int datagram = mayDiffer ? field - Vote.MAY_DIFFER : field;
+    int tos = Byte.toUnsignedInt(in.get());
+    int length = Short.toUnsignedInt(in.getShort());
+    int from = Short.toUnsignedInt(in.getShort());
+    List<Voter> voters = new ArrayList<>();
+    for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
+      voters.add(voter(in, hosts));
+    }
+    require(!voters.isEmpty() && from + in.remaining() <= length);
+    require(length <= Step.UDP_BYTES_MAX);
+    require(datagram < StepReport.DATAGRAMS_MAX || datagram == Vote.NO_REPLY);
+    return new Vote(request, datagram, mayDiffer, isOfStep, tos, length, from, voters, rest(in));
+  }
+
+  private static @Nullable Split split(ByteBuffer in) {
+    JoinedDatagrams entry = JoinedDatagrams.decode(rest(in));
+    return entry == null ? null : new Split(entry);
+  }
+
+  /** Release 0.5.0 neither writes nor reads the last two fields. */
+  private static StateWanted stateWanted(ByteBuffer in) {
+    return new StateWanted(
+        offset(in),
+        offset(in),
+        offset(in),
+        in.hasRemaining() ? offset(in) : 0,
+        in.hasRemaining() && in.get() != 0);
+  }
+
+  private static Difference difference(ByteBuffer in) {
+    int from = Short.toUnsignedInt(in.getShort());
+    int ownLength = Short.toUnsignedInt(in.getShort());
+    int otherLength = Short.toUnsignedInt(in.getShort());
+    byte[] own = new byte[Byte.toUnsignedInt(in.get())];
+    in.get(own);
+    require(Math.max(own.length, in.remaining()) <= Difference.BYTES_MAX);
+    return new Difference(from, ownLength, otherLength, own, rest(in));
+  }
+
+  private static Voter voter(ByteBuffer in, int hosts) {
+    Voter voter = new Voter(Short.toUnsignedInt(in.getShort()), in.getInt());
+    require(voter.host() < hosts);
+    return voter;
+  }
+
+  private static <T> T constant(ByteBuffer in, T[] all) {
+    int index = Byte.toUnsignedInt(in.get());
+    require(index < all.length);
+    return all[index];
+  }
+
+  private static long offset(ByteBuffer in) {
+    long offset = in.getLong();
+    require(offset >>> (Long.SIZE - 2) == 0);
+    return offset;
+  }
+
+  private static void require(boolean condition) {
+    if (!condition) {
+      throw new IllegalArgumentException("a field is out of range");
+    }
+  }
+
+  private static byte[] rest(ByteBuffer in) {
+    byte[] bytes = new byte[in.remaining()];
+    in.get(bytes);
+    return bytes;
+  }
+}

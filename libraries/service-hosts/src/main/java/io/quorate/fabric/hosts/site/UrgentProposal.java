@@ -1,0 +1,56 @@
+package io.quorate.fabric.hosts.site;
+
+import io.quorate.fabric.hosts.driver.HostOutput;
+import java.util.Arrays;
+
+/**
+ * A member's latest proposal without which no client gets an answer: the first tick, the tick of a
+ * {@link Barrier}, or a {@code Ruling}. Each may be ordered more than once.
+ *
+ * <p>Meanwhile the clients' retries can fill the leader's window, so that every regular try is
+ * refused. A delivery after a pause shows that the leader has room, and the proposal is repeated
+ * then.
+ */
+public final class UrgentProposal {
+
+  private static final int REPEATS_PER_PATIENCE = 10;
+
+  private final HostOutput output;
+  private final long patienceNs;
+  private byte[] value = {};
+  private long sentNs;
+  private long expiresNs = Long.MIN_VALUE;
+  private boolean isDue;
+
+  public UrgentProposal(HostOutput output, long patienceNs) {
+    this.output = output;
+    this.patienceNs = patienceNs;
+  }
+
+  /** As {@link HostOutput#propose}. */
+  public boolean propose(byte[] urgent) {
+    value = urgent;
+    expiresNs = output.nowNs() + patienceNs;
+    return send();
+  }
+
+  private boolean send() {
+    isDue = false;
+    sentNs = output.nowNs();
+    return output.propose(value);
+  }
+
+  public void delivered(byte[] ordered) {
+    long nowNs = output.nowNs();
+    if (nowNs < expiresNs && Arrays.equals(ordered, value)) {
+      expiresNs = nowNs;
+    }
+    isDue = nowNs < expiresNs && nowNs - sentNs >= patienceNs / REPEATS_PER_PATIENCE;
+  }
+
+  public void pump() {
+    if (isDue) {
+      var _ = send();
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package io.quorate.fabric.hosts.states;
+
+import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.Upkeep;
+import io.quorate.fabric.hosts.log.OrderedPackets;
+import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.site.Site;
+
+/**
+ * Decides which entries must stay in a member's packet log although it is full, and warns when the
+ * log or its disk has no more room.
+ *
+ * <p>With images, and on a disk, the log reaches back to the second newest saved state. So the
+ * member can rebuild a server by itself, even if the newest state is damaged.
+ */
+public final class Retention {
+
+  private final Site site;
+  private final OrderedPackets packets;
+  private final PacketLog log;
+  private final SavedStates states;
+  private final Upkeep upkeep;
+
+  /** True if the log could rebuild no server when it was opened, however long it might grow. */
+  private final boolean hadOverflowed;
+
+  private boolean hasWarnedOfFullLog;
+  private boolean hasWarnedOfOverflow;
+  private boolean wasDiskFull;
+
+  /**
+   * After a halt, nothing leaves the log until it has reached this offset, so that the hosts can
+   * catch up.
+   */
+  private long heldUntil;
+
+  public Retention(Site site, OrderedPackets packets, SavedStates states) {
+    this.site = site;
+    this.packets = packets;
+    this.log = packets.log;
+    this.states = states;
+    this.upkeep = site.setup.upkeep();
+    this.hadOverflowed = log.start() > 0 && !SavedStates.existIn(site.setup.files());
+    log.keepFrom(neededFrom());
+  }
+
+  /**
+   * @param isHalted true while the servers wait before a fatal request, or for a late reply.
+   *     Clients' retries then fill the log
+   */
+  public void pump(boolean hasHosts, boolean isHalted) {
+    heldUntil = isHalted ? log.end() + site.setup.logBytes() : heldUntil;
+    long neededFrom = log.end() < heldUntil && states.origin() != null ? 0 : neededFrom();
+    log.keepFrom(neededFrom);
+    if (hasHosts && !hasWarnedOfOverflow && mayOverflow(neededFrom)) {
+      warnOfFullLog();
+    }
+    if (packets.isDiskFull() && !wasDiskFull) {
+      site.note(
+          HostEvent.Kind.DISK_FULL,
+          "",
+          "the disk of %s is full, so its hosts get no requests until it has room; no data is lost"
+              .formatted(site.switchName));
+    }
+    wasDiskFull = packets.isDiskFull();
+  }
+
+  /** CRIU may be there, and yet fail to save this server. */
+  private boolean mayOverflow(long neededFrom) {
+    return states.canSave()
+        ? states.areImages()
+            && !upkeep.isOnDisk()
+            && states.newest().offset() == 0
+            && log.end() - log.start() > memoryBytes() / 3 * 2
+        : neededFrom > 0;
+  }
+
+  private long memoryBytes() {
+    return Math.max(site.setup.logBytes(), HostSetup.LOG_BYTES_DEFAULT);
+  }
+
+  private long neededFrom() {
+    if (!states.holdLog()) {
+      return upkeep.storage() == Upkeep.Storage.DISK && !hadOverflowed ? 0 : Long.MAX_VALUE;
+    }
+    // After a power cut, the entries that are left must be enough to derive the next one.
+    long needed = Math.min(states.fallback().offset(), log.synced() - packets.retryReachBytes());
+
+    return upkeep.isOnDisk() ? needed : Math.max(needed, log.end() - memoryBytes());
+  }
+
+  private void warnOfFullLog() {
+    boolean hasOverflowed = log.start() > 0;
+    if (hasOverflowed || (!hasWarnedOfFullLog && log.end() > site.setup.logBytes() / 3 * 2)) {
+      hasWarnedOfFullLog = true;
+      hasWarnedOfOverflow = hasOverflowed;
+      site.note(
+          HostEvent.Kind.LOG_FULL,
+          "",
+          (hasOverflowed
+                  ? "the packet log has overflowed, so"
+                  : "the packet log is two thirds full; once it overflows,")
+              + " a host that fails cannot come back without --save and --load (docs/run/services.md), images or --data");
+    }
+  }
+}

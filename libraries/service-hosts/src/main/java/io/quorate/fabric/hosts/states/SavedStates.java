@@ -1,0 +1,228 @@
+package io.quorate.fabric.hosts.states;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.driver.HostFiles;
+import io.quorate.fabric.hosts.log.FileSync;
+import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.OrderedPackets;
+import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.step.Revision;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member's saved states, from which a new server goes on without the log's first requests. They
+ * are images, or what the user's command has written. {@code HostSaves} makes them, and {@link
+ * StateCopy} gets those of other members.
+ */
+public final class SavedStates {
+
+  private static final Pattern NAME = Pattern.compile("(state|image1)-(\\d{1,18})-(\\d{1,18})");
+  private static final Comparator<State> BY_OFFSET = Comparator.comparingLong(State::offset);
+
+  /** A server's state after the entries below an offset, which hold so many requests. */
+  public record State(long offset, long requests) {
+    static final State EMPTY = new State(0, 0);
+  }
+
+  private final Site site;
+  private final HostFiles files;
+  private final PacketLog log;
+  private final FileSync sync;
+  private final boolean areImages;
+
+  private final NavigableSet<State> trusted = new TreeSet<>(BY_OFFSET);
+
+  /** States that may be wrong. Others are tried first, but these may be the last ones. */
+  private final NavigableSet<State> aside = new TreeSet<>(BY_OFFSET);
+
+  /** The state that another member is copying, and until when its file stays for that. */
+  private State lent = State.EMPTY;
+
+  private long lentUntilNs;
+
+  private boolean hasUnusedFiles = true;
+
+  SavedStates(Site site, OrderedPackets packets) {
+    this.site = site;
+    this.files = site.setup.files();
+    this.log = packets.log;
+    this.sync = packets.sync;
+    this.areImages = site.setup.keeper().hasImages();
+    trusted.addAll(stored());
+  }
+
+  private List<State> stored() {
+    return files.names().stream()
+        .filter(name -> name.equals(file(named(name))))
+        .map(SavedStates::named)
+        .toList();
+  }
+
+  private static State named(String file) {
+    Matcher name = NAME.matcher(file);
+    return name.matches()
+        ? new State(Long.parseLong(name.group(2)), Long.parseLong(name.group(3)))
+        : State.EMPTY;
+  }
+
+  public String file(State state) {
+    return (areImages ? "image1-" : "state-") + state.offset() + "-" + state.requests();
+  }
+
+  /**
+   * The file that a save writes, until it is known to be good. Each host has its own, because a
+   * save may outlast the process that asked for it.
+   */
+  public static String draft(Host of) {
+    return "saving-" + Integer.toUnsignedString(of.ipv4());
+  }
+
+  /** Deletes the states that hold entries from this offset on. */
+  public static void dropAfter(HostFiles files, long offset) {
+    files.names().stream().filter(file -> named(file).offset() > offset).forEach(files::delete);
+  }
+
+  /** True if there is a state of either kind. */
+  static boolean existIn(HostFiles files) {
+    return files.names().stream().anyMatch(NAME.asMatchPredicate());
+  }
+
+  public boolean areImages() {
+    return areImages;
+  }
+
+  /** The first revision of the preloaded library has no images. */
+  public boolean canSave() {
+    LogEntry.Clock clock = log.clock();
+    return site.setup.keeper().canSave()
+        && !(areImages && clock != null && clock.revision() == Revision.FIRST);
+  }
+
+  /** True if the log must reach back to the {@link #fallback}. */
+  public boolean holdLog() {
+    return canSave() && (areImages || site.setup.upkeep().isOnDisk());
+  }
+
+  public State newest() {
+    return trusted.isEmpty() ? State.EMPTY : trusted.last();
+  }
+
+  /** The state that takes the place of the newest if that fails. */
+  State fallback() {
+    State second = trusted.lower(newest());
+    return second == null ? State.EMPTY : second;
+  }
+
+  State newestAside() {
+    return aside.isEmpty() ? State.EMPTY : aside.last();
+  }
+
+  /** Where an empty server can begin; null if the log does not reach back to any state. */
+  public @Nullable State origin() {
+    if (canSave() && newest().offset() >= log.start()) {
+      return newest();
+    }
+    return log.start() == 0 ? State.EMPTY : null;
+  }
+
+  public long bytes() {
+    return Stream.concat(trusted.stream(), aside.stream())
+        .mapToLong(each -> files.size(file(each)))
+        .sum();
+  }
+
+  /** Runs {@code next} once a file that is to be {@linkplain #adopt adopted} is durable. */
+  public void sync(String file, Runnable next) {
+    var _ = files.append(file, new byte[0]); // A service without state need not write anything.
+    sync.then(next);
+  }
+
+  /** Takes a file that holds this state, unless a state at least as new is there. */
+  public void adopt(String file, State state) {
+    if (state.offset() <= newest().offset() || !files.append(file, new byte[0])) {
+      files.delete(file);
+      return;
+    }
+    files.rename(file, file(state));
+    trusted.add(state);
+    while (trusted.size() > (holdLog() ? 2 : 1)) {
+      trusted.removeFirst();
+    }
+    aside.remove(state);
+    if (trusted.size() > 1 || !holdLog()) {
+      aside.clear();
+    }
+    hasUnusedFiles = true;
+  }
+
+  /**
+   * A local host has contradicted a majority, and may have been wrong when it was saved. A host of
+   * that majority can supply another state, unless a power cut comes first.
+   */
+  public void discard() {
+    if (site.setup.upkeep().isOnDisk()) {
+      List.copyOf(trusted).forEach(this::setAside);
+    }
+    trusted.clear();
+    hasUnusedFiles = true;
+  }
+
+  /** Deletes the states that hold this step, which the other members have skipped. */
+  public void dropWith(long step) {
+    trusted.removeIf(each -> each.requests() >= step);
+    aside.removeIf(each -> each.requests() >= step);
+    hasUnusedFiles = true;
+  }
+
+  /** A state has failed to load, or its host has failed the proof. */
+  public void setAside(State state) {
+    if (trusted.remove(state)) {
+      aside.add(state);
+    }
+    // The oldest ones stay, since a flaw of the server may spoil every new state.
+    if (aside.size() > 3) {
+      aside.remove(aside.headSet(aside.last(), false).last());
+      hasUnusedFiles = true;
+    }
+  }
+
+  /** No other state can be had, so those that were set aside get another try. */
+  void takeBack() {
+    trusted.addAll(aside);
+    aside.clear();
+  }
+
+  /**
+   * The state to send to a member that has begun to copy the one at this offset; {@code otherwise}
+   * if that is gone.
+   */
+  State lend(long offset, State otherwise) {
+    boolean goesOn = offset > 0 && offset == lent.offset() && offset <= newest().offset();
+    hasUnusedFiles |= !goesOn;
+    lent = goesOn ? lent : otherwise;
+    lentUntilNs = site.nowNs() + site.lateNs;
+    return lent;
+  }
+
+  /** Call while no host is being loaded. */
+  public void deleteUnused() {
+    if (lent.offset() > 0 && site.nowNs() >= lentUntilNs) {
+      lent = State.EMPTY;
+      hasUnusedFiles = true;
+    }
+    if (hasUnusedFiles) {
+      hasUnusedFiles = false;
+      stored().stream()
+          .filter(each -> !trusted.contains(each) && !aside.contains(each) && !each.equals(lent))
+          .forEach(each -> files.delete(file(each)));
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package io.quorate.fabric.hosts.states;
+
+import io.quorate.fabric.hosts.log.OrderedPackets;
+import io.quorate.fabric.hosts.site.Site;
+
+/** The saved states that a member's hosts share, and what keeps those states new. */
+public record Shelf(SavedStates states, SaveTimes times, SaveTurns turns, StateCopy copy) {
+
+  public static Shelf of(Site site, OrderedPackets packets) {
+    SavedStates states = new SavedStates(site, packets);
+    SaveTimes times = new SaveTimes(site, packets.log, states);
+    return new Shelf(
+        states,
+        times,
+        new SaveTurns(site, states),
+        new StateCopy(site, packets.log, states, times));
+  }
+}

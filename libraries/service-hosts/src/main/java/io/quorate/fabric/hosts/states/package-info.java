@@ -1,0 +1,14 @@
+/**
+ * The saved states from which a new server can begin, without the log's first requests.
+ *
+ * <p>Start in {@code SavedStates}. {@code SaveTimes} decides when a new state is due, {@code
+ * SaveTurns} lets one member pause a host at a time, and {@code StateCopy} gets another member's
+ * state. {@code Retention} lets the log forget what the states hold. This package touches no
+ * server.
+ *
+ * <p>Internal: may change in any version.
+ */
+@NullMarked
+package io.quorate.fabric.hosts.states;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,16 @@
+package io.quorate.fabric.hosts.step;
+
+/**
+ * Numbers what a server sees in deterministic mode: the order of its threads, its random bytes, its
+ * process ids and more. A replay rebuilds a server only with the behaviour that the log was written
+ * under. So the first tick of a log decides the revision, and every start step names it.
+ */
+public final class Revision {
+
+  /** The behaviour of release 0.5.0. */
+  public static final int FIRST = 1;
+
+  public static final int NEWEST = 2;
+
+  private Revision() {}
+}

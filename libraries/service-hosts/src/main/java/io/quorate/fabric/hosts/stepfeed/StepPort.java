@@ -1,0 +1,57 @@
+package io.quorate.fabric.hosts.stepfeed;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.hosts.feed.HostPort;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.step.Bundle;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Udp;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Sends steps to one host. They come from the service's address, for which the switch answers ARP.
+ */
+final class StepPort {
+
+  private final Site site;
+  private final Host host;
+  private final HostPort port;
+  private final List<byte[]> added = new ArrayList<>();
+
+  /** For steps in fragments; it begins where a former process is unlikely to have ended. */
+  private long identification;
+
+  StepPort(Site site, Host host, HostPort port) {
+    this.site = site;
+    this.host = host;
+    this.port = port;
+    this.identification = site.nowNs() / Site.MS;
+  }
+
+  void add(Step step) {
+    added.add(step.encode());
+  }
+
+  /** Sends the steps, in as few datagrams as they need; false if the port has refused a frame. */
+  boolean flush() {
+    Service service = site.fabric.service();
+    int udp = service.udpPort();
+    // A bundle fits one frame, because damage in two fragments can cancel out in UDP's checksum.
+    int most = site.fabric.mtuBytes() - Ipv4.HEADER_BYTES - Udp.BYTES;
+    for (byte[] datagram : added.isEmpty() ? added : Bundle.join(added, most)) {
+      byte[] frame =
+          Udp.frame(host.mac(), service.mac(), service.ipv4(), host.ipv4(), udp, udp, datagram);
+      port.add(frame, ++identification);
+    }
+    added.clear();
+    return port.flush();
+  }
+
+  /** Drops the frames that the port has refused. */
+  void clear() {
+    port.clear();
+  }
+}

@@ -1,0 +1,110 @@
+package io.quorate.fabric.hosts.stepfeed;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.driver.HostKeeper;
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.feed.Feed.Readiness;
+import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.states.SavedStates;
+import io.quorate.fabric.hosts.step.StepReport;
+import org.jspecify.annotations.Nullable;
+
+/** Starts a new server at the step, and at the time, of the state with which it is to begin. */
+final class StepStart {
+
+  /** The preloaded library refuses a server sooner, and names a better reason. */
+  private static final long LATE_NS = 60_000 * Site.MS;
+
+  private static final String LATE = "does not come to rest after its start";
+
+  private final Site site;
+  private final Signs meanings;
+  private final Host host;
+  private final PacketLog log;
+  private final StepPort port;
+
+  /** When the first start was sent, or the longest; earlier reports are a former server's. */
+  private long sentNs = Long.MAX_VALUE;
+
+  private boolean isNamed;
+
+  /** The server's answer; null while there is none. */
+  private @Nullable StepReport answer;
+
+  private long answeredNs = Long.MIN_VALUE;
+
+  StepStart(Site site, Signs meanings, Host host, PacketLog log, StepPort port) {
+    this.site = site;
+    this.meanings = meanings;
+    this.host = host;
+    this.log = log;
+    this.port = port;
+  }
+
+  /** As {@code Feed.prepare}. */
+  Readiness prepare(SavedStates.State state, HostKeeper.Look look) {
+    if (answer != null) {
+      boolean isEmpty =
+          answer.state() == StepReport.State.AT_REST && answer.number() == state.requests();
+      return isEmpty ? Readiness.READY : Readiness.NOT_EMPTY;
+    }
+    LogEntry.Clock clock = log.clockAt(state.offset());
+    if (isLate() && !isNamed) {
+      isNamed = true;
+      site.note(HostEvent.Kind.SILENT, host.name(), host.name() + " has a server that " + LATE);
+    }
+    if (clock != null && (sentNs == Long.MAX_VALUE || !look.hasQueue())) {
+      sentNs = Math.min(sentNs, site.nowNs());
+      int tcpPort = site.hasStreams ? site.fabric.service().udpPort() : 0;
+      port.add(clock.start(host.ipv4(), state.requests(), tcpPort));
+      var _ = port.flush(); // The next look sends another.
+      port.clear();
+    }
+    return Readiness.STARTING;
+  }
+
+  private boolean isLate() {
+    return sentNs <= site.nowNs() - LATE_NS;
+  }
+
+  /** As {@code Feed.newsNs}. */
+  long newsNs() {
+    return answeredNs;
+  }
+
+  /** As {@code Feed.awaited}. */
+  String awaited() {
+    if (log.clock() == null) {
+      return "its server waits for the first tick";
+    }
+    return isLate() ? "its server " + LATE : "its server is starting";
+  }
+
+  /** Takes a report that cannot vote. */
+  void take(StepReport report) {
+    if (report.datagram() != null) {
+      site.output.count(Count.WITHHELD_REPLY);
+    }
+    StepReport.State state = report.state();
+    if (sentNs != Long.MAX_VALUE
+        && (state == StepReport.State.AT_REST || state == StepReport.State.FOREIGN)) {
+      meanings.name(host, report.signs());
+      answeredNs = answer == null ? site.nowNs() : answeredNs;
+      answer = report;
+    }
+  }
+
+  /** The next timer of the server that is ready. */
+  long timerNs() {
+    return answer == null ? 0 : answer.timerNs();
+  }
+
+  void forget() {
+    sentNs = Long.MAX_VALUE;
+    isNamed = false;
+    answer = null;
+  }
+}

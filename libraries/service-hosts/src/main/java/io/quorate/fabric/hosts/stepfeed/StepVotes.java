@@ -1,0 +1,268 @@
+package io.quorate.fabric.hosts.stepfeed;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.feed.FirstReplies;
+import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.ReplyDigests;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.step.JoinedDatagrams;
+import io.quorate.fabric.hosts.step.Outgoing;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.votes.LocalVotes;
+import io.quorate.fabric.hosts.votes.Reply;
+import io.quorate.fabric.stream.Segment;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Turns one host's reports into votes. All datagrams of a step go to each edge that has a recipient
+ * of one, and to that of its request, so that every edge judges the same whole.
+ */
+public final class StepVotes {
+
+  /** The datagrams of one step beyond this are dropped. */
+  private static final long STEP_BYTES_MAX = 16 << 20;
+
+  /** How far back in the log an edge can ask for votes. */
+  private static final long ASKED_BYTES = 1 << 19;
+
+  /**
+   * What a step has caused.
+   *
+   * @param replies those whose reports have come; a step without a datagram has one as well
+   * @param signs of its reports
+   */
+  record Outcome(Request request, List<Reply> replies, boolean isWhole, int signs) {
+
+    boolean hasDatagram() {
+      return !replies.isEmpty() && replies.getFirst().payload().length > 0;
+    }
+
+    /** False for a step of an idle server, whose timers may be late; see {@link Ticker}. */
+    boolean isActivity() {
+      return (signs & StepReport.BUSY) != 0
+          || ((!request.isTick() || hasDatagram()) && !request.is(Segment.Kind.BEAT));
+    }
+
+    /** True if the server has sent a client something, which a mere acknowledgement is not. */
+    boolean servesClient() {
+      return !request.isTick()
+          && replies.stream()
+              .map(each -> Outgoing.decode(each.payload()))
+              .anyMatch(sent -> sent != null && sent.content().length > 0);
+    }
+
+    /** Only for a whole one. */
+    ReplyDigest digest() {
+      int first = ReplyDigest.hash(replies.getFirst().payload());
+      int sum = first;
+      for (int index = 1; index < replies.size(); index++) {
+        sum += ReplyDigest.hash(replies.get(index).payload());
+      }
+      ReplyDigest.Source source =
+          replies.getFirst().mayDiffer() ? ReplyDigest.Source.UNSURE_HOST : ReplyDigest.Source.HOST;
+      return new ReplyDigest(source, first, sum, replies.size(), 0, false);
+    }
+  }
+
+  private final Site site;
+  private final Signs meanings;
+  private final Host host;
+  private final LocalVotes votes;
+  private final ReplyDigests digests;
+  private final FirstReplies recent;
+
+  /** Those of the oldest open step, by their index. */
+  private final List<StepReport> reports = new ArrayList<>();
+
+  private long reportBytes;
+  private boolean hasSentElsewhere;
+
+  StepVotes(
+      Site site,
+      Signs meanings,
+      Host host,
+      LocalVotes votes,
+      ReplyDigests digests,
+      long retryReachBytes) {
+    this.site = site;
+    this.meanings = meanings;
+    this.host = host;
+    this.votes = votes;
+    this.digests = digests;
+    this.recent = new FirstReplies(site.setup.requestId() == null ? ASKED_BYTES : retryReachBytes);
+  }
+
+  /** Takes a report on the oldest open step; false if it is a copy, or has no room. */
+  boolean add(StepReport report) {
+    if (reportBytes > STEP_BYTES_MAX
+        || (!reports.isEmpty() && report.index() <= reports.getLast().index())) {
+      return false;
+    }
+    StepReport.Datagram sent = report.datagram();
+    reportBytes += sent == null ? 0 : sent.payload().length;
+    return reports.add(report);
+  }
+
+  /** Ends the oldest open step, whose entry this is. */
+  Outcome close(long offset, LogEntry entry) {
+    Request request = Request.of(offset, entry);
+    List<Long> sockets = sockets(request);
+    boolean mayDiffer = site.mayDiffer(request);
+    List<Reply> replies = new ArrayList<>(reports.size());
+    int signs = 0;
+    boolean isWhole = false;
+    for (StepReport report : reports) {
+      StepReport.Datagram sent = report.datagram();
+      boolean isLast = report.state() == StepReport.State.AT_REST;
+      byte[] vote =
+          sent == null
+              ? Outgoing.NOTHING
+              : new Outgoing(
+                      sent.payload(),
+                      Request.address(socket(sent, request)),
+                      sent.address(),
+                      sent.port(),
+                      sent.sourcePort(),
+                      report.index(),
+                      isLast)
+                  .encode();
+      isWhole = isLast && report.index() == replies.size();
+      signs |= report.signs();
+      int tos = sent == null ? 0 : sent.tos();
+      replies.add(new Reply(request, report.index(), tos, vote, mayDiffer, sockets));
+    }
+    reports.clear();
+    reportBytes = 0;
+    return new Outcome(request, replies, isWhole, signs);
+  }
+
+  /**
+   * The client's socket by which a datagram leaves: its recipient's, or else the request's. 0 if
+   * the step has no single sender.
+   */
+  private long socket(StepReport.Datagram sent, Request request) {
+    if (site.client(sent.address()) != null) {
+      return Request.socket(sent.address(), sent.port());
+    }
+    hasSentElsewhere |= !request.isTick();
+    JoinedDatagrams joined = request.joinedDatagrams();
+    int first = Request.address(request.socket());
+    return joined == null || joined.parts().stream().allMatch(each -> each.client() == first)
+        ? request.socket()
+        : 0;
+  }
+
+  /** True once a server has answered a request to an address that is no client's. */
+  boolean hasSentElsewhere() {
+    return hasSentElsewhere;
+  }
+
+  /** One for each edge that gets the step's votes. */
+  private List<Long> sockets(Request request) {
+    StepReport.Datagram only = reports.size() == 1 ? reports.getFirst().datagram() : null;
+    if (only != null && !request.isTick() && socket(only, request) == request.socket()) {
+      return List.of(request.socket());
+    }
+    Map<String, Long> byEdge = new LinkedHashMap<>();
+    add(byEdge, request.socket());
+    for (StepReport report : reports) {
+      StepReport.Datagram sent = report.datagram();
+      if (sent != null) {
+        add(byEdge, socket(sent, request));
+      }
+    }
+    return List.copyOf(byEdge.values());
+  }
+
+  private void add(Map<String, Long> byEdge, long socket) {
+    Host client = site.client(Request.address(socket));
+    if (client != null) {
+      byEdge.putIfAbsent(client.attachedTo(), socket);
+    }
+  }
+
+  /** Lets the outcome vote if it {@code counts}, and keeps it for retries either way. */
+  void cast(Note.Voter voter, Outcome outcome, boolean counts) {
+    Request request = outcome.request();
+    meanings.name(host, outcome.signs());
+    if (outcome.isWhole()) {
+      outcome.replies().forEach(recent::add);
+    }
+    if (!counts) {
+      outcome.replies().stream()
+          .filter(each -> each.payload().length > 0)
+          .forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
+      return;
+    }
+    meanings.count(outcome.signs());
+    if (outcome.isWhole()) {
+      digests.add(request.number(), outcome.digest());
+    } else {
+      site.output.count(Count.LOST_REPORT);
+    }
+    if (outcome.replies().isEmpty() && !request.isTick()) {
+      votes.abstain(voter, request);
+    }
+    for (Reply reply : outcome.replies()) {
+      Outgoing sent =
+          request.isTick() || hasSentElsewhere ? Outgoing.decode(reply.payload()) : null;
+      if (sent != null && sent.client() == 0) {
+        site.output.count(Count.NO_RECIPIENT);
+      }
+      if (!reply.sockets().isEmpty()) {
+        votes.add(voter, reply);
+      }
+    }
+  }
+
+  /**
+   * Answers the retry at this offset with what its sender got the first time. These votes are only
+   * part of their step's, so they are marked as unsure, and no digest is settled by them.
+   */
+  void repeat(Note.Voter voter, long offset, LogEntry retry) {
+    List<Reply> first = recent.to(retry.original());
+    site.output.count(first.isEmpty() ? Count.RETRY_UNANSWERED : Count.RETRY_ANSWERED);
+    Request again = Request.of(offset, retry);
+    int index = 0;
+    for (Reply each : first) {
+      Outgoing sent = Outgoing.decode(each.payload());
+      if (sent != null
+          && sent.client() == Request.address(again.socket())
+          && (sent.address() != sent.client() || sent.port() == Request.port(again.socket()))) {
+        Request original = Request.of(offset, each.request().number(), retry.packet());
+        votes.add(voter, new Reply(original, index++, each.tos(), each.payload(), true));
+      }
+    }
+    if (index == 0) {
+      votes.abstain(voter, again);
+    }
+  }
+
+  /** Sends an edge the votes on a step, if they are still known. */
+  public void again(Note.Voter voter, long offset, long socket) {
+    for (Reply each : recent.to(offset)) {
+      votes.send(
+          new Reply(
+              each.request(),
+              each.datagram(),
+              each.tos(),
+              each.payload(),
+              each.mayDiffer(),
+              List.of(socket)),
+          List.of(voter));
+    }
+  }
+
+  void forget() {
+    recent.clear();
+    reports.clear();
+    reportBytes = 0;
+  }
+}

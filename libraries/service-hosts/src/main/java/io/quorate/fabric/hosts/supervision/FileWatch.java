@@ -1,0 +1,86 @@
+package io.quorate.fabric.hosts.supervision;
+
+import io.quorate.base.text.Printable;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostKeeper.Look;
+import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.feed.HostRegisters;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.Site;
+
+/**
+ * Keeps out a host whose new server has not started empty, because it has read a file that the
+ * former server wrote.
+ *
+ * <p>Some machines cannot see such a read, but all hosts run the same server. So while one host is
+ * kept out for a file, the new servers of the other hosts are kept out too.
+ */
+final class FileWatch {
+
+  /** A new server has read its files by then. */
+  private static final long WATCH_NS = 10_000 * Site.MS;
+
+  private final HostLife life;
+  private final RepeatedWarning warning;
+  private long watchesUntilNs = Long.MIN_VALUE;
+
+  FileWatch(Site site, HostLife life) {
+
+    this.life = life;
+    this.warning = new RepeatedWarning(site, new Note.KeepsFiles());
+    Feed feed = life.feed;
+    if (life.phase() == Phase.FED
+        && !feed.voter().isOriginal()
+        && !feed.counts(life.registers.get(HostRegisters.Field.READ))) {
+      watchFrom(site.nowNs());
+    }
+  }
+
+  /** Call for a new server that replays the log from this time on. */
+  void watchFrom(long readyNs) {
+    watchesUntilNs = readyNs + WATCH_NS;
+  }
+
+  /** The operator accepts the present server's state. */
+  void allow() {
+    watchesUntilNs = Long.MIN_VALUE;
+  }
+
+  /** The operator has fixed the cause. Hosts that are still kept out will repeat their warning. */
+  void forgive() {
+    life.warnings.forgetKeptFiles();
+  }
+
+  /** Takes a look at a host that is fed, and returns true if that host is now kept out. */
+  boolean keepsOut(Look look, long askedNs) {
+    if (askedNs >= watchesUntilNs) {
+      return false;
+    }
+    if (!look.keptFile().isEmpty()) {
+      life.tries.refeedFails();
+      life.leave(
+          Kind.UNPROVEN,
+          "has not started empty: its server has read %s, which the one before it wrote"
+              .formatted(Printable.line(look.keptFile())),
+          () ->
+              life.keep(
+                  "its server must keep its files in $SERVER_DIR, or delete them when it starts"));
+      warnOthers(look);
+    } else if (life.warnings.areFilesKept()) {
+      life.leave(
+          Kind.UNPROVEN,
+          "may not have started empty: the server of another host has kept a file across its restart",
+          () ->
+              life.keepWhile(
+                  life.warnings::areFilesKept, "it is restarted when that other host is fixed"));
+    }
+    return life.phase() == Phase.KEPT;
+  }
+
+  /** Takes a look at a host that is kept out. */
+  void warnOthers(Look look) {
+    if (!look.keptFile().isEmpty()) {
+      warning.sendIfDue();
+    }
+  }
+}

@@ -1,0 +1,202 @@
+package io.quorate.fabric.hosts.supervision;
+
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SOCKET;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.driver.HostKeeper.Look;
+import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.site.Backoff;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.Note.Health;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.states.SaveTimes;
+import io.quorate.fabric.hosts.states.SaveTurns.Needs;
+import io.quorate.fabric.hosts.states.SavedStates;
+import io.quorate.fabric.hosts.states.SavedStates.State;
+import io.quorate.fabric.hosts.states.Shelf;
+
+/**
+ * Saves the server of one host: it pauses the feed, has the state taken, and keeps that once it is
+ * durable.
+ */
+final class HostSaves {
+
+  /** CRIU cannot save some servers at all, and each try pauses a host. */
+  private static final long IMAGE_PAUSE_MAX_NS = 3_600_000 * Site.MS;
+
+  private enum Stage {
+    NONE,
+    /** The feed waits until the server is idle. */
+    DRAINING,
+    TAKING,
+    /** The server goes on, while its file is completed and synced. */
+    FINISHING
+  }
+
+  private final Site site;
+  private final HostLife life;
+  private final Host host;
+  private final Feed feed;
+  private final KeeperCalls calls;
+  private final Shelf shelf;
+  private final Backoff backoff;
+  private final String draft;
+
+  private Stage stage = Stage.NONE;
+  private boolean isDistrusted;
+  private long begunNs;
+  private long pausedNs;
+
+  HostSaves(Site site, HostLife life, KeeperCalls calls, Shelf shelf) {
+    this.site = site;
+    this.life = life;
+    this.host = life.host;
+    this.feed = life.feed;
+    this.calls = calls;
+    this.shelf = shelf;
+    this.backoff =
+        shelf.states().areImages() ? new Backoff(site, IMAGE_PAUSE_MAX_NS) : calls.backoff;
+    this.draft = SavedStates.draft(host);
+  }
+
+  boolean isUnderWay() {
+    return stage != Stage.NONE;
+  }
+
+  /** True while the host must get no new request. */
+  boolean isPaused() {
+    return stage == Stage.DRAINING || stage == Stage.TAKING;
+  }
+
+  /**
+   * Call while the host is fed.
+   *
+   * @param mayBegin false while another local host is saved or loaded
+   * @param local how this member's hosts are
+   */
+  void pump(boolean mayBegin, Health local) {
+    boolean isFit =
+        mayBegin
+            && stage == Stage.NONE
+            && shelf.states().canSave()
+            && !life.isSilent()
+            && backoff.isOver();
+    boolean isDue = isFit && shelf.times().isDue(feed.sent());
+    if (shelf.states().areImages()) {
+      stage = isDue && hasTurn(local) ? Stage.DRAINING : stage;
+    } else if (site.hasStreams) {
+      saveAtCuts(isFit, isDue);
+    } else {
+      stage = isDue ? Stage.DRAINING : stage;
+    }
+    if (stage == Stage.DRAINING && feed.isIdle() && !calls.isBusy()) {
+      take();
+    }
+  }
+
+  private boolean hasTurn(Health local) {
+    SaveTimes times = shelf.times();
+    long offset = feed.sent();
+    Needs needs =
+        times.isOverdue(offset) ? Needs.NONE : times.isWished(offset) ? Needs.SOME : Needs.ALL;
+    // A pause would set a host that is behind back further.
+    boolean isReady =
+        feed.isInStep()
+            || (feed.hasCounted() && (times.isWanted(offset) || times.isFarOverdue(offset)));
+    return isReady
+        && (needs != Needs.ALL || local == Health.FINE)
+        && shelf.turns().tryToBegin(needs);
+  }
+
+  /**
+   * The user's state cannot hold connections, so the log resets them all first. Every member saves
+   * at such a cut, whoever has proposed it, so that clients need not bear one for each.
+   */
+  private void saveAtCuts(boolean isFit, boolean isDue) {
+    if (feed.isAtCut() && shelf.times().reachedCut(feed.sent())) {
+      stage = isFit ? Stage.DRAINING : stage;
+    } else {
+      cancel();
+    }
+    if (isDue && stage == Stage.NONE && feed.isInStep()) {
+      shelf.times().proposeCut();
+    }
+  }
+
+  /** A save that has not begun is given up when the host falls silent or stops counting. */
+  void cancel() {
+    stage = stage == Stage.DRAINING ? Stage.NONE : stage;
+  }
+
+  /** The server was found wrong, and may have been so when its state was taken. */
+  void distrust() {
+    isDistrusted = true;
+  }
+
+  private void take() {
+    State state = new State(feed.sent(), feed.read());
+    stage = Stage.TAKING;
+    isDistrusted = false;
+    begunNs = site.nowNs();
+    if (shelf.states().areImages()) {
+      site.toAllEdges(new Note.Paused(feed.voter()));
+    }
+    site.setup.files().delete(draft);
+    site.setup
+        .keeper()
+        .save(
+            host,
+            draft,
+            calls.answer(failure -> after(failure, () -> calls.look(look -> taken(state, look)))));
+  }
+
+  /** The state is good only if it is still the same server's. */
+  private void taken(State state, Look look) {
+    if (life.phase() != Phase.FED || look.socket() != life.registers.get(SOCKET)) {
+      end();
+      return;
+    }
+    stage = Stage.FINISHING;
+    pausedNs = site.nowNs() - begunNs;
+    feed.ignoreTrafficSoFar(look);
+    Runnable sync = () -> shelf.states().sync(draft, () -> keep(state));
+    site.setup
+        .keeper()
+        .finishSave(host, draft, calls.answerBeside(failure -> after(failure, sync)));
+  }
+
+  private void keep(State state) {
+    if (!isDistrusted) {
+      String text = host.name() + " was saved after request " + state.requests();
+      if (shelf.states().areImages()) {
+        text +=
+            " (an image of %s bytes in %s ms, with a pause of %s ms)"
+                .formatted(
+                    site.setup.files().size(draft),
+                    (site.nowNs() - begunNs) / Site.MS,
+                    pausedNs / Site.MS);
+        backoff.forget();
+      }
+      shelf.states().adopt(draft, state);
+      shelf.times().saved(begunNs);
+      site.note(HostEvent.Kind.SAVED, host.name(), text);
+    }
+    end();
+  }
+
+  private void after(String failure, Runnable next) {
+    if (failure.isEmpty()) {
+      next.run();
+    } else {
+      end();
+      backoff.extend();
+      calls.report("saved", failure);
+    }
+  }
+
+  private void end() {
+    stage = Stage.NONE;
+    site.setup.files().delete(draft);
+  }
+}

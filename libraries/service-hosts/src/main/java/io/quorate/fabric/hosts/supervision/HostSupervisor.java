@@ -1,0 +1,393 @@
+package io.quorate.fabric.hosts.supervision;
+
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SOCKET;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostKeeper;
+import io.quorate.fabric.hosts.driver.HostKeeper.Look;
+import io.quorate.fabric.hosts.feed.FatalStepSearch;
+import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.feed.Feed.Asked;
+import io.quorate.fabric.hosts.feed.HostRegisters;
+import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.Note.Health;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.states.SavedStates;
+import io.quorate.fabric.hosts.states.Shelf;
+import io.quorate.fabric.hosts.states.StateCopy;
+import io.quorate.fabric.hosts.supervision.HostStatus.State;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks after one local host: feeds it, looks at it and saves it. What it finds changes the host's
+ * {@link HostLife}, and a wrong server gets a {@link Replacement}.
+ */
+public final class HostSupervisor {
+
+  public final Host host;
+  public final Feed feed;
+  public final FatalStepSearch fatalSearch;
+  public final HostRegisters registers;
+  public final ReplayPace pace = new ReplayPace();
+  public final Shortcut shortcut;
+  private final Site site;
+  private final HostKeeper keeper;
+
+  private final PacketLog log;
+  private final SavedStates states;
+  private final StateCopy copy;
+  private final LookTimes looks = new LookTimes();
+  private final KeeperCalls calls;
+  private final HostLife life;
+  private final FailedTries tries;
+  private final Replacement replacement;
+  private final HostSaves saves;
+
+  /** The step whose hang was reported last. */
+  private long namedHang;
+
+  /** The latest look. */
+  private Look seen = new Look(-1, false, -1, 0, 0, false, false, "");
+
+  public HostSupervisor(Feed feed, ReplayWarnings warnings, Shelf shelf, Runnable wake) {
+    this.site = feed.site;
+    this.host = feed.host;
+    this.feed = feed;
+    this.keeper = site.setup.keeper();
+    this.registers = feed.registers;
+    this.log = feed.log;
+    this.fatalSearch = feed.fatalSearch;
+    this.states = shelf.states();
+    this.copy = shelf.copy();
+    this.calls = new KeeperCalls(site, host, wake);
+    this.life = new HostLife(feed, warnings, this::cancelSave);
+    this.tries = life.tries;
+    this.replacement = new Replacement(site, life, calls, states);
+    this.shortcut = new Shortcut(site, warnings, feed, log, shelf, pace);
+    this.saves = new HostSaves(site, life, calls, shelf);
+  }
+
+  public boolean isFed() {
+    return life.phase() == Phase.FED;
+  }
+
+  /** True if its replies vote. */
+  public boolean isVoting() {
+    return isFed() && feed.isInStep();
+  }
+
+  /** True while it reads or writes one of the saved states. */
+  public boolean usesStates() {
+    return saves.isUnderWay() || life.phase() == Phase.LOADING;
+  }
+
+  /** True if it needs a new server, or has one that is not fed yet. */
+  public boolean awaitsState() {
+    return !isFed() && life.phase() != Phase.KEPT;
+  }
+
+  /** True if its server takes requests. */
+  public boolean isWorking() {
+    return isFed() && !life.isSilent();
+  }
+
+  /** True if its server is in step and could be saved. */
+  public boolean isFit() {
+    return isVoting() && isWorking();
+  }
+
+  /**
+   * True if it has no say on a fatal step, because it cannot get a server that would try the step.
+   * A failure at a step up to {@code finished}, which another server has passed, gives it none.
+   */
+  boolean isStranded(long finished) {
+    boolean lacksState =
+        awaitsState() && (states.origin() == null || replacement.hasFailedToLoad());
+    return (lacksState || life.phase() == Phase.KEPT) && fatalSearch.fatalStep() <= finished;
+  }
+
+  public Health health() {
+    boolean isFine = isFit() && !saves.isUnderWay();
+    return saves.isPaused() ? Health.PAUSED : isFine ? Health.FINE : Health.WEAK;
+  }
+
+  /** Does what is due, and returns when to call again. The arguments are for {@link HostSaves}. */
+  public long pump(boolean maySave, Health local) {
+    calls.runAnswers();
+    boolean isSafe = feed.detectsRestarts() || looks.isFresh(site.nowNs());
+    long dueNs = life.phase() == Phase.FED && isSafe ? feed(maySave, local) : Long.MAX_VALUE;
+    pace.follow(feed.read(), isWorking() && !feed.isIdle(), site.nowNs());
+    if (!calls.isBusy() && site.nowNs() >= lookNs()) {
+      Asked asked = new Asked(site.nowNs(), feed.read(), feed.datagrams());
+      calls.look(look -> looked(look, asked));
+    }
+    return calls.isBusy() ? dueNs : Math.min(dueNs, lookNs());
+  }
+
+  private long lookNs() {
+    if (life.phase() != Phase.FED) {
+      return looks.nextNs(Math.max(life.phaseNs(), feed.newsNs()), Long.MAX_VALUE);
+    }
+    if (feed.detectsRestarts() && feed.isInStep()) {
+      return looks.nextNs(feed.lookNs(), life.phaseNs()); // The reports show all that matters.
+    }
+    boolean isIdle = feed.isIdle() && feed.sent() == log.end();
+    return looks.nextNs(feed.lookNs(), isIdle ? feed.quietNs() : Long.MAX_VALUE);
+  }
+
+  // ---------------------------------------------------------------- while it is fed
+
+  private long feed(boolean maySave, Health local) {
+    if (feed.sent() < log.start()) {
+      life.spoil(Kind.MISSED, "fell behind by more than the packet log holds");
+      return Long.MAX_VALUE;
+    }
+    if (!saves.isPaused() && shortcut.take()) {
+      life.spoil(Kind.MISSED, "leaves its replay for a newer image");
+      return Long.MAX_VALUE;
+    }
+    if (site.nowNs() < replacement.readyNs()) {
+      return replacement.readyNs();
+    }
+    saves.pump(maySave, local);
+    long dueNs = saves.isPaused() && !feed.mustGoOn() ? Long.MAX_VALUE : feed.send();
+    if (life.follow()) {
+      calls.forgetFailure();
+    }
+    return dueNs;
+  }
+
+  private void cancelSave() {
+    saves.cancel();
+  }
+
+  /** An edge has found the host's reply to this request wrong. */
+  public void outvoted(Note.Outvoted verdict, String request) {
+    if (life.phase() != Phase.FED || !feed.voter().equals(verdict.voter())) {
+      tries.show(verdict.request(), verdict.replies());
+      return;
+    }
+    tries.add(verdict.request(), verdict.replies());
+    saves.distrust();
+    String replies = verdict.replies().text(verdict.isMajority() ? "a majority" : "other hosts");
+    life.spoilOrKeep(
+        Kind.CONTRADICTED,
+        "answered " + request + " with " + replies + feed.likelyCause(),
+        verdict.mayRestart());
+    if (life.phase() == Phase.WRONG) {
+      calls.backoff.extend();
+      states.discard();
+    }
+  }
+
+  private void failed(Feed.Failure failure) {
+    Note.Voter voter = feed.voter();
+    boolean hasCounted = feed.hasCounted();
+    tries.add(voter, failure);
+    saves.distrust();
+    String cause =
+        site.isStepped ? feed.likelyCause() : ", as if its server were not deterministic";
+    life.spoilOrKeep(Kind.UNPROVEN, failure.describe() + cause, !voter.isOriginal());
+    if (life.phase() == Phase.WRONG) {
+      calls.backoff.extend();
+    }
+    if (!hasCounted) {
+      states.setAside(replacement.loaded());
+    }
+  }
+
+  /** The host may have had packets that the group, or the switch's registers, no longer know of. */
+  public void distrust() {
+    life.discard(Kind.MISSED, "gets a new server after a restart of its machine or a rebuild");
+  }
+
+  // ---------------------------------------------------------------- looks
+
+  private void looked(Look look, Asked asked) {
+    long askedNs = asked.timeNs();
+    boolean isSame = look.socket() == registers.get(SOCKET);
+    if (isFed() && !isSame) {
+      feed.serverEnded(look, asked);
+    }
+    if (!isSame) {
+      life.discard(
+          Kind.RESTARTED, look.socket() == 0 ? "has lost its server" : "has restarted its server");
+    }
+    switch (life.phase()) {
+      case FED -> check(look, asked);
+      case EMPTY -> {
+        if (askedNs >= life.phaseNs()) {
+          replacement.start(look);
+        }
+      }
+      case WRONG -> {
+        if (askedNs >= life.phaseNs() && tries.confirm(isSame)) {
+          life.keep(
+              "it has disagreed several times, and is not restarted again: "
+                  + site.adviceOnDiffering());
+        } else {
+          replacement.replace(look, askedNs, seen, looks.seenNs());
+        }
+      }
+      case LOADING -> throw new AssertionError("a load takes its own look");
+      case KEPT -> {
+        replacement.files.warnOthers(look);
+        life.reconsider();
+      }
+    }
+    tries.warnOthers();
+    seen = look;
+    looks.looked(askedNs, site.nowNs());
+  }
+
+  private void check(Look look, Asked asked) {
+    if (replacement.files.keepsOut(look, asked.timeNs())) {
+      return;
+    }
+    Feed.Finding finding = feed.looked(look, asked);
+    if (finding != null) {
+      switch (finding.kind()) {
+        case SILENT -> life.fallSilent(finding.why());
+        case GAP -> life.spoilOrKeep(Kind.MISSED, finding.why(), true);
+        case RESTARTED -> {
+          feed.serverEnded(look, asked);
+          life.spoil(Kind.RESTARTED, finding.why());
+        }
+      }
+    }
+    followUnfinished();
+    Feed.Failure failure = life.phase() == Phase.FED ? feed.prove(look, asked) : null;
+    if (failure != null) {
+      failed(failure);
+    }
+  }
+
+  // ---------------------------------------------------------------- fatal requests
+
+  private void followUnfinished() {
+    Request hung = hangsAt();
+    if (hung != null && hung.number() != namedHang) {
+      namedHang = hung.number();
+      site.note(Kind.FATAL, "", describeHang(hung));
+    }
+    if (isFed()) {
+      feed.survived(life.phaseNs());
+    }
+  }
+
+  /** The reports on the steps before the one that hangs may wait in the server. */
+  public String describeHang(Request first) {
+    return fatalSearch.describe(first, true)
+        + (lastSent() > first.number() ? ", or at a request soon after it" : "");
+  }
+
+  long lastSent() {
+    return feed.lastSent();
+  }
+
+  /** The first unfinished step of a server that has exceeded the timeout; otherwise null. */
+  public @Nullable Request hangsAt() {
+    return isFed() && feed.stalledNs() >= site.setup.upkeep().stepTimeoutNs()
+        ? feed.unfinished()
+        : null;
+  }
+
+  boolean hangs() {
+    return fatalSearch.hasHung() || hangsAt() != null;
+  }
+
+  /** Gives up a server that hangs, if a new one can be had. */
+  void endHang(Request first) {
+    if (states.origin() != null) {
+      fatalSearch.add(first, lastSent(), true);
+      life.spoil(Kind.SILENT, "hangs at " + first.describe());
+    }
+  }
+
+  boolean mayYetFinish(long step) {
+    return isWorking() && fatalSearch.fatalStep() != step;
+  }
+
+  /** The log has ruled that no server gets this step's request. */
+  void skipped(long step) {
+    fatalSearch.tryAgain();
+    if (lastSent() >= step) {
+      saves.distrust();
+      life.discard(Kind.MISSED, "may have had request " + step + ", which is skipped");
+    }
+    if (registers.get(HostRegisters.FINISHED) >= step) {
+      states.dropWith(step); // The operator has skipped the step while this member was away.
+    }
+  }
+
+  // ---------------------------------------------------------------- commands
+
+  /**
+   * The operator's command: restarts the server or, if that is the user's job, takes it for empty.
+   */
+  public void resync() {
+    life.discard(Kind.MISSED, "is fed anew on request");
+    fatalSearch.tryAgain();
+    tries.forgive();
+    replacement.files.forgive();
+    calls.backoff.end();
+    if (!keeper.canRestart() && life.phase() != Phase.LOADING) {
+      life.take(Transition.NEW_SERVER);
+    }
+  }
+
+  /** The operator's command: the host counts as it is, or as the log leaves it, without a proof. */
+  public void trust() {
+    tries.forgive();
+    calls.backoff.end();
+    feed.range.waive(!life.reason().isEmpty());
+    replacement.files.allow();
+    if (life.phase() == Phase.KEPT) {
+      life.readmit(seen);
+    }
+  }
+
+  public HostStatus status(boolean isServed, boolean hasGap) {
+    long read = life.phase() == Phase.FED ? feed.read() : 0;
+    long behind = Math.max(0, log.requests() - read);
+    State state = isServed ? state(hasGap) : State.NOT_SERVED;
+    String awaited = life.phase() == Phase.EMPTY ? feed.awaited() : "";
+    String why =
+        switch (state) {
+          case IN_STEP -> "";
+          case NOT_SERVED -> "its switch is not a learner";
+          case DOWN -> "no server listens on port " + site.fabric.service().udpPort();
+          case GIVEN_UP ->
+              "the packet log no longer reaches back to its first request, and no state is saved";
+          case OUT_OF_STEP ->
+              life.reason() + (keeper.canRestart() ? "" : "; restart its server, empty");
+          case SILENT, KEPT_OUT -> life.reason();
+          case CATCHING_UP ->
+              hasGap ? "its switch lacks packets" : awaited.isEmpty() ? life.reason() : awaited;
+        };
+    boolean isHalted = isFed() && feed.isIdle() && fatalSearch.fatalStep() == read + 1;
+    return new HostStatus(host.name(), state, read, behind, why, 0, isHalted);
+  }
+
+  private State state(boolean hasGap) {
+    if (life.phase() == Phase.FED) {
+      boolean isBehind = hasGap || !feed.isInStep();
+      return life.isSilent() ? State.SILENT : isBehind ? State.CATCHING_UP : State.IN_STEP;
+    }
+    if (life.phase() == Phase.KEPT) {
+      return State.KEPT_OUT;
+    }
+    if (seen.socket() == 0) {
+      return State.DOWN;
+    }
+    if (states.origin() == null && (!states.canSave() || copy.isSearchLong())) {
+      return State.GIVEN_UP;
+    }
+    // The next look may keep the host out, so the user must not be asked for a restart before it.
+    boolean needsRestart = life.phase() == Phase.WRONG && !tries.awaitsLook();
+    return needsRestart ? State.OUT_OF_STEP : State.CATCHING_UP;
+  }
+}

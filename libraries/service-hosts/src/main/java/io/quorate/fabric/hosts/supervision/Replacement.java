@@ -1,0 +1,182 @@
+package io.quorate.fabric.hosts.supervision;
+
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SOCKET;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostKeeper;
+import io.quorate.fabric.hosts.driver.HostKeeper.Look;
+import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.feed.HostRegisters;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.states.SavedStates;
+
+/** Gets one host an empty server, and loads that, until it can be fed. */
+final class Replacement {
+
+  /** A server that has ended gets this long to be restarted by its own service manager. */
+  private static final long RESTART_NS = 1_000 * Site.MS;
+
+  /** The longest that a server may take to listen. */
+  private static final long LISTEN_NS = 30_000 * Site.MS;
+
+  final FileWatch files;
+
+  private final Site site;
+  private final HostLife life;
+  private final Host host;
+  private final Feed feed;
+  private final HostRegisters registers;
+  private final HostKeeper keeper;
+  private final KeeperCalls calls;
+  private final SavedStates states;
+  private SavedStates.State loaded;
+
+  private boolean hasFailedToLoad;
+  private long readyNs = Long.MIN_VALUE;
+
+  Replacement(Site site, HostLife life, KeeperCalls calls, SavedStates states) {
+    this.site = site;
+    this.life = life;
+    this.host = life.host;
+    this.feed = life.feed;
+    this.registers = life.registers;
+    this.keeper = site.setup.keeper();
+    this.calls = calls;
+    this.states = states;
+    this.loaded = states.newest();
+    this.files = new FileWatch(site, life);
+  }
+
+  /**
+   * The state with which the present server began; after a restart of the switch, the likeliest.
+   */
+  SavedStates.State loaded() {
+    return loaded;
+  }
+
+  /** True from a failed load until a server begins. */
+  boolean hasFailedToLoad() {
+    return hasFailedToLoad;
+  }
+
+  /** A new server that is fed again gets nothing before this time. */
+  long readyNs() {
+    return readyNs;
+  }
+
+  /**
+   * Waits for a new server that has had no request, and starts one where that is possible.
+   *
+   * @param seen the look before this one, which was asked for at {@code seenNs}
+   */
+  void replace(Look look, long askedNs, Look seen, long seenNs) {
+    long nowNs = site.nowNs();
+    long drainedNs = feed.drainedNs(look, askedNs);
+    if (look.isRemnant()) {
+      registers.set(SOCKET, look.socket());
+    } else if (look.socket() != 0 && look.socket() != registers.get(SOCKET)) {
+      boolean isUnread = look.received() == seen.received() && !look.hasQueue();
+      boolean wasQuiet = seenNs >= drainedNs;
+      if (!wasQuiet && isUnread && nowNs < drainedNs) {
+        return;
+      }
+      // A socket may outlive its server, and the next one then reads what waits in it.
+      // One that takes steps says itself whether it has had any.
+      if (feed.detectsRestarts()
+          || isUnread
+          || (wasQuiet && !seen.hasQueue() && !look.hasQueue())) {
+        life.take(Transition.NEW_SERVER);
+        return;
+      }
+      registers.set(SOCKET, look.socket());
+    }
+    boolean isDue =
+        look.socket() == 0 ? nowNs - life.phaseNs() >= RESTART_NS : states.origin() != null;
+    if (isDue && nowNs >= drainedNs) {
+      restart();
+    }
+  }
+
+  private void restart() {
+    if (keeper.canRestart() && calls.backoff.isOver()) {
+      keeper.restart(
+          host,
+          calls.answer(
+              failure ->
+                  calls.after("restarted", failure, () -> life.take(Transition.NEW_SERVER))));
+    }
+  }
+
+  /** Takes a look at a host whose server, if it has one, is empty. */
+  void start(Look look) {
+    SavedStates.State origin = states.origin();
+    if (look.socket() == 0 && site.nowNs() - life.phaseNs() >= LISTEN_NS) {
+      restart();
+    }
+    if (look.socket() == 0 || origin == null) {
+      return;
+    }
+    if (look.socket() != registers.get(SOCKET) && feed.detectsRestarts()) {
+      feed.forget(); // Another server may have answered the start.
+    }
+    registers.set(SOCKET, look.socket());
+    switch (feed.prepare(origin, look)) {
+      case READY -> load(origin, look);
+      case STARTING -> {}
+      case NOT_EMPTY -> life.spoil(Kind.MISSED, "has a server that was started before");
+    }
+  }
+
+  private void load(SavedStates.State origin, Look look) {
+    if (origin.offset() == 0) {
+      begin(origin, look);
+      return;
+    }
+    life.take(Transition.LOAD);
+    keeper.load(host, states.file(origin), calls.answer(failure -> loaded(origin, failure)));
+  }
+
+  private void loaded(SavedStates.State origin, String failure) {
+    if (!failure.isEmpty()) {
+      life.take(Transition.LOAD_FAILS);
+    }
+    boolean isFirstTry = !hasFailedToLoad;
+    hasFailedToLoad = !failure.isEmpty();
+    if (hasFailedToLoad && states.holdLog()) {
+      states.setAside(origin);
+      if (isFirstTry) {
+        calls.report("loaded", failure); // The next try has another state, and needs no pause.
+        return;
+      }
+    }
+    calls.after("loaded", failure, () -> calls.look(look -> beginIfUnchanged(origin, look)));
+  }
+
+  /** A server that has restarted since the load began would be empty. */
+  private void beginIfUnchanged(SavedStates.State origin, Look look) {
+
+    if (look.socket() == registers.get(SOCKET)) {
+      begin(origin, look);
+      return;
+    }
+    life.take(Transition.LOAD_FAILS);
+    if (look.socket() != 0) {
+      registers.set(SOCKET, look.socket());
+      calls.after("loaded", "its server restarted meanwhile", () -> {});
+    }
+  }
+
+  private void begin(SavedStates.State origin, Look look) {
+    loaded = origin;
+    hasFailedToLoad = false;
+    if (feed.begin(origin, look)) {
+      readyNs = site.nowNs() + life.tries.startNs();
+      files.watchFrom(readyNs);
+      if (feed.voter().isOriginal()) {
+        life.nextEpoch();
+      }
+    }
+    life.take(Transition.FEED);
+  }
+}

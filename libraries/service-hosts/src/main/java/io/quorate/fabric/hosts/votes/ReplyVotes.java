@@ -1,0 +1,310 @@
+package io.quorate.fabric.hosts.votes;
+
+import io.quorate.fabric.Service;
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.Note.Vote;
+import io.quorate.fabric.hosts.site.Note.Voter;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.votes.Poll.Option;
+import io.quorate.fabric.hosts.votes.Poll.Round;
+import io.quorate.fabric.stream.StreamEdge;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * At a client's edge switch, passes on each datagram of a reply once a majority of the counting
+ * hosts has sent it, or as many as {@code agree} says.
+ *
+ * <ul>
+ *   <li>A host that has not come to a request within the switch's patience stops counting, until it
+ *       votes in time again.
+ *   <li>A majority of hosts that were fed again waits for the vote of an {@link Voter#isOriginal
+ *       original}, if one counts. {@link Disputes} judges the hosts that differ.
+ *   <li>Where no majority is possible, the client gets the reply of one host. Two options wait out
+ *       the patience first, in which a switch finds a restarted server and withdraws its votes.
+ * </ul>
+ */
+public final class ReplyVotes {
+
+  private static final int POLLS_MAX = 1 << 12;
+  private static final long BYTES_MAX = 32 << 20;
+
+  /** Gets the segments among the replies; null unless clients of this switch may use TCP. */
+  public final @Nullable StreamEdge streams;
+
+  /** Null without deterministic mode. */
+  public final @Nullable DatagramGathering datagrams;
+
+  public final AnsweredMark mark;
+
+  private final Site site;
+  private final VoteFormat format;
+  private final Service service;
+  private final Electorate electorate;
+  private final Disputes disputes;
+  private final ReplyOutlet outlet;
+
+  /** By the request's offset, oldest first. */
+  private final LinkedHashMap<Long, Poll> polls = new LinkedHashMap<>();
+
+  /** The polls whose patience has not run out, and that are open or contested; oldest first. */
+  private final SequencedSet<Poll> timed =
+      new TreeSet<>(
+          Comparator.<Poll>comparingLong(each -> each.openedNs)
+              .thenComparingLong(each -> each.request));
+
+  private final AnsweredRequests answered = new AnsweredRequests();
+
+  /** No poll from this offset on has been forgotten. */
+  private long forgotten;
+
+  private long bytes;
+
+  public ReplyVotes(Site site, int answeredRegister) {
+    this.site = site;
+    this.format = site.isStepped ? new StepFormat(site) : new DatagramFormat(site);
+    this.service = site.fabric.service();
+    this.electorate = new Electorate(site.hosts.size());
+    this.mark = new AnsweredMark(site, answeredRegister);
+    this.disputes = new Disputes(site, format, electorate, this::withdraw);
+    this.outlet = new ReplyOutlet(site, format, answeredRegister);
+    this.streams = outlet.streams;
+    HostSetup.Deterministic sources = site.setup.deterministic();
+    this.datagrams =
+        sources == null ? null : new DatagramGathering(site, sources.wallNs().getAsLong());
+  }
+
+  /** Takes a vote on the request with this number, of the client at this socket. */
+  public void take(Vote vote, long socket, long number) {
+    for (Voter voter : vote.voters()) {
+      if (electorate.renews(voter)) {
+        withdraw(voter.host());
+      }
+    }
+    Poll poll = polls.get(vote.request());
+    if (poll == null
+        && (mark.isInherited(vote.request())
+            || (vote.request() < forgotten && answered.mayHave(number)))) {
+      site.output.count(Count.LATE_REPLY);
+      return;
+    }
+    if (poll == null) {
+      poll = new Poll(vote.request(), number, socket, site.nowNs());
+      polls.put(poll.request, poll);
+      timed.add(poll);
+      disputes.opened();
+      if (datagrams != null) {
+        datagrams.answered(socket);
+      }
+    } else {
+      bytes -= poll.bytes;
+    }
+    poll.votedNs = site.nowNs();
+    poll.number = vote.datagram() == Vote.NO_REPLY ? poll.number : number;
+    byte[] payload = poll.complete(vote);
+    for (Voter voter : vote.voters()) {
+      count(poll, voter, vote, payload);
+    }
+    bytes += poll.bytes;
+    decide(poll);
+    for (Voter voter : vote.voters()) {
+      if (voter.isOriginal() && electorate.admits(voter)) {
+        disputes.confirm(voter.host());
+      }
+    }
+    while (polls.size() > POLLS_MAX || bytes > BYTES_MAX) {
+      forget(polls.pollFirstEntry().getValue());
+    }
+  }
+
+  private void count(Poll poll, Voter voter, Vote vote, byte @Nullable [] payload) {
+    if (!electorate.admits(voter)) {
+      site.output.count(Count.WITHHELD_REPLY);
+      disputes.tell(electorate.verdict(voter));
+      return;
+    }
+    electorate.voted(voter.host(), poll.request, !isOverdue(poll));
+    if (vote.mayDiffer()) {
+      poll.unsure.set(voter.host());
+    }
+    if (vote.datagram() == Vote.NO_REPLY) {
+      poll.abstained.set(voter.host());
+    } else if (payload != null) {
+      poll.add(voter.host(), vote.datagram(), vote.tos(), payload);
+    }
+  }
+
+  private boolean isOverdue(Poll poll) {
+    return site.nowNs() - poll.openedNs >= site.patienceNs;
+  }
+
+  private void forget(Poll poll) {
+    bytes -= poll.bytes;
+    forgotten = Math.max(forgotten, poll.request + 1);
+    if (poll.passed > 0) {
+      answered.add(poll.number);
+    }
+    disputes.close(poll);
+    if (timed.remove(poll) && poll.isOpen()) {
+      site.output.count(Count.UNDECIDED_REPLY);
+    }
+  }
+
+  public void take(Note.Withdrawn note) {
+    var _ = electorate.renews(note.voter());
+    if (electorate.admits(note.voter())) {
+      electorate.exclude(note.voter().host(), null);
+      withdraw(note.voter().host());
+    }
+  }
+
+  public void take(Note.Paused note) {
+    if (electorate.admits(note.voter())) {
+      electorate.pause(note.voter().host());
+      List.copyOf(timed).forEach(this::decide);
+    }
+  }
+
+  public void take(Note.Unproven note) {
+    Poll poll = polls.get(note.request());
+    if (poll != null) {
+      disputes.compare(poll, note);
+    }
+  }
+
+  private void withdraw(int host) {
+    polls.values().forEach(poll -> poll.rounds.forEach(round -> round.withdraw(host)));
+    List.copyOf(timed).forEach(this::decide);
+    disputes.takeStalled().forEach(this::decide);
+  }
+
+  /** Ends the polls whose patience has run out; returns when to call again. */
+  public long pump() {
+    while (!timed.isEmpty() && isOverdue(timed.getFirst())) {
+      Poll poll = timed.removeFirst();
+      if (poll.isOpen()) {
+        electorate.timedOut(poll.request);
+        decide(poll);
+        List.copyOf(timed).forEach(this::decide);
+      }
+      if (poll.isOpen() && !(poll.differs && poll.passed > 0)) {
+        site.output.count(Count.UNDECIDED_REPLY);
+      }
+    }
+    long dueNs = Math.min(disputes.pump(), Math.min(format.askForVotes(timed), mark.pump()));
+    return timed.isEmpty() ? dueNs : Math.min(dueNs, timed.getFirst().openedNs + site.patienceNs);
+  }
+
+  // ---------------------------------------------------------------- one poll
+
+  private void decide(Poll poll) {
+    if (poll.agreed > 0 && isReopened(poll.rounds.get(poll.agreed - 1))) {
+      poll.agreed--;
+    }
+    while (!poll.differs
+        && poll.agreed < poll.rounds.size()
+        && agrees(poll, poll.rounds.get(poll.agreed))) {
+      poll.agreed++;
+    }
+    for (Option next = choice(poll); next != null; next = choice(poll)) {
+      pass(poll, next);
+    }
+    if (!poll.differs && poll.agreed > 0 && (poll.hasDissent() || disputes.isKnownToFew(poll))) {
+      disputes.contest(poll);
+    }
+    if (!poll.isOpen() && !poll.hasDissent()) {
+      timed.remove(poll);
+    } else if (!isOverdue(poll)) {
+      timed.add(poll);
+    }
+  }
+
+  /** A silent host has voted after all. What a client has got stands as long as its hosts do. */
+  private boolean isReopened(Round round) {
+    Option passed = round.passed;
+    return round.options.size() > 1
+        && (service.agree() != Service.MAJORITY || passed == null || passed.hosts.isEmpty());
+  }
+
+  /** True if the round has its reply. Otherwise notes whether it can still get one. */
+  private boolean agrees(Poll poll, Round round) {
+    Option leading = round.leading();
+    if (leading == null || !hasMajority(poll, round)) {
+      poll.differs = isHopeless(poll, round);
+      if (poll.differs) {
+        disputes.report(poll, round);
+      }
+      return false;
+    }
+    if (!electorate.hasOriginal(leading.hosts) && service.agree() == Service.MAJORITY) {
+      if (electorate.hasOriginal(poll.sure(round.voted))) {
+        disputes.stall(poll);
+        return false;
+      }
+      if (!isOverdue(poll) && electorate.awaitsOriginal(poll, round)) {
+        return false;
+      }
+    }
+    poll.agreedNs = leading == round.agreed ? poll.agreedNs : site.nowNs();
+    round.agreed = leading;
+    return true;
+  }
+
+  private boolean hasMajority(Poll poll, Round round) {
+    Option leading = round.leading();
+    return leading != null && 2 * leading.hosts.cardinality() > electorate.size(poll, round);
+  }
+
+  private boolean isHopeless(Poll poll, Round round) {
+    Option leading = round.leading();
+    int size = electorate.size(poll, round);
+    int missing = size - round.voted.cardinality();
+    return leading != null
+        && 2 * (leading.hosts.cardinality() + missing) <= size
+        && (round.options.size() > 2 || isOverdue(poll));
+  }
+
+  /** The client's next datagram; null if none is due. */
+  private @Nullable Option choice(Poll poll) {
+    if (poll.passed == poll.rounds.size()) {
+      return null;
+    }
+    Round round = poll.rounds.get(poll.passed);
+    if (poll.passed < poll.agreed && service.agree() == Service.MAJORITY) {
+      return round.agreed;
+    }
+    if (!poll.differs && service.agree() == Service.MAJORITY) {
+      return null;
+    }
+    Option best = null;
+    for (Option each : round.options) {
+      int least = best == null ? service.agree() : best.hosts.cardinality() + 1;
+      boolean isPreferred =
+          best != null
+              && service.agree() == Service.MAJORITY
+              && electorate.hasOriginal(each.hosts) != electorate.hasOriginal(best.hosts);
+      if ((isPreferred ? electorate.hasOriginal(each.hosts) : each.hosts.cardinality() >= least)
+          && poll.continues(each)) {
+        best = each;
+      }
+    }
+    return best;
+  }
+
+  private void pass(Poll poll, Option option) {
+    boolean isRepeated = format.isRepeated(poll, option, polls.sequencedValues());
+    poll.rounds.get(poll.passed++).passed = option;
+    if (isRepeated) {
+      site.output.count(Count.LATE_REPLY);
+      return;
+    }
+    mark.answered(poll.request);
+    outlet.send(poll, option);
+  }
+}

@@ -1,0 +1,62 @@
+package io.quorate.fabric.hosts.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.driver.MemoryFiles;
+import io.quorate.fabric.hosts.log.ReplyDigest.Source;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DigestFilesTest {
+
+  private static final String FILE = "replies2-0000000000000000";
+  private static final ReplyDigest OF_HOST = new ReplyDigest(Source.HOST, 7, 7, 1, 3, false);
+  private static final ReplyDigest OF_EDGE = new ReplyDigest(Source.EDGE, 8, 9, 2, 0, true);
+
+  private final MemoryFiles disk = new MemoryFiles();
+  private final List<Count> counts = new ArrayList<>();
+
+  private DigestFiles open() {
+    return new DigestFiles(disk, counts::add);
+  }
+
+  private void store(long number, ReplyDigest digest) {
+    DigestFiles files = open();
+    files.put(number, digest);
+    files.flush();
+  }
+
+  @Test
+  void aDigestWithAnyDamagedByteIsCountedAndForgotten() {
+    store(2, OF_EDGE);
+    for (int at = 16; at < 32; at++) {
+      store(1, OF_HOST);
+      disk.write(FILE, at, new byte[] {(byte) ~disk.read(FILE, at, 1)[0]});
+      counts.clear();
+
+      DigestFiles files = open();
+
+      assertThat(files.get(1)).isEqualTo(ReplyDigest.NONE);
+      assertThat(files.get(2)).isEqualTo(OF_EDGE);
+      assertThat(counts).containsExactly(Count.DIGEST_DAMAGED);
+    }
+  }
+
+  @Test
+  void digestsOfFormatOneAreReadUntilTheyAreReplacedOrDropped() {
+    String place = "4001" + "0003" + "00000007" + "00000007";
+    disk.append("replies1-0000000000000000", HexFormat.of().parseHex(place.repeat(4)));
+
+    store(1, OF_EDGE);
+    DigestFiles.dropAfter(disk, 2);
+
+    assertThat(List.of(0, 1, 2, 3))
+        .map(number -> open().get(number))
+        .containsExactly(OF_HOST, OF_EDGE, OF_HOST, ReplyDigest.NONE);
+    open().dropBefore(DigestFiles.PER_FILE);
+    assertThat(disk.names()).isEmpty();
+  }
+}
