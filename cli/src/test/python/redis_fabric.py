@@ -38,10 +38,14 @@ def until(condition: Callable[[], object]) -> None:
         time.sleep(0.1)
 
 
-def prepare_machine() -> None:
-    """Gives the namespaces an empty /run, and a CRIU on the path."""
+def empty_run_folder() -> None:
     run("mount", "-t", "tmpfs", "-o", "noexec,mode=755", "none", "/run")
     os.environ.pop("QUORATE_RUN", None)
+
+
+def prepare_machine() -> None:
+    """Gives the namespaces an empty /run, and a CRIU on the path."""
+    empty_run_folder()
     os.environ["PATH"] = f"{Path(run(ROOT / 'build/criu', '--check').strip()).parent}:{os.environ['PATH']}"
 
 

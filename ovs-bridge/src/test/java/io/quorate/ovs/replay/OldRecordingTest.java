@@ -58,6 +58,18 @@ final class OldRecordingTest {
     assertThat(report.digests()).isPositive();
   }
 
+  /** Release 0.6.0 recorded three connections in deterministic mode. */
+  @Tag("slow")
+  @Test
+  void aMemberOfFormat8ReplaysToItsRecordedDigests() throws URISyntaxException {
+    Path folder =
+        Path.of(Objects.requireNonNull(getClass().getResource("/recording-format-8")).toURI());
+
+    assertThat(ReplayedRun.of(folder.resolve("fabric.yaml"), folder).instances())
+        .hasSize(1)
+        .allMatch(each -> each.difference() == null && each.digests() > 0);
+  }
+
   /** The start of that recording of format 5, and then the leader's JOIN once more. */
   @Tag("slow")
   @Test

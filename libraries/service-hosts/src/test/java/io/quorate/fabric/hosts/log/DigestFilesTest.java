@@ -59,4 +59,13 @@ class DigestFilesTest {
     open().dropBefore(DigestFiles.PER_FILE);
     assertThat(disk.names()).isEmpty();
   }
+
+  /** Release 0.6.0 wrote these bytes for a reply of six datagrams. */
+  @Test
+  void aStoredDigestOfFormatTwoIsRead() {
+    disk.append(FILE, HexFormat.of().parseHex("400600000c2ad43c3e847e62f11af77f"));
+
+    assertThat(open().get(0))
+        .isEqualTo(new ReplyDigest(Source.HOST, 0x0c2ad43c, 0x3e847e62, 6, 0, false));
+  }
 }

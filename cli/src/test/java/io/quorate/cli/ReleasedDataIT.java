@@ -1,0 +1,26 @@
+package io.quorate.cli;
+
+import io.quorate.fixture.Programs;
+import io.quorate.fixture.Till;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Starts fabrics from what release 0.6.0 has stored. */
+final class ReleasedDataIT extends BesideMininet {
+
+  @Test
+  void aStoredFolderRebuildsItsServers() throws IOException, InterruptedException {
+    Till.assumeRealServers();
+    python(CASES.resolve("test_released.py"), "Released.test_folder");
+  }
+
+  @Tag("long")
+  @Test
+  void imagesOfTheReleaseAreLoadedAndSavedAgain() throws IOException, InterruptedException {
+    var _ = Programs.require("redis-server", "redis-server");
+    var _ = ImagesIT.criu();
+    var _ = TestMachines.release("d1913ee9");
+    python(CASES.resolve("test_released.py"), "Released.test_images");
+  }
+}
