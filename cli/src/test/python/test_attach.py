@@ -257,6 +257,15 @@ class InAScript(Case):
         self.assertNotRegex(run.verdict.summary, r"history +linearizable\n(?!  The run failed all the same)")
         self.assertIn("no majority answered request", run.verdict.violations[0])
 
+    def test_pcap4j(self) -> None:
+        with quorate.attach(self.net, raw_port="pcap4j") as run:
+            run.ask("h1", "me 1 put x 5", attempts=60)
+            self.assertEqual(run.ask("h1", "me 2 get x", attempts=60), "me 2 ok 5")
+            java = subprocess.check_output(["pgrep", "-x", "java"], text=True).split()
+            with_libpcap = [pid for pid in java if "libpcap" in Path(f"/proc/{pid}/maps").read_text()]
+            self.assertEqual(len(with_libpcap), len(SWITCHES))
+        self.assertTrue(run.verdict.ok, run.verdict)
+
     def count_on(self, host):
         server = self.start([sys.executable, "-c", COUNTING_SERVER], self.net[host].popen)
         self.read_until(server, "listening")

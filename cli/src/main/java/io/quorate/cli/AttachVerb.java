@@ -7,7 +7,6 @@ import io.quorate.fabric.file.Units;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.ovs.edge.KernelSupport;
 import io.quorate.ovs.launch.Attachment;
-import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.run.AttachPlan;
 import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.run.PlayableFaults;
@@ -138,6 +137,8 @@ final class AttachVerb implements Callable<Integer> {
               + " Default: the replica's process sends them.")
   private boolean fastPath;
 
+  @Mixin private RawPortOption rawPort = new RawPortOption();
+
   @Option(
       names = "--own-servers",
       description =
@@ -251,7 +252,7 @@ final class AttachVerb implements Callable<Integer> {
       Function<Fabric, FaultSchedule> faults,
       Function<FaultSchedule, AttachPlan> plan) {
     LaunchOptions processes =
-        new LaunchOptions(PortKind.FFM, run.seed(), true)
+        new LaunchOptions(rawPort.kind(), run.seed(), true)
             .withFastPath(fastPath)
             .withHosts(run.completed(serviceHosts.read(ownServers)));
     if (processes.hosts().hasStreams()) {

@@ -4,7 +4,6 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.node.log.LogOptions;
-import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.server.FirstFiles;
 import io.quorate.ovs.server.ServersMain;
@@ -18,7 +17,6 @@ import io.quorate.ovs.topology.UpOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -63,11 +61,7 @@ final class LiveBuildOptions {
       description = "How switches read and write their ports. Default: system.")
   private String portType = "system";
 
-  @Option(
-      names = "--raw-port",
-      paramLabel = "ffm|pcap4j",
-      description = "How switch processes read and write frames. Default: ffm.")
-  private String rawPort = "ffm";
+  @Mixin private RawPortOption rawPort = new RawPortOption();
 
   @Option(
       names = "--seed",
@@ -184,13 +178,7 @@ final class LiveBuildOptions {
   }
 
   private LaunchOptions launch(boolean records, boolean isOnDisk) {
-    PortKind kind =
-        switch (rawPort.toLowerCase(Locale.ROOT)) {
-          case "ffm" -> PortKind.FFM;
-          case "pcap4j" -> PortKind.PCAP4J;
-          default -> throw wrong("--raw-port " + rawPort, "write ffm or pcap4j");
-        };
-    return new LaunchOptions(kind, seed, records, key, LogOptions.DEFAULT)
+    return new LaunchOptions(rawPort.kind(), seed, records, key, LogOptions.DEFAULT)
         .withFastPath(!noFastPath)
         .withServers(server, "")
         .withHosts(serverData.complete(hosts.read(false, isOnDisk), server != null));

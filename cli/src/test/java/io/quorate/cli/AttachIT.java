@@ -37,6 +37,7 @@ final class AttachIT extends BesideMininet {
         "InAScript.test_restarted_server",
         "InAScript.test_the_logs_clock",
         "InAScript.test_redis",
+        "InAScript.test_pcap4j",
         "InAScript.test_long_datagrams",
         "InAScript.test_faults_of_hosts",
         "InAScript.test_wrong_reply_to_a_write",

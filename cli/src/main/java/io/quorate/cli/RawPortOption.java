@@ -1,0 +1,24 @@
+package io.quorate.cli;
+
+import io.quorate.fabric.file.BadFile;
+import io.quorate.ovs.port.PortKind;
+import java.util.Locale;
+import picocli.CommandLine.Option;
+
+/** The option {@code --raw-port} of the commands that start switch processes. */
+final class RawPortOption {
+
+  @Option(
+      names = "--raw-port",
+      paramLabel = "ffm|pcap4j",
+      description = "How switch processes read and write frames. Default: ffm.")
+  private String name = "ffm";
+
+  PortKind kind() {
+    return switch (name.toLowerCase(Locale.ROOT)) {
+      case "ffm" -> PortKind.FFM;
+      case "pcap4j" -> PortKind.PCAP4J;
+      default -> throw BadFile.whole("--raw-port " + name, "unknown", "write ffm or pcap4j");
+    };
+  }
+}
