@@ -15,7 +15,7 @@ from pathlib import Path
 ROOT = Path(__file__).parents[4]
 RECIPE = ROOT / "examples/servers/redis"
 RUN = Path("/run/quorate/redis")
-DATA = Path("data")
+DATA = Path("data").absolute()
 HOSTS = ("h1", "h2", "h3")
 SERVICE = "10.0.0.100"
 PATIENCE_SECONDS = 300
@@ -127,7 +127,7 @@ class Client:
 
     def __call__(self, *words: object) -> str:
         texts = [str(each) for each in words]
-        self.link.write((f"*{len(texts)}\r\n" + "".join(f"${len(each)}\r\n{each}\r\n" for each in texts)).encode())
+        self.link.write((f"*{len(texts)}\r\n" + "".join(f"${len(each.encode())}\r\n{each}\r\n" for each in texts)).encode())
         self.link.flush()
         return self.read()
 

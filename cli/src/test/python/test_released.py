@@ -16,6 +16,7 @@ from redis_fabric import DATA, HOSTS, Client
 from test_images import SMALL_LOG, blue_redis
 
 STORED = fabric.ROOT / "cli/src/test/resources/data-of-0.6.0"
+RELEASE = str(fabric.ROOT / "cli/target/d1913ee9/quorate")
 
 
 def start_journal_server() -> None:
@@ -50,7 +51,7 @@ def store() -> None:
     assert sorted(replies) == sorted(text.splitlines(keepends=True))
     Path("replies.txt").write_text(text)
     fabric.live("stop")
-    fabric.run("tar", "--sparse", "--numeric-owner", "--exclude=data/logs/*", "-czf", "data.tar.gz", DATA)
+    fabric.run("tar", "--sparse", "--numeric-owner", "--exclude=data/logs/*", "-czf", "data.tar.gz", DATA.name)
 
 
 class Released(unittest.TestCase):
@@ -72,7 +73,7 @@ class Released(unittest.TestCase):
     def test_images(self) -> None:
         """An image fits only one kind of processor, so the release makes the images here."""
         fabric.prepare_machine()
-        with mock.patch.dict(os.environ, QUORATE=str(fabric.ROOT / "cli/target/d1913ee9/quorate")):
+        with mock.patch.dict(os.environ, QUORATE=RELEASE):
             redis = blue_redis()
             redis("SADD", "tickets", *range(1000))
             taken = redis("SPOP", "tickets")
@@ -85,6 +86,16 @@ class Released(unittest.TestCase):
         self.assertEqual(redis("GET", "colour"), "a secret blue")
         self.assertEqual((redis("SCARD", "tickets"), redis("SISMEMBER", "tickets", taken)), ("999", "0"))
         self.assertNotIn("cannot be loaded", fabric.switch_logs())
+
+    def test_command(self) -> None:
+        """The release stored its own folder before the recipe, and gave the server no letters outside ASCII."""
+        fabric.prepare_machine()
+        for starts, launcher in enumerate((RELEASE, str(fabric.ROOT / "quorate")), 1):
+            with mock.patch.dict(os.environ, QUORATE=launcher, LC_ALL="C"):
+                fabric.up(server="examples/servers/redis/serve --requirepass 'señal'")
+                redis = Client()
+                self.assertEqual((redis("AUTH", "se??al"), redis("INCR", "starts")), ("OK", str(starts)))
+                fabric.live("stop")
 
 
 if __name__ == "__main__":

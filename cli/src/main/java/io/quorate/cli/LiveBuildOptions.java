@@ -37,6 +37,8 @@ final class LiveBuildOptions {
           "--server",
           "--files",
           "--criu",
+          "--start-timeout",
+          "--ignore-seccomp",
           "--capture");
 
   @Option(

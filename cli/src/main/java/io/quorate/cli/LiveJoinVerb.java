@@ -115,7 +115,13 @@ final class LiveJoinVerb implements Callable<Integer> {
             keys == null ? null : new MachineKeys(keys.toAbsolutePath()),
             metrics.address(),
             ProgramVersion.ofJarWith(Agent.class));
-    return LiveVerb.told(console, () -> keep(new Agent(options, console::complain), fabric.name()));
+    return LiveVerb.told(
+        console,
+        () -> {
+          LiveFabrics.warnOfServers(
+              options.up().runDirectory(fabric.name()), launch, console::complain);
+          return keep(new Agent(options, console::complain), fabric.name());
+        });
   }
 
   private int keep(Agent agent, String name) {

@@ -108,6 +108,7 @@ final class LiveUpVerb implements Callable<Integer> {
     // From here on Ctrl-C ends only the wait, and another command can stop the fabric.
     ReplayWait.await(
         new FabricProcesses(live, launch),
+        launch.hosts().start().timeout(),
         () -> folder.runDirectory().isPresent(),
         console::complain);
     return live;

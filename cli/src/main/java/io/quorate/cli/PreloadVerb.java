@@ -2,8 +2,9 @@ package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.ovs.server.ClockLibrary;
-import io.quorate.ovs.topology.TopologyException;
+import io.quorate.fabric.process.PreloadedLibrary;
+import io.quorate.fabric.process.ServerFailure;
+import io.quorate.fabric.process.StartOptions;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,8 @@ final class PreloadVerb implements Callable<Integer> {
 
   @Mixin private final ServicePortOption port = new ServicePortOption();
 
+  @Mixin private final ServerStartOptions start = new ServerStartOptions();
+
   @Option(
       names = "--address",
       paramLabel = "IPV4",
@@ -55,6 +58,7 @@ final class PreloadVerb implements Callable<Integer> {
   @Override
   public Integer call() {
     int number = port.read();
+    StartOptions options = start.read();
     String sender = addressVariable();
     if (!command.isEmpty()) {
       console.complain("preload: write -- before the server's command");
@@ -62,10 +66,11 @@ final class PreloadVerb implements Callable<Integer> {
     }
     try {
       String others = System.getenv().getOrDefault("LD_PRELOAD", "");
-      String libraries = ClockLibrary.find() + (others.isBlank() ? "" : ":" + others);
+      String libraries = PreloadedLibrary.installed() + (others.isBlank() ? "" : ":" + others);
       console.out().print("LD_PRELOAD=" + libraries + "\nSERVICE_PORT=" + number + "\n" + sender);
+      options.variables().forEach((name, value) -> console.out().print(name + "=" + value + "\n"));
       return ExitCode.FINE;
-    } catch (TopologyException e) {
+    } catch (ServerFailure e) {
       console.complain(String.valueOf(e.getMessage()));
       return ExitCode.BAD_INPUT;
     }

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.process.ServerFailure;
 import io.quorate.fabric.process.StartScript;
 import io.quorate.fabric.qualify.Recording;
 import io.quorate.fabric.qualify.Verdict;
@@ -42,11 +43,15 @@ import picocli.CommandLine.Spec;
     })
 final class QualifyVerb implements Callable<Integer> {
 
+  private static final long BUDGET_NS = 60_000_000_000L;
+
   private final Console console;
 
   @Spec private @Nullable CommandSpec spec;
 
   @Mixin private final ServicePortOption port = new ServicePortOption();
+
+  @Mixin private final ServerStartOptions start = new ServerStartOptions();
 
   @Option(
       names = "--server",
@@ -98,8 +103,8 @@ final class QualifyVerb implements Callable<Integer> {
       converter = TimeConverter.class,
       description =
           "Real-time limit. One run of the client may take a third of this time. Default:"
-              + " 60s.")
-  private long budgetNs = 60_000_000_000L;
+              + " 60s, plus four times a given --start-timeout.")
+  private @Nullable Long budgetNs;
 
   QualifyVerb(Console console) {
     this.console = console;
@@ -111,12 +116,21 @@ final class QualifyVerb implements Callable<Integer> {
     StartScript.requireUnixLines(client);
     Pattern spared =
         mayDiffer == null ? null : HostOptions.pattern(ServiceHostOptions.pattern(mayDiffer));
+    long startNs = start.hasTimeout() ? start.read().timeout().toNanos() : 0;
     RealLab.Subject subject =
         new RealLab.Subject(
-            server, client, port.read(), tcp, tcp || deterministic, spared, budgetNs);
+            server,
+            client,
+            port.read(),
+            tcp,
+            tcp || deterministic,
+            spared,
+            budgetNs == null ? BUDGET_NS + 4 * startNs : budgetNs,
+            start.read(),
+            startNs);
     try {
       return Enclosure.canEnter() ? runEnclosed() : report(qualify(RealLab.of(subject)));
-    } catch (TopologyException | PortException e) {
+    } catch (TopologyException | PortException | ServerFailure e) {
       console.complain("qualify: " + e.getMessage());
       return ExitCode.BAD_INPUT;
     }

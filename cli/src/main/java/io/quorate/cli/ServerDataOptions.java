@@ -7,10 +7,12 @@ import io.quorate.ovs.topology.SystemPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The options for the data of the servers that Quorate starts: their first files, and their images.
+ * The options for the servers that Quorate starts: their start, their first files, and their
+ * images.
  */
 final class ServerDataOptions {
 
@@ -32,6 +34,8 @@ final class ServerDataOptions {
               + " trimmed. Default: criu on the PATH, if it works and there is no --save.")
   private @Nullable String criu;
 
+  @Mixin private final ServerStartOptions start = new ServerStartOptions();
+
   private boolean isTried;
   private @Nullable Path working;
 
@@ -45,6 +49,13 @@ final class ServerDataOptions {
     if (files != null && !hasServer) {
       throw BadFile.whole("--files", "needs --server", "name the server that reads the files");
     }
+    if (!hasServer && !start.words().isEmpty()) {
+      throw BadFile.whole(start.words().getFirst(), "needs --server", "leave the option out");
+    }
+    if (start.read().ignoresSeccomp() && !hosts.isDeterministic()) {
+      throw BadFile.whole(
+          "--ignore-seccomp", "needs --deterministic or --tcp", "leave the option out");
+    }
     if (hosts.save() != null) {
       refuseCriu("contradicts --save");
     } else if (!hasServer || !hosts.isDeterministic()) {
@@ -53,7 +64,8 @@ final class ServerDataOptions {
       working = criu == null ? onPath() : named(criu);
       isTried = true;
     }
-    return hosts.with(working, files == null ? null : files.toAbsolutePath().normalize());
+    return hosts.with(
+        working, files == null ? null : files.toAbsolutePath().normalize(), start.read());
   }
 
   private void refuseCriu(String why) {

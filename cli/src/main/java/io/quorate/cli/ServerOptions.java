@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that name a real server for the simulator. */
@@ -53,6 +54,8 @@ final class ServerOptions {
               + " hung. Default: 5s, or the saved run's value.")
   private @Nullable Long stepTimeoutNs;
 
+  @Mixin private final ServerStartOptions start = new ServerStartOptions();
+
   /**
    * The server of a new run; null if none is named.
    *
@@ -77,7 +80,7 @@ final class ServerOptions {
     boolean hasOnlyFile = requests != null && workload.protocol() == Protocol.KEY_VALUE;
     RealServer server =
         new RealServer(
-            program(command, ServerProgram.STEP_TIMEOUT),
+            program(command, ServerProgram.STEP_TIMEOUT).with(start.read()),
             isTcp,
             hasOnlyFile ? null : workload.protocol(),
             requests == null ? null : RequestScript.read(requests, isTcp),
@@ -114,7 +117,8 @@ final class ServerOptions {
       throw BadFile.whole("--tcp", "the clients of " + run + " used UDP", "leave it out");
     }
     RunDirectory.Recorded recorded =
-        RunDirectory.read(run, saved.with(program(command, saved.stepTimeout())));
+        RunDirectory.read(
+            run, saved.with(program(command, saved.stepTimeout()).with(start.over(saved.start()))));
     RealServerRuns.requireHosts(recorded.scenario().fabric());
     return recorded;
   }
@@ -164,6 +168,7 @@ final class ServerOptions {
     if (stepTimeoutNs != null) {
       words.addAll(List.of("--step-timeout", Units.time(stepTimeoutNs)));
     }
+    words.addAll(start.words());
     return words;
   }
 

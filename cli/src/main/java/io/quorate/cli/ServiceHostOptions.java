@@ -5,6 +5,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.driver.Upkeep;
+import io.quorate.fabric.process.StartOptions;
 import io.quorate.ovs.server.HostOptions;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
@@ -122,7 +123,8 @@ final class ServiceHostOptions {
         tcp,
         upkeep(isOnDisk),
         null,
-        null);
+        null,
+        StartOptions.DEFAULT);
   }
 
   private Upkeep upkeep(boolean isOnDisk) {

@@ -7,7 +7,6 @@ import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fixture.Programs;
-import io.quorate.ovs.server.ClockLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +102,7 @@ final class LibraryBugsTest {
   @FieldSource("BUGS")
   void aCampaignFindsTheBugWithASeedThatIsOtherwiseFine(Bug bug, @TempDir Path folder)
       throws Exception {
-    assumeTrue(ClockLibrary.newestRevision() == Revision.NEWEST, "needs Linux 5.11 on x86-64");
+    assumeTrue(PreloadedLibrary.newestRevision() == Revision.NEWEST, "needs Linux 5.11 on x86-64");
     var _ = Programs.require(bug.campaign.program, bug.campaign.program);
     List<String> options = new ArrayList<>(Invocation.BRIEF);
     options.add("-D" + PreloadedLibrary.PROPERTY + "=" + compile(bug, folder));

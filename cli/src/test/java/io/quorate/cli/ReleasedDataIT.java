@@ -5,6 +5,8 @@ import io.quorate.fixture.Till;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts fabrics from what release 0.6.0 has stored. */
 final class ReleasedDataIT extends BesideMininet {
@@ -16,11 +18,12 @@ final class ReleasedDataIT extends BesideMininet {
   }
 
   @Tag("long")
-  @Test
-  void imagesOfTheReleaseAreLoadedAndSavedAgain() throws IOException, InterruptedException {
+  @ParameterizedTest
+  @ValueSource(strings = {"images", "command"})
+  void aFabricOfTheReleaseGoesOn(String name) throws IOException, InterruptedException {
     var _ = Programs.require("redis-server", "redis-server");
     var _ = ImagesIT.criu();
     var _ = TestMachines.release("d1913ee9");
-    python(CASES.resolve("test_released.py"), "Released.test_images");
+    python(CASES.resolve("test_released.py"), "Released.test_" + name);
   }
 }

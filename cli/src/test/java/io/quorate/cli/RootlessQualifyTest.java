@@ -73,7 +73,8 @@ final class RootlessQualifyTest {
             .formatted(CLI + "-x ", CLI, CLI);
 
     assertThat(qualify(hasNamespaces, ExitCode.VIOLATION, server, client, "--tcp"))
-        .contains("config", "cause     the host's name", "--may-differ");
+        .contains("config", "cause     the host's name")
+        .doesNotContain("--may-differ");
     assertThat(
             qualify(hasNamespaces, ExitCode.FINE, server, client, "--tcp", "--may-differ=config"))
         .contains("1 more may differ");
@@ -97,7 +98,8 @@ final class RootlessQualifyTest {
     String client = "socat -u tcp:$SERVICE_ADDRESS:$SERVICE_PORT - | grep ";
 
     assertThat(qualify(hasNamespaces, ExitCode.VIOLATION, server, client + "fine", "--tcp"))
-        .contains("succeeds on plain Linux, and fails in this mode (refused urgent data");
+        .contains(
+            "succeeds on plain Linux, and fails in this mode", "note      refused urgent data");
     assertThat(qualify(hasNamespaces, ExitCode.UNKNOWN, server, client + "other", "--tcp"))
         .contains("on plain Linux the client exited with 1");
   }

@@ -3,6 +3,7 @@ package io.quorate.testkit;
 import io.quorate.fabric.app.Dialect;
 import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.process.ServerProgram;
+import io.quorate.fabric.process.StartOptions;
 import io.quorate.fabric.script.RequestScript;
 import io.quorate.spi.ServiceModel;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,7 @@ public final class Server {
   private final boolean isTcp;
   private @Nullable Path files;
   private Duration stepTimeout = ServerProgram.STEP_TIMEOUT;
+  private StartOptions start = StartOptions.DEFAULT;
   private Function<String, byte[]> encoder;
   private @Nullable Function<byte[], @Nullable String> decoder;
 
@@ -73,6 +75,24 @@ public final class Server {
     return this;
   }
 
+  /**
+   * Sets how long the server may take until it listens, from 1 second to 12 hours; the default is 2
+   * minutes.
+   */
+  public Server startTimeout(Duration limit) {
+    start = start.withTimeout(limit);
+    return this;
+  }
+
+  /**
+   * Tells a server that its seccomp filter is installed, although it is not. By default the call
+   * fails.
+   */
+  public Server ignoreSeccomp() {
+    start = start.ignoringSeccomp();
+    return this;
+  }
+
   /** Sets the bytes that a client sends for a request. */
   public Server encodeRequest(Function<String, byte[]> bytes) {
     encoder = bytes;
@@ -116,6 +136,6 @@ public final class Server {
   }
 
   private ServerProgram program() {
-    return plain.with(files, stepTimeout);
+    return plain.with(files, stepTimeout).with(start);
   }
 }

@@ -6,6 +6,7 @@ import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.process.LibraryLines;
 import io.quorate.fabric.process.ServerFailure;
 import io.quorate.fabric.process.ServerProcess;
 import io.quorate.fabric.process.ServerProgram;
@@ -15,6 +16,7 @@ import io.quorate.fabric.switchprogram.BrokenRule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Two processes of a real server, on different hosts, which take the same steps. */
@@ -133,6 +135,13 @@ final class ServerPair implements AutoCloseable {
   }
 
   private String likelyCause() {
+    Optional<String> random =
+        LibraryLines.in(output.lines())
+            .filter(each -> each.startsWith(LibraryLines.RANDOM_ADDRESSES))
+            .findFirst();
+    if (random.isPresent()) {
+      return "; " + random.orElseThrow();
+    }
     if (hasSign(StepReport.OUTSIDE_INPUT)) {
       return "; a connection or a signal from outside has reached the server";
     }

@@ -13,6 +13,7 @@ import io.quorate.fabric.file.Units;
 import io.quorate.fabric.file.YamlFile;
 import io.quorate.fabric.process.ServerProgram;
 import io.quorate.fabric.process.ServerVersion;
+import io.quorate.fabric.process.StartOptions;
 import io.quorate.fabric.script.RequestScript;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ public record SavedServer(
     String command,
     String files,
     Duration stepTimeout,
+    StartOptions start,
     boolean isTcp,
     @Nullable Protocol workload,
     @Nullable RequestScript script,
@@ -42,20 +44,38 @@ public record SavedServer(
   private static final String NAME = "server.yaml";
   private static final String REQUESTS = "requests.txt";
   private static final int FORMAT = 1;
+
+  /** Only for {@link StartOptions} other than the default, which release 0.6.0 does not know. */
+  private static final int FORMAT_WITH_START = 2;
+
   private static final List<String> KEYS =
       List.of(
-          "format", "command", "files", "step-timeout", "tcp", "workload", "requests", "version");
+          "format",
+          "command",
+          "files",
+          "step-timeout",
+          "start-timeout",
+          "ignore-seccomp",
+          "tcp",
+          "workload",
+          "requests",
+          "version");
 
   static void write(RealServer server, StagedDirectory directory) throws IOException {
     ServerProgram program = server.program();
     List<String> lines = new ArrayList<>();
     lines.add("# The real server of this run. Quorate never runs the command from this file.");
-    lines.add("format: " + FORMAT);
+    boolean hasStart = !program.start().equals(StartOptions.DEFAULT);
+    lines.add("format: " + (hasStart ? FORMAT_WITH_START : FORMAT));
     lines.add("command: " + Entry.yamlText(program.command()));
     if (program.files() != null) {
       lines.add("files: " + Entry.yamlText(String.valueOf(program.files())));
     }
     lines.add("step-timeout: " + Units.time(program.stepTimeout().toNanos()));
+    if (hasStart) {
+      lines.add("start-timeout: " + Units.time(program.start().timeout().toNanos()));
+      lines.add("ignore-seccomp: " + program.start().ignoresSeccomp());
+    }
     lines.add("tcp: " + server.hasStreams());
     if (server.workload() != null) {
       lines.add("workload: " + server.workload().text());
@@ -85,7 +105,8 @@ public record SavedServer(
     }
     Fields fields = YamlFile.parse(TextFile.read(run.resolve(NAME))).fields("a server", KEYS);
     Entry format = fields.need("format", "format: " + FORMAT);
-    if (!format.text("a number").equals(Integer.toString(FORMAT))) {
+    boolean hasStart = format.text("a number").equals(Integer.toString(FORMAT_WITH_START));
+    if (!hasStart && !format.text("a number").equals(Integer.toString(FORMAT))) {
       throw format.bad("unknown format", "use the version of Quorate that made the run");
     }
     boolean isTcp = fields.need("tcp", "tcp: true").yesOrNo();
@@ -97,12 +118,25 @@ public record SavedServer(
         Duration.ofNanos(
             Units.timeNs(
                 fields.need("step-timeout", "step-timeout: 5s"), 1, ScenarioFile.DURATION_NS_MAX)),
+        hasStart ? start(fields) : StartOptions.DEFAULT,
         isTcp,
         workload == null ? null : Workload.parse(workload.text("a workload")).protocol(),
         fields.need("requests", "requests: true").yesOrNo()
             ? RequestScript.read(run.resolve(REQUESTS), isTcp)
             : null,
         version(fields.get("version")));
+  }
+
+  private static StartOptions start(Fields fields) {
+    long timeoutNs =
+        Units.timeNs(
+            fields.need("start-timeout", "start-timeout: 120s"),
+            StartOptions.TIMEOUT_MIN.toNanos(),
+            StartOptions.TIMEOUT_MAX.toNanos());
+    StartOptions start = StartOptions.DEFAULT.withTimeout(Duration.ofNanos(timeoutNs));
+    return fields.need("ignore-seccomp", "ignore-seccomp: false").yesOrNo()
+        ? start.ignoringSeccomp()
+        : start;
   }
 
   private static ServerVersion version(@Nullable Entry list) {

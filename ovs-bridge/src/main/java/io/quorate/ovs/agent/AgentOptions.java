@@ -79,12 +79,13 @@ public record AgentOptions(
     return new MachineReport.Setup(
         version,
         InputHeader.digestOf(FabricFile.write(fabric) + JsonText.write(part.machines())),
-        "--links %s --request-id %s%s%s%s, %s"
+        "--links %s --request-id %s%s%s%s%s, %s"
             .formatted(
                 up.links().name().toLowerCase(Locale.ROOT),
                 Objects.requireNonNullElse(launch.hosts().requestId(), "none"),
                 launch.hosts().hasStreams() ? " --tcp" : "",
                 launch.hosts().criu() == null ? "" : " --criu",
+                launch.hosts().start().ignoresSeccomp() ? " --ignore-seccomp" : "",
                 files.isEmpty() ? "" : " --files with the checksum " + files,
                 keys == null
                     ? "no key"

@@ -78,6 +78,7 @@ public record LastingFabric(DataFolder data) {
     words.put("--request-id", hosts.requestId() == null ? "" : "--request-id " + hosts.requestId());
     words.put("--tcp", hosts.hasStreams() ? "--tcp" : "");
     words.put("--deterministic", hosts.isDeterministic() ? "--deterministic or --tcp" : "");
+    words.put("--ignore-seccomp", hosts.start().ignoresSeccomp() ? "--ignore-seccomp" : "");
     words.put("--save", hosts.save() == null ? "" : "--save and --load");
     // The log's size decides which requests count as retries.
     words.put(

@@ -4,6 +4,7 @@ import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.report.Line;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +24,15 @@ public final class ReplayWait {
 
   /** Returns when all hosts are in step, or with a warning when the replay does not advance. */
   public static void await(
-      SwitchProcesses processes, BooleanSupplier isUp, Consumer<String> logger) {
+      SwitchProcesses processes,
+      Duration startTimeout,
+      BooleanSupplier isUp,
+      Consumer<String> logger) {
     Map<String, Long> furthest = new HashMap<>();
     long advancedNs = System.nanoTime();
     long reportedNs = advancedNs;
-    for (; System.nanoTime() - advancedNs < STALL_NS; Wait.sleep(PAUSE_MS)) {
+    long patienceNs = Math.max(STALL_NS, startTimeout.toNanos());
+    for (; System.nanoTime() - advancedNs < patienceNs; Wait.sleep(PAUSE_MS)) {
       if (!isUp.getAsBoolean()) {
         throw new TopologyException(
             "the fabric was stopped during its replay; run the same command again");
@@ -51,6 +56,7 @@ public final class ReplayWait {
       for (HostStatus each : waiting) {
         if (each.packets() > furthest.getOrDefault(each.name(), 0L)) {
           furthest.put(each.name(), each.packets());
+          patienceNs = STALL_NS;
           advancedNs = System.nanoTime();
         }
       }

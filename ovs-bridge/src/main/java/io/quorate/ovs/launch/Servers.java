@@ -5,6 +5,8 @@ import static java.util.stream.Collectors.joining;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.supervision.HostStatus.State;
+import io.quorate.fabric.process.StartOptions;
+import io.quorate.ovs.server.FirstEnvironment;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -31,7 +33,11 @@ final class Servers {
   /** The process itself gives up on a server sooner, but may first have many files to copy. */
   private static final Duration TIMEOUT = Duration.ofDays(1);
 
-  private static final Duration REST_TIMEOUT = Duration.ofMinutes(1);
+  /**
+   * The library gets this long to refuse a slow start, because the library knows where the server
+   * waits.
+   */
+  private static final Duration REFUSAL_TIME = Duration.ofSeconds(10);
 
   private Servers() {}
 
@@ -51,7 +57,10 @@ final class Servers {
       throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
     }
     Process process =
-        live.startBesideSwitches(PROCESS, ProcessCommands.servers(live, hosts, options));
+        live.startBesideSwitches(
+            PROCESS,
+            new FirstEnvironment(directory)
+                .withFolder(ProcessCommands.servers(live, hosts, options)));
     Wait.until(
         TIMEOUT, "a server is not listening", () -> Files.exists(socket) || !process.isAlive());
     if (!Files.exists(socket)) {
@@ -91,13 +100,14 @@ final class Servers {
           }
           return waiting.isEmpty();
         };
-    if (!Wait.atMost(REST_TIMEOUT, haveStarted)) {
+    StartOptions start = options.hosts().start();
+    if (!Wait.atMost(start.timeout().plus(REFUSAL_TIME), haveStarted)) {
       throw new TopologyException(
-          ("the server on %s has not finished its start within %d s; see its log in the run"
+          ("the server on %s %s; see its log in the run"
                   + " directory, and docs/run/deterministic.md#what-it-does-not-cover")
               .formatted(
                   starting(switches).stream().map(HostStatus::name).collect(joining(", ")),
-                  REST_TIMEOUT.toSeconds()));
+                  start.overdue()));
     }
   }
 

@@ -2,8 +2,9 @@ package io.quorate.ovs.qualify;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.text.Printable;
+import io.quorate.fabric.process.LibraryLines;
+import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.ovs.port.NetworkNamespace;
-import io.quorate.ovs.server.ClockLibrary;
 import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +47,6 @@ final class Box implements AutoCloseable {
       { env --default-signal ${2:+"LD_PRELOAD=$2"} sh -c "$1" >&2; echo $?; } </dev/null &
       read -r end
       """;
-
-  private static final String LIBRARY = "quorate: ";
 
   /** What the command has to itself. */
   enum Walls {
@@ -86,7 +84,8 @@ final class Box implements AutoCloseable {
         switch (job.walls()) {
           case ALL -> List.of("unshare", "--net", "--pid", "--mount-proc", "--kill-child");
           case PROCESSES -> List.of("unshare", "--pid", "--mount-proc", "--kill-child");
-          case NONE -> List.of("env", "QUORATE_TETHERED=1", "LD_PRELOAD=" + ClockLibrary.find());
+          case NONE ->
+              List.of("env", "QUORATE_TETHERED=1", "LD_PRELOAD=" + PreloadedLibrary.find());
         });
     words.addAll(List.of("sh", "-c", FIRST_PROCESS, "quorate-qualify", job.command()));
     words.addAll(List.of(job.preload(), Integer.toString(job.machine()), job.onlyWritable()));
@@ -167,20 +166,13 @@ final class Box implements AutoCloseable {
     }
   }
 
-  /** The first line that the library has printed; empty for none. */
-  String warning() {
-    return printed(Box::warningIn).orElse("");
-  }
-
-  static Optional<String> warningIn(Stream<String> lines) {
-    return lines
-        .filter(each -> each.startsWith(LIBRARY))
-        .findFirst()
-        .map(each -> each.substring(LIBRARY.length()));
+  List<String> libraryLines() {
+    return printed(lines -> LibraryLines.in(lines).distinct().toList());
   }
 
   String lastWords() {
     return printed(lines -> lines.filter(each -> !each.isBlank()).reduce((_, last) -> last))
+        .map(each -> Printable.line(each.strip()))
         .orElse("it printed nothing");
   }
 
@@ -188,12 +180,11 @@ final class Box implements AutoCloseable {
     return output;
   }
 
-  /** One line of the command's output, fit for a terminal. */
-  private Optional<String> printed(Function<Stream<String>, Optional<String>> choice) {
+  private <T> T printed(Function<Stream<String>, T> choice) {
     try (BufferedReader text =
         new BufferedReader(
             new InputStreamReader(Files.newInputStream(output), StandardCharsets.UTF_8))) {
-      return choice.apply(text.lines()).map(each -> Printable.line(each.strip()));
+      return choice.apply(text.lines());
     } catch (IOException e) {
       throw new TopologyException("cannot read " + output + ": " + e.getMessage(), e);
     }

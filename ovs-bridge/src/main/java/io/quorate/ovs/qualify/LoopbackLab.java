@@ -52,6 +52,7 @@ final class LoopbackLab extends RealLab {
         ServerCommand.of(subject.server(), subject.port())
             .withService(SERVICE)
             .onHost("h" + conditions.name(), HOSTS + conditions.address())
+            .withStart(subject.start())
             .withHangLimit(Duration.ofNanos(startLimitNs()));
     return new PipedCopy(this, command, conditions);
   }

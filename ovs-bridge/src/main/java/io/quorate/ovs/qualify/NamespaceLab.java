@@ -1,10 +1,10 @@
 package io.quorate.ovs.qualify;
 
 import io.quorate.fabric.hosts.step.StepReport.Datagram;
+import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fabric.qualify.Conditions;
 import io.quorate.fabric.qualify.Copy;
 import io.quorate.fabric.qualify.LabFailure;
-import io.quorate.ovs.server.ClockLibrary;
 import io.quorate.ovs.topology.Shell;
 import java.util.List;
 import java.util.Map;
@@ -34,13 +34,14 @@ final class NamespaceLab extends RealLab {
     String name = "h" + conditions.name();
     int address = HOSTS + conditions.address();
     Map<String, String> variables = serverVariables(name, address, SERVICE);
+    variables.putAll(subject.start().variables());
     Box box =
         open(
             new Box.Job(
                 Box.Walls.ALL,
                 subject.server(),
                 variables,
-                conditions.underLibrary() ? ClockLibrary.find().toString() : "",
+                conditions.underLibrary() ? PreloadedLibrary.find().toString() : "",
                 conditions.machine(),
                 conditions.readOnly() ? variables.getOrDefault("SERVER_DIR", "") : ""),
             "server");

@@ -5,6 +5,7 @@ import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.hosts.step.StepReport.Datagram;
+import io.quorate.fabric.process.LibraryLines;
 import io.quorate.fabric.process.ServerCommand;
 import io.quorate.fabric.process.ServerFailure;
 import io.quorate.fabric.process.ServerProcess;
@@ -12,7 +13,6 @@ import io.quorate.fabric.qualify.Conditions;
 import io.quorate.fabric.qualify.Copy;
 import io.quorate.fabric.qualify.LabFailure;
 import io.quorate.fabric.qualify.Transcript;
-import io.quorate.ovs.topology.TopologyException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +28,7 @@ final class PipedCopy implements Copy {
   PipedCopy(RealLab lab, ServerCommand command, Conditions conditions) {
     this.lab = lab;
     this.transcript = new Transcript(conditions, conditions.startNs());
-    try {
-      this.server = ServerProcess.launch(command);
-    } catch (ServerFailure unavailable) {
-      throw new TopologyException(String.valueOf(unavailable.getMessage()), unavailable);
-    }
+    this.server = ServerProcess.launch(command);
     run(transcript.start(0, lab.subject.isTcp() ? command.port() : 0, Revision.NEWEST));
     lookAtFiles();
   }
@@ -50,9 +46,11 @@ final class PipedCopy implements Copy {
     } catch (ServerFailure failure) {
       String what = String.valueOf(failure.getMessage());
       String words = failure.lastWords().isEmpty() ? "" : ": " + failure.lastWords();
-      throw failure.kind() == ServerFailure.Kind.NO_START
-          ? new LabFailure(LabFailure.Kind.NO_START, what)
-          : new LabFailure(LabFailure.Kind.BREAKDOWN, what + words);
+      throw switch (failure.kind()) {
+        case UNAVAILABLE -> failure;
+        case NO_START -> new LabFailure(LabFailure.Kind.NO_START, what);
+        case CRASH, HANG -> new LabFailure(LabFailure.Kind.BREAKDOWN, what + words);
+      };
     }
     for (StepReport each : reports) {
       transcript.showed(each.signs());
@@ -83,7 +81,7 @@ final class PipedCopy implements Copy {
   @Override
   public void close() {
     try (server) {
-      transcript.warned(Box.warningIn(server.output().lines()).map(Printable::line).orElse(""));
+      transcript.warned(LibraryLines.in(server.output().lines()).toList());
       lookAtFiles();
     }
   }

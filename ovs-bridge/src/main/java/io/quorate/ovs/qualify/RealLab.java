@@ -3,12 +3,13 @@ package io.quorate.ovs.qualify;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.unit.TimeUnits;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.process.PreloadedLibrary;
+import io.quorate.fabric.process.StartOptions;
 import io.quorate.fabric.qualify.Lab;
 import io.quorate.fabric.qualify.LabFailure;
 import io.quorate.fabric.qualify.Qualification;
 import io.quorate.fabric.qualify.Recording;
 import io.quorate.fabric.qualify.Verdict;
-import io.quorate.ovs.server.ClockLibrary;
 import io.quorate.ovs.server.KeptFileSearch;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
@@ -48,6 +49,7 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
    * What to qualify, and for which options of a fabric.
    *
    * @param budgetNs the real time for all; a run of the client has a third, a start a quarter
+   * @param startNsMin the time that a start gets even if the budget is small
    */
   public record Subject(
       String server,
@@ -56,7 +58,9 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
       boolean isTcp,
       boolean isDeterministic,
       @Nullable Pattern mayDiffer,
-      long budgetNs) {}
+      long budgetNs,
+      StartOptions start,
+      long startNsMin) {}
 
   final Subject subject;
   private final long originNs = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
@@ -86,7 +90,7 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
     Qualification qualification =
         new Qualification(this, subject.port(), subject.mayDiffer(), subject.budgetNs() / 20);
     qualification.recordTo(recordings);
-    var _ = ClockLibrary.find(); // Both ways need it.
+    var _ = PreloadedLibrary.find(); // Both ways need it.
     prepare();
     return subject.isDeterministic() ? qualification.underLibrary() : qualification.plain();
   }
@@ -105,7 +109,7 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
   }
 
   long startLimitNs() {
-    return subject.budgetNs() / 4;
+    return Math.max(subject.budgetNs() / 4, subject.startNsMin());
   }
 
   KeptFileSearch keptFiles() {

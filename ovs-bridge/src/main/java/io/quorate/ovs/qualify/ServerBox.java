@@ -2,9 +2,13 @@ package io.quorate.ovs.qualify;
 
 import io.quorate.base.text.Printable;
 import io.quorate.base.unit.TimeUnits;
+import io.quorate.fabric.process.LibraryLines;
+import io.quorate.fabric.process.StartOptions;
 import io.quorate.fabric.qualify.LabFailure;
 import io.quorate.fabric.qualify.Transcript;
+import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -66,8 +70,8 @@ record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
       if (lab.nowNs() - beginNs > limitNs) {
         throw new LabFailure(
             LabFailure.Kind.NO_START,
-            "the server did not listen on $HOST_ADDRESS and $SERVICE_PORT within %s: %s"
-                .formatted(TimeUnits.format(limitNs), words()));
+            "the server did not listen on $HOST_ADDRESS and $SERVICE_PORT within %s (%s raises that limit): %s"
+                .formatted(TimeUnits.format(limitNs), StartOptions.TIMEOUT_OPTION, words()));
       }
     }
   }
@@ -76,6 +80,9 @@ record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
   void requireAlive(LabFailure.Kind otherwise) {
     Integer code = box.exitCode();
     if (code != null) {
+      if (words().startsWith(LibraryLines.FAILED_SET_UP)) {
+        throw new TopologyException(words());
+      }
       throw new LabFailure(
           otherwise,
           "the server %s: %s"
@@ -85,10 +92,16 @@ record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
     lab.requireTime();
   }
 
-  /** What the library has said, or else the server. */
+  /** The library's last line, and the server's last line if that is later. */
   String words() {
-    String warning = box.warning();
-    return warning.isEmpty() ? box.lastWords() : warning;
+    List<String> said = box.libraryLines();
+    String last = box.lastWords();
+    if (said.isEmpty()) {
+      return last;
+    }
+    return last.startsWith(LibraryLines.PREFIX)
+        ? said.getLast()
+        : said.getLast() + "; then: " + last;
   }
 
   /** Call when the server listens, and before its end. */

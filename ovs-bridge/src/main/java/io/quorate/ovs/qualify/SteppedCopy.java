@@ -3,11 +3,11 @@ package io.quorate.ovs.qualify;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.hosts.step.StepReport.Datagram;
+import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fabric.qualify.Conditions;
 import io.quorate.fabric.qualify.Copy;
 import io.quorate.fabric.qualify.LabFailure;
 import io.quorate.fabric.qualify.Transcript;
-import io.quorate.ovs.server.ClockLibrary;
 import org.jspecify.annotations.Nullable;
 
 /** A server under the library, to which this is the switch. */
@@ -28,7 +28,7 @@ final class SteppedCopy implements Copy {
     this.cable = cable;
     this.port = port;
     this.transcript = new Transcript(conditions, conditions.startNs());
-    Step start = transcript.start(host.address(), 0, ClockLibrary.newestRevision());
+    Step start = transcript.start(host.address(), 0, PreloadedLibrary.newestRevision());
     host.awaitStart(
         () -> {
           send(start);
@@ -103,7 +103,7 @@ final class SteppedCopy implements Copy {
 
   @Override
   public void close() {
-    transcript.warned(host.box().warning());
+    transcript.warned(host.box().libraryLines());
     host.lookAtFiles(transcript);
     cable.close();
     host.close();

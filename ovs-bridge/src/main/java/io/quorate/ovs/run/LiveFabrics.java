@@ -8,7 +8,10 @@ import io.quorate.fabric.Service;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.plan.RoundTrips;
+import io.quorate.fabric.process.PreloadedLibrary;
+import io.quorate.fabric.process.ServerFailure;
 import io.quorate.ovs.auth.GroupKey;
 import io.quorate.ovs.edge.KernelSupport;
 import io.quorate.ovs.host.DhcpClients;
@@ -17,7 +20,7 @@ import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.launch.UserFlowCheck;
 import io.quorate.ovs.machine.JoinedFabric;
-import io.quorate.ovs.server.ClockLibrary;
+import io.quorate.ovs.server.FirstEnvironment;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -213,12 +216,35 @@ public final class LiveFabrics {
               + " and --tcp");
     }
     if (launch.server() != null && launch.hosts().isDeterministic()) {
-      var _ = ClockLibrary.find();
+      try {
+        var _ = PreloadedLibrary.installed();
+      } catch (ServerFailure e) {
+        throw BadFile.whole(
+            "--server", String.valueOf(e.getMessage()), "see docs/run/deterministic.md");
+      }
     }
     if (launch.hosts().hasStreams()) {
       KernelSupport.require();
     }
     UserFlowCheck.requireSayable(fabric);
+  }
+
+  /** Call before the servers of a fabric start. */
+  public static void warnOfServers(
+      Path runDirectory, LaunchOptions launch, Consumer<String> logger) {
+    String command = launch.server();
+    if (command == null || !launch.hosts().isDeterministic()) {
+      return;
+    }
+    if (PreloadedLibrary.newestRevision() == Revision.FIRST) {
+      logger.accept(
+          "warning: this machine lacks x86-64 or Linux 5.11, so a log that it begins keeps"
+              + " revision 1: fewer servers work, and there are no images or backups"
+              + " (docs/run/deterministic.md#revisions)");
+    }
+    new FirstEnvironment(runDirectory)
+        .warning(command)
+        .ifPresent(each -> logger.accept("warning: " + each));
   }
 
   public static boolean hasServiceHosts(Fabric fabric) {
@@ -259,6 +285,7 @@ public final class LiveFabrics {
       DataFolder data, LiveFabric live, LaunchOptions launch, Consumer<String> logger) {
     Stream.concat(live.warnings().stream(), new RoundTrips(live.fabric()).warnings().stream())
         .forEach(each -> logger.accept("warning: " + each));
+    warnOfServers(live.runDirectory(), launch, logger);
     FabricProcesses processes = FabricProcesses.sharing(live, launch, FaultSchedule.NONE);
     processes.startFrom(data);
     if (live.fabric().hasNetwork()) {
@@ -270,6 +297,7 @@ public final class LiveFabrics {
   private static void startPaxos(
       LiveFabric live, LaunchOptions launch, FaultSchedule faults, Consumer<String> logger) {
     new RoundTrips(live.fabric()).warnings().forEach(each -> logger.accept("warning: " + each));
+    warnOfServers(live.runDirectory(), launch, logger);
     try {
       FabricProcesses.sharing(live, launch, faults).start();
     } catch (TopologyException e) {

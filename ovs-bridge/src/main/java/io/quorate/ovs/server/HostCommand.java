@@ -1,5 +1,8 @@
 package io.quorate.ovs.server;
 
+import io.quorate.fabric.process.PreloadedLibrary;
+import io.quorate.fabric.process.ServerFailure;
+import io.quorate.fabric.process.StartOptions;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
@@ -51,12 +54,16 @@ final class HostCommand implements Server {
     List<String> words =
         new ArrayList<>(List.of("nsenter", "--net=" + namespace, "--", "setsid", "env"));
     variables.forEach((name, value) -> words.add(name + "=" + value));
-    words.addAll(List.of("sh", "-c", command));
+
     ProcessBuilder builder =
-        new ProcessBuilder(words)
+        new ProcessBuilder()
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(file.toFile()));
-    builder.environment().putAll(on.environment());
+    FirstEnvironment.chooseLocale(command, builder.environment());
+    String text =
+        isPreloaded ? new FirstEnvironment(live.runDirectory()).restore(builder, command) : command;
+    words.addAll(List.of("sh", "-c", text));
+    builder.command(words).environment().putAll(on.environment());
     builder.environment().put("SERVER_DIR", folder(live, on).toString());
     try {
       this.process = builder.start();
@@ -69,10 +76,17 @@ final class HostCommand implements Server {
   static HostCommand server(Deployment live, ServicePort on, String command, HostOptions options) {
     renewFolder(live, on, new FirstFiles(live.runDirectory(), options.files()));
     return new HostCommand(
-        live,
-        on,
-        command,
-        options.isDeterministic() ? Map.of(PRELOAD, ClockLibrary.find().toString()) : Map.of());
+        live, on, command, options.isDeterministic() ? preloading(options.start()) : Map.of());
+  }
+
+  private static Map<String, String> preloading(StartOptions start) {
+    Map<String, String> variables = start.variables();
+    try {
+      variables.put(PRELOAD, PreloadedLibrary.installed().toString());
+    } catch (ServerFailure e) {
+      throw new TopologyException(String.valueOf(e.getMessage()), e);
+    }
+    return variables;
   }
 
   /** The file to which the host's commands print. */

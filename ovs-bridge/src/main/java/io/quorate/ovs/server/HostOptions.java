@@ -5,6 +5,7 @@ import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.driver.Upkeep;
+import io.quorate.fabric.process.StartOptions;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -34,10 +35,13 @@ public record HostOptions(
     @Nullable Boolean tcp,
     Upkeep upkeep,
     @Nullable Path criu,
-    @Nullable Path files) {
+    @Nullable Path files,
+    StartOptions start) {
 
   public HostOptions {
-    upkeep = Objects.requireNonNullElse(upkeep, Upkeep.DEFAULT); // Older files lack it.
+    // Older files lack these fields.
+    upkeep = Objects.requireNonNullElse(upkeep, Upkeep.DEFAULT);
+    start = Objects.requireNonNullElse(start, StartOptions.DEFAULT);
   }
 
   public HostOptions(
@@ -60,7 +64,8 @@ public record HostOptions(
         tcp,
         Upkeep.DEFAULT,
         null,
-        null);
+        null,
+        StartOptions.DEFAULT);
   }
 
   public static final HostOptions DEFAULT =
@@ -78,15 +83,38 @@ public record HostOptions(
 
   public HostOptions withStreams() {
     return new HostOptions(
-        requestId, logBytes, save, load, ownServers, mayDiffer, true, true, upkeep, criu, files);
+        requestId,
+        logBytes,
+        save,
+        load,
+        ownServers,
+        mayDiffer,
+        true,
+        true,
+        upkeep,
+        criu,
+        files,
+        start);
   }
 
   public HostOptions underTheLogsClock() {
     return new HostOptions(
-        requestId, logBytes, save, load, ownServers, mayDiffer, true, tcp, upkeep, criu, files);
+        requestId,
+        logBytes,
+        save,
+        load,
+        ownServers,
+        mayDiffer,
+        true,
+        tcp,
+        upkeep,
+        criu,
+        files,
+        start);
   }
 
-  public HostOptions with(@Nullable Path otherCriu, @Nullable Path otherFiles) {
+  public HostOptions with(
+      @Nullable Path otherCriu, @Nullable Path otherFiles, StartOptions otherStart) {
     return new HostOptions(
         requestId,
         logBytes,
@@ -98,7 +126,8 @@ public record HostOptions(
         tcp,
         upkeep,
         otherCriu,
-        otherFiles);
+        otherFiles,
+        otherStart);
   }
 
   /** Reads a pattern for requests, which are bytes and have no lines. */
@@ -126,6 +155,7 @@ public record HostOptions(
             tcp,
             upkeep,
             criu,
-            files);
+            files,
+            start);
   }
 }

@@ -2,6 +2,8 @@ package io.quorate.ovs.server;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.process.PreloadedLibrary;
+import io.quorate.fabric.process.ServerFailure;
 import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
@@ -31,7 +33,8 @@ public final class ImageScript {
 
   /** Starts the script. Call {@link #complete} or {@link #abandon} afterwards. */
   private ImageScript(Object... words) throws IOException {
-    List<String> command = new ArrayList<>(List.of("bash", ClockLibrary.imageScript().toString()));
+    List<String> command =
+        new ArrayList<>(List.of("bash", PreloadedLibrary.imageScript().toString()));
     Stream.of(words).map(String::valueOf).forEach(command::add);
     ProcessBuilder builder = new ProcessBuilder(command);
     builder
@@ -47,7 +50,7 @@ public final class ImageScript {
 
   /** Tries a real dump and restore. Returns an empty text for success, and otherwise the reason. */
   public static String check(Path criu) {
-    if (ClockLibrary.newestRevision() == Revision.FIRST) {
+    if (PreloadedLibrary.newestRevision() == Revision.FIRST) {
       return "images need x86-64 and Linux 5.11";
     }
     try {
@@ -58,7 +61,7 @@ public final class ImageScript {
       } finally {
         FileTrees.delete(work);
       }
-    } catch (IOException | TopologyException e) {
+    } catch (IOException | TopologyException | ServerFailure e) {
       return String.valueOf(e.getMessage());
     }
   }

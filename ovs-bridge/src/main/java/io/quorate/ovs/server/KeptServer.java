@@ -1,16 +1,14 @@
 package io.quorate.ovs.server;
 
+import io.quorate.fabric.process.LibraryLines;
+import io.quorate.fabric.process.StartOptions;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Starts and restarts the server of one host, under that host's faults. Thread-safe. */
 final class KeptServer {
-
-  /** Many servers may start at once, at normal priority. */
-  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   /** The time that a server gets between its socket for IPv6 and that for IPv4. */
   private static final long IPV6_ONLY_NS = 10_000_000_000L;
@@ -18,6 +16,7 @@ final class KeptServer {
   private final String host;
   private final int port;
   private final PortSockets sockets;
+  private final StartOptions start;
 
   /** Starts an empty server, with an empty log. */
   private final Supplier<Server> starter;
@@ -30,7 +29,8 @@ final class KeptServer {
   /** Why a server has last ended by itself; empty if none has. */
   private String ending = "";
 
-  KeptServer(ServicePort on, PortSockets sockets, Supplier<Server> starter) {
+  KeptServer(ServicePort on, PortSockets sockets, StartOptions start, Supplier<Server> starter) {
+    this.start = start;
     this.host = on.host().name();
     this.port = on.port();
     this.sockets = sockets;
@@ -41,15 +41,15 @@ final class KeptServer {
   /** Waits for the socket, or the switch would take a slow start for another failure. */
   synchronized void awaitListening() {
     sinceIpv6Ns = Long.MAX_VALUE;
-    if (!Wait.atMost(START_TIMEOUT, this::isListening)) {
+    if (!Wait.atMost(start.timeout(), this::isListening)) {
       OpenPorts open =
           server instanceof HostCommand command
               ? OpenPorts.read(Path.of("/proc/" + command.pid() + "/net"))
               : OpenPorts.NONE;
       // A failed start removes the run directory, so the message quotes the server's log.
       throw new TopologyException(
-          "the server on %s %s; its last output: %s"
-              .formatted(host, open.problem(port), server.lastWords()));
+          "the server on %s %s, and %s; its last output: %s"
+              .formatted(host, start.overdue(), open.problem(port), server.lastWords()));
     }
   }
 
@@ -79,7 +79,10 @@ final class KeptServer {
   }
 
   private String ending() {
-    return "the server on %s has ended: %s".formatted(host, server.lastWords());
+    String words = server.lastWords();
+    return words.startsWith(LibraryLines.FAILED_SET_UP)
+        ? host + " " + words
+        : "the server on %s has ended: %s".formatted(host, words);
   }
 
   /** Throws if this server or an earlier one has ended by itself. */

@@ -1,5 +1,6 @@
 package io.quorate.ovs.server;
 
+import io.quorate.fabric.process.LibraryLines;
 import io.quorate.ovs.topology.RunFile;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -19,13 +20,13 @@ public record ServerOutput(Path file, long from) {
   private static final int READ_BYTES = 1 << 14;
   private static final int LINE_CHARS_MAX = 300;
 
-  private static final String LIBRARY = "quorate: ";
+  private static final String LIBRARY = LibraryLines.PREFIX;
 
-  /** How the library for the log's clock begins a line about a static or a Go program. */
+  /** How the library for the log's clock begins a line about a program that it cannot enter. */
   private static final String UNREACHED = LIBRARY + "cannot reach ";
 
   /** How it begins a line about any other server that it refuses. */
-  private static final String REFUSED = LIBRARY + "cannot run the server: ";
+  private static final String REFUSED = LIBRARY + LibraryLines.REFUSED_SERVER;
 
   private static final String HELP = "docs/run/deterministic.md#what-it-does-not-cover";
 
@@ -60,7 +61,10 @@ public record ServerOutput(Path file, long from) {
   }
 
   String lastWords() {
-    return lines().stream().reduce("it printed nothing", (_, last) -> last);
+    List<String> lines = lines();
+    return lines.isEmpty()
+        ? "it printed nothing"
+        : lines.getLast() + LibraryLines.earlierRefusal(lines);
   }
 
   /**
@@ -69,6 +73,9 @@ public record ServerOutput(Path file, long from) {
   String obstacle() {
     List<String> lines = lines();
     for (String line : lines.reversed()) {
+      if (line.startsWith(LIBRARY + LibraryLines.FAILED_SET_UP)) {
+        return line.substring(LIBRARY.length());
+      }
       if (line.startsWith(UNREACHED) || line.startsWith(REFUSED)) {
         return "--deterministic %s; see %s".formatted(line.substring(LIBRARY.length()), HELP);
       }
@@ -79,8 +86,8 @@ public record ServerOutput(Path file, long from) {
         .findFirst()
         .map(
             each ->
-                ("%s; --deterministic does not reach it, so it is static, makes its own system"
-                        + " calls or has lost LD_PRELOAD; see %s")
+                ("%s; if that is the service's port, the program may run outside"
+                        + " deterministic mode; see %s")
                     .formatted(each, HELP))
         .orElse("");
   }

@@ -102,6 +102,9 @@ public final class ServersMain {
       throws IOException {
     if (command != null) {
       new FirstFiles(live.runDirectory(), options.files()).keep();
+      if (options.isDeterministic()) {
+        new FirstEnvironment(live.runDirectory()).keep(command);
+      }
       prepareImages(live.part().isWhole() ? null : groupKey);
     }
     for (ServicePort port : ServicePort.here(live)) {
@@ -200,7 +203,7 @@ public final class ServersMain {
   }
 
   private KeptServer keep(ServicePort port, Supplier<Server> starter) {
-    return new KeptServer(port, PortSockets.open(live, port), starter);
+    return new KeptServer(port, PortSockets.open(live, port), options.start(), starter);
   }
 
   private Record execute(ServerRequest request) {

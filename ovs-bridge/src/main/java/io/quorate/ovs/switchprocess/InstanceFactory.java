@@ -6,10 +6,10 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.node.log.WriteAheadLog;
-import io.quorate.ovs.server.ClockLibrary;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.PortSockets;
 import java.security.SecureRandom;
@@ -81,7 +81,7 @@ record InstanceFactory(
         () -> ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()),
         () -> new Step.Seed(random.nextLong(), random.nextLong()),
         hasStreams,
-        ClockLibrary.newestRevision());
+        PreloadedLibrary.newestRevision());
   }
 
   private LiveInstance.Log log(InstanceMachine.Position position) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * The folder in which a fabric of one machine outlasts its processes and the machine's power:
@@ -42,6 +43,13 @@ public record DataFolder(Path path) {
 
   /** A start writes sockets and a few small files. */
   private static final long START_BYTES = 1 << 20;
+
+  /**
+   * A shipped recipe behind the folder of Quorate's installation, which changes with the version.
+   */
+  private static final Pattern RECIPE =
+      Pattern.compile(
+          "(?<=^--server ')(?:/\\S*/(examples/servers/)|'/[^']*/(examples/servers/[^']*)')");
 
   private record Manifest(long format, Map<String, String> options) {}
 
@@ -120,9 +128,10 @@ public record DataFolder(Path path) {
       throw new TopologyException(
           path + " holds the data of another fabric file; give " + description + orDelete);
     }
-    stored.forEach(
-        (option, was) -> {
-          if (!was.equals(options.get(option))) {
+    options.forEach(
+        (option, now) -> {
+          String was = stored.getOrDefault(option, "");
+          if (!areSameWords(was, now)) {
             throw new TopologyException(
                 "%s differs from the first start of %s, so the replay could differ; start the fabric %s%s"
                     .formatted(
@@ -132,6 +141,14 @@ public record DataFolder(Path path) {
                         orDelete));
           }
         });
+  }
+
+  /** In the locale C, release 0.6.0 stored a replacement character for each byte outside ASCII. */
+  private static boolean areSameWords(String stored, String given) {
+    String typed = RECIPE.matcher(given).replaceFirst("$1$2");
+    return List.of(
+            typed, new String(typed.getBytes(StandardCharsets.UTF_8), StandardCharsets.US_ASCII))
+        .contains(RECIPE.matcher(stored).replaceFirst("$1$2"));
   }
 
   private Manifest manifest() {

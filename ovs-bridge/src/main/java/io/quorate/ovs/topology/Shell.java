@@ -19,7 +19,7 @@ public final class Shell {
   public static final List<String> URGENT = ProcessPriority.PREFIX;
 
   /** Environment variable whose value is the run directory of the fabric that a process is of. */
-  static final String MARK = "QUORATE_LIVE";
+  public static final String MARK = "QUORATE_LIVE";
 
   private static final long TIMEOUT_SECONDS = 60;
   private static final int OUTPUT_BYTES_MAX = 16 << 20;
@@ -103,12 +103,29 @@ public final class Shell {
     Map<String, String> environment = builder.environment();
     environment.put(MARK, directory.toString());
     environment.put("PATH", programs.path());
-    environment.put("LC_ALL", "C");
+    environment.put("LC_ALL", locale());
     String ovs = RunFile.OVS.in(directory).toString();
     environment.put("OVS_RUNDIR", ovs);
     environment.put("OVS_DBDIR", ovs);
     environment.put("OVS_LOGDIR", RunFile.LOGS.in(directory).toString());
     return builder;
+  }
+
+  /**
+   * Quorate's other JVMs must read arguments and paths in the encoding in which this JVM writes
+   * them.
+   */
+  private static String locale() {
+    return switch (System.getProperty("native.encoding")) {
+      case "UTF-8" -> "C.UTF-8";
+      case "ANSI_X3.4-1968" -> "C";
+      default ->
+          Stream.of("LC_ALL", "LC_CTYPE", "LANG")
+              .map(name -> System.getenv().getOrDefault(name, ""))
+              .filter(each -> !each.isEmpty())
+              .findFirst()
+              .orElse("C");
+    };
   }
 
   /** The beginning of a command that runs another one in a network namespace. */

@@ -9,12 +9,12 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.Programs;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortKind;
-import io.quorate.ovs.server.ClockLibrary;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.HostNotes;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -88,7 +88,7 @@ final class RecipeFabric implements AutoCloseable {
 
   static void assumeNewestRevision() {
     assumeTrue(
-        ClockLibrary.newestRevision() == Revision.NEWEST,
+        PreloadedLibrary.newestRevision() == Revision.NEWEST,
         "the library's newest revision needs x86-64 and Linux 5.11");
   }
 

@@ -9,6 +9,7 @@ import io.quorate.fabric.hosts.step.Bundle;
 import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.Programs;
 import java.io.IOException;
@@ -96,16 +97,13 @@ final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
     process = network.onHost(builder::start);
   }
 
-  /** The checkout's library, also when {@code ./test --only} has compiled classes elsewhere. */
   static Path library() {
-    String machine = System.getProperty("os.arch").replace("amd64", "x86_64");
-    Path built = ClockLibrary.near(ROOT.resolve("ovs-bridge/target/classes"), machine);
-    return ClockLibrary.loadable(built, Path.of("/tmp"));
+    return PreloadedLibrary.installed();
   }
 
   static void assumeNewestRevision() {
     assumeTrue(
-        ClockLibrary.newestRevision() == Revision.NEWEST,
+        PreloadedLibrary.newestRevision() == Revision.NEWEST,
         "the library's newest revision needs x86-64 and Linux 5.11");
   }
 

@@ -4,6 +4,7 @@ import static io.quorate.ovs.server.PreloadedEdge.SECOND_NS;
 import static io.quorate.ovs.server.PreloadedServer.SOURCES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fabric.stream.ClientSocket;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.stream.StreamEdge.Trouble;
@@ -39,7 +40,7 @@ class PreloadedStreamsTest {
   private final List<PreloadedServer> started = new ArrayList<>();
 
   int revision() {
-    return ClockLibrary.newestRevision();
+    return PreloadedLibrary.newestRevision();
   }
 
   private PreloadedEdge edge(String command) throws IOException {

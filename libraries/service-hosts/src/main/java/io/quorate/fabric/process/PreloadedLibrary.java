@@ -21,70 +21,184 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the preloaded library, and compiles it if needed. A checkout and a package keep the library
  * in a folder of their own. A program that has only the jar gets the library from the jar's
- * sources.
+ * sources. A {@link ServerFailure} says what the machine lacks.
  */
 public final class PreloadedLibrary {
 
   /** The system property that names another library, such as one with a planted bug. */
   public static final String PROPERTY = "quorate.library";
 
-  private static final String NAME = "libquorate-x86_64.so";
+  private static final String NAME =
+      "libquorate-" + System.getProperty("os.arch").replace("amd64", "x86_64") + ".so";
   private static final String SCRIPT = "clock-library";
   private static final String SOURCES = "io/quorate/fabric/process/c";
 
   private static final Set<PosixFilePermission> ONLY_OWNER_WRITES =
       PosixFilePermissions.fromString("rwxr-xr-x");
 
+  /** The loader splits LD_PRELOAD at the first two, and expands what follows the third. */
+  private static final Pattern UNLOADABLE = Pattern.compile("[\\s:$]");
+
+  private static final Pattern KERNEL_VERSION = Pattern.compile("(\\d+)\\.(\\d+)");
+
+  private static final Path TMP = Path.of("/tmp");
+
+  /** The library's files in a checkout or a package. */
+  record Installation(Path compiler, Path library, Path imageScript) {}
+
   private static @Nullable Path found;
+  private static @Nullable Path compiled;
 
   private PreloadedLibrary() {}
 
-  /** Throws a {@link ServerFailure} that says what the machine lacks. */
-  static synchronized Path find() {
+  /**
+   * For a live fabric: the library of the checkout or the package, with all revisions. The path is
+   * fit for LD_PRELOAD.
+   */
+  public static synchronized Path installed() {
+    if (compiled == null || !Files.exists(compiled)) {
+      Installation own = near(code());
+      compile(own.compiler());
+      compiled = own.library();
+    }
+    return checked(compiled);
+  }
+
+  /** As {@link #installed}, but may give a temporary library, which lacks revision 1. */
+  public static synchronized Path find() {
     String other = System.getProperty(PROPERTY);
     if (other != null) {
-      return Path.of(other);
+      return checked(Path.of(other));
     }
-    if (!System.getProperty("os.name").equals("Linux")
-        || !System.getProperty("os.arch").equals("amd64")) {
-      throw ServerFailure.unavailable("a real server without a fabric needs Linux on x86-64");
-    }
-    try {
-      if (found == null || !Files.exists(found)) {
-        Path code =
-            Path.of(Revision.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        found = near(code, Path.of(System.getProperty("java.io.tmpdir")));
+    if (found == null || !Files.exists(found)) {
+      try {
+        found = installed();
+      } catch (ServerFailure unusable) {
+        if (!runsWithoutFabric()) {
+          throw unusable;
+        }
+        found = checked(fromJar(code(), Path.of(System.getProperty("java.io.tmpdir"))));
       }
-      return found;
-    } catch (IOException | URISyntaxException e) {
-      throw ServerFailure.unavailable(
-          "cannot compile the library for deterministic mode: " + e.getMessage());
+    }
+    return found;
+  }
+
+  static boolean runsWithoutFabric() {
+    return System.getProperty("os.name").equals("Linux") && newestRevision() != Revision.FIRST;
+  }
+
+  /** The script {@code server-image}, which needs no compiler. */
+  public static Path imageScript() {
+    return near(code()).imageScript();
+  }
+
+  /** The newest {@link Revision} that the library can run on this machine. */
+  public static int newestRevision() {
+    return newestRevision(System.getProperty("os.arch"), System.getProperty("os.version"));
+  }
+
+  /**
+   * Revision 2 catches system calls by syscall user dispatch, which x86-64 has since Linux 5.11.
+   */
+  static int newestRevision(String machine, String kernel) {
+    Matcher version = KERNEL_VERSION.matcher(kernel);
+    if (!machine.equals("amd64") || !version.lookingAt()) {
+      return Revision.FIRST;
+    }
+    int major = Integer.parseInt(version.group(1));
+    int minor = Integer.parseInt(version.group(2));
+    return major > 5 || (major == 5 && minor >= 11) ? Revision.NEWEST : Revision.FIRST;
+  }
+
+  /** The jar or the folder that has this module's classes. */
+  private static Path code() {
+    try {
+      return Path.of(
+          ServerFailure.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw ServerFailure.unavailable("cannot find Quorate's own jar: " + e.getMessage());
     }
   }
 
-  /** {@code code} is the jar or the folder that has this module's classes. */
-  static Path near(Path code, Path temporary) throws IOException {
-    Path installed = code.resolveSibling("clock");
-    if (code.endsWith("quorate.jar") && compile(installed.resolve(SCRIPT)).isEmpty()) {
-      return installed.resolve(NAME);
+  static Installation near(Path code) {
+    Path script = code.resolveSibling("clock/" + SCRIPT);
+    if (code.endsWith("quorate.jar") && Files.exists(script)) {
+      return new Installation(
+          script, script.resolveSibling(NAME), script.resolveSibling("server-image"));
     }
     Path target = code.resolve("..").normalize();
     for (Path module : List.of(Path.of("cli/target"), Path.of("libraries/service-hosts/target"))) {
       Path checkout = target.resolve("../".repeat(module.getNameCount())).normalize();
-      if (target.endsWith(module) && compile(checkout.resolve("build/" + SCRIPT)).isEmpty()) {
-        return checkout.resolve("ovs-bridge/target/clock/" + NAME);
+      if (target.endsWith(module) && Files.exists(checkout.resolve("build/" + SCRIPT))) {
+        return new Installation(
+            checkout.resolve("build/" + SCRIPT),
+            checkout.resolve("ovs-bridge/target/clock/" + NAME),
+            checkout.resolve("libraries/service-hosts/src/main/c/server-image"));
       }
     }
-    if (Files.isDirectory(code)) {
-      return fromSources(code.resolve(SOURCES), temporary);
+    throw ServerFailure.unavailable(
+        "the library for deterministic mode does not come with %s; use a checkout or a package"
+            .formatted(code));
+  }
+
+  /**
+   * Returns the path for LD_PRELOAD, and throws unless the library loads. The loader only warns of
+   * a library that it cannot load, so the server would run without deterministic mode, and on its
+   * caller's network.
+   */
+  static Path checked(Path library) {
+    Path path = loadable(library.toAbsolutePath(), TMP);
+    // With this variable, the loader lists the libraries that it has mapped, and runs none of them.
+    String listing =
+        run("env", "LD_TRACE_LOADED_OBJECTS=1", "LD_PRELOAD=" + path, "sh", "-c", ":").output();
+    if (listing.contains(path.getFileName() + " (0x")) {
+      return path;
     }
-    try (FileSystem jar = FileSystems.newFileSystem(code)) {
-      return fromSources(jar.getPath(SOURCES), temporary);
+    String why =
+        listing.contains("failed to map segment")
+            ? "Linux runs no code from that folder, as on a noexec mount; choose another folder for Quorate, or for java.io.tmpdir"
+            : listing.lines().findFirst().orElse("sh does not use the loader of glibc");
+    throw ServerFailure.unavailable(
+        "cannot load the library for deterministic mode, %s: %s"
+            .formatted(library, Printable.line(why)));
+  }
+
+  /** A link can stand in for a path that LD_PRELOAD does not accept. */
+  static Path loadable(Path library, Path temporary) {
+    if (!UNLOADABLE.matcher(library.toString()).find()) {
+      return library;
+    }
+    try {
+      UUID name = UUID.nameUUIDFromBytes(library.toString().getBytes(StandardCharsets.UTF_8));
+      Path link = ownFolder(temporary).resolve(name + ".so");
+      try {
+        Files.createSymbolicLink(link, library);
+      } catch (FileAlreadyExistsException earlier) {
+        // Its name says where it leads.
+      }
+      return link;
+    } catch (IOException e) {
+      throw ServerFailure.unavailable(
+          ("LD_PRELOAD cannot take the path %s, and no link to it can be made (%s); move Quorate to"
+                  + " a path without blanks, colons and $")
+              .formatted(library, e.getMessage()));
+    }
+  }
+
+  static Path fromJar(Path code, Path temporary) {
+    try (FileSystem jar = Files.isDirectory(code) ? null : FileSystems.newFileSystem(code)) {
+      return fromSources(jar == null ? code.resolve(SOURCES) : jar.getPath(SOURCES), temporary);
+    } catch (IOException e) {
+      throw ServerFailure.unavailable(
+          "cannot compile the library for deterministic mode: " + e.getMessage());
     }
   }
 
@@ -98,40 +212,42 @@ public final class PreloadedLibrary {
     if (!Files.exists(folder.resolve(NAME))) {
       Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(ONLY_OWNER_WRITES));
       texts.forEach((name, text) -> AtomicFile.write(folder.resolve(name), out -> out.write(text)));
-      String failure = compile(folder.resolve(SCRIPT));
-      if (!failure.isEmpty()) {
-        throw ServerFailure.unavailable(failure);
-      }
+      compile(folder.resolve(SCRIPT));
     }
     return folder.resolve(NAME);
   }
 
-  /**
-   * Returns why the script has failed, or nothing. The script is quick if the library is current.
-   */
-  private static String compile(Path script) throws IOException {
-    if (!Files.exists(script)) {
-      return script + " is missing";
+  /** The script is quick if the library is current. */
+  private static void compile(Path script) {
+    Outcome bash = run("bash", script.toString());
+    if (bash.status() != 0) {
+      String first =
+          bash.output()
+              .lines()
+              .filter(each -> each.matches("quorate: .+|.*error.*"))
+              .findFirst()
+              .orElse(script + " has failed");
+      throw ServerFailure.unavailable(Printable.line(first.replaceFirst("^quorate: ", "")));
     }
-    Process bash = new ProcessBuilder("bash", script.toString()).redirectErrorStream(true).start();
-    String output = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (bash.onExit().join().exitValue() == 0) {
-      return "";
+  }
+
+  private record Outcome(int status, String output) {}
+
+  private static Outcome run(String... command) {
+    try {
+      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return new Outcome(process.onExit().join().exitValue(), output);
+    } catch (IOException e) {
+      throw ServerFailure.unavailable(String.valueOf(e.getMessage()));
     }
-    String first =
-        output
-            .lines()
-            .filter(each -> each.matches("quorate: .+|.*error.*"))
-            .findFirst()
-            .orElse(script + " has failed");
-    return Printable.line(first.replaceFirst("^quorate: ", ""));
   }
 
   /**
    * This user's folder for libraries. Whoever can write to the folder chooses the code that the
    * servers load.
    */
-  public static Path ownFolder(Path temporary) throws IOException {
+  private static Path ownFolder(Path temporary) throws IOException {
     Path self = Path.of("/proc/self");
     Path folder = temporary.resolve("quorate-clock-" + Files.getAttribute(self, "unix:uid"));
     try {

@@ -23,7 +23,8 @@ public record ServerCommand(
     @Nullable Path files,
     Duration hangLimit,
     @Nullable Path library,
-    boolean usesNamespaces) {
+    boolean usesNamespaces,
+    StartOptions start) {
 
   public ServerCommand {
     if (port < 1 || port > 0xffff) {
@@ -41,17 +42,36 @@ public record ServerCommand(
         null,
         Duration.ofSeconds(5),
         null,
-        !"no".equals(System.getenv("QUORATE_NAMESPACES")));
+        !"no".equals(System.getenv("QUORATE_NAMESPACES")),
+        StartOptions.DEFAULT);
   }
 
   public ServerCommand withService(int address) {
     return new ServerCommand(
-        command, port, address, hostName, hostAddress, files, hangLimit, library, usesNamespaces);
+        command,
+        port,
+        address,
+        hostName,
+        hostAddress,
+        files,
+        hangLimit,
+        library,
+        usesNamespaces,
+        start);
   }
 
   public ServerCommand onHost(String name, int address) {
     return new ServerCommand(
-        command, port, serviceAddress, name, address, files, hangLimit, library, usesNamespaces);
+        command,
+        port,
+        serviceAddress,
+        name,
+        address,
+        files,
+        hangLimit,
+        library,
+        usesNamespaces,
+        start);
   }
 
   public ServerCommand withFiles(@Nullable Path folder) {
@@ -64,7 +84,8 @@ public record ServerCommand(
         folder,
         hangLimit,
         library,
-        usesNamespaces);
+        usesNamespaces,
+        start);
   }
 
   public ServerCommand withHangLimit(Duration limit) {
@@ -77,7 +98,8 @@ public record ServerCommand(
         files,
         limit,
         library,
-        usesNamespaces);
+        usesNamespaces,
+        start);
   }
 
   public ServerCommand withLibrary(Path other) {
@@ -90,11 +112,35 @@ public record ServerCommand(
         files,
         hangLimit,
         other,
-        usesNamespaces);
+        usesNamespaces,
+        start);
   }
 
   public ServerCommand withoutNamespaces() {
     return new ServerCommand(
-        command, port, serviceAddress, hostName, hostAddress, files, hangLimit, library, false);
+        command,
+        port,
+        serviceAddress,
+        hostName,
+        hostAddress,
+        files,
+        hangLimit,
+        library,
+        false,
+        start);
+  }
+
+  public ServerCommand withStart(StartOptions options) {
+    return new ServerCommand(
+        command,
+        port,
+        serviceAddress,
+        hostName,
+        hostAddress,
+        files,
+        hangLimit,
+        library,
+        usesNamespaces,
+        options);
   }
 }

@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -55,10 +54,6 @@ public final class ServerProcess implements AutoCloseable {
       List.of(
           "HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM".split(" ", -1));
 
-  private static final String LIBRARY = "quorate: ";
-  private static final String REFUSED = "cannot run the server: ";
-
-  private static final Duration START_LIMIT = Duration.ofSeconds(60);
   private static final int LIKE_TMP = 0b1_111_111_111;
   private static final int SIGNALLED = 128;
   private static final int HOST_OFFSET = 4;
@@ -96,10 +91,13 @@ public final class ServerProcess implements AutoCloseable {
    * @throws ServerFailure if this machine cannot run servers
    */
   public static ServerProcess launch(ServerCommand command) {
-    Path library = command.library() == null ? PreloadedLibrary.find() : command.library();
-    if (!Files.isReadable(library)) {
-      throw ServerFailure.unavailable("cannot read the preloaded library " + library);
+    if (!PreloadedLibrary.runsWithoutFabric()) {
+      throw ServerFailure.unavailable("a real server without a fabric needs Linux 5.11 on x86-64");
     }
+    Path library =
+        command.library() == null
+            ? PreloadedLibrary.find()
+            : PreloadedLibrary.checked(command.library());
     try {
       Path folder = newFolder();
       try {
@@ -142,6 +140,7 @@ public final class ServerProcess implements AutoCloseable {
     variables.put("SERVICE_PORT", Integer.toString(command.port()));
     variables.put("SERVER_DIR", folder.resolve("files").toString());
     variables.put("QUORATE_NAMESPACES", command.usesNamespaces() ? "yes" : "no");
+    variables.putAll(command.start().variables());
     return builder;
   }
 
@@ -183,7 +182,8 @@ public final class ServerProcess implements AutoCloseable {
     }
     isInStep = false;
     List<StepReport> all = new ArrayList<>();
-    watch.begin(isStarted ? command.hangLimit() : START_LIMIT.plus(command.hangLimit()));
+    watch.begin(
+        isStarted ? command.hangLimit() : command.start().timeout().plus(command.hangLimit()));
     try {
       do {
         all.add(readReport());
@@ -219,14 +219,18 @@ public final class ServerProcess implements AutoCloseable {
     }
     // A program outside the library's control may print after the library's refusal.
     for (String each : lines.reversed()) {
-      int at = each.indexOf(LIBRARY + REFUSED);
-      if (at >= 0) {
-        return new ServerFailure(
-            Kind.NO_START, Printable.line(each.substring(at + LIBRARY.length())), words);
+      String said = Printable.line(each.replaceFirst("^.*?" + LibraryLines.PREFIX, ""));
+      if (said.startsWith(LibraryLines.FAILED_SET_UP)) {
+        return ServerFailure.unavailable(said);
+      } else if (said.startsWith(LibraryLines.REFUSED_SERVER)) {
+        return new ServerFailure(Kind.NO_START, said, words);
       }
     }
-    String reason = words.isEmpty() ? "it printed nothing" : words.replaceFirst("^" + LIBRARY, "");
-    return new ServerFailure(Kind.NO_START, what + " during its start: " + reason, words);
+    String reason =
+        words.isEmpty() ? "it printed nothing" : words.replaceFirst("^" + LibraryLines.PREFIX, "");
+    String event = hangs ? "the server " + command.start().overdue() : what + " during its start";
+    return new ServerFailure(
+        Kind.NO_START, event + ": " + reason + LibraryLines.earlierRefusal(lines), words);
   }
 
   private static String ending(int status) {

@@ -16,6 +16,7 @@ public final class ServerProgram {
   private final String command;
   private final @Nullable Path files;
   private final Duration stepTimeout;
+  private final StartOptions start;
 
   /**
    * The simulator itself has no call that starts a process, so that its other tests count as pure.
@@ -30,14 +31,16 @@ public final class ServerProgram {
    * @param stepTimeout the processor time after which a step counts as hung
    */
   public ServerProgram(String command, @Nullable Path files, Duration stepTimeout) {
-    this(command, files, stepTimeout, ServerProcess::launch);
+    this(command, files, stepTimeout, StartOptions.DEFAULT, ServerProcess::launch);
   }
 
   private ServerProgram(
       String command,
       @Nullable Path files,
       Duration stepTimeout,
+      StartOptions start,
       Function<ServerCommand, ServerProcess> launcher) {
+    this.start = start;
     this.launcher = launcher;
     this.command = command;
     this.files = files;
@@ -46,7 +49,15 @@ public final class ServerProgram {
 
   /** The same command with other settings, and with a version that is not known yet. */
   public ServerProgram with(@Nullable Path otherFiles, Duration otherTimeout) {
-    return new ServerProgram(command, otherFiles, otherTimeout, launcher);
+    return new ServerProgram(command, otherFiles, otherTimeout, start, launcher);
+  }
+
+  public ServerProgram with(StartOptions other) {
+    return new ServerProgram(command, files, stepTimeout, other, launcher);
+  }
+
+  public StartOptions start() {
+    return start;
   }
 
   public String command() {
@@ -67,6 +78,7 @@ public final class ServerProgram {
         ServerCommand.of(command, service.udpPort())
             .withService(service.ipv4())
             .onHost(hostName, hostAddress)
+            .withStart(start)
             .withHangLimit(stepTimeout);
     return launcher.apply(files == null ? placed : placed.withFiles(files));
   }

@@ -1,6 +1,7 @@
 package io.quorate.fabric.qualify;
 
 import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.process.LibraryLines;
 import io.quorate.fabric.qualify.Feeds.Pace;
 import io.quorate.fabric.qualify.Verdict.Cause;
 import java.util.regex.Pattern;
@@ -100,7 +101,7 @@ final class Experiments {
     if (!settles && agreeWithoutWrites()) {
       findings.cause(Cause.FILES, "copies agree only if they cannot write outside $SERVER_DIR");
     } else if (settles && !first.hasShown(StepReport.HOST_COUNTERS | StepReport.UNCOVERED_CALL)) {
-      findings.cause(Cause.FILES, Qualification.LATER_ONES_AGREE);
+      findings.suspect(Cause.FILES, Qualification.LATER_ONES_AGREE);
     } else {
       findBySigns();
     }
@@ -121,11 +122,16 @@ final class Experiments {
   }
 
   private void findBySigns() {
-    if (first.hasShown(StepReport.HOST_COUNTERS)) {
-      findings.cause(Cause.HOST_COUNTERS, "the server reads them, and no two copies agree");
+    String doubt =
+        first.notes().stream()
+            .filter(each -> each.startsWith(LibraryLines.RANDOM_ADDRESSES))
+            .findFirst()
+            .orElseGet(this::doubt);
+    if (doubt.isEmpty() && first.hasShown(StepReport.HOST_COUNTERS)) {
+      findings.suspect(
+          Cause.HOST_COUNTERS, "the server reads them, as many servers do without harm");
     } else {
-      String doubt = doubt();
-      findings.cause(
+      findings.suspect(
           Cause.UNCOVERED, doubt.isEmpty() ? "copies differ with all else the same" : doubt);
     }
   }

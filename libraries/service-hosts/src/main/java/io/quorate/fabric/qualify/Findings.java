@@ -56,10 +56,21 @@ final class Findings {
     return hasFault;
   }
 
+  /** An experiment has shown this cause. */
   void cause(Cause cause, String evidence) {
+    add("cause", cause, evidence);
+  }
+
+  /** This cause would fit what was seen, but no experiment has shown it. */
+  void suspect(Cause cause, String evidence) {
+    say("cause", "not found");
+    add("perhaps", cause, evidence);
+  }
+
+  private void add(String label, Cause cause, String evidence) {
     hasFault = true;
     causes.add(cause);
-    say("cause", cause.words + ": " + evidence);
+    say(label, cause.words + ": " + evidence);
   }
 
   /** Returns true, and names the cause, if the copy has not started empty. */

@@ -2,6 +2,7 @@ package io.quorate.fabric.qualify;
 
 import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.hosts.step.StepReport.Datagram;
+import io.quorate.fabric.process.StartOptions;
 import io.quorate.fabric.qualify.Feeds.Pace;
 import io.quorate.fabric.qualify.Lab.ClientRun;
 import io.quorate.fabric.qualify.Verdict.Answer;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Qualification {
 
   static final String LATER_ONES_AGREE =
-      "all later copies agree, so the first has probably left something outside $SERVER_DIR";
+      "all later copies agree, so the first may have left something outside $SERVER_DIR";
 
   /** Enough for a clock that counts seconds to show. */
   private static final long LATER_NS = 2_000 * Feeds.MS;
@@ -140,6 +141,7 @@ public final class Qualification {
                   : ", and " + failure));
     }
     findings.say("recorded", summary(first));
+    first.notes().forEach(each -> findings.say("note", each));
     if (failure != null) {
       findings.say("client", failure);
     }
@@ -249,10 +251,10 @@ public final class Qualification {
     } catch (LabFailure plain) {
       return notStarted(plain);
     }
-    findings.cause(Cause.UNREACHED, failure.line());
-    if (failure.line().contains("is linked statically")) {
-      findings.say("try", "use a build that is linked dynamically");
+    if (failure.line().contains(StartOptions.TIMEOUT_OPTION)) {
+      throw failure; // The server may only be slow.
     }
+    findings.cause(Cause.UNREACHED, failure.line());
     return cannot(findings);
   }
 
@@ -381,14 +383,14 @@ public final class Qualification {
       Mismatch again =
           comparison.bySocket(feeds.paced(Conditions.PLAIN.on(host), Pace.BACK_TO_BACK));
       if (again != null && again.at() <= seen.at()) {
-        findings.cause(
+        findings.suspect(
             Cause.THREADS,
             "plain copies keep differing, but not with any time or seed in deterministic mode, which"
                 + " fixes the order of threads and the process id");
         return;
       }
     }
-    findings.cause(Cause.FILES, LATER_ONES_AGREE);
+    findings.suspect(Cause.FILES, LATER_ONES_AGREE);
   }
 
   /** Files that are there by now would make the option seem to help. */

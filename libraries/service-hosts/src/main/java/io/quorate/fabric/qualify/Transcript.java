@@ -3,6 +3,7 @@ package io.quorate.fabric.qualify;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport.Datagram;
 import io.quorate.fabric.packet.Ipv4Address;
+import io.quorate.fabric.process.LibraryLines;
 import io.quorate.fabric.stream.Segment;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ public final class Transcript {
   private long nowNs;
   private long bytes;
   private int signs;
-  private String warning = "";
+  private List<String> libraryLines = List.of();
   private String keptFile = "";
 
   public Transcript(Conditions conditions, long startNs) {
@@ -207,12 +208,24 @@ public final class Transcript {
   }
 
   /** Keeps what the library has printed about this copy. */
-  public void warned(String line) {
-    warning = line;
+  public void warned(List<String> lines) {
+    libraryLines = List.copyOf(lines);
   }
 
+  /** The library's first line that casts doubt on copies which agree; empty for none. */
   String warning() {
-    return warning;
+    return libraryLines.stream().filter(each -> !isNote(each)).findFirst().orElse("");
+  }
+
+  /** The library's lines that cast no doubt on copies which agree. */
+  List<String> notes() {
+    return libraryLines.stream().filter(Transcript::isNote).toList();
+  }
+
+  private static boolean isNote(String line) {
+    return LibraryLines.isAlikeOnAllHosts(line)
+        || line.startsWith(LibraryLines.RANDOM_ADDRESSES)
+        || line.startsWith(LibraryLines.SLOW_START);
   }
 
   /** Keeps a file that this copy has read and the one before it has written; empty for none. */

@@ -19,27 +19,25 @@ public record Verdict(Answer answer, List<Cause> causes, List<String> lines) {
     UNKNOWN
   }
 
+  /**
+   * No advice names {@code --may-differ}, because replies cannot show that the copies' states are
+   * equal.
+   */
   public enum Cause {
     CLOCK("the clock", ""),
     RANDOMNESS("randomness", ""),
     THREADS("threads", "give the server one thread"),
     ADDRESSING("its addressing", ""),
     FILES("files", "keep the server's files in $SERVER_DIR, or delete them in its command"),
-    HOST_COUNTERS("the host's own counters", Cause.MAY_DIFFER),
-    HOST_ADDRESS(
-        "the host's address",
-        "let it advertise the service's address instead, or " + Cause.MAY_DIFFER),
-    HOST_NAME("the host's name", "give all copies the same name, or " + Cause.MAY_DIFFER),
-    UNCOVERED(
-        "something that deterministic mode does not cover",
-        "turn the feature off, or " + Cause.MAY_DIFFER),
-    UNLIKE_LINUX(
-        "deterministic mode",
-        "look for the server's needs in docs/run/deterministic.md#what-it-does-not-cover"),
+    HOST_COUNTERS("the host's own counters", ""),
+    HOST_ADDRESS("the host's address", "let it advertise the service's address instead"),
+    HOST_NAME("the host's name", "give all copies the same name"),
+    UNCOVERED("something that deterministic mode does not cover", Cause.SEE_LIMITS),
+    UNLIKE_LINUX("deterministic mode", Cause.SEE_LIMITS),
     UNREACHED("deterministic mode cannot run this server", "");
 
-    private static final String MAY_DIFFER =
-        "name such requests with --may-differ, if only their replies differ and no state";
+    private static final String SEE_LIMITS =
+        "look for the server's needs in docs/run/deterministic.md#what-it-does-not-cover";
 
     final String words;
 

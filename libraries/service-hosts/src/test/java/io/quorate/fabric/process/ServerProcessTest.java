@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fixture.Patience;
@@ -198,7 +197,7 @@ final class ServerProcessTest {
             tool.run(System.out, System.err, "cf", jar.toString(), "-C", classes.toString(), "."))
         .isZero();
 
-    Path library = UncheckedIo.get(() -> PreloadedLibrary.near(jar, elsewhere));
+    Path library = PreloadedLibrary.fromJar(jar, elsewhere);
 
     assertThat(library).startsWith(elsewhere);
     assertThat(failureOf(command(twin, true).withLibrary(library), "1")).startsWith("none");

@@ -253,4 +253,30 @@ final class QualificationTest {
         .contains("only answer was 'log in'");
     assertThat(is(underLibrary(answering(_ -> "blue")), Answer.FINE)).doesNotContain("only answer");
   }
+
+  @Test
+  void aRefusedCallIsANoteAndHidesNoLaterWarning() {
+    String refusal = "refused UDP_GRO (ENOPROTOOPT)";
+
+    assertThat(is(underLibrary(printing(refusal)), Answer.FINE)).contains("note      " + refusal);
+    assertThat(is(underLibrary(printing(refusal, "cannot reach sudo")), Answer.UNKNOWN))
+        .contains("doubt     cannot reach sudo");
+  }
+
+  private static PretendedLab printing(String... lines) {
+    return answering(
+        server -> {
+          server.transcript().warned(List.of(lines));
+          return "blue";
+        });
+  }
+
+  @Test
+  void aSignIsNotCalledTheCauseAndNoAdviceHidesADifference() {
+    Verdict verdict = underLibrary(showing(StepReport.HOST_COUNTERS, server -> server.serial));
+
+    assertThat(verdict.lines())
+        .contains("cause     not found")
+        .noneMatch(each -> each.contains("--may-differ"));
+  }
 }

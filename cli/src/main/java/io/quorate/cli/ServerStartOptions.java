@@ -1,0 +1,59 @@
+package io.quorate.cli;
+
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.file.Units;
+import io.quorate.fabric.process.StartOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options for the start of a real server, wherever the server runs. */
+final class ServerStartOptions {
+
+  @Option(
+      names = StartOptions.TIMEOUT_OPTION,
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description = "Time that a real server may take until it listens. Default: 120s.")
+  private @Nullable Long timeoutNs;
+
+  @Option(
+      names = "--ignore-seccomp",
+      description =
+          "In deterministic mode, tell a server that its seccomp filter is installed. The server"
+              + " then runs without that protection.")
+  private boolean ignoresSeccomp;
+
+  StartOptions read() {
+    return over(StartOptions.DEFAULT);
+  }
+
+  /** The options that were not given keep their saved values. */
+  StartOptions over(StartOptions saved) {
+    StartOptions options = ignoresSeccomp ? saved.ignoringSeccomp() : saved;
+    try {
+      return timeoutNs == null ? options : options.withTimeout(Duration.ofNanos(timeoutNs));
+    } catch (IllegalArgumentException e) {
+      throw BadFile.whole(
+          StartOptions.TIMEOUT_OPTION, "is out of range", String.valueOf(e.getMessage()));
+    }
+  }
+
+  boolean hasTimeout() {
+    return timeoutNs != null;
+  }
+
+  /** The options that were given. */
+  List<String> words() {
+    List<String> words = new ArrayList<>();
+    if (timeoutNs != null) {
+      words.addAll(List.of(StartOptions.TIMEOUT_OPTION, Units.time(timeoutNs)));
+    }
+    if (ignoresSeccomp) {
+      words.add("--ignore-seccomp");
+    }
+    return words;
+  }
+}

@@ -1,0 +1,56 @@
+package io.quorate.fabric.process;
+
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What a user allows a server at its start.
+ *
+ * @param timeoutSeconds how long the server may take until it listens
+ * @param ignoresSeccomp true if a seccomp filter is accepted without being installed
+ */
+public record StartOptions(long timeoutSeconds, boolean ignoresSeccomp) {
+
+  public static final StartOptions DEFAULT = new StartOptions(120, false);
+
+  /** Every message about a start that has run out of time names this option. */
+  public static final String TIMEOUT_OPTION = "--start-timeout";
+
+  public static final Duration TIMEOUT_MIN = Duration.ofSeconds(1);
+  public static final Duration TIMEOUT_MAX = Duration.ofHours(12);
+
+  /** Rounds up to whole seconds. */
+  public StartOptions withTimeout(Duration limit) {
+    if (limit.compareTo(TIMEOUT_MIN) < 0 || limit.compareTo(TIMEOUT_MAX) > 0) {
+      throw new IllegalArgumentException("a start timeout is from 1 second to 12 hours");
+    }
+    return new StartOptions(limit.minusNanos(1).toSeconds() + 1, ignoresSeccomp);
+  }
+
+  public StartOptions ignoringSeccomp() {
+    return new StartOptions(timeoutSeconds, true);
+  }
+
+  public Duration timeout() {
+    return Duration.ofSeconds(timeoutSeconds);
+  }
+
+  /** The variables from which the preloaded library reads these options. A default needs none. */
+  public SortedMap<String, String> variables() {
+    SortedMap<String, String> variables = new TreeMap<>();
+    if (timeoutSeconds != DEFAULT.timeoutSeconds) {
+      variables.put("QUORATE_START_TIMEOUT", Long.toString(timeoutSeconds));
+    }
+    if (ignoresSeccomp) {
+      variables.put("QUORATE_SECCOMP", "ignore");
+    }
+    return variables;
+  }
+
+  /** Says of a server that its time is over. */
+  public String overdue() {
+    return "has not finished its start within %d s (%s raises that limit)"
+        .formatted(timeoutSeconds, TIMEOUT_OPTION);
+  }
+}

@@ -1,0 +1,201 @@
+package io.quorate.ovs.server;
+
+import io.quorate.base.disk.AtomicFile;
+import io.quorate.base.json.JsonRecords;
+import io.quorate.base.json.JsonText;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The variables and the working directory with which the servers of a log were first started. In
+ * deterministic mode every later server gets the same, whoever starts the fabric again, because a
+ * replay may depend on them.
+ *
+ * <p>A log of release 0.6.0 or earlier has no such record. Its servers start as they did in that
+ * release.
+ */
+public record FirstEnvironment(Path runDirectory) {
+
+  /** A member has one of these files once a server has finished a step. */
+  private static final Pattern TRACE_OF_A_SERVER =
+      Pattern.compile("(replies\\d+|image\\d+|state)-.*");
+
+  private static final Pattern RELATIVE_PROGRAM = Pattern.compile("[\\w.-]+/[\\w./-]+(?=\\s|$)");
+
+  private static final String STAND_IN = "mkdir -p \"$0\" && mount --bind . \"$0\" && exec \"$@\"";
+
+  private record Stored(String folder, boolean wasFolderEmpty, Map<String, String> variables) {
+
+    /** The mount point of {@link FirstEnvironment#withFolder} stays behind as an empty folder. */
+    boolean isFolderGone() {
+      return !new File(folder).isDirectory() || (isEmpty(folder) && !wasFolderEmpty);
+    }
+  }
+
+  private Path file() {
+    return RunFile.KEPT.in(runDirectory).resolve("environment1.json");
+  }
+
+  /**
+   * Call before the servers start. Until a server has finished a step, the user may still correct
+   * the environment.
+   */
+  void keep(String command) throws IOException {
+    if (!hasServed()) {
+      Map<String, String> variables = new TreeMap<>(System.getenv());
+      variables.remove(Shell.MARK);
+      chooseLocale(command, variables);
+      var _ = PrivateFolders.make(RunFile.KEPT.in(runDirectory));
+      AtomicFile.replaceDurably(
+          file(), JsonText.write(new Stored(here(), isEmpty(here()), variables)));
+    }
+  }
+
+  /**
+   * A command has the locale C, unless a JVM could not read the command's words or folder in that
+   * locale.
+   */
+  static void chooseLocale(String command, Map<String, String> variables) {
+    if (isAscii(command + here())) {
+      variables.put("LC_ALL", "C");
+    }
+  }
+
+  /**
+   * Gives a server's process the first environment, and returns the command that the process must
+   * run.
+   */
+  String restore(ProcessBuilder server, String command) {
+    Map<String, String> variables = server.environment();
+    Stored first = read();
+    if (first == null) {
+      variables.put("LC_ALL", "C");
+      return withQuestionMarks(command);
+    }
+    variables
+        .keySet()
+        .removeIf(name -> !name.equals(Shell.MARK) && !first.variables().containsKey(name));
+    // A value that is left alone keeps its bytes, even if they are not text.
+    first
+        .variables()
+        .forEach(
+            (name, value) -> {
+              if (!value.equals(variables.get(name))) {
+                variables.put(name, value);
+              }
+            });
+    File folder = new File(first.folder());
+    server.directory(folder.isDirectory() ? folder : null);
+    return withProgramFrom(folder, command);
+  }
+
+  /** A program that the first working directory lacks is taken from the present one. */
+  private static String withProgramFrom(File folder, String command) {
+    Matcher program = RELATIVE_PROGRAM.matcher(command);
+    return program.lookingAt() && !new File(folder, program.group()).exists()
+        ? "'" + here().replace("'", "'\\''") + "'/" + command
+        : command;
+  }
+
+  /**
+   * If the first working directory is gone, this command and its children find the present one
+   * under that path.
+   */
+  public List<String> withFolder(List<String> command) {
+    Stored first = read();
+    if (first == null || !first.isFolderGone() || !hasServed()) {
+      return command;
+    }
+    return Stream.concat(
+            Stream.of(
+                "unshare",
+                "--mount",
+                "--propagation",
+                "slave",
+                "sh",
+                "-c",
+                STAND_IN,
+                first.folder()),
+            command.stream())
+        .toList();
+  }
+
+  /** Says how the servers will start otherwise than the user may expect. */
+  public Optional<String> warning(String command) {
+    if (!hasServed()) {
+      return Optional.empty();
+    }
+    Stored first = read();
+    if (first == null) {
+      return Optional.of(
+              "an earlier release began this log, and gave the servers a ? for each byte"
+                  + " outside ASCII in --server; that stays so until you start a new fabric")
+          .filter(_ -> !isAscii(command));
+    }
+    String what =
+        first.isFolderGone()
+            ? ", which is gone; they find the current folder under that path"
+            : ", and run there again";
+    return Optional.of("the servers were first started in " + first.folder() + what)
+        .filter(_ -> !first.folder().equals(here()));
+  }
+
+  private @Nullable Stored read() {
+    try {
+      return Files.exists(file()) ? JsonRecords.of(Stored.class, JsonText.read(file())) : null;
+    } catch (IOException | IllegalArgumentException e) {
+      throw new TopologyException(
+          "%s cannot be read: %s; restore the file, or delete it to use the present environment"
+              .formatted(file(), e.getMessage()),
+          e);
+    }
+  }
+
+  private boolean hasServed() {
+    return hasTrace(RunFile.SWITCHES.in(runDirectory).toFile());
+  }
+
+  /** Unlike {@link Files#walk}, this search tolerates files that a running member removes. */
+  private static boolean hasTrace(File entry) {
+    if (entry.isFile()) {
+      return TRACE_OF_A_SERVER.matcher(entry.getName()).matches();
+    }
+    return !Files.isSymbolicLink(entry.toPath())
+        && Stream.ofNullable(entry.listFiles())
+            .flatMap(Stream::of)
+            .anyMatch(FirstEnvironment::hasTrace);
+  }
+
+  /** Up to release 0.6.0, a server got its command in this form. */
+  private static String withQuestionMarks(String command) {
+    return new String(command.getBytes(StandardCharsets.UTF_8), StandardCharsets.US_ASCII)
+        .replaceAll("\\P{ASCII}", "?");
+  }
+
+  private static boolean isAscii(String text) {
+    return StandardCharsets.US_ASCII.newEncoder().canEncode(text);
+  }
+
+  private static boolean isEmpty(String folder) {
+    String[] names = new File(folder).list();
+    return names == null || names.length == 0;
+  }
+
+  private static String here() {
+    return System.getProperty("user.dir");
+  }
+}
