@@ -73,6 +73,9 @@ public final class Checker {
         || OrderedDrains.isRespected(history, valid)) {
       return answer;
     }
+    if (engine == Engine.KNOSSOS) {
+      return knossos(history, new OrderedDrains<>(model), budget.since(beganNs));
+    }
     return engine == Engine.AUTO || engine == Engine.SEARCH
         ? search(history, new OrderedDrains<>(model), budget.since(beganNs))
         : orUnsuited(

@@ -20,10 +20,10 @@ final class AnalysisReader {
   private final Query query;
   private final List<KnossosOp> lines;
 
-  AnalysisReader(History history, Query query, List<KnossosOp> lines) {
+  AnalysisReader(History history, Query query) {
     this.history = history;
     this.query = query;
-    this.lines = lines;
+    this.lines = query.lines();
   }
 
   /** One of Knossos' final paths: its last operations and the resulting state. */

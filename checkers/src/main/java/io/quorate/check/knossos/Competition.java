@@ -1,7 +1,6 @@
 package io.quorate.check.knossos;
 
 import clojure.lang.ILookup;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,21 +25,15 @@ final class Competition {
 
   private final Interop knossos;
   private final Query query;
-  private final List<KnossosOp> lines;
   private final KnossosThreads threads;
   private final BooleanSupplier stop;
   private final Algorithm wgl = new Algorithm("wgl");
   private final Algorithm linear = new Algorithm("linear");
 
-  Competition(
-      Interop knossos,
-      Query query,
-      List<KnossosOp> lines,
-      KnossosThreads threads,
-      BooleanSupplier stop) {
+  Competition(Interop knossos, Query query, KnossosThreads threads, BooleanSupplier stop) {
+
     this.knossos = knossos;
     this.query = query;
-    this.lines = lines;
     this.threads = threads;
     this.stop = stop;
   }
@@ -102,7 +95,7 @@ final class Competition {
     void start() {
       started = true;
       try {
-        search = knossos.start(name, query, lines);
+        search = knossos.start(name, query);
       } catch (Throwable t) {
         failure = t;
       }

@@ -86,20 +86,34 @@ final class Interop {
     return ((Number) Clojure.var("clojure.core", "count").invoke(calls)).intValue();
   }
 
-  private static void boundExploration(boolean queue) {
+  private static void boundExploration(long states) {
     if (Clojure.var("knossos.model.memo", "max-state-space") instanceof Var var && var.isBound()) {
-      var.bindRoot(queue ? STATES_OF_A_QUEUE_EXPLORED_MAX : STATES_EXPLORED_MAX);
+      var.bindRoot(states);
     }
   }
 
   /** Starts an analysis, {@code wgl} or {@code linear}, on threads of Knossos' own. */
-  Object start(String analysis, Query query, List<KnossosOp> lines) {
+  Object start(String analysis, Query query) {
     finalMoments.set(0);
-    boundExploration(query.model().endsWith("queue"));
-    IFn constructor = Clojure.var("knossos.model", query.model());
-    Object initial = query.initial();
-    Object model = initial == null ? constructor.invoke() : constructor.invoke(toClojure(initial));
-    return Clojure.var("knossos." + analysis, "start-analysis").invoke(model, history(lines));
+    return Clojure.var("knossos." + analysis, "start-analysis")
+        .invoke(model(query.model()), history(query.lines()));
+  }
+
+  private static Object model(Query.Specification specification) {
+    return switch (specification) {
+      case Query.OfKnossos own -> {
+        boundExploration(
+            own.name().endsWith("queue") ? STATES_OF_A_QUEUE_EXPLORED_MAX : STATES_EXPLORED_MAX);
+        IFn constructor = Clojure.var("knossos.model", own.name());
+        Object initial = own.initial();
+        yield initial == null ? constructor.invoke() : constructor.invoke(toClojure(initial));
+      }
+      case Query.InJava given -> {
+        // Memoizing tries every call in every state, and a user's model may be slow.
+        boundExploration(0);
+        yield new ModelAdapter<>(given.model(), given.calls()).initial();
+      }
+    };
   }
 
   /** Returns the result, or null after the timeout. Rethrows the analysis's exception. */
@@ -122,7 +136,13 @@ final class Interop {
         return String.valueOf(Clojure.var("clojure.core", "vec").invoke(elements));
       }
     }
-    return String.valueOf(model).replace(":quorate/nil", "nil");
+    // A multi-register is a record without a text of its own.
+    Object shown =
+        model instanceof Map<?, ?> registers
+                && model.getClass().getSimpleName().equals("MultiRegister")
+            ? PersistentArrayMap.create(registers)
+            : model;
+    return String.valueOf(shown).replace(":quorate/nil", "nil");
   }
 
   private static Object history(List<KnossosOp> lines) {

@@ -1,13 +1,12 @@
 package io.quorate.check.knossos;
 
 import io.quorate.check.history.History;
+import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.ModelMismatch;
+import io.quorate.check.model.Models;
 import io.quorate.check.verdict.Budget;
-import io.quorate.check.verdict.Effort;
 import io.quorate.check.verdict.Exhaustion;
-import io.quorate.check.verdict.Verdict;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -18,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs Knossos as an independent second opinion; it works best on short histories.
  *
- * <p>Observations that its models cannot express are dropped. If that could change the verdict, the
- * result is {@link Exhaustion#UNSUITED} with a remark. Knossos cannot always be stopped, so one of
- * its daemon threads may keep running after the budget expires.
+ * <p>Where its own models cannot express a partition, Knossos searches with the given model.
+ * Knossos cannot always be stopped, so one of its daemon threads may keep running after the budget
+ * expires.
  */
 public final class Knossos {
   private static final long WAIT_MS = 5;
@@ -31,6 +30,11 @@ public final class Knossos {
   public static boolean isPresent() {
     return isThere("clojure/java/api/Clojure.class")
         && (isThere("knossos/wgl.clj") || isThere("knossos/wgl__init.class"));
+  }
+
+  /** Loads Knossos, which takes a few seconds the first time, or throws {@link KnossosAbsent}. */
+  public static void load() {
+    var _ = check(new HistoryRecorder().history(), Models.mutex(), Budget.unlimitedTime());
   }
 
   private static boolean isThere(String resource) {
@@ -49,18 +53,7 @@ public final class Knossos {
     if (!isPresent()) {
       throw new KnossosAbsent();
     }
-    List<Query> queries = Queries.of(history, model);
-    if (queries == null) {
-      String remark =
-          "Knossos has no model "
-              + model.name()
-              + " with these calls; it has register, cas-register, multi-register, mutex,"
-              + " fifo-queue, unordered-queue and set";
-      return new Opinion(
-          new Verdict.Unknown(Exhaustion.UNSUITED, null, new Effort(0, history.size(), 0, 0, 0)),
-          remark);
-    }
-    return ask(new KnossosRun(history, queries), budget);
+    return ask(new KnossosRun(history, Queries.of(history, model)), budget);
   }
 
   private static Opinion ask(KnossosRun run, Budget budget) {

@@ -1,6 +1,7 @@
 package io.quorate.check.knossos;
 
 import io.quorate.check.history.History;
+import io.quorate.check.verdict.DeadEnd;
 import io.quorate.check.verdict.Effort;
 import io.quorate.check.verdict.Exhaustion;
 import io.quorate.check.verdict.Verdict;
@@ -29,23 +30,12 @@ final class KnossosRun {
       if (stopped) {
         return unfinished(Exhaustion.CANCELLED);
       }
-      Competition.Answer answer = ask(knossos, query, query.lines(), threads);
-      switch (answer) {
-        case Competition.Answer.Valid _ -> {
-          if (query.droppedReads() > 0) {
-            note(
-                "Knossos finds an order, but cannot express "
-                    + query.droppedReads()
-                    + " observations, such as a failed cas, which were left out");
-          } else {
-            decided.incrementAndGet();
-          }
-        }
+      switch (new Competition(knossos, query, threads, () -> stopped).ask()) {
+        case Competition.Answer.Valid _ -> decided.incrementAndGet();
         case Competition.Answer.Invalid invalid -> {
-          Opinion opinion = invalid(knossos, query, invalid, threads);
-          if (opinion != null) {
-            return opinion;
-          }
+          decided.incrementAndGet();
+          DeadEnd end = new AnalysisReader(history, query).deadEnd(invalid.analysis());
+          return new Opinion(new Verdict.Invalid(end, effort()), null);
         }
         case Competition.Answer.Stopped _ -> {
           return unfinished(Exhaustion.CANCELLED);
@@ -59,35 +49,6 @@ final class KnossosRun {
     return remark == null
         ? new Opinion(new Verdict.Valid(List.of(), effort()), null)
         : unfinished(Exhaustion.UNSUITED);
-  }
-
-  private Competition.Answer ask(
-      Interop knossos, Query query, List<KnossosOp> lines, KnossosThreads threads) {
-    if (query.completed() == 0) {
-      return new Competition.Answer.Valid();
-    }
-    return new Competition(knossos, query, lines, threads, () -> stopped).ask();
-  }
-
-  /** Accepts an invalid result only if it holds whatever the crashed dequeues took. */
-  private @Nullable Opinion invalid(
-      Interop knossos, Query query, Competition.Answer.Invalid answer, KnossosThreads threads) {
-    List<KnossosOp> lines = query.lines();
-    Competition.Answer sure = answer;
-    if (query.dequeuesLost() > 0) {
-      lines = query.relaxed();
-      sure = lines.isEmpty() ? answer : ask(knossos, query, lines, threads);
-      if (lines.isEmpty() || !(sure instanceof Competition.Answer.Invalid)) {
-        note("Knossos cannot tell what " + query.dequeuesLost() + " crashed dequeues took");
-        return stopped ? unfinished(Exhaustion.CANCELLED) : null;
-      }
-    }
-    decided.incrementAndGet();
-    AnalysisReader findings = new AnalysisReader(history, query, lines);
-    return new Opinion(
-        new Verdict.Invalid(
-            findings.deadEnd(((Competition.Answer.Invalid) sure).analysis()), effort()),
-        null);
   }
 
   private void note(String why) {

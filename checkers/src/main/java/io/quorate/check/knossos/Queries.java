@@ -1,20 +1,18 @@
 package io.quorate.check.knossos;
 
 import io.quorate.check.engine.Partitions;
-import io.quorate.check.history.Call;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
 import io.quorate.check.history.Operation;
-import io.quorate.check.history.Outcome;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.ModelMismatch;
+import io.quorate.check.model.Models;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,22 +21,26 @@ import org.jspecify.annotations.Nullable;
  * carries its result, and crashed operations complete with {@code info} at the end.
  */
 final class Queries {
-  private static final int GUESSES_MAX = 256;
-
   private final History history;
   private final Model<?> model;
-  private final String name;
-  private final Translator translator;
-  private final Map<@Nullable Object, Part> parts = new LinkedHashMap<>();
 
-  private Queries(History history, Model<?> model, String name) {
+  /** The name of the equivalent model of Knossos; empty if there is none. */
+  private final String name;
+
+  private final Translator translator;
+
+  private Queries(History history, Model<?> model) {
     this.history = history;
     this.model = model;
-    this.name = name;
-    this.translator = new Translator(name, InitialState.nilSaysNothing(model));
+    this.name = nameOf(model);
+    this.translator = new Translator(name, !name.isEmpty() && InitialState.nilSaysNothing(model));
   }
 
-  private static @Nullable String nameOf(Model<?> model) {
+  /** A user's model may have the name of a built-in model, and yet behave differently. */
+  private static String nameOf(Model<?> model) {
+    if (model.getClass().getPackage() != Models.class.getPackage()) {
+      return "";
+    }
     return switch (model.name()) {
       case "register",
           "cas-register",
@@ -49,114 +51,50 @@ final class Queries {
           "multi-register" ->
           model.name();
       case "kv" -> "cas-register";
-      default -> null;
+      default -> "";
     };
   }
 
-  /** Returns null if Knossos lacks the model or an operation. May throw {@link ModelMismatch}. */
-  static @Nullable List<Query> of(History history, Model<?> model) {
-    String name = nameOf(model);
-    return name == null ? null : new Queries(history, model, name).ask();
-  }
-
-  private @Nullable List<Query> ask() {
+  /**
+   * Leaves out partitions with only crashed operations, which are always valid. May throw {@link
+   * ModelMismatch}.
+   */
+  static List<Query> of(History history, Model<?> model) {
+    Queries queries = new Queries(history, model);
     Partitions partitions = new Partitions(history, model);
-    for (int id = 0; id < history.size(); id++) {
-      Operation operation = history.operation(id);
-      if (partitions.partOf(id) != Partitions.LEFT_OUT && !take(operation)) {
-        return null;
-      }
-    }
-    return parts.values().stream().filter(Part::isWorthAsking).map(Part::query).toList();
+    int[][] ids = partitions.operations();
+    return IntStream.range(0, ids.length)
+        .mapToObj(part -> queries.query(partitions.name(part), ids[part]))
+        .filter(query -> query.completed() > 0)
+        .toList();
   }
 
-  /** Adds an operation to its partition; returns false if Knossos cannot express it. */
-  private boolean take(Operation operation) {
-    Call call = operation.call();
-    Part part = parts.computeIfAbsent(model.partition(call), Part::new);
-    if (call.f().startsWith("deq") && call.outcome() == Outcome.INFO) {
-      part.lose(operation);
-      return true;
+  /** A model of Knossos is preferred, because the opinion then depends on none of our models. */
+  private Query query(@Nullable Object partition, int[] ids) {
+    int completed =
+        (int) IntStream.of(ids).filter(id -> history.returnedAt(id) != History.NEVER).count();
+    List<Translated> translated = new ArrayList<>();
+    for (int id : ids) {
+      Translator.Op op = translator.of(history.call(id), model);
+      if (op == null) {
+        List<Translated> numbered = IntStream.of(ids).mapToObj(this::numbered).toList();
+        return new Query(
+            partition, new Query.InJava(model, history.calls()), lines(numbered), completed);
+      }
+      translated.add(new Translated(history.operation(id), op));
     }
-    return switch (translator.of(call, model)) {
-      case Translator.Result.Op op -> {
-        part.operations.add(new Translated(operation, op));
-        part.completed += call.outcome() == Outcome.INFO ? 0 : 1;
-        yield true;
-      }
-      case Translator.Result.Dropped _ -> {
-        part.droppedReads++;
-        yield true;
-      }
-      case Translator.Result.Unsupported _ -> false;
-    };
+    Object initial = InitialState.of(model, partition, history, translator);
+    return new Query(partition, new Query.OfKnossos(name, initial), lines(translated), completed);
   }
 
-  private record Translated(Operation operation, Translator.Result.Op op) {
+  private Translated numbered(int id) {
+    return new Translated(
+        history.operation(id), new Translator.Op("call", (long) history.callOf(id)));
+  }
+
+  private record Translated(Operation operation, Translator.Op op) {
     KnossosOp line(EventType type, int process) {
       return new KnossosOp(process, type, op.f(), op.value(), operation.id());
-    }
-  }
-
-  private final class Part {
-    private final @Nullable Object partition;
-    private final List<Translated> operations = new ArrayList<>();
-    private final List<Operation> lost = new ArrayList<>();
-    private int completed;
-    private int droppedReads;
-
-    Part(@Nullable Object partition) {
-      this.partition = partition;
-    }
-
-    /** A partition with only crashed operations is trivially valid. */
-    boolean isWorthAsking() {
-      return completed + droppedReads > 0;
-    }
-
-    /** Dropping a crashed dequeue matters only in a FIFO queue. */
-    void lose(Operation dequeue) {
-      if (name.equals("fifo-queue")) {
-        lost.add(dequeue);
-      }
-    }
-
-    Query query() {
-      return new Query(
-          partition,
-          name,
-          InitialState.of(model, partition, history, translator),
-          lines(operations),
-          completed,
-          droppedReads,
-          lost.size(),
-          relaxed());
-    }
-
-    private List<KnossosOp> relaxed() {
-      Set<Object> missing = missing();
-      if (lost.isEmpty() || lost.size() * (long) missing.size() > GUESSES_MAX) {
-        return List.of();
-      }
-      List<Translated> all = new ArrayList<>(operations);
-      for (Operation dequeue : lost) {
-        for (Object element : missing) {
-          all.add(new Translated(dequeue, new Translator.Result.Op("dequeue", element)));
-        }
-      }
-      all.sort(Comparator.comparingInt(each -> each.operation().id()));
-      return lines(all);
-    }
-
-    /** Elements that were enqueued more often than they are known to have been dequeued. */
-    private Set<Object> missing() {
-      Map<Object, Integer> balance = new LinkedHashMap<>();
-      for (Translated each : operations) {
-        int change = each.op().f().equals("enqueue") ? 1 : -1;
-        balance.merge(each.op().value(), change, Integer::sum);
-      }
-      balance.values().removeIf(count -> count <= 0);
-      return balance.keySet();
     }
   }
 

@@ -1,23 +1,24 @@
 package io.quorate.check.knossos;
 
+import io.quorate.check.history.Call;
+import io.quorate.check.model.Model;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One partition, translated for Knossos.
  *
- * @param model a function in {@code knossos.model}, with {@code initial} as its argument if any
- * @param droppedReads the number of dropped observations, which may hide a violation
- * @param dequeuesLost the number of dropped crashed dequeues, which may cause a false violation
- * @param relaxed the events with each dropped dequeue replaced by one for every missing element, so
- *     that a violation is certain; empty if there would be too many
+ * @param completed the number of operations that did not crash
  */
 record Query(
-    @Nullable Object partition,
-    String model,
-    @Nullable Object initial,
-    List<KnossosOp> lines,
-    int completed,
-    int droppedReads,
-    int dequeuesLost,
-    List<KnossosOp> relaxed) {}
+    @Nullable Object partition, Specification model, List<KnossosOp> lines, int completed) {
+
+  /** The model against which Knossos checks a partition. */
+  sealed interface Specification {}
+
+  /** A function in {@code knossos.model}, with {@code initial} as its argument if it takes one. */
+  record OfKnossos(String name, @Nullable Object initial) implements Specification {}
+
+  /** A model in Java. The value of each event is an index into {@code calls}. */
+  record InJava(Model<?> model, List<Call> calls) implements Specification {}
+}

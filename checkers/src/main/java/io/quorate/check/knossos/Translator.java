@@ -7,7 +7,6 @@ import io.quorate.check.history.Outcome;
 import io.quorate.check.history.Symbol;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.Move;
-import io.quorate.check.model.Role;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,18 +23,8 @@ import org.jspecify.annotations.Nullable;
  * {@code :quorate/nil}. Values that Clojure compares differently become unique symbols.
  */
 final class Translator {
-  sealed interface Result {
-    record Op(String f, Object value) implements Result {}
+  record Op(String f, Object value) {}
 
-    /** An observation that Knossos cannot express. */
-    record Dropped() implements Result {}
-
-    /** An update that Knossos cannot express. */
-    record Unsupported() implements Result {}
-  }
-
-  private static final Result DROPPED = new Result.Dropped();
-  private static final Result FOREIGN = new Result.Unsupported();
   private static final Keyword NIL = new Keyword("quorate/nil");
 
   private static final Keyword READ = new Keyword("read");
@@ -51,66 +40,68 @@ final class Translator {
     this.nilSaysNothing = nilSaysNothing;
   }
 
-  Result of(Call call, Model<?> ours) {
+  /** Returns null if the model of Knossos cannot express all that the call shows. */
+  @Nullable Op of(Call call, Model<?> ours) {
     return switch (model) {
       case "register", "cas-register" -> register(call, ours);
       case "mutex" -> mutex(call);
       case "fifo-queue", "unordered-queue" -> queue(call);
       case "set" -> set(call);
       case "multi-register" -> transaction(call);
-      default -> FOREIGN;
+      default -> null;
     };
   }
 
   /** Knossos cannot express a failed comparison, an append, or a write that returns a value. */
-  private Result register(Call call, Model<?> ours) {
+  private @Nullable Op register(Call call, Model<?> ours) {
     return switch (ours.move(call)) {
-      case Move.Read read -> new Result.Op("read", value(read.value()));
-      case Move.Write write -> new Result.Op("write", value(write.value()));
-      case Move.Cas cas -> new Result.Op("cas", List.of(value(cas.from()), value(cas.to())));
-      case null, default -> ours.role(call) == Role.OBSERVATION ? DROPPED : FOREIGN;
+      case Move.Read read -> new Op("read", value(read.value()));
+      case Move.Write write -> new Op("write", value(write.value()));
+      case Move.Cas cas -> new Op("cas", List.of(value(cas.from()), value(cas.to())));
+      case null, default -> null;
     };
   }
 
   /** Knossos cannot express a failed try-lock. */
-  private static Result mutex(Call call) {
+  private static @Nullable Op mutex(Call call) {
     if (call.outcome() == Outcome.OK && Boolean.FALSE.equals(call.output())) {
-      return DROPPED;
+      return null;
     }
     return switch (call.f()) {
-      case "acquire", "lock" -> new Result.Op("acquire", true);
-      case "release", "unlock" -> new Result.Op("release", true);
-      default -> FOREIGN;
+      case "acquire", "lock" -> new Op("acquire", true);
+      case "release", "unlock" -> new Op("release", true);
+      default -> null;
     };
   }
 
-  private Result queue(Call call) {
+  /** Knossos cannot express a dequeue that found nothing, or whose result is unknown. */
+  private @Nullable Op queue(Call call) {
     return switch (call.f()) {
-      case "enqueue", "enq" -> new Result.Op("enqueue", value(call.input()));
+      case "enqueue", "enq" -> new Op("enqueue", value(call.input()));
       case "dequeue", "deq" ->
-          call.output() == null || call.outcome() == Outcome.FAIL
-              ? DROPPED
-              : new Result.Op("dequeue", value(call.output()));
-      default -> FOREIGN;
+          call.output() == null || call.outcome() != Outcome.OK
+              ? null
+              : new Op("dequeue", value(call.output()));
+      default -> null;
     };
   }
 
-  private Result set(Call call) {
+  private @Nullable Op set(Call call) {
     return switch (call.f()) {
       case "add" -> addition(call);
-      case "read" -> new Result.Op("read", elements(call.output()));
-      case "contains" -> DROPPED;
-      default -> FOREIGN;
+      case "read" -> new Op("read", elements(call.output()));
+
+      default -> null;
     };
   }
 
   /** Knossos' set takes every addition for a success. */
-  private Result addition(Call call) {
+  private @Nullable Op addition(Call call) {
     boolean toldMore = call.output() instanceof Boolean && !call.output().equals(call.input());
     if (call.outcome() != Outcome.OK || !toldMore) {
-      return new Result.Op("add", value(call.input()));
+      return new Op("add", value(call.input()));
     }
-    return Boolean.FALSE.equals(call.output()) ? DROPPED : FOREIGN;
+    return null;
   }
 
   private Object elements(@Nullable Object elements) {
@@ -122,7 +113,7 @@ final class Translator {
   }
 
   /** Drops the reads that carry no information. */
-  private Result transaction(Call call) {
+  private Op transaction(Call call) {
     List<Object> converted = new ArrayList<>();
     for (Micro micro : Micro.of(call)) {
       if (micro.writes()) {
@@ -131,7 +122,7 @@ final class Translator {
         converted.add(List.of(READ, value(micro.key()), value(micro.value())));
       }
     }
-    return new Result.Op("txn", converted);
+    return new Op("txn", converted);
   }
 
   /** Translates a value, preserving equality. */

@@ -9,12 +9,8 @@
  *       process.
  *   <li>Treats a read of nil as a wildcard: writes nil as {@code :quorate/nil} and drops ignored
  *       reads.
- *   <li>Cannot express a failed cas or {@code acquire}, an empty dequeue, or {@code contains}:
- *       drops them; <i>invalid</i> stands, but <i>valid</i> becomes unknown.
- *   <li>Cannot express a write or delete that returns the old state: reports unknown.
- *   <li>Treats a crashed dequeue as returning nil: drops it; a FIFO history is then invalid only if
- *       it also fails with a crashed dequeue of every missing element, and otherwise valid or
- *       unknown.
+ *   <li>Has few models, which cannot express an append, a failed cas, or an empty or crashed
+ *       dequeue: gives Knossos the Java model for such a partition, through {@code ModelAdapter}.
  *   <li>Has no keys: runs it once per key.
  *   <li>Leaves threads running after a timeout: aborts the analysis and makes all threads daemons;
  *       one may still run for a while.

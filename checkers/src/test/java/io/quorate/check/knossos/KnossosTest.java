@@ -7,6 +7,7 @@ import io.quorate.check.Checker;
 import io.quorate.check.Engine;
 import io.quorate.check.GeneratedHistories;
 import io.quorate.check.GeneratedHistories.Shape;
+import io.quorate.check.history.Call;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryReader;
 import io.quorate.check.history.Keying;
@@ -100,7 +101,7 @@ class KnossosTest {
   }
 
   @Test
-  void whatItCannotBeToldMakesValidUnknown() {
+  void aFailedCasIsJudgedWithOurModel() {
     Model<Held> model = Models.casRegister(0L, Reading.PORCUPINE);
     History failedCas =
         history(
@@ -113,8 +114,9 @@ class KnossosTest {
 
     Answer answer = Checker.judge(failedCas, model, Engine.KNOSSOS, ENOUGH);
 
-    assertThat(((Verdict.Unknown) answer.verdict()).why()).isEqualTo(Exhaustion.UNSUITED);
-    assertThat(answer.remark()).contains("cannot express 1");
+    assertThat(answer.verdict().explanation())
+        .startsWith("not linearizable")
+        .contains("cas [0 1] → fail");
   }
 
   @Test
@@ -155,6 +157,38 @@ class KnossosTest {
         .isInstanceOf(Verdict.Invalid.class);
   }
 
+  @Test
+  void theStateOfSeveralRegistersIsReadable() {
+    String stale =
+        "[0 :invoke :txn [[:w :x 1]]] [0 :ok :txn [[:w :x 1]]] [0 :invoke :txn [[:r :x nil]]] [0 :ok :txn [[:r :x 2]]]";
+
+    assertThat(verdict("multi-register", stale).explanation()).contains("is then {:x 1}");
+  }
+
+  @Test
+  void aUsersModelIsUsedEvenWithTheNameOfABuiltInModel() {
+    Model<Long> forgetful =
+        new Model<>() {
+          @Override
+          public String name() {
+            return "register";
+          }
+
+          @Override
+          public Long init() {
+            return 0L;
+          }
+
+          @Override
+          public @Nullable Long step(Long state, Call call) {
+            return call.f().equals("write") || state.equals(call.output()) ? state : null;
+          }
+        };
+
+    assertThat(Checker.check(stale(), forgetful, Engine.KNOSSOS, ENOUGH))
+        .isInstanceOf(Verdict.Valid.class);
+  }
+
   private static final String TWO_ENQUEUED =
       """
       [0 :invoke :enqueue 1] [0 :ok :enqueue 1] [0 :invoke :enqueue 2] [0 :ok :enqueue 2]
@@ -172,7 +206,7 @@ class KnossosTest {
         .isInstanceOf(Verdict.Valid.class);
     // Knossos by itself calls this invalid.
     Verdict lost = verdict("fifo-queue", TWO_ENQUEUED + CRASHED_DEQUEUE + second);
-    assertThat(((Verdict.Unknown) lost).why()).isEqualTo(Exhaustion.UNSUITED);
+    assertThat(lost).isInstanceOf(Verdict.Valid.class);
   }
 
   @Test

@@ -19,7 +19,6 @@ import java.io.StringReader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -53,7 +52,7 @@ class QueriesTest {
   void eachKeyGetsItsOwnInitialValue() {
     Model<?> model = Models.keyValue(new ByKey(Map.of(1L, 7L)), Reading.DEFAULT);
     List<Query> queries = ask(model, "0 :invoke :get [1 nil]", "0 :ok :get [1 7]");
-    assertThat(queries.getFirst().initial()).isEqualTo(7L);
+    assertThat(queries.getFirst().model()).isEqualTo(new Query.OfKnossos("cas-register", 7L));
   }
 
   @Test
@@ -61,14 +60,15 @@ class QueriesTest {
     HistoryRecorder recorder = new HistoryRecorder();
     recorder.invoke(0, "delete", "x", null, 0);
     recorder.ok(0, new Tagged("existed", true), 1);
-    assertThat(Queries.of(recorder.history(), Models.named("kv"))).isNull();
+    assertThat(Queries.of(recorder.history(), Models.named("kv")).getFirst().model())
+        .isInstanceOf(Query.InJava.class);
   }
 
   @Test
   void aReadOfNilSaysThatItWasNil() {
     Query query = only("0 :invoke :read nil", "0 :ok :read nil");
 
-    assertThat(query.initial()).isEqualTo(NIL);
+    assertThat(query.model()).isEqualTo(new Query.OfKnossos("cas-register", NIL));
     assertThat(query.lines()).extracting(KnossosOp::value).containsOnly(NIL);
   }
 
@@ -93,11 +93,11 @@ class QueriesTest {
             "3 :ok :write 4");
 
     assertThat(text(query.lines())).containsExactly("0 invoke write 4", "0 ok write 4");
-    assertThat(query.droppedReads()).isZero();
+    assertThat(query.model()).isInstanceOf(Query.OfKnossos.class);
   }
 
   @Test
-  void aFailedCasThatSawAnotherValueIsCountedAsUnsaid() {
+  void aFailedCasThatSawAnotherValueNeedsOurModel() {
     Model<?> model = Models.casRegister(null, Reading.PORCUPINE);
     List<Query> queries =
         ask(
@@ -107,7 +107,7 @@ class QueriesTest {
             "0 :invoke :read nil",
             "0 :ok :read nil");
 
-    assertThat(queries).singleElement().extracting(Query::droppedReads).isEqualTo(1);
+    assertThat(queries).singleElement().extracting(Query::model).isInstanceOf(Query.InJava.class);
   }
 
   @Test
@@ -143,11 +143,10 @@ class QueriesTest {
             "0 :invoke :delete [\"a\" nil]",
             "0 :ok :delete [\"a\" nil]");
 
-    assertThat(queries).extracting(Query::partition).containsExactly("a", "b");
-    assertThat(text(queries.getFirst().lines()))
+    assertThat(queries).extracting(Query::partition).containsExactly("b", "a");
+    assertThat(text(queries.getLast().lines()))
         .containsExactly("0 invoke write 1", "0 ok write 1", "0 invoke write ", "0 ok write ");
-    assertThat(queries.getFirst().model()).isEqualTo("cas-register");
-    assertThat(queries.getFirst().initial()).isEqualTo("");
+    assertThat(queries.getLast().model()).isEqualTo(new Query.OfKnossos("cas-register", ""));
   }
 
   @Test
@@ -176,11 +175,12 @@ class QueriesTest {
   }
 
   @Test
-  void whatKnossosHasNoWordsForIsNotAsked() {
+  void anAppendNeedsOurModel() {
     Model<?> kv = Models.keyValue("", Reading.DEFAULT);
     List<Query> queries = Queries.of(history("0 :invoke :append \"a\"", "0 :ok :append \"a\""), kv);
 
-    assertThat(queries).isNull();
+    assertThat(queries.getFirst().model()).isInstanceOf(Query.InJava.class);
+    assertThat(text(queries.getFirst().lines())).containsExactly("0 invoke call 0", "0 ok call 0");
   }
 
   @Test
@@ -196,7 +196,8 @@ class QueriesTest {
             "0 :ok :read {:y 2 :z nil}");
 
     assertThat(queries).hasSize(1);
-    assertThat(queries.getFirst().initial()).isEqualTo(Map.of(new Keyword("y"), 7L));
+    assertThat(queries.getFirst().model())
+        .isEqualTo(new Query.OfKnossos("multi-register", Map.of(new Keyword("y"), 7L)));
     assertThat(text(queries.getFirst().lines()))
         .containsExactly(
             "0 invoke txn [[:write, :x, 1], [:read, :y, 7]]",
@@ -208,7 +209,7 @@ class QueriesTest {
   }
 
   @Test
-  void aCrashedDequeueIsEveryElementThatItMayHaveTaken() {
+  void aCrashedDequeueNeedsOurModel() {
     List<Query> queries =
         ask(
             Models.named("fifo-queue"),
@@ -222,11 +223,8 @@ class QueriesTest {
             "2 :ok :dequeue 2");
 
     Query query = queries.getFirst();
-    assertThat(query.dequeuesLost()).isEqualTo(1);
-    assertThat(text(query.lines())).noneMatch(line -> line.contains("info"));
-    assertThat(text(query.relaxed()))
-        .contains("1 invoke dequeue 1", "1 info dequeue 1")
-        .doesNotContain("1 info dequeue 2");
+    assertThat(query.model()).isInstanceOf(Query.InJava.class);
+    assertThat(query.lines()).hasSize(8);
   }
 
   @Test
@@ -243,7 +241,7 @@ class QueriesTest {
   }
 
   private static List<Query> ask(Model<?> model, String... events) {
-    return Objects.requireNonNull(Queries.of(history(events), model));
+    return Queries.of(history(events), model);
   }
 
   private static Query only(String... events) {

@@ -8,7 +8,6 @@ import io.quorate.check.knossos.Opinion;
 import io.quorate.check.reference.Trial.Drawn;
 import io.quorate.check.reference.Trial.Subject;
 import io.quorate.check.verdict.Budget;
-import io.quorate.check.verdict.Exhaustion;
 import io.quorate.check.verdict.Verdict;
 import java.time.Duration;
 import java.util.Random;
@@ -20,9 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What Knossos is told, and what is made of its answers, is right: where it decides, it decides as
- * the definition of linearizability does. Skipped where Knossos cannot be had; {@code
- * -Dhistories=n} tries more.
+ * What Knossos is told, and what is made of its answers, is right: it decides as the definition of
+ * linearizability does. Skipped where Knossos cannot be had; {@code -Dhistories=n} tries more.
  */
 @Tag("real")
 class KnossosReferenceTest {
@@ -45,18 +43,8 @@ class KnossosReferenceTest {
   }
 
   @ParameterizedTest
-  @EnumSource(
-      names = {
-        "REGISTER",
-        "CAS_REGISTER",
-        "KEY_VALUE",
-        "MULTI_REGISTER",
-        "MUTEX",
-        "FIFO_QUEUE",
-        "UNORDERED_QUEUE",
-        "SET"
-      })
-  void whereKnossosDecidesItIsRight(Subject subject) {
+  @EnumSource
+  void knossosDecidesEveryHistoryRightly(Subject subject) {
     Trial trial = new Trial(OPERATIONS);
     Random seeds = new Random(Long.getLong("seed", 1));
     int histories = Integer.getInteger("histories", HISTORIES);
@@ -74,8 +62,7 @@ class KnossosReferenceTest {
           assertThat(isLinearizable(drawn)).as(text(drawn)).isFalse();
           invalid++;
         }
-        case Verdict.Unknown unknown ->
-            assertThat(unknown.why()).as(opinion.remark()).isEqualTo(Exhaustion.UNSUITED);
+        case Verdict.Unknown _ -> throw new AssertionError(opinion + "\n" + text(drawn));
       }
     }
     System.out.printf(
