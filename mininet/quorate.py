@@ -256,7 +256,7 @@ def attach(
             process.wait()
             if run is not None and places:
                 run._verdict = _read_verdict(Path(os.fsdecode(places[-1].strip())))
-        if not places:
+        if not places or process.returncode == 4:  # 4 is a bug in Quorate, as when Knossos disagrees.
             raise _failure(process, errors)
 
 

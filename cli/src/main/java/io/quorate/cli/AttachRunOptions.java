@@ -6,6 +6,8 @@ import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.report.Report;
+import io.quorate.fabric.server.ServiceSource;
 import io.quorate.fabric.traffic.Datagram;
 import io.quorate.fabric.traffic.ObservedTraffic;
 import io.quorate.ovs.run.AttachPlan;
@@ -66,6 +68,8 @@ final class AttachRunOptions {
 
   @Mixin private BudgetOption check = new BudgetOption();
 
+  @Mixin private KnossosOption knossos = new KnossosOption();
+
   @Option(
       names = "--out",
       paramLabel = "DIR",
@@ -105,6 +109,7 @@ final class AttachRunOptions {
 
   /** Checks all that can be checked before the network is known. */
   Function<FaultSchedule, AttachPlan> plan(Console console, boolean ownServers) {
+    knossos.requireUsable(!model.equals("none"));
     Workload parsed = workload(ownServers);
     long lengthNs = Objects.requireNonNullElse(durationNs, Long.MAX_VALUE);
     ScenarioOptions.requireLongEnough(lengthNs);
@@ -113,6 +118,10 @@ final class AttachRunOptions {
       ScenarioOptions.warnOfLate(console, schedule, faults, lengthNs);
       return new AttachPlan(ownServers, parsed, lengthNs, schedule, reader, seed, check.budget());
     };
+  }
+
+  Report withSecondOpinion(Report report, Path run) {
+    return knossos.addTo(report, run, () -> ServiceSource.loadModel(model), check.budget());
   }
 
   /** Adds what the built-in clients' protocol implies. */

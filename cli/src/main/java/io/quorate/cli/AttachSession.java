@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 
 /**
  * The terminal's side of {@code attach}. SIGINT and SIGTERM end the run but not the process, which
- * exits once this is closed: with 1 after a violation, and otherwise with 128 plus the signal.
+ * exits once this is closed: with 1 after a violation, with 4 if Knossos disagrees, and otherwise
+ * with 128 plus the signal.
  */
 final class AttachSession implements AttachListener, AutoCloseable {
   private static final long STATUS_NS = 1_000_000_000L;
@@ -32,7 +33,9 @@ final class AttachSession implements AttachListener, AutoCloseable {
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private final ShutdownWork last;
   private volatile boolean interrupted;
-  private volatile boolean violated;
+
+  /** The exit code of a failure, which replaces the exit code of a signal. */
+  private volatile int failure = ExitCode.FINE;
 
   AttachSession(Console console, boolean json) {
     this.console = console;
@@ -43,8 +46,8 @@ final class AttachSession implements AttachListener, AutoCloseable {
   private void interrupt() {
     interrupted = true;
     closed.join();
-    if (violated) {
-      Runtime.getRuntime().halt(ExitCode.VIOLATION);
+    if (failure != ExitCode.FINE) {
+      Runtime.getRuntime().halt(failure);
     }
   }
 
@@ -67,7 +70,11 @@ final class AttachSession implements AttachListener, AutoCloseable {
   }
 
   /** Runs the plan, prints the summary and returns the exit code. */
-  int run(Attachment attachment, AttachPlan plan, LiveRunDirectory directory) {
+  int run(
+      Attachment attachment,
+      AttachPlan plan,
+      LiveRunDirectory directory,
+      AttachRunOptions options) {
     say(new AttachChoices(attachment.attached()).text());
     Report report;
     try (StatusLine line = new StatusLine(console)) {
@@ -76,10 +83,12 @@ final class AttachSession implements AttachListener, AutoCloseable {
     if (!attachment.isPresent()) {
       console.complain("the switches are gone");
     }
-    violated = report.outcome() == RunOutcome.VIOLATION;
+    report = options.withSecondOpinion(report, directory.place());
+    failure =
+        report.outcome() == RunOutcome.UNKNOWN ? ExitCode.FINE : ExitCode.of(report.outcome());
     int code = console.print(report.plus(simulations(directory.place())), json);
     // Scripts that only attach expect 0 when Mininet ends, whatever their clients speak.
-    return plan.workload() == null && !violated ? ExitCode.FINE : code;
+    return plan.workload() == null ? failure : code;
   }
 
   /** The commands that take the run's network to the simulator. */

@@ -268,7 +268,7 @@ final class AttachVerb implements Callable<Integer> {
                     ? playable.among(wanted, session::tell)
                     : playable.require(wanted));
         try (LiveRunDirectory directory = run.directory(name)) {
-          return session.run(attachment, planned, directory);
+          return session.run(attachment, planned, directory, run);
         }
       } catch (RuntimeException e) {
         session.failed(e);

@@ -16,7 +16,8 @@ final class CheckReport {
   private static final double NS_PER_S = 1e9;
   private static final String HEADING = "history";
   private static final int FILE_CHARS_MAX = 80;
-  private static final List<String> COUNTED = List.of("fine", "wrong", "unusable", "unknown");
+  private static final List<String> COUNTED =
+      List.of("fine", "wrong", "unusable", "unknown", "disputed");
 
   private final StandardOutput out;
   private final boolean json;
@@ -93,6 +94,7 @@ final class CheckReport {
       case INVALID -> ExitCode.VIOLATION;
       case UNKNOWN -> ExitCode.UNKNOWN;
       case UNUSABLE -> ExitCode.BAD_INPUT;
+      case DISPUTED -> ExitCode.BROKEN;
     };
   }
 
@@ -103,7 +105,13 @@ final class CheckReport {
   void end() {
     if (table) {
       List<String> sums =
-          List.of(ExitCode.FINE, ExitCode.VIOLATION, ExitCode.UNKNOWN, ExitCode.BAD_INPUT).stream()
+          List.of(
+                  ExitCode.FINE,
+                  ExitCode.VIOLATION,
+                  ExitCode.UNKNOWN,
+                  ExitCode.BAD_INPUT,
+                  ExitCode.BROKEN)
+              .stream()
               .filter(counts::containsKey)
               .map(code -> counts.get(code) + " " + COUNTED.get(code))
               .toList();

@@ -1,11 +1,10 @@
 package io.quorate.cli;
 
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.check.command.CannotCheck;
+import io.quorate.check.Engine;
 import io.quorate.check.command.CheckResult;
 import io.quorate.check.command.CheckSettings;
-import io.quorate.check.command.HistoryCheck;
-import io.quorate.check.model.Model;
+import io.quorate.check.knossos.Knossos;
 import io.quorate.fabric.file.BadFile;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -26,6 +25,7 @@ final class CheckVerb implements Callable<Integer> {
   private List<Path> named = List.of();
   private final CheckOptions options = new CheckOptions();
   private boolean json;
+  private boolean knossos;
   private @Nullable Path page;
   private @Nullable String classPath;
 
@@ -63,6 +63,9 @@ final class CheckVerb implements Callable<Integer> {
             DeclaredOptions.flag(
                 "--json", "Print one line of JSON for each history.", given -> json = given))
         .addOption(
+            DeclaredOptions.flag(
+                KnossosOption.NAME, KnossosOption.DESCRIPTION, given -> knossos = given))
+        .addOption(
             DeclaredOptions.value(
                 "--html",
                 "FILE",
@@ -81,7 +84,10 @@ final class CheckVerb implements Callable<Integer> {
   @Override
   public Integer call() {
     CheckSettings settings = options.settings();
-    HistoryCheck check = newCheck(settings);
+    FileCheck check = new FileCheck(settings, classPath);
+    if (knossos) {
+      requireSecondEngine(settings);
+    }
     if (classPath != null && settings.model() != null) {
       throw BadFile.whole(
           TrialClasses.OPTION, "takes the model from the trial", "leave out --model");
@@ -95,7 +101,7 @@ final class CheckVerb implements Callable<Integer> {
       for (Path file : files) {
         progress.begin(file);
         long beganNs = System.nanoTime();
-        CheckResult result = check(check, settings, file);
+        CheckResult result = check.of(file, knossos);
         long elapsedNs = System.nanoTime() - beganNs;
         progress.end();
         if (result.isUnusable()) {
@@ -110,36 +116,12 @@ final class CheckVerb implements Callable<Integer> {
     return worst;
   }
 
-  private static HistoryCheck newCheck(CheckSettings settings) {
-    try {
-      return new HistoryCheck(settings);
-    } catch (CannotCheck e) {
-      throw badFile(e);
+  private static void requireSecondEngine(CheckSettings settings) {
+    if (settings.engine() == Engine.KNOSSOS) {
+      throw BadFile.whole(
+          KnossosOption.NAME, "compares Knossos with another engine", "leave out --engine");
     }
-  }
-
-  private CheckResult check(HistoryCheck check, CheckSettings settings, Path file) {
-    try {
-      if (file.equals(HistoryFiles.STANDARD_INPUT)) {
-        return check.check(file.toString(), System.in);
-      }
-      if (classPath != null) {
-        Model<?> model =
-            TrialClasses.application(HistoryFiles.directoryOf(file), classPath).model();
-        return new HistoryCheck(settings.withOwnModel("own", model)).check(file);
-      }
-      return check.check(file);
-    } catch (CannotCheck e) {
-      boolean hasModel = classPath != null || settings.model() != null;
-      CheckResult saved = hasModel ? null : SavedVerdict.of(file);
-      return saved == null ? CheckResult.unusable(badFile(e).getMessage()) : saved;
-    } catch (BadFile e) {
-      return CheckResult.unusable(e.getMessage());
-    }
-  }
-
-  private static BadFile badFile(CannotCheck e) {
-    return BadFile.whole(e.subject(), e.problem(), e.remedy());
+    Knossos.load();
   }
 
   private void requireOne(List<Path> files) {

@@ -29,6 +29,7 @@ final class ExitCode {
       case FINE -> FINE;
       case VIOLATION -> VIOLATION;
       case UNKNOWN -> UNKNOWN;
+      case BUG -> BROKEN;
     };
   }
 

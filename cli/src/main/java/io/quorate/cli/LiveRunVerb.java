@@ -2,10 +2,12 @@ package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.app.Application;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.YamlFile;
+import io.quorate.fabric.report.Report;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.scenario.Spared;
 import io.quorate.ovs.machine.JoinedFabric;
@@ -76,6 +78,8 @@ final class LiveRunVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ScenarioOptions options = new ScenarioOptions();
+
+  @Mixin private KnossosOption knossos = new KnossosOption();
   @Mixin private LiveBuildOptions building = new LiveBuildOptions();
 
   LiveRunVerb(Console console) {
@@ -86,6 +90,7 @@ final class LiveRunVerb implements Callable<Integer> {
   public Integer call() {
     Scenario scenario =
         options.read(console, fabricName, faultsName, false).bySeed().apply(building.seed());
+    knossos.requireUsable(scenario);
     return LiveVerb.told(
         console,
         () ->
@@ -107,9 +112,10 @@ final class LiveRunVerb implements Callable<Integer> {
         LiveRunDirectory directory = LiveRunDirectory.create(place(scenario.fabric()));
         ShutdownWork exit = abandoning(run, directory)) {
       try {
-        return console.print(
+        return print(
             run.execute(live(scenario, _ -> run.links()), directory, options.budget(), () -> false),
-            json);
+            directory,
+            scenario.application());
       } finally {
         exit.pass();
       }
@@ -217,11 +223,18 @@ final class LiveRunVerb implements Callable<Integer> {
           LiveRunDirectory directory = hold.begin(() -> LiveRunDirectory.create(wanted))) {
         Consumer<String> progress = json ? _ -> {} : hold::say;
         progress.accept(LiveFabrics.describeDatapath(live));
-        return console.print(
-            LiveRun.execute(live, scenario, directory, options.budget(), progress), json);
+        return print(
+            LiveRun.execute(live, scenario, directory, options.budget(), progress),
+            directory,
+            scenario.application());
       } finally {
         hold.leave(running);
       }
     }
+  }
+
+  private int print(Report report, LiveRunDirectory directory, Application application) {
+    return console.print(
+        knossos.addTo(report, directory.place(), application::model, options.budget()), json);
   }
 }

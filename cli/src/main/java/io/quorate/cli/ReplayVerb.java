@@ -1,6 +1,9 @@
 package io.quorate.cli;
 
+import io.quorate.fabric.cause.SavedRun;
+import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.SavedServer;
@@ -81,8 +84,12 @@ final class ReplayVerb implements Callable<Integer> {
   private int live() {
     ReplayedRun replayed = LiveRunDirectory.replay(run);
     String version = LiveRunDirectory.version(run);
-    int code = console.print(LiveReport.ofReplay(replayed, version), json);
-    if (code == ExitCode.UNKNOWN) {
+    Report report = LiveReport.ofReplay(replayed, version);
+    int code =
+        console.print(
+            LiveReport.withVerdict(report, SavedRun.open(run), LiveRunDirectory.hasWorkload(run)),
+            json);
+    if (report.outcome() == RunOutcome.UNKNOWN) {
       console.complain("the difference may be harmless: " + RunLines.versions(version));
     }
     return code;

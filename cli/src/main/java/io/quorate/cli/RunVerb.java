@@ -4,6 +4,7 @@ import io.quorate.fabric.Sampling;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.run.ProvidedController;
+import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.run.SimulatedReport;
 import io.quorate.ovs.sampling.ExportSocket;
@@ -65,6 +66,8 @@ final class RunVerb implements Callable<Integer> {
 
   @Mixin private SimulatorOptions options = new SimulatorOptions();
 
+  @Mixin private KnossosOption knossos = new KnossosOption();
+
   @ArgGroup private Place where = new Place();
 
   @Option(names = "--json", description = "Print the summary as JSON, without progress.")
@@ -106,6 +109,7 @@ final class RunVerb implements Callable<Integer> {
           "--knobs", "a run of the controller has no settings to randomize", "leave it out");
     }
     Scenario scenario = scenarios.bySeed().apply(seed);
+    knossos.requireUsable(scenario);
     Sampling sampling = scenario.fabric().sampling();
     try (ExportSocket collector =
         new ExportSocket(sampling == null ? null : sampling.collector(), console::complain)) {
@@ -115,7 +119,7 @@ final class RunVerb implements Callable<Integer> {
 
   private int run(Scenarios scenarios, Scenario scenario, SimulatedRuns runs) {
     if (where.none) {
-      Report report = SimulatedReport.of(scenario, runs.run(scenario, !json));
+      Report report = report(scenario, runs.run(scenario, !json));
       return console.print(
           report.plus(SimulatedRuns.runItAgain(scenarios.command(console, seed))), json);
     }
@@ -124,8 +128,11 @@ final class RunVerb implements Callable<Integer> {
             ? runs.runNumbered(scenario, !json)
             : runs.run(scenario, where.out, !json);
     return console.print(
-        SimulatedReport.of(scenario, saved.result())
-            .plus(runs.footer(saved, options.server.asArguments())),
+        report(scenario, saved.result()).plus(runs.footer(saved, options.server.asArguments())),
         json);
+  }
+
+  private Report report(Scenario scenario, RunResult result) {
+    return knossos.addTo(SimulatedReport.of(scenario, result), scenario, result, options.budget());
   }
 }

@@ -1,6 +1,5 @@
 package io.quorate.cli;
 
-import io.quorate.check.Recognition;
 import io.quorate.check.command.CheckResult;
 import io.quorate.check.command.CheckResult.Status;
 import io.quorate.check.report.Findings;
@@ -18,7 +17,7 @@ final class SavedVerdict {
 
   private SavedVerdict() {}
 
-  /** Null unless the file is the history of a run, and no built-in model has its calls. */
+  /** Null unless the file is the history of a run. */
   static @Nullable CheckResult of(Path file) {
     Path directory = HistoryFiles.directoryOf(file);
     if (!HistoryFiles.isRun(directory)) {
@@ -28,7 +27,6 @@ final class SavedVerdict {
     String option = TrialOrigin.of(directory) == null ? "--model PATH:CLASS" : TrialClasses.OPTION;
     return SavedRun.open(directory).histories().stream()
         .filter(each -> each.file().equals(name))
-        .filter(each -> each.history().size() == 0 || Recognition.of(each.history()).isEmpty())
         .map(each -> result(each, option))
         .findFirst()
         .orElse(null);

@@ -160,9 +160,10 @@ public final class Exploration<P extends OrderingProtocol> {
               + String.join("\n", CauseText.of(place).steps()));
     }
     if (explored.ending() != Explored.Ending.COMPLETE) {
-      throw new AssertionError(
+      throw new InconclusiveTrial(
           "the exploration is incomplete; make the scope smaller, or give it more time or heap\n"
-              + explored.report().text());
+              + explored.report().text(),
+          null);
     }
     return explored.extent().states();
   }

@@ -1,12 +1,8 @@
 package io.quorate.testkit;
 
-import io.quorate.check.Checker;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.Outcome;
-import io.quorate.check.verdict.Budget;
-import io.quorate.fabric.app.Application;
 import io.quorate.fabric.run.RunResult;
-import io.quorate.fabric.server.RequestModel;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,13 +10,9 @@ import java.util.stream.Stream;
 final class Replies {
   private Replies() {}
 
-  /** False if the model answered null to every request, and so accepted any reply. */
-  static boolean wereJudged(RunResult run, Application application, Budget budget) {
-    if (!(application.model() instanceof RequestModel<?> model)) {
-      return true;
-    }
-    var _ = Checker.check(run.history(), model, budget);
-    return model.hasJudged();
+  /** True if the service does not give every request the same reply. */
+  static boolean differ(RunResult run) {
+    return answered(run).map(Call::output).distinct().count() > 1;
   }
 
   /** True if some request got two different replies. A request that is refused never does. */

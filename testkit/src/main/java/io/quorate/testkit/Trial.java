@@ -167,8 +167,9 @@ public final class Trial extends TrialSettings<Trial> {
   /**
    * Runs the trial and returns its totals.
    *
-   * @throws AssertionError if a run fails, with the seed, the problem and how to reproduce it; or
-   *     if the trial is inconclusive, for example because no request was answered
+   * @throws AssertionError if a run fails, with the seed, the problem and how to reproduce it
+   * @throws InconclusiveTrial if the trial has tested too little, for example because no request
+   *     was answered
    */
   public TrialReport check() {
     Application application = server == null ? ownService() : realServer(server);
@@ -185,14 +186,11 @@ public final class Trial extends TrialSettings<Trial> {
     }
     Set<Feature> features = application.features();
     if (features.contains(Feature.SNAPSHOTS) && report.total(Figure.SNAPSHOTS) == 0) {
-      throw new AssertionError(
-          "The trial of %s is inconclusive: no snapshot was restored; take one every few slots"
-              .formatted(name));
+      throw InconclusiveTrial.of(name, "no snapshot was restored; take one every few slots");
     }
     if (features.contains(Feature.CHANGES) && report.total(Figure.CHANGES_CHOSEN) == 0) {
-      throw new AssertionError(
-          "The trial of %s is inconclusive: the voters never changed; use a fabric with standby members"
-              .formatted(name));
+      throw InconclusiveTrial.of(
+          name, "the voters never changed; use a fabric with standby members");
     }
   }
 

@@ -2,6 +2,8 @@ package io.quorate.testkit;
 
 import static io.quorate.fabric.report.Line.counted;
 
+import io.quorate.base.text.Printable;
+import io.quorate.check.knossos.Knossos;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.RealServer;
@@ -20,6 +22,10 @@ import io.quorate.fabric.server.ModelFailure;
 import io.quorate.testkit.origin.TestCall;
 import io.quorate.testkit.origin.TestMethod;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -38,6 +44,10 @@ final class TrialCheck {
   private final TrialSettings<?> trial;
   private final LongFunction<Scenario> scenarios;
   private final SavedRuns saved;
+  private final KnossosOpinions knossos = new KnossosOpinions(BUDGET);
+
+  /** The requests of the user's file that some run has sent. */
+  private final Set<String> sent = Collections.synchronizedSet(new TreeSet<>());
 
   /** The result of the first seed; null until it is known. */
   private @Nullable RunResult firstResult;
@@ -50,6 +60,13 @@ final class TrialCheck {
     trial.name = trial.givenName == null ? defaultName(test) : trial.givenName;
     TestCall.reached(trial.name, application);
     this.saved = new SavedRuns(trial, test, application);
+    if (trial.asksKnossos) {
+      if (!application.hasModel()) {
+        throw new IllegalArgumentException(
+            "this trial has no model that Knossos could use; call model(...)");
+      }
+      Knossos.load();
+    }
   }
 
   /** The tries of a property share a name, so that the last and smallest failure stays saved. */
@@ -58,6 +75,7 @@ final class TrialCheck {
   }
 
   SoakReport check() {
+
     Long only = onlySeed();
     SeedRange seeds =
         only == null
@@ -73,8 +91,10 @@ final class TrialCheck {
       first = scenarios.apply(seeds.first());
       tryOut(first);
       int jobs = Runtime.getRuntime().availableProcessors();
-      report = Soak.run(scenarios, seeds, jobs, BUDGET, Soak.UNLIMITED, _ -> watch.progressed());
+      report =
+          Soak.observed(scenarios, seeds, jobs, BUDGET, _ -> watch.progressed(), this::observe);
     }
+    knossos.requireNoDispute(trial.name);
     if (report.failure() != null) {
       Scenario failing = scenarios.apply(report.failure().seed());
       throw withSeed(failing, failed(failing)::found);
@@ -86,9 +106,18 @@ final class TrialCheck {
       int scheduled = first.faults().faults().size();
       requireAllOf("fault of " + trial.schedule.getFileName(), scheduled, Figure.FAULTS, report);
     }
-    requireTellingReplies(first.application(), report);
+    requireTellingReplies(report);
+    knossos.requireDecided(trial.name);
+    noteUnsentRequests(first.application());
     noteOpenRequests(report);
     return report;
+  }
+
+  private void observe(Scenario scenario, RunResult run) {
+    sent.addAll(RealServerRuns.sentBy(run));
+    if (trial.asksKnossos) {
+      knossos.ask(scenario, run);
+    }
   }
 
   /** Checks that the code under test can be simulated at all. */
@@ -109,7 +138,7 @@ final class TrialCheck {
     try {
       return work.get();
     } catch (ModelFailure e) {
-      throw new AssertionError(
+      throw new InconclusiveTrial(
           "%s cannot check seed %d: %s".formatted(trial.name, scenario.seed(), e.getMessage()),
           e.getCause());
     }
@@ -133,7 +162,11 @@ final class TrialCheck {
   }
 
   private RunResult run(Scenario scenario) {
-    return withSeed(scenario, () -> Run.execute(scenario, Outputs.NONE, Progress.NONE, BUDGET));
+    RunResult result =
+        withSeed(scenario, () -> Run.execute(scenario, Outputs.NONE, Progress.NONE, BUDGET));
+    observe(scenario, result);
+    knossos.requireNoDispute(trial.name);
+    return result;
   }
 
   /** A campaign keeps only totals, so this repeats runs until one has the property. */
@@ -232,12 +265,13 @@ final class TrialCheck {
   }
 
   /** Rejects a trial that any service would have passed. */
-  private void requireTellingReplies(Application application, SoakReport report) {
-    if (trial.model != null
-        && !anyRun(report, run -> Replies.wereJudged(run, application, BUDGET))) {
+  private void requireTellingReplies(SoakReport report) {
+    if (report.total(Figure.HISTORIES_CHECKED) == 0) {
       throw inconclusive("the model checked no reply, because its answer was always null");
     }
-    if (trial.sendsDefaultRequests() && !anyRun(report, Replies::showState)) {
+    // With a model, the replies of a service without state are tested too.
+    Predicate<RunResult> isTelling = trial.model == null ? Replies::showState : Replies::differ;
+    if (trial.sendsDefaultRequests() && !anyRun(report, isTelling)) {
       String text =
           "the clients sent the default requests, \"request 0\" to \"request 9\", and no reply"
               + " depended on an earlier request; call requests(...) with requests of your service";
@@ -247,6 +281,21 @@ final class TrialCheck {
         throw inconclusive(text);
       }
       note(text);
+    }
+  }
+
+  private void noteUnsentRequests(Application application) {
+    if (application instanceof RealServer server && server.script() != null) {
+      List<String> all = server.script().bodies();
+      List<String> unsent = all.stream().filter(each -> !sent.contains(each)).toList();
+      if (!unsent.isEmpty()) {
+        note(
+            "no run sent %d of the file's %s, such as \"%s\"; use more runs, or raise longestRun"
+                .formatted(
+                    unsent.size(),
+                    counted(all.size(), "distinct request"),
+                    Printable.line(unsent.getFirst())));
+      }
     }
   }
 
@@ -267,6 +316,6 @@ final class TrialCheck {
   }
 
   private AssertionError inconclusive(String why) {
-    return new AssertionError("The trial of " + trial.name + " is inconclusive: " + why);
+    return InconclusiveTrial.of(trial.name, why);
   }
 }

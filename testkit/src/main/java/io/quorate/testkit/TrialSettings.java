@@ -33,6 +33,7 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
   /** Empty if the clients generate their requests. */
   List<String> givenRequests = List.of();
 
+  boolean asksKnossos;
   boolean faults = true;
   @Nullable Path schedule;
   Duration longestRun = Duration.ofSeconds(4);
@@ -103,6 +104,16 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
   /** Sets the first of the runs' consecutive seeds; the default is 1. */
   public T seed(long first) {
     firstSeed = first;
+    return self();
+  }
+
+  /**
+   * Asks Knossos for a second opinion on every run, with the trial's model. Knossos and Clojure
+   * must be on the class path. If Knossos disagrees, {@code check} throws an {@link
+   * IllegalStateException}. If Knossos has no verdict on a run, the trial is inconclusive.
+   */
+  public T withKnossos() {
+    asksKnossos = true;
     return self();
   }
 

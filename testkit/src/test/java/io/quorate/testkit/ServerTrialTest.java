@@ -1,13 +1,19 @@
 package io.quorate.testkit;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fixture.Till;
 import io.quorate.spi.Step;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,5 +74,28 @@ class ServerTrialTest {
   @Test
   void aServerThatAnswersNothingDoesNotPass() throws IOException, InterruptedException {
     assertThatThrownBy(trial("tcp mute")::check).hasMessageContaining("answered none");
+  }
+
+  @Test
+  void linesThatNoRunHasSentAreNamed() throws IOException, InterruptedException {
+    List<String> lines = new ArrayList<>(Collections.nCopies(5_000, "add"));
+    lines.addAll(List.of("refund", "", "add"));
+    Trial trial =
+        trial("tcp none")
+            .requests(Files.write(folder.resolve("requests"), lines))
+            .runs(2)
+            .withoutFaults()
+            .longestRun(Duration.ofMillis(300));
+    PrintStream before = System.err;
+    ByteArrayOutputStream notes = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(notes, true, StandardCharsets.UTF_8));
+    try {
+      trial.check();
+    } finally {
+      System.setErr(before);
+    }
+
+    assertThat(notes.toString(StandardCharsets.UTF_8))
+        .contains("no run sent 1 of the file's 2 distinct requests, such as \"refund\"");
   }
 }

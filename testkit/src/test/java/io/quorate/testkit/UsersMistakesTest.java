@@ -19,7 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -163,5 +165,22 @@ final class UsersMistakesTest {
 
     assertThat(brief(() -> blocking).requests(List.of("wait")).check().answered()).isOne();
     assertThat(note.join()).contains("must not block", "aServiceThatBlocksIsShown");
+  }
+
+  @Tag("slow")
+  @Test
+  void aServiceWithoutStatePassesIfItsModelChecksDifferentReplies(@TempDir Path folder) {
+    Function<UnaryOperator<String>, Trial> trial =
+        answer ->
+            Trial.service(() -> answer::apply)
+                .model(0, (state, request) -> new Step<>(state, answer.apply(request)))
+                .runs(1)
+                .withoutFaults()
+                .longestRun(Duration.ofMillis(200))
+                .keptIn(folder);
+
+    assertThat(trial.apply(request -> request + "!").check().answered()).isGreaterThan(10);
+    assertThatThrownBy(trial.apply(_ -> "unknown request")::check)
+        .isInstanceOf(InconclusiveTrial.class);
   }
 }

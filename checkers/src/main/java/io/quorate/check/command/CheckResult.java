@@ -41,12 +41,16 @@ public record CheckResult(
   private static final String COMPLETIONS_ALONE =
       "the history has no invocations: only the order within each process is known";
 
-  /** The verdict, whatever the kind of check; {@code UNUSABLE} if nothing was checked. */
+  /**
+   * The verdict, whatever the kind of check; {@code UNUSABLE} if nothing was checked, and {@code
+   * DISPUTED} if two engines disagree.
+   */
   public enum Status {
     VALID,
     INVALID,
     UNKNOWN,
-    UNUSABLE
+    UNUSABLE,
+    DISPUTED
   }
 
   /** Writes the HTML report. */
@@ -57,6 +61,22 @@ public record CheckResult(
   public static CheckResult unusable(String reason) {
     return new CheckResult(
         "unusable", "-", 0, "-", reason, Status.UNUSABLE, false, Map.of(), (file, title) -> {});
+  }
+
+  /** Returns a copy with another status, a further line of explanation, and a further JSON key. */
+  public CheckResult with(Status other, String line, String key, String value) {
+    Map<String, Object> more = new LinkedHashMap<>(details);
+    more.put(key, value);
+    return new CheckResult(
+        verdict,
+        model,
+        operations,
+        engine,
+        lines(explanation, line),
+        other,
+        outOfBudget,
+        more,
+        page);
   }
 
   public boolean isUnusable() {

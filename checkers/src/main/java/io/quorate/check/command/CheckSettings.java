@@ -31,8 +31,13 @@ public record CheckSettings(
     Terms terms,
     List<String> modelOptions) {
 
-  /** The same settings with a model of the user's. */
-  public CheckSettings withOwnModel(String name, Model<?> own) {
+  public CheckSettings withEngine(Engine other) {
+    return new CheckSettings(
+        model, ownModel, initial, reading, answers, fields, other, budget, terms, modelOptions);
+  }
+
+  /** The same settings with another model; {@code own} is null for a model of the checkers. */
+  public CheckSettings withModel(String name, @Nullable Model<?> own) {
     return new CheckSettings(
         name, own, initial, reading, answers, fields, engine, budget, terms, modelOptions);
   }

@@ -3,8 +3,6 @@ package io.quorate.check.command;
 import io.quorate.check.command.CheckResult.Status;
 import io.quorate.check.history.CompletionCheck;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryReader;
-import io.quorate.check.history.Keying;
 import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.history.TimeOrder;
 import io.quorate.check.model.ModelMismatch;
@@ -12,15 +10,12 @@ import io.quorate.check.model.Models;
 import io.quorate.check.txn.Workload;
 import io.quorate.check.txn.WorkloadMismatch;
 import io.quorate.check.verdict.Budget;
-import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads and checks histories, and rejects a verdict that depends on how one was read. */
+/** Checks histories, and rejects a verdict that depends on how one was read. */
 public final class HistoryCheck {
   private final CheckSettings settings;
   private final ModelChoice models;
@@ -41,27 +36,12 @@ public final class HistoryCheck {
   }
 
   /**
-   * Checks a file. An unreadable history gives an unusable result.
+   * Checks the history of a file.
    *
    * @throws CannotCheck if the settings do not fit the history, or do not suffice for a verdict
    */
-  public CheckResult check(Path file) {
-    return check(
-        file.toString(),
-        () -> HistoryReader.read(file, Keying.DETECT, settings.answers(), settings.fields()));
-  }
-
-  /** Checks a stream like a file with this name. */
-  public CheckResult check(String name, InputStream bytes) {
-    return check(
-        name,
-        () ->
-            HistoryReader.read(name, bytes, Keying.DETECT, settings.answers(), settings.fields()));
-  }
-
-  private CheckResult check(String file, Supplier<History> reader) {
+  public CheckResult check(String file, History history) {
     try {
-      History history = reader.get();
       String model = models.nameFor(history, file);
       CheckResult result = checkInBothOrders(file, history, model);
       if (model.equals("mutex") && result.status() == Status.INVALID) {

@@ -2,10 +2,10 @@ package io.quorate.check.command;
 
 import io.quorate.check.Answer;
 import io.quorate.check.Assumption;
-import io.quorate.check.Checker;
 import io.quorate.check.Engine;
 import io.quorate.check.history.History;
 import io.quorate.check.history.Outcome;
+import io.quorate.check.judge.HistoryJudge;
 import io.quorate.check.model.Model;
 import io.quorate.check.report.FailingStretch;
 import io.quorate.check.txn.AnomalyKind;
@@ -15,7 +15,6 @@ import io.quorate.check.txn.Terms;
 import io.quorate.check.txn.Transactions;
 import io.quorate.check.txn.Workload;
 import io.quorate.check.verdict.Budget;
-import io.quorate.check.verdict.Exhaustion;
 import io.quorate.check.verdict.Verdict;
 import java.util.List;
 import java.util.Locale;
@@ -46,11 +45,7 @@ final class ModelCheck {
     Model<?> model = models.model(name, history);
     Budget budget = Budget.of(settings.budget());
     long beganNs = budget.clockNs().getAsLong();
-    Answer answer = Checker.judge(history, model, settings.engine(), budget);
-    if (answer.verdict() instanceof Verdict.Valid valid && hasNoSuccess(history)) {
-      Verdict unknown = new Verdict.Unknown(Exhaustion.UNSUITED, null, valid.effort());
-      answer = new Answer(unknown, answer.engine(), NO_SUCCESS);
-    }
+    Answer answer = HistoryJudge.judge(history, model, settings.engine(), budget);
     if (!(answer.verdict() instanceof Verdict.Invalid invalid)) {
       return CheckResult.ofModel(
           history, name, model, answer, null, ModelHint.ofIgnored(history, name));

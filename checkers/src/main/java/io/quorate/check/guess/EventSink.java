@@ -7,6 +7,7 @@ import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryInternals;
+import io.quorate.check.history.Keying;
 import io.quorate.check.history.Keyword;
 import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.history.Rekeyed;
@@ -39,6 +40,7 @@ public final class EventSink {
 
   private final EventSequence events;
   private final Times times;
+  private final DeclaredFields declared;
 
   public EventSink(String file, AnswerRules answers, FieldRules fields) {
     this.file = file;
@@ -46,6 +48,7 @@ public final class EventSink {
     this.fields = fields;
     this.structs = new Structs(fields, file);
     this.events = new EventSequence(file);
+    this.declared = new DeclaredFields(file);
     this.times = new Times(events::replaceTimes);
   }
 
@@ -91,6 +94,7 @@ public final class EventSink {
     }
     names.addAll(raw.names);
     raw.settle();
+    declared.take(raw);
     raw.process = Dialect.process(raw.process);
     raw.timeNs = Dialect.time(raw.timeNs);
     boolean isAlone =
@@ -178,6 +182,16 @@ public final class EventSink {
   public void accept(Event event, long line) {
     namesProcesses = true;
     events.take(new SourceEvent(null, Copies.withTime(event, times.toNs(event.timeNs())), line));
+  }
+
+  /** Returns the history if it says how it must be read, and otherwise null. */
+  @Nullable History declaredHistory(Keying keying) {
+    if (declared.isEmpty()) {
+      return null;
+    }
+    records.events().forEach(events::take);
+    fields.requireIn(names, file);
+    return declared.finish(events.history(namesProcesses, false), keying);
   }
 
   History history() {

@@ -23,6 +23,10 @@ public final class Guesses {
    * @throws MalformedHistory if the history contradicts itself or could be misread
    */
   public static History history(EventSink sink, Keying keying) {
+    History declared = sink.declaredHistory(keying);
+    if (declared != null) {
+      return declared;
+    }
     String name = sink.file();
     AnswerRules answers = sink.answers();
     History parsed = MicroOps.withWholeReads(sink.history());

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * that a model sees.
  *
  * @param key the key, or null in a history of one object
- * @param output the result; null unless the outcome is {@code OK} or the reply is ambiguous
+ * @param output the result; null unless the outcome is {@code OK}, or the reply is ambiguous, or
+ *     the reply to a failed call shows something of the state
  */
 public record Call(
     String f,
@@ -32,7 +33,9 @@ public record Call(
           text.append(" → ").append(Edn.print(output));
         }
       }
-      case FAIL -> text.append(" → ").append(output == null ? "fail" : Edn.print(output));
+      case FAIL ->
+          text.append(ReplyClaims.isClaim(output) ? " → fail " : " → ")
+              .append(output == null ? "fail" : Edn.print(output));
       case INFO -> text.append(" → ? (crashed)");
     }
     return text.toString();

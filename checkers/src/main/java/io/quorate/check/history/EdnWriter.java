@@ -31,10 +31,11 @@ final class EdnWriter {
 
   static void write(History history, Appendable out) {
     EdnWriter lines = new EdnWriter(out, history);
-    history.forEachEvent(lines::event, note -> lines.line(name(note.process()), note.asEvent()));
+    Declaration.forEachWritten(
+        history, lines::event, note -> lines.line(name(note.process()), note.asEvent(), Map.of()));
   }
 
-  private void event(Event event) {
+  private void event(Event event, Map<String, Object> further) {
     int process = event.process();
     if (event.type() == EventType.INVOKE && crashed.remove(process)) {
       renumbered.put(process, nextFree++);
@@ -42,10 +43,10 @@ final class EdnWriter {
     if (event.type() == EventType.INFO) {
       crashed.add(process);
     }
-    line(String.valueOf(renumbered.getOrDefault(process, (long) process)), event);
+    line(String.valueOf(renumbered.getOrDefault(process, (long) process)), event, further);
   }
 
-  private void line(String process, Event event) {
+  private void line(String process, Event event, Map<String, Object> further) {
     try {
       out.append("{:process ").append(process);
       out.append(", :type :").append(event.type().word());
@@ -62,6 +63,10 @@ final class EdnWriter {
       out.append(", :index ").append(Long.toString(event.index()));
       if (event.position() != Event.NO_POSITION) {
         out.append(", :position ").append(Long.toString(event.position()));
+      }
+      for (Map.Entry<String, Object> field : further.entrySet()) {
+        out.append(", :").append(field.getKey()).append(' ');
+        Edn.print(field.getValue(), out);
       }
       out.append("}\n");
     } catch (IOException e) {

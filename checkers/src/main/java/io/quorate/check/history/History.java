@@ -50,6 +50,9 @@ public final class History {
   /** Variants of this history, one for each unknown field that may be the key. */
   private final List<Rekeyed> rekeyed;
 
+  /** The name of the model that a run has declared for this history, or null. */
+  private final @Nullable String model;
+
   History(HistoryBuilder builder, int[] call, List<Call> calls, boolean takesOver) {
     this.size = builder.operations();
     this.eventCount = builder.eventOf.size();
@@ -70,6 +73,7 @@ public final class History {
     this.timeTies = builder.timeTies;
     this.lines = null;
     this.rekeyed = List.of();
+    this.model = null;
     this.returnedAt = returns(size, call, calls, completedAt);
   }
 
@@ -97,7 +101,8 @@ public final class History {
       List<Call> calls,
       long @Nullable [] positions,
       @Nullable IntList lines,
-      List<Rekeyed> rekeyed) {
+      List<Rekeyed> rekeyed,
+      @Nullable String model) {
     this.size = other.size;
     this.eventCount = other.eventCount;
     this.process = other.process;
@@ -118,6 +123,7 @@ public final class History {
     this.timeTies = other.timeTies;
     this.lines = lines;
     this.rekeyed = rekeyed;
+    this.model = model;
   }
 
   /** Converts a value to the type that this history uses for it, such as 0 to "0". */
@@ -156,11 +162,16 @@ public final class History {
   History withCalls(List<Call> replaced) {
     assert replaced.size() == calls.size();
     return new History(
-        this, Collections.unmodifiableList(new ArrayList<>(replaced)), positions, lines, List.of());
+        this,
+        Collections.unmodifiableList(new ArrayList<>(replaced)),
+        positions,
+        lines,
+        List.of(),
+        model);
   }
 
   History withRekeyed(List<Rekeyed> others) {
-    return new History(this, calls, positions, lines, others);
+    return new History(this, calls, positions, lines, others, model);
   }
 
   List<Rekeyed> rekeyed() {
@@ -168,7 +179,15 @@ public final class History {
   }
 
   History withLines(IntList ofEvents) {
-    return new History(this, calls, positions, ofEvents, rekeyed);
+    return new History(this, calls, positions, ofEvents, rekeyed, model);
+  }
+
+  History withModel(String name) {
+    return new History(this, calls, positions, lines, rekeyed, name);
+  }
+
+  @Nullable String model() {
+    return model;
   }
 
   /** Returns the first operation that makes this call. */
@@ -206,7 +225,7 @@ public final class History {
       }
       any |= place != Event.NO_POSITION;
     }
-    return new History(this, calls, any ? places.clone() : null, lines, rekeyed);
+    return new History(this, calls, any ? places.clone() : null, lines, rekeyed, model);
   }
 
   public int size() {
@@ -350,7 +369,7 @@ public final class History {
         process[operation],
         c.f(),
         c.key(),
-        c.outcome() == Outcome.OK ? c.output() : c.input(),
+        c.outcome() == Outcome.OK || ReplyClaims.isClaim(c.output()) ? c.output() : c.input(),
         errors.get(operation),
         completedNs[operation],
         indexOf(at),

@@ -248,7 +248,8 @@ public final class HistoryBuilder {
           case INFO -> Outcome.INFO;
           case INVOKE -> throw new AssertionError("an invocation completes nothing");
         };
-    Object output = ok ? outputOf(event, open) : null;
+    boolean claims = outcome == Outcome.FAIL && ReplyClaims.isClaim(event.value());
+    Object output = ok || claims ? outputOf(event, open) : null;
     setCall(operation, calls.of(new Call(open.f(), open.key(), open.input(), output, outcome)));
     end(operation, error, event.timeNs(), event.index());
     setPosition(operation, event.position());

@@ -60,4 +60,15 @@ public final class HistoryInternals {
   public static EventType eventType(Outcome outcome) {
     return outcome.eventType();
   }
+
+  /** Returns a copy in which each client event is rewritten. The copy has no declaration. */
+  public static History withEvents(History history, UnaryOperator<Event> rewriting) {
+    HistoryBuilder builder = new HistoryBuilder();
+    history.forEachEvent(
+        event -> builder.copy(rewriting.apply(event)),
+        note ->
+            builder.annotate(
+                note.process(), note.type(), note.f(), note.value(), note.timeNs(), note.index()));
+    return builder.build();
+  }
 }

@@ -40,8 +40,12 @@ public final class HistoryRecorder {
 
   /** The pending operation was refused and changed nothing, for this reason. */
   public void fail(int process, @Nullable Object error, long timeNs) {
+    fail(process, null, error, timeNs);
+  }
+
+  void fail(int process, @Nullable Object claim, @Nullable Object error, long timeNs) {
     builder.appendOrThrow(
-        event(EventType.FAIL, process, builder.pendingF(process), null, null, error, timeNs));
+        event(EventType.FAIL, process, builder.pendingF(process), null, claim, error, timeNs));
   }
 
   /** Completes the pending operation with an indeterminate outcome. */

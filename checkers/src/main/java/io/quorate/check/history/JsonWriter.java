@@ -28,16 +28,17 @@ final class JsonWriter {
     json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
     json.setPrettyPrinter(new MinimalPrettyPrinter("\n"));
     JsonWriter lines = new JsonWriter(json);
-    history.forEachEvent(
-        event -> lines.event((long) event.process(), event),
-        note -> lines.event(note.process(), note.asEvent()));
+    Declaration.forEachWritten(
+        history,
+        (event, further) -> lines.event((long) event.process(), event, further),
+        note -> lines.event(note.process(), note.asEvent(), Map.of()));
     if (history.eventCount() > 0) {
       json.writeRaw('\n');
     }
     json.close();
   }
 
-  private void event(Object process, Event event) {
+  private void event(Object process, Event event, Map<String, Object> further) {
     try {
       json.writeStartObject();
       field("process", process);
@@ -56,6 +57,9 @@ final class JsonWriter {
       json.writeNumberField("index", event.index());
       if (event.position() != Event.NO_POSITION) {
         json.writeNumberField("position", event.position());
+      }
+      for (Map.Entry<String, Object> each : further.entrySet()) {
+        field(each.getKey(), each.getValue());
       }
       json.writeEndObject();
     } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.quorate.check.model;
 
 import io.quorate.check.history.Call;
+import io.quorate.check.history.ReplyClaims;
 import io.quorate.check.history.Tagged;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -8,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One register per key; see {@link Models#keyValue}. An update may return {@code #old v} or {@code
- * #new v} (or the length), and a delete {@code #existed true} or false.
+ * One register per key; see {@link Models#keyValue}. A call may return one of the {@link
+ * ReplyClaims}.
  */
 final class RegisterModel implements Model<Held> {
   private final String name;
@@ -72,6 +73,9 @@ final class RegisterModel implements Model<Held> {
   public @Nullable Held step(Held state, Call call) {
     RegisterOps.Verb verb = RegisterOps.verb(call.f());
     Held held = ByKey.resolved(state, call.key());
+    if (RegisterOps.isRefusalWithClaim(call)) {
+      return RegisterOps.allowsRefusal(held, call) ? state : null;
+    }
     if (verb == RegisterOps.Verb.DELETE) {
       return mayDelete(held, call) ? deleted : null;
     }
@@ -86,6 +90,9 @@ final class RegisterModel implements Model<Held> {
 
   @Override
   public @Nullable Move move(Call call) {
+    if (RegisterOps.isRefusalWithClaim(call)) {
+      return null;
+    }
     RegisterOps.Verb verb = RegisterOps.verb(call.f());
     if (verb == RegisterOps.Verb.DELETE) {
       return call.output() instanceof Tagged ? null : new Move.Write(deleted.value());
@@ -111,6 +118,13 @@ final class RegisterModel implements Model<Held> {
               : held.value() == null || held.equals(deleted);
       case null, default -> RegisterOps.allowsReply(held, deleted, call.output());
     };
+  }
+
+  @Override
+  public @Nullable String refusal(Held state, Call call) {
+    return call.output() instanceof Tagged claim && claim.tag().equals(ReplyClaims.IMPOSSIBLE)
+        ? "the protocol has no such reply to this request"
+        : null;
   }
 
   @Override

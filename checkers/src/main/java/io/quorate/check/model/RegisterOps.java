@@ -2,6 +2,7 @@ package io.quorate.check.model;
 
 import io.quorate.check.history.Call;
 import io.quorate.check.history.Outcome;
+import io.quorate.check.history.ReplyClaims;
 import io.quorate.check.history.Tagged;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,6 +34,9 @@ final class RegisterOps {
   }
 
   static Role role(Verb verb, Call call, Reading reading) {
+    if (isRefusalWithClaim(call)) {
+      return Role.OBSERVATION;
+    }
     return switch (verb) {
       case READ -> reading.roleOfRead(call, Object.class);
       case CAS -> casRole(call, reading);
@@ -49,6 +53,21 @@ final class RegisterOps {
         yield call.outcome() == Outcome.FAIL ? Role.IGNORED : Role.UPDATE;
       }
     };
+  }
+
+  static boolean isRefusalWithClaim(Call call) {
+    return call.outcome() == Outcome.FAIL && ReplyClaims.isClaim(call.output());
+  }
+
+  /** Checks the claim of a failed call. A cas that reports the value it expected must not fail. */
+  static boolean allowsRefusal(Held held, Call call) {
+    boolean compares =
+        call.output() instanceof Tagged claim && !claim.tag().equals(ReplyClaims.EXISTED);
+    boolean matched =
+        call.input() instanceof List<?> pair
+            && !pair.isEmpty()
+            && Objects.equals(pair.getFirst(), held.value());
+    return !(compares && matched) && allowsReply(held, held, call.output());
   }
 
   private static Role casRole(Call call, Reading reading) {
@@ -89,7 +108,7 @@ final class RegisterOps {
       case READ -> new Move.Read(call.output());
       case WRITE -> call.output() instanceof Tagged ? null : new Move.Write(call.input());
       case DELETE -> new Move.Write(null);
-      case CAS -> moveOfCas(call);
+      case CAS -> call.output() instanceof Tagged ? null : moveOfCas(call);
       case APPEND -> null;
     };
   }
@@ -114,13 +133,19 @@ final class RegisterOps {
     return equal ? new Held(pair.get(1)) : null;
   }
 
-  /** Checks a returned old or new value, or its length. */
+  /** Checks an answer that is one of the {@link ReplyClaims}, and accepts any other answer. */
   static boolean allowsReply(Held before, Held after, @Nullable Object answer) {
-    return switch (answer) {
-      case Tagged(String tag, Object reply) when tag.equals("old") ->
-          matches(before.value(), reply);
-      case Tagged(String tag, Object reply) when tag.equals("new") -> matches(after.value(), reply);
-      case null, default -> true;
+    if (!(answer instanceof Tagged claim)) {
+      return true;
+    }
+    boolean existed = before.value() != null;
+    return switch (claim.tag()) {
+      case ReplyClaims.OLD -> matches(before.value(), claim.value());
+      case ReplyClaims.NEW -> matches(after.value(), claim.value());
+      case ReplyClaims.EXISTED -> Objects.equals(claim.value(), existed);
+      case ReplyClaims.MISMATCH -> existed || !Objects.equals(claim.value(), true);
+      case ReplyClaims.IMPOSSIBLE -> false;
+      default -> true;
     };
   }
 

@@ -44,7 +44,7 @@ public record FailingStretch(
   public static <S> @Nullable FailingStretch of(
       History history, Model<S> model, Verdict.Invalid verdict, Budget budget) {
     DeadEnd end = verdict.deadEnd();
-    if (end.stuck().isEmpty()) {
+    if (end.stuck().isEmpty() || end.prefix().isRecorded()) {
       return null;
     }
     int last = end.stuck().getFirst().operation().returnedAt();

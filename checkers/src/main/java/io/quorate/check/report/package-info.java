@@ -2,8 +2,8 @@
  * Presents verdicts as minimal failing windows and HTML pages. The page's shell and its history
  * part are here; the page of a run adds its own parts to them.
  *
- * <p>Offered to programs, except for {@code Page}, {@code HistoryPart}, {@code Findings} and {@code
- * FirstRefusal}, which are internal; {@code docs/guarantees/releases.md} says what is promised.
+ * <p>Offered to programs, except for {@code Page}, {@code HistoryPart} and {@code Findings}, which
+ * are internal; {@code docs/guarantees/releases.md} says what is promised.
  */
 @NullMarked
 package io.quorate.check.report;

@@ -4,6 +4,7 @@ import io.quorate.check.history.Call;
 import io.quorate.check.history.History;
 import io.quorate.check.history.Operation;
 import io.quorate.check.history.Outcome;
+import io.quorate.check.history.Tagged;
 import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Order;
@@ -29,7 +30,8 @@ public final class UnreadWrites {
   /** A plain search copes with fewer. */
   private static final int MERGED_MIN = 4;
 
-  private record Group(String f, @Nullable Object key) {}
+  /** Writes that no reply tells apart. The length is 0 unless some reply reports a length. */
+  private record Group(String f, @Nullable Object key, int length) {}
 
   private UnreadWrites() {}
 
@@ -52,6 +54,8 @@ public final class UnreadWrites {
     Map<Integer, Integer> standIns = new HashMap<>();
     Map<Group, Integer> firsts = new HashMap<>();
     Map<@Nullable Object, List<String>> mentions = null;
+    boolean showsLengths =
+        calls.stream().anyMatch(each -> each.output() instanceof Tagged(String _, Long _));
     for (int number = 0; number < calls.size(); number++) {
       Call call = calls.get(number);
       if (call.outcome() != Outcome.INFO
@@ -65,7 +69,9 @@ public final class UnreadWrites {
       mentions = mentions == null ? mentions(calls) : mentions;
       if (mentions.getOrDefault(call.key(), List.of()).stream()
           .noneMatch(each -> each.contains(text))) {
-        Integer first = firsts.putIfAbsent(new Group(call.f(), call.key()), number);
+        Integer first =
+            firsts.putIfAbsent(
+                new Group(call.f(), call.key(), showsLengths ? text.length() : 0), number);
         if (first != null) {
           standIns.put(number, first);
         }
@@ -82,6 +88,9 @@ public final class UnreadWrites {
           call.input() instanceof List<?> pair && !pair.isEmpty() ? pair.getFirst() : call.output();
       if (value instanceof String text) {
         mentions.computeIfAbsent(call.key(), _ -> new ArrayList<>()).add(text);
+      }
+      if (call.output() instanceof Tagged(String _, String claimed)) {
+        mentions.computeIfAbsent(call.key(), _ -> new ArrayList<>()).add(claimed);
       }
     }
     return mentions;

@@ -44,11 +44,15 @@ final class Explanation {
     StringBuilder text = new StringBuilder("not linearizable");
     text.append(about(end));
     Operation first = end.stuck().getFirst().operation();
+    boolean isRecorded = end.prefix().isRecorded();
+    text.append(
+        isRecorded
+            ? ": in the log's order, the first wrong reply is that of "
+            : ": no order explains it up to the return of ");
     text.append(
         String.format(
-            ": no order explains it up to the return of %s (operation %d, %s)\n",
-            first.call(), first.id(), clients.apply(first.process())));
-    text.append(prefix(end, "the longest order places"));
+            "%s (operation %d, %s)\n", first.call(), first.id(), clients.apply(first.process())));
+    text.append(prefix(end, isRecorded ? "before it, the log has" : "the longest order places"));
     text.append("the state is then ").append(end.state());
     text.append(next(end));
     return text.toString();

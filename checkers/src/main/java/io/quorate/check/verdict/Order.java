@@ -9,11 +9,27 @@ import java.util.RandomAccess;
 public final class Order extends AbstractList<Operation> implements RandomAccess {
   private final History history;
   private final int[] ids;
+  private final boolean isRecorded;
 
   /** An order of a history's operations; the array is not copied and must not change. */
   public Order(History history, int[] ids) {
+    this(history, ids, false);
+  }
+
+  private Order(History history, int[] ids, boolean isRecorded) {
     this.history = history;
     this.ids = ids;
+    this.isRecorded = isRecorded;
+  }
+
+  /** The order in which a system is known to have run these operations. */
+  public static Order recorded(History history, int[] ids) {
+    return new Order(history, ids, true);
+  }
+
+  /** True for a system's own order, which need not be the longest order that a model accepts. */
+  public boolean isRecorded() {
+    return isRecorded;
   }
 
   @Override

@@ -40,6 +40,11 @@ public sealed interface Application
   /** The model against which the clients' history is checked. */
   Model<?> model();
 
+  /** False if the replies are only compared between copies, and the model accepts any history. */
+  default boolean hasModel() {
+    return true;
+  }
+
   /** Supplies a new ordering protocol each time a member starts; null for Paxos. */
   default @Nullable Supplier<? extends OrderingProtocol> protocol() {
     return null;

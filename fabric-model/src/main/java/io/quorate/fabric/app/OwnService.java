@@ -161,6 +161,11 @@ public record OwnService(
   }
 
   @Override
+  public boolean hasModel() {
+    return specification != null || !isTimed(this);
+  }
+
+  @Override
   public Model<?> model() {
     if (specification != null) {
       return new RequestModel<>(specification);

@@ -89,7 +89,7 @@ public enum Protocol implements Application {
 
   @Override
   public Model<?> model() {
-    return this == DNS ? new DnsModel() : Models.keyValue(null, Reading.PORCUPINE);
+    return this == DNS ? new DnsModel() : Models.keyValue(null, Reading.DEFAULT);
   }
 
   @Override

@@ -48,6 +48,11 @@ public non-sealed interface ProvidedStore extends Application {
           "only some of its services are the store",
           "write \"machine: store\" in all of them, or in none");
     }
+    return load(subject);
+  }
+
+  /** Throws a {@link BadFile} about the subject if the store is not on the class path. */
+  static ProvidedStore load(String subject) {
     return ServiceLoader.load(ProvidedStore.class, ProvidedStore.class.getClassLoader())
         .findFirst()
         .orElseThrow(

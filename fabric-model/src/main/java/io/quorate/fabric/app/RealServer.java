@@ -62,7 +62,7 @@ public record RealServer(
     return workload != null && script != null ? 2 : 1;
   }
 
-  /** False if nothing says which answers are right, except the other copy of the server. */
+  @Override
   public boolean hasModel() {
     return workload != null || (dialect != null && dialect.specification() != null);
   }
@@ -108,10 +108,14 @@ public record RealServer(
       return Dialect.model(dialect.specification());
     }
     Model<?> builtIn = Objects.requireNonNullElse(workload, Protocol.KEY_VALUE).model();
-    return workload != null && script == null ? builtIn : new BesideScript<>(builtIn);
+    return workload != null && script == null ? builtIn : besideScript(builtIn);
   }
 
-  /** Checks the built-in protocol's calls, and ignores the user's requests. */
+  /** A model that checks the built-in protocol's calls, and ignores the user's requests. */
+  public static Model<?> besideScript(Model<?> builtIn) {
+    return new BesideScript<>(builtIn);
+  }
+
   private record BesideScript<S>(Model<S> builtIn) implements Model<S> {
     @Override
     public String name() {
@@ -146,6 +150,11 @@ public record RealServer(
     @Override
     public @Nullable Move move(Call call) {
       return builtIn.move(call);
+    }
+
+    @Override
+    public @Nullable String refusal(S state, Call call) {
+      return builtIn.refusal(state, call);
     }
 
     @Override

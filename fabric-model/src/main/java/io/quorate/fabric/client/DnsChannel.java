@@ -23,6 +23,8 @@ final class DnsChannel extends NumberedChannel {
   @Override
   void replied(Receiver target, int requestId, byte[] payload) {
     DnsMessage reply = DnsMessage.read(payload);
-    target.answered(requestId, reply == null ? DnsMessage.MALFORMED : reply.text());
+    // Every query asks for recursion, and a reply must repeat that flag.
+    String flaw = reply == null || reply.desiresRecursion() ? "" : ", without the flag RD";
+    target.answered(requestId, reply == null ? DnsMessage.MALFORMED : reply.text() + flaw);
   }
 }

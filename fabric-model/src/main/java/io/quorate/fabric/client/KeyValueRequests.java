@@ -2,6 +2,7 @@ package io.quorate.fabric.client;
 
 import io.quorate.check.history.Call;
 import io.quorate.check.history.HistoryRecorder;
+import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.random.SeededRandom;
@@ -23,6 +24,7 @@ public final class KeyValueRequests implements RequestSource {
   private final Workload workload;
   private final boolean onlyReads;
   private final SeededRandom random;
+  private final KeyValueReplies replies;
 
   /** The last value seen for each key number, which the next cas expects. */
   private final LongMap<String> seen = new LongMap<>();
@@ -39,6 +41,7 @@ public final class KeyValueRequests implements RequestSource {
     this.onlyReads = onlyReads;
     this.workload = workload;
     this.random = random;
+    this.replies = new KeyValueReplies(workload);
   }
 
   @Override
@@ -131,35 +134,19 @@ public final class KeyValueRequests implements RequestSource {
     return padding > 0 ? value + ".".repeat(padding) : value;
   }
 
-  /** Records a failed cas or an error as {@code fail}, because neither changes the store. */
   @Override
   public boolean answered(String answer, HistoryRecorder history, int of, long nowNs) {
     learn(answer);
-    boolean ok = answer.equals("ok") || answer.startsWith("ok ");
-    boolean nil = answer.equals("nil");
-    if (latestF.equals("get") && (ok || nil)) {
-      history.ok(of, nil ? null : valueIn(answer), nowNs);
-    } else if (ok || (nil && latestF.equals("delete"))) {
-      history.ok(of, nowNs);
-    } else {
-      history.fail(of, answer, nowNs);
-      return false;
-    }
-    return true;
+    return replies.record(latestF, answer, history, of, nowNs);
   }
 
   /** Remembers the key's value for the next cas, if the reply reveals it. */
   private void learn(String answer) {
     boolean wrote = answer.equals("ok") && workload.protocol().comparesValues();
-    String value = wrote ? latestValue : valueIn(answer);
-    if (!value.isEmpty()) {
+    String value = wrote ? latestValue : KeyValueReplies.valueIn(answer);
+    boolean isLength = workload.protocol() == Protocol.REDIS && latestF.equals("append");
+    if (!value.isEmpty() && !isLength) {
       seen.put(latestKey, value);
     }
-  }
-
-  /** The V of {@code ok V} or {@code fail V}; empty for other replies. */
-  private static String valueIn(String answer) {
-    boolean shows = answer.startsWith("ok ") || answer.startsWith("fail ");
-    return shows ? answer.substring(answer.indexOf(' ') + 1) : "";
   }
 }

@@ -4,6 +4,8 @@ import io.quorate.fabric.server.KeyValueService;
 import io.quorate.fabric.server.MemcachedFrame;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Sends requests as memcached text commands, one per datagram. Reads use {@code gets}, so that a
@@ -13,6 +15,12 @@ import java.util.Map;
 final class MemcachedChannel extends NumberedChannel {
 
   private static final String NEVER = "18446744073709551615";
+
+  /** The reply to {@code gets}, with key, length, version and value. Clients store the flags 0. */
+  private static final Pattern ITEM =
+      Pattern.compile("VALUE (\\S+) 0 (\\d{1,9}) (\\d{1,20})\r\n(.*)\r\nEND\r\n", Pattern.DOTALL);
+
+  private static final Pattern ERROR = Pattern.compile("(CLIENT_|SERVER_)?ERROR");
 
   /** The result of the last read of a key. */
   private record Seen(String value, String version) {}
@@ -96,25 +104,29 @@ final class MemcachedChannel extends NumberedChannel {
    * outcome is unknown, as after {@code SERVER_ERROR}.
    */
   private String translate(String text) {
-    String[] lines = text.split("\r\n", -1);
-    return switch (lines[0]) {
-      case "STORED", "DELETED" -> "ok";
-      case "END", "NOT_FOUND" -> "nil";
-      case "NOT_STORED", "EXISTS" -> "fail";
-      default -> lines[0].startsWith("VALUE ") && lines.length >= 3 ? read(lines) : "";
+    Matcher item = ITEM.matcher(text);
+    if (item.matches() && isAskedFor(item)) {
+      if (!hasRead) {
+        seen.put(latestCommand[1], new Seen(item.group(4), item.group(3)));
+      }
+      return "ok " + item.group(4);
+    }
+    return switch (latestCommand[0] + " " + text) {
+      case "put STORED\r\n", "append STORED\r\n", "cas STORED\r\n", "del DELETED\r\n" -> "ok";
+      case "get END\r\n", "append NOT_STORED\r\n", "cas NOT_FOUND\r\n", "del NOT_FOUND\r\n" ->
+          "nil";
+      case "cas EXISTS\r\n" ->
+          version(latestCommand[1], latestCommand[2]).equals(NEVER)
+              ? KeyValueReplies.EXISTS
+              : "fail";
+      case "put NOT_STORED\r\n" -> "error not stored";
+      default -> ERROR.matcher(text).lookingAt() ? "" : "unexpected " + text;
     };
   }
 
-  private String read(String[] lines) {
-    String[] words = lines[0].split(" ", -1);
-    if (words.length != 5
-        || !latestCommand[0].equals("get")
-        || !words[1].equals(latestCommand[1])) {
-      return "";
-    }
-    if (!hasRead) {
-      seen.put(latestCommand[1], new Seen(lines[1], words[4]));
-    }
-    return "ok " + lines[1];
+  private boolean isAskedFor(Matcher item) {
+    return latestCommand[0].equals("get")
+        && item.group(1).equals(latestCommand[1])
+        && Integer.parseInt(item.group(2)) == item.group(4).length();
   }
 }

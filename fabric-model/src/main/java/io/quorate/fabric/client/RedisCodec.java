@@ -4,10 +4,14 @@ import io.quorate.fabric.server.KeyValueService;
 import io.quorate.fabric.server.RedisService;
 import io.quorate.fabric.server.Resp;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Translates between the requests and answers of {@link KeyValueService} and those of Redis. */
 final class RedisCodec implements StreamCodec {
+
+  private static final Pattern LENGTH = Pattern.compile(":\\+?\\d{1,18}");
+
   @Override
   public String encode(String command) {
     String[] words = command.split(" ", -1);
@@ -34,9 +38,11 @@ final class RedisCodec implements StreamCodec {
     String item = items.size() == 1 ? items.getFirst() : "";
     return switch (command.substring(0, command.indexOf(' '))) {
       case "get" ->
-          item.startsWith("$") ? "ok " + item.substring(1) : item.equals(Resp.NIL) ? "nil" : null;
+          item.startsWith("$")
+              ? "ok " + item.substring(1)
+              : answer.equals("$-1\r\n") ? "nil" : null;
       case "put" -> item.equals("+OK") ? "ok" : null;
-      case "append" -> item.startsWith(":") ? "ok" : null;
+      case "append" -> LENGTH.matcher(item).matches() ? "ok " + item.substring(1) : null;
       case "cas" -> okOr("fail", item);
       default -> okOr("nil", item);
     };

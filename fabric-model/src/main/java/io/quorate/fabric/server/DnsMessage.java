@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A DNS message with one question of class IN (RFC 1035, section 4). Times to live and the
- * authority and additional sections are ignored. All text is printable ASCII.
+ * A DNS message with one question of class IN (RFC 1035, section 4). Times to live and the contents
+ * of the authority and additional sections are ignored. All text is printable ASCII.
  *
  * @param id 0 to 65535; the reply repeats it
  * @param flags the second word of the header, with the response code
@@ -29,6 +29,9 @@ public record DnsMessage(int id, int flags, Question question, List<Answer> answ
 
   private static final int IN = 1;
   private static final int REPLY = 0x8000;
+  private static final int OPCODE_MASK = 0x7800;
+  private static final int TRUNCATED = 0x0200;
+  private static final int RESERVED = 0x0040;
   private static final int AUTHORITATIVE = 0x0400;
   private static final int RECURSION_DESIRED = 0x0100;
   private static final int RECURSION_AVAILABLE = 0x0080;
@@ -88,18 +91,26 @@ public record DnsMessage(int id, int flags, Question question, List<Answer> answ
     return !isReply() && name.length() <= NAME_CHARS_MAX && !name.contains("\\");
   }
 
+  public boolean desiresRecursion() {
+    return (flags & RECURSION_DESIRED) != 0;
+  }
+
   public boolean isReply() {
     return (flags & REPLY) != 0;
   }
 
-  /** A query's question, or a reply's response code and answers. */
+  /** A query's question, or a reply's response code and answers, and what no right reply has. */
   public String text() {
     if (!isReply()) {
       return question.toString();
     }
     int code = flags & CODE_MASK;
+    int oddFlags = flags & (OPCODE_MASK | TRUNCATED | RESERVED);
+    boolean isRelevant = answers.isEmpty() || answers.getFirst().about().equals(question);
     return (code < CODES.size() ? CODES.get(code) : "RCODE" + code)
-        + answers.stream().map(each -> ", " + each).collect(Collectors.joining());
+        + answers.stream().map(each -> ", " + each).collect(Collectors.joining())
+        + (isRelevant ? "" : ", for the question " + question)
+        + (oddFlags == 0 ? "" : ", with the flags 0x%04x".formatted(oddFlags));
   }
 
   /** Parses a datagram; returns null if it is malformed, or has not exactly one question. */
@@ -110,10 +121,14 @@ public record DnsMessage(int id, int flags, Question question, List<Answer> answ
       int flags = in.getChar();
       require(in.getChar() == 1);
       int count = in.getChar();
-      Question question = question(in.position(HEADER_BYTES));
+      int others = in.getChar() + in.getChar();
+      Question question = question(in);
       List<Answer> answers = new ArrayList<>();
       while (answers.size() < count) {
         answers.add(answer(in));
+      }
+      for (int i = 0; i < others; i++) {
+        skipRecord(in);
       }
       return new DnsMessage(id, flags, question, answers);
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
@@ -143,7 +158,18 @@ public record DnsMessage(int id, int flags, Question question, List<Answer> answ
     if (about.type() == A && data.length == Integer.BYTES) {
       return new Answer(about, Ipv4Address.format(value.getInt()));
     }
-    return new Answer(about, about.type() == PTR ? name(value) : HexFormat.of().formatHex(data));
+    if (about.type() != PTR) {
+      return new Answer(about, HexFormat.of().formatHex(data));
+    }
+    String name = name(value);
+    require(value.position() == in.position());
+    return new Answer(about, name);
+  }
+
+  private static void skipRecord(ByteBuffer in) {
+    var _ = name(in);
+    in.getLong(); // The type, the class and the time to live.
+    in.get(new byte[in.getChar()]);
   }
 
   private static String name(ByteBuffer in) {

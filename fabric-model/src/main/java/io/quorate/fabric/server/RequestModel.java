@@ -2,6 +2,7 @@ package io.quorate.fabric.server;
 
 import io.quorate.base.text.Printable;
 import io.quorate.check.history.Call;
+import io.quorate.check.judge.PartialModel;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.Role;
 import io.quorate.fabric.app.OwnService;
@@ -10,11 +11,10 @@ import io.quorate.spi.Step;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts a user's {@link ServiceModel} to the checker's {@link Model}. */
-public final class RequestModel<S> implements Model<S> {
+public final class RequestModel<S> implements PartialModel<S> {
 
   private final String name;
   private final ServiceModel<S> specification;
-  private volatile boolean hasJudged;
 
   public RequestModel(ServiceModel<S> specification) {
     this.name = specification.getClass().getSimpleName();
@@ -22,9 +22,9 @@ public final class RequestModel<S> implements Model<S> {
         specification instanceof LoneCopy ? specification : new CheckedModel<>(specification);
   }
 
-  /** True once a reply has been compared with an answer of the model that was not null. */
-  public boolean hasJudged() {
-    return hasJudged;
+  @Override
+  public boolean checksReply(S state, Call call) {
+    return specification.next(state, String.valueOf(call.input())).answer() != null;
   }
 
   @Override
@@ -46,12 +46,8 @@ public final class RequestModel<S> implements Model<S> {
     };
   }
 
-  private boolean accepts(@Nullable String expected, @Nullable Object reply) {
-    if (expected == null) {
-      return true;
-    }
-    hasJudged = true;
-    return expected.equals(reply) || Printable.inUtf8(expected).equals(reply);
+  private static boolean accepts(@Nullable String expected, @Nullable Object reply) {
+    return expected == null || expected.equals(reply) || Printable.inUtf8(expected).equals(reply);
   }
 
   @Override
@@ -63,7 +59,7 @@ public final class RequestModel<S> implements Model<S> {
   @Override
   public Role role(Call call) {
     return call.f().equals(OwnService.REQUEST) && call.input() instanceof String
-        ? Model.super.role(call)
+        ? PartialModel.super.role(call)
         : Role.FOREIGN;
   }
 

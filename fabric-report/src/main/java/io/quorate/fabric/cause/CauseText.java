@@ -91,7 +91,18 @@ public final class CauseText {
 
   /** A story of requests ends with the step at which the failure shows, so this leaves it out. */
   private List<String> beforeStory(Cause failure) {
-    return failure.summary().stream().limit(run.violations().isEmpty() ? 2 : 3).toList();
+    return Stream.concat(
+            failure.summary().stream().limit(run.violations().isEmpty() ? 2 : 3), wrongHistory())
+        .toList();
+  }
+
+  /** If the cause is a broken invariant, this adds the verdict on a history that is wrong too. */
+  private Stream<String> wrongHistory() {
+    return run.histories().stream()
+        .filter(each -> !run.violations().isEmpty() && each.findings().isInvalid())
+        .flatMap(each -> each.findings().explanation().lines())
+        .limit(1)
+        .map(verdict -> "The history is " + verdict + ".");
   }
 
   /** Breaks sentences between words, and indents the rest. A longer word gets a line to itself. */
@@ -116,12 +127,13 @@ public final class CauseText {
         : last > INDENT.length() ? last : line.indexOf(' ', Math.max(columns, INDENT.length() + 1));
   }
 
-  /** The summary and the key steps, in at most ten lines; nothing if the run did not fail. */
+  /** The summary and the key steps, in at most eleven lines; nothing if the run did not fail. */
   private List<String> opening() {
     if (cause == null) {
       return List.of();
     }
     List<String> lines = new ArrayList<>(cause.summary());
+    wrongHistory().forEach(lines::add);
     if (!cause.keySteps().isEmpty()) {
       List<String> steps = cause.keySteps().stream().map(CauseText::line).toList();
       List<String> all = Stream.concat(lines.stream(), steps.stream()).toList();

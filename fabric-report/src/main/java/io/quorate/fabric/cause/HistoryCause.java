@@ -76,7 +76,7 @@ final class HistoryCause {
               + (isOfService
                   ? "the model refuses the answer to "
                   : "no order explains the answer to ")
-              + story.name(refused.getFirst().operation())
+              + story.numbered(refused.getFirst().operation())
               + (key.isEmpty() ? "" : " on key " + key)
               + (isOfService && !run.isLive()
                   ? ", which follows " + Line.counted(order.operations().size(), "other")

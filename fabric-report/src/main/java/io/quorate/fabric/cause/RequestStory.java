@@ -48,6 +48,12 @@ final class RequestStory {
         : "request " + request.sent.event.requestName();
   }
 
+  /** The name of a request, with the number by which a run's summary and {@code check} call it. */
+  String numbered(int id) {
+    String name = name(id);
+    return name.startsWith("operation ") ? name : name + " (operation " + id + ")";
+  }
+
   void tell(int id, String remark) {
     Operation operation = history.operation(id);
     Request request = requests.of(id);

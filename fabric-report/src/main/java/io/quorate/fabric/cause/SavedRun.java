@@ -13,8 +13,11 @@ import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.trace.TimelineReader;
 import io.quorate.fabric.trace.TraceEvent;
+import io.quorate.fabric.verdict.DeclaredModels;
+import io.quorate.fabric.verdict.VerdictFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +36,15 @@ import org.jspecify.annotations.Nullable;
 public final class SavedRun {
 
   /** A history, the name of its file, and what the check found. */
-  public record CheckedHistory(String file, int group, History history, Findings findings) {}
+  public record CheckedHistory(String file, int group, History history, Findings findings) {
+    public RunOutcome outcome() {
+      return switch (findings.verdict()) {
+        case "valid" -> RunOutcome.FINE;
+        case "invalid" -> RunOutcome.VIOLATION;
+        default -> RunOutcome.UNKNOWN;
+      };
+    }
+  }
 
   private static final String TIMELINE = "timeline.jsonl";
   private static final String FABRIC = "fabric.yaml";
@@ -130,7 +141,7 @@ public final class SavedRun {
     } catch (IOException | UncheckedIOException unreadable) {
       // The reader below names the cause.
     }
-    return HistoryReader.read(file);
+    return DeclaredModels.upgraded(HistoryReader.read(file));
   }
 
   public Path file(String name) {
@@ -150,9 +161,12 @@ public final class SavedRun {
     return fabric;
   }
 
-  /** The summary's word: {@code fine}, {@code violation} or {@code unknown}. */
+  /**
+   * {@code fine}, {@code violation} or {@code unknown}: the summary's word, unless a history is
+   * wrong.
+   */
   public String outcome() {
-    return outcome;
+    return histories.stream().anyMatch(each -> each.findings().isInvalid()) ? "violation" : outcome;
   }
 
   /** When the run ended, or 0 if the summary does not say. */

@@ -44,6 +44,10 @@ public enum Label {
       Part.EVERY_RUN,
       "history",
       "Whether the clients' requests and answers are [linearizable](../test/checkers.md)."),
+  KNOSSOS(
+      Part.EVERY_RUN,
+      "knossos",
+      "With `--knossos`: whether [Knossos](../test/checkers.md#knossos) has the same verdict on the history."),
   VIOLATION(
       Part.EVERY_RUN,
       "VIOLATION",

@@ -1,5 +1,6 @@
 package io.quorate.fabric.report;
 
+import io.quorate.check.judge.HistoryJudge;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
@@ -16,6 +17,10 @@ public final class RunLines {
 
   /** Labels what a verdict does not cover. */
   public static final String NOT_CHECKED = Label.NOT_CHECKED.word();
+
+  /** Says why a run without a violation has not passed. */
+  public static final String NOTHING_CHECKED =
+      "no request succeeded, or the model accepts any reply, so the outcome is unknown";
 
   private RunLines() {}
 
@@ -102,20 +107,22 @@ public final class RunLines {
     return Line.each(Label.VIOLATION, texts);
   }
 
-  /** The verdict on a history, which is null if it was not checked, and then {@code details}. */
-  public static Line history(@Nullable Verdict verdict, String details) {
+  /** The verdict on a history, and then {@code details}. */
+  public static Line history(Verdict verdict, String details) {
     String words =
         switch (verdict) {
-          case null -> NOT_CHECKED;
           case Verdict.Valid _ -> "linearizable";
           case Verdict.Invalid _ -> "NOT linearizable";
-          case Verdict.Unknown _ -> "unknown: the checker's budget was spent";
+          case Verdict.Unknown _ ->
+              HistoryJudge.hasCheckedNothing(verdict)
+                  ? NOT_CHECKED
+                  : "unknown: the checker's budget was spent";
         };
     return Line.of(Label.HISTORY, words + details);
   }
 
   /** Follows the histories, where it says how all can be linearizable in a run that failed. */
-  public static Line despite(RunOutcome outcome, List<? extends @Nullable Verdict> verdicts) {
+  public static Line despite(RunOutcome outcome, List<Verdict> verdicts) {
     String why =
         "The run failed all the same: a history has only one result for each request, and these results do not show the violation.";
     return explanation(List.of(why))

@@ -7,7 +7,9 @@ public enum RunOutcome {
   FINE,
   /** Nothing was found wrong, but something could not be checked. */
   UNKNOWN,
-  VIOLATION;
+  VIOLATION,
+  /** Two engines have given different verdicts on one history. */
+  BUG;
 
   /** For a run that differs from its recording: another version may legitimately differ. */
   public static RunOutcome ofDifference(String recordedVersion) {

@@ -96,7 +96,7 @@ public final class ProgramVersion {
     Set<Path> places = new LinkedHashSet<>();
     for (String each : named) {
       CodeSource source = source(each);
-      if (source != null) {
+      if (source != null && source.getLocation() != null) {
         places.add(Path.of(source.getLocation().toURI()));
       }
     }

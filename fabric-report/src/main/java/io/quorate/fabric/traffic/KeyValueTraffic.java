@@ -179,7 +179,7 @@ final class KeyValueTraffic {
       case "get: nil" -> transcript.saw(exchange, call, null);
       case "put: ok", "cas: ok", "append: ok" -> transcript.ok(exchange, call);
       case "append: ok VALUE" -> transcript.ok(exchange, call, new Tagged("new", value));
-      case "delete: ok" -> transcript.deleted(exchange, call);
+      case "delete: ok" -> transcript.found(exchange, call);
       case "cas: nil", "delete: nil" -> {
         transcript.refused(exchange, call, answer);
         transcript.saw(exchange, call, null);
@@ -191,7 +191,7 @@ final class KeyValueTraffic {
         transcript.refused(exchange, call, answer);
         transcript.saw(exchange, call, value);
       }
-      case "cas: fail" -> transcript.refused(exchange, call, answer);
+      case "cas: fail" -> transcript.ok(exchange, call, false);
       default -> {
         transcript.impossibleReply(exchange.request().text(), answer);
         transcript.unknown(exchange.request(), call);

@@ -207,14 +207,9 @@ final class MemcachedTraffic {
       return;
     }
     switch (command + " " + reply.strip()) {
-      case "set STORED",
-          "add STORED",
-          "replace STORED",
-          "append STORED",
-          "prepend STORED",
-          "cas STORED" ->
-          transcript.ok(exchange, call);
-      case "delete DELETED" -> transcript.deleted(exchange, call);
+      case "set STORED", "add STORED", "prepend STORED" -> transcript.ok(exchange, call);
+      case "replace STORED", "append STORED", "cas STORED", "delete DELETED" ->
+          transcript.found(exchange, call);
       case "add NOT_STORED" -> transcript.ok(exchange, call, false);
       case "cas EXISTS" -> transcript.ok(exchange, add(key, call.input()), false);
       case "replace NOT_STORED", "cas NOT_FOUND", "delete NOT_FOUND" -> {

@@ -3,6 +3,7 @@ package io.quorate.fabric.traffic;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.history.Outcome;
+import io.quorate.check.history.ReplyClaims;
 import io.quorate.check.history.Tagged;
 import io.quorate.check.model.Model;
 import io.quorate.fabric.app.OwnService;
@@ -60,9 +61,9 @@ final class Transcript {
     ok(exchange, new Invocation("get", call.key(), null), value);
   }
 
-  /** The reply says that the delete found its key. */
-  void deleted(Exchange exchange, Invocation call) {
-    ok(exchange, call, new Tagged("existed", true));
+  /** The reply says that the call succeeded, and that its key had a value. */
+  void found(Exchange exchange, Invocation call) {
+    ok(exchange, call, new Tagged(ReplyClaims.EXISTED, true));
   }
 
   void refused(Exchange exchange, Invocation call, String reply) {

@@ -1,6 +1,8 @@
 package io.quorate.fabric.traffic;
 
 import io.quorate.check.history.Call;
+import io.quorate.check.history.Outcome;
+import io.quorate.check.history.ReplyClaims;
 import io.quorate.check.history.Tagged;
 import io.quorate.check.model.Held;
 import io.quorate.check.model.Model;
@@ -16,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnknownStart implements Model<Held> {
 
+  public static final String NAME = "kv-unknown-start";
+
+  private static final Tagged ABSENT = new Tagged(ReplyClaims.EXISTED, false);
+
   /** An unknown value, or none, with {@code suffix} appended. */
   private record Unknown(String suffix) {
     boolean mayBe(@Nullable Object value) {
@@ -27,7 +33,7 @@ public final class UnknownStart implements Model<Held> {
 
   @Override
   public String name() {
-    return "kv with unknown initial values";
+    return NAME;
   }
 
   @Override
@@ -47,12 +53,22 @@ public final class UnknownStart implements Model<Held> {
     return state.value() instanceof Unknown unknown ? step(unknown, call) : store.step(state, call);
   }
 
-  private static @Nullable Held step(Unknown before, Call call) {
+  private @Nullable Held step(Unknown before, Call call) {
+    if (call.output() instanceof Tagged claim
+        && (claim.tag().equals(ReplyClaims.OLD) || claim.equals(ABSENT))) {
+      Object value = claim.equals(ABSENT) ? null : claim.value();
+      return before.mayBe(value) ? store.step(new Held(value), call) : null;
+    }
+    if (call.outcome() == Outcome.FAIL) {
+      boolean isImpossible =
+          call.output() instanceof Tagged claim && claim.tag().equals(ReplyClaims.IMPOSSIBLE);
+      return isImpossible ? null : new Held(before);
+    }
     return switch (call.f()) {
       case "get" -> before.mayBe(call.output()) ? new Held(call.output()) : null;
       case "append" -> {
         Unknown after = new Unknown(before.suffix + call.input());
-        if (call.output() instanceof Tagged(String _, Object value)) {
+        if (call.output() instanceof Tagged(String _, String value)) {
           yield after.mayBe(value) ? new Held(value) : null;
         }
         yield new Held(after);

@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 
 /**
@@ -42,6 +43,7 @@ public final class Soak {
   private final Budget budget;
   private final long limitNs;
   private final SoakProgress progress;
+  private BiConsumer<Scenario, RunResult> observer = (_, _) -> {};
   private final SoakTally tally = new SoakTally();
   private final BlockingQueue<Ended> ended = new LinkedBlockingQueue<>();
   private final TreeMap<Long, SeedReport> early = new TreeMap<>();
@@ -98,6 +100,22 @@ public final class Soak {
     return part(scenarios, seeds, jobs, budget, limitNs, progress).report();
   }
 
+  /**
+   * As {@link #run} without a time limit. The observer gets each scenario and its result, on the
+   * job's thread.
+   */
+  public static SoakReport observed(
+      LongFunction<Scenario> scenarios,
+      SeedRange seeds,
+      int jobs,
+      Budget budget,
+      SoakProgress progress,
+      BiConsumer<Scenario, RunResult> observer) {
+    Soak soak = new Soak(scenarios, seeds, jobs, budget, UNLIMITED, progress);
+    soak.observer = observer;
+    return soak.execute().report();
+  }
+
   static SoakPart part(
       LongFunction<Scenario> scenarios,
       SeedRange seeds,
@@ -105,10 +123,13 @@ public final class Soak {
       Budget budget,
       long limitNs,
       SoakProgress progress) {
-    Soak soak = new Soak(scenarios, seeds, jobs, budget, limitNs, progress);
+    return new Soak(scenarios, seeds, jobs, budget, limitNs, progress).execute();
+  }
+
+  private SoakPart execute() {
     ExecutorService pool = Executors.newFixedThreadPool(jobs);
     try {
-      soak.runAll(pool);
+      runAll(pool);
       pool.close();
     } catch (InterruptedException e) {
       // The runs that are under way are not waited for: they would go on for long.
@@ -116,7 +137,7 @@ public final class Soak {
     } finally {
       pool.shutdownNow();
     }
-    return soak.tally.part(seeds, System.nanoTime() - soak.startNs);
+    return tally.part(seeds, System.nanoTime() - startNs);
   }
 
   private void runAll(ExecutorService pool) throws InterruptedException {
@@ -155,7 +176,9 @@ public final class Soak {
   private SeedReport runOne(long seed) {
     long beganNs = System.nanoTime();
     SeedRun run = SeedRun.of(scenarios, seed);
-    return SeedReport.of(run.scenario(), run.execute(budget), System.nanoTime() - beganNs);
+    RunResult result = run.execute(budget);
+    observer.accept(run.scenario(), result);
+    return SeedReport.of(run.scenario(), result, System.nanoTime() - beganNs);
   }
 
   private void finish() throws InterruptedException {

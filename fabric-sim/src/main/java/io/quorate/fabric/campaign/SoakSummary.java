@@ -36,7 +36,7 @@ public final class SoakSummary {
     boolean lacksFaults =
         soak.failure() == null && scheduled(soak) > 0 && soak.total(Figure.FAULTS) == 0;
     RunOutcome outcome =
-        RealServerRuns.outcome(soak.outcome(), soak.totals())
+        SimulatedReport.outcome(soak.outcome(), soak.totals())
             .worse(lacksFaults ? RunOutcome.UNKNOWN : RunOutcome.FINE);
     boolean controller = soak.totals().containsKey(Figure.COMMITS);
     boolean paxos = !controller && !soak.totals().containsKey(Figure.PACKET_INS);
@@ -47,6 +47,9 @@ public final class SoakSummary {
     return Report.indented(outcome, RunLines.outcome(outcome), seeds(soak))
         .plus(paxos ? paxos(soak) : other)
         .plus(RealServerRuns.lines(soak.outcome(), soak.totals(), soak.done()))
+        .plus(
+            Line.of(Label.NOT_CHECKED, RunLines.NOTHING_CHECKED)
+                .when(soak.failure() == null && SimulatedReport.hasCheckedNothing(soak.totals())))
         .plus(
             paxos && soak.totals().containsKey(Figure.PROBES)
                 ? SimulatedReport.probes(soak::total)

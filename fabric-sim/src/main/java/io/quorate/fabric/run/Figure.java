@@ -8,6 +8,8 @@ public enum Figure {
   OPERATIONS("requests made"),
   /** Requests answered in the end. */
   ANSWERED("requests answered"),
+  /** Histories in which at least one reply was checked. */
+  HISTORIES_CHECKED("histories with a checked reply"),
   /** Datagrams sent again because no answer came in time. */
   RETRIES("sent again by clients"),
   /** Datagrams that clients sent, retries included. */

@@ -1,10 +1,9 @@
 package io.quorate.fabric.run;
 
-import io.quorate.check.Checker;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryRecorder;
+import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Budget;
-import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.breach.Breach;
@@ -24,6 +23,7 @@ import io.quorate.fabric.sim.FaultWatcher;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceLog;
+import io.quorate.fabric.verdict.JudgedHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -100,14 +100,17 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
   @Override
   public RunResult result(Budget budget) {
     History recorded = history.history();
-    Verdict verdict = Checker.check(recorded, cluster.model(), budget);
+    JudgedHistory judged = JudgedHistory.of(recorded, cluster.model(), budget);
+    Map<Figure, Long> figures = new TreeMap<>(figures(recorded));
+    figures.put(Figure.HISTORIES_CHECKED, judged.hasCheckedReplies() ? 1L : 0L);
     int group = scenario.fabric().group().id();
     return new RunResult(
         recorder.digest(),
         violations,
         List.of(
-            new ServiceVerdict(group, verdict, recorded, cluster.answered(), cluster.commands())),
-        figures(recorded),
+            new ServiceVerdict(
+                group, judged.verdict(), judged.history(), cluster.answered(), cluster.commands())),
+        figures,
         RunEvaluator.percentiles(latencies),
         FailOvers.of(leaderLossesNs, recorded, scenario.fabric().group()),
         new TreeMap<>(),
@@ -120,6 +123,12 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
   List<ListedRequest> requests() {
     new RunLoop(this, Progress.NONE, Long.MAX_VALUE).run(scenario.durationNs());
     return cluster.requests();
+  }
+
+  /** Runs the scenario only to learn the stamps that its model needs. */
+  Model<?> model() {
+    new RunLoop(this, Progress.NONE, Long.MAX_VALUE).run(scenario.durationNs());
+    return cluster.model();
   }
 
   @Override

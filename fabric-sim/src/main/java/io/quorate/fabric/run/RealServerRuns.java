@@ -16,7 +16,6 @@ import io.quorate.fabric.process.StartScript;
 import io.quorate.fabric.real.RealCopies;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
-import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.script.ScriptLine;
 import java.time.Duration;
 import java.util.Comparator;
@@ -190,23 +189,22 @@ public final class RealServerRuns {
 
   /** How many different requests of a user are among the calls. */
   private static long bodies(Stream<Call> calls) {
+    return sent(calls).count();
+  }
+
+  /** The different requests of a user's file that the clients of a run have sent. */
+  public static List<String> sentBy(RunResult run) {
+    return sent(calls(run.services())).toList();
+  }
+
+  private static Stream<String> sent(Stream<Call> calls) {
     return calls
         .filter(call -> call.f().equals(ScriptLine.SEND))
         .map(call -> ScriptLine.parse(String.valueOf(call.input())).body())
-        .distinct()
-        .count();
+        .distinct();
   }
 
-  /**
-   * The outcome of one run or many: unknown in place of fine, if a real server has answered
-   * nothing.
-   */
-  public static RunOutcome outcome(RunResult.Outcome checked, Map<Figure, Long> figures) {
-    return SimulatedReport.outcome(checked)
-        .worse(hasTestedNothing(figures) ? RunOutcome.UNKNOWN : RunOutcome.FINE);
-  }
-
-  private static boolean hasTestedNothing(Map<Figure, Long> figures) {
+  static boolean hasTestedNothing(Map<Figure, Long> figures) {
     return figures.containsKey(Figure.SERVER_STEPS)
         && (figures.getOrDefault(Figure.ANSWERED, 0L) == 0
             || figures.getOrDefault(Figure.SERVER_REPLIES, 0L) == 0);

@@ -1,12 +1,10 @@
 package io.quorate.fabric.run;
 
 import io.quorate.base.disk.StagedDirectory;
-import io.quorate.check.history.HistoryWriter;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.RealServer;
-import io.quorate.fabric.cause.VerdictFile;
 import io.quorate.fabric.cause.ViolationFile;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.fault.FaultFile;
@@ -179,12 +177,8 @@ public final class RunDirectory implements AutoCloseable {
       draft.write(FlowsFile.NAME, FlowsFile.text(result.flows()));
       for (ServiceVerdict service : result.services()) {
         boolean first = service.group() == scenario.fabric().group().id();
-        String name = first ? "" : "-" + service.group();
-        Path history = draft.file("history" + name + ".edn");
-        HistoryWriter.writeEdn(service.history(), history);
-        VerdictFile.write(
-            history, service.history(), service.verdict(), scenario.application().model());
-        HistoryWriter.writeJsonLines(service.history(), draft.file("history" + name + ".jsonl"));
+        ScenarioModels.judged(scenario, service)
+            .save(draft.path(), first ? "" : "-" + service.group());
       }
       ViolationFile.write(draft.file(ViolationFile.NAME), breaches, 0);
       if (scenario.application() instanceof RealServer server) {

@@ -1,10 +1,8 @@
 package io.quorate.fabric.run;
 
-import io.quorate.check.Checker;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.History;
 import io.quorate.check.verdict.Budget;
-import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.client.ClientCounts;
@@ -14,6 +12,7 @@ import io.quorate.fabric.sim.ProtocolReaders;
 import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.SwitchNode;
 import io.quorate.fabric.switchprogram.Journal;
+import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.paxos.Counters;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -95,11 +94,15 @@ final class RunEvaluator {
   }
 
   private ServiceVerdict judge(ServiceRun serviceRun, Budget budget) {
-    History recorded = inLogOrder(serviceRun);
-    Verdict verdict = Checker.check(recorded, context.scenario.application().model(), budget);
+    JudgedHistory judged =
+        JudgedHistory.of(inLogOrder(serviceRun), context.scenario.application(), budget);
     long answered = serviceRun.counts().answered();
     return new ServiceVerdict(
-        serviceRun.group(), verdict, recorded, answered, serviceRun.watch.tally().slots());
+        serviceRun.group(),
+        judged.verdict(),
+        judged.history(),
+        answered,
+        serviceRun.watch.tally().slots());
   }
 
   /** The history with each operation's place; a process's n-th operation is its n-th request. */
@@ -120,6 +123,9 @@ final class RunEvaluator {
     Map<Figure, Long> figures = new TreeMap<>();
     figures.put(Figure.OPERATIONS, counts.requests());
     figures.put(Figure.ANSWERED, counts.answered());
+    figures.put(
+        Figure.HISTORIES_CHECKED,
+        verdicts.stream().filter(ServiceVerdict::hasCheckedReplies).count());
     figures.put(Figure.RETRIES, counts.retries());
     figures.put(Figure.SENT, counts.datagrams());
     context.serviceRuns.stream()

@@ -1,6 +1,7 @@
 package io.quorate.fabric.run;
 
 import io.quorate.check.history.History;
+import io.quorate.check.judge.HistoryJudge;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.fault.TimedMoment;
 import io.quorate.fabric.observe.Violation;
@@ -132,7 +133,10 @@ public record RunResult(
   public record Latencies(long p50Ns, long p90Ns, long p99Ns, long p999Ns, long maxNs) {}
 
   public enum Outcome {
-    /** Every invariant held and the history is linearizable. */
+    /**
+     * Nothing was found wrong. Faults may leave one run of a campaign without any reply, so a
+     * report also asks whether anything was checked.
+     */
     FINE,
     /** An invariant did not hold or the history is not linearizable. */
     VIOLATION,
@@ -146,7 +150,8 @@ public record RunResult(
     for (ServiceVerdict each : services) {
       boolean worse =
           each.verdict() instanceof Verdict.Invalid
-              || (each.verdict() instanceof Verdict.Unknown && worst instanceof Verdict.Valid);
+              || (each.verdict() instanceof Verdict.Unknown
+                  && (worst instanceof Verdict.Valid || HistoryJudge.hasCheckedNothing(worst)));
       worst = worse && !(worst instanceof Verdict.Invalid) ? each.verdict() : worst;
     }
     return worst;
@@ -167,7 +172,8 @@ public record RunResult(
     return switch (verdict()) {
       case Verdict.Valid valid -> Outcome.FINE;
       case Verdict.Invalid invalid -> Outcome.VIOLATION;
-      case Verdict.Unknown unknown -> Outcome.UNKNOWN;
+      case Verdict.Unknown unknown ->
+          HistoryJudge.hasCheckedNothing(unknown) ? Outcome.FINE : Outcome.UNKNOWN;
     };
   }
 

@@ -4,10 +4,10 @@ import static io.quorate.fabric.report.Line.counted;
 import static io.quorate.fabric.report.Line.object;
 import static io.quorate.fabric.report.RunLines.ms;
 
+import io.quorate.check.judge.HistoryJudge;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.OwnMachine;
-import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.real.RealCopies;
@@ -66,7 +66,7 @@ public final class SimulatedReport {
     Line replay =
         switch (compared) {
           case FINE -> replay("same", "the same digest as recorded, " + recorded.digest());
-          case VIOLATION -> replay("different", "DIFFERS: " + differs);
+          case VIOLATION, BUG -> replay("different", "DIFFERS: " + differs);
           case UNKNOWN ->
               replay(
                   "unknown",
@@ -101,8 +101,22 @@ public final class SimulatedReport {
     };
   }
 
+  /** The outcome of one run or many: unknown in place of fine, if no reply was checked. */
+  public static RunOutcome outcome(RunResult.Outcome found, Map<Figure, Long> figures) {
+    boolean isEmpty = RealServerRuns.hasTestedNothing(figures) || hasCheckedNothing(figures);
+    return outcome(found).worse(isEmpty ? RunOutcome.UNKNOWN : RunOutcome.FINE);
+  }
+
+  /** Plain networks and the controller have no history, and so lack the figure. */
+  public static boolean hasCheckedNothing(Map<Figure, Long> figures) {
+    return figures.getOrDefault(Figure.HISTORIES_CHECKED, 1L) == 0;
+  }
+
   private Report report() {
-    RunOutcome outcome = RealServerRuns.outcome(result.outcome(), result.counts());
+    RunOutcome outcome =
+        result.services().stream()
+            .map(ServiceVerdict::outcome)
+            .reduce(outcome(result.outcome(), result.counts()), RunOutcome::worse);
     double seconds = result.count(Figure.END_NS) / NS_PER_S;
     String how =
         String.format(Locale.ROOT, "seed %d, %.1f s of virtual time", scenario.seed(), seconds);
@@ -372,10 +386,10 @@ public final class SimulatedReport {
     if (result.services().isEmpty()) {
       return List.of();
     }
-    if (scenario.application() instanceof RealServer server && !server.hasModel()) {
+    if (!scenario.application().hasModel()) {
       return List.of(
           RunLines.history(
-                  null,
+                  result.verdict(),
                   ": these requests have no model, so answers are compared with a single server's")
               .with("history", RunLines.NOT_CHECKED));
     }
@@ -387,6 +401,9 @@ public final class SimulatedReport {
           "; group %s, %s answered, %s"
               .formatted(each.group(), each.answered(), counted(each.slots(), "slot"));
       lines.add(RunLines.history(each.verdict(), several ? group : ""));
+      lines.add(
+          RunLines.explanation(List.of(RunLines.NOTHING_CHECKED))
+              .when(held() && !each.hasCheckedReplies()));
       if (each.verdict() instanceof Verdict.Invalid invalid) {
         lines.add(RunLines.explanation(explanation(each, invalid)));
       }
@@ -434,7 +451,8 @@ public final class SimulatedReport {
     return switch (verdict) {
       case Verdict.Valid _ -> "linearizable";
       case Verdict.Invalid _ -> "not-linearizable";
-      case Verdict.Unknown _ -> "unknown";
+      case Verdict.Unknown _ ->
+          HistoryJudge.hasCheckedNothing(verdict) ? RunLines.NOT_CHECKED : "unknown";
     };
   }
 

@@ -69,7 +69,11 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
   @Override
   public List<String> apply(String name, Long seed) {
     LongFunction<Scenario> campaign = campaigns.computeIfAbsent(name, Trial::campaign);
-    RunResult result = SeedRun.of(campaign, seed).execute(BUDGET);
+    SeedRun run = SeedRun.of(campaign, seed);
+    RunResult result = run.execute(BUDGET);
+    if (result.verdict() instanceof Verdict.Invalid wrong) {
+      OneVerdict.require(run.scenario(), wrong);
+    }
     Stream<String> broken =
         result.violations().stream().map(each -> each.invariant() + ": " + each.what());
     Stream<String> judged =

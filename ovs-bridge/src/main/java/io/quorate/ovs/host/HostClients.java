@@ -9,6 +9,7 @@ import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.trace.TraceLog;
+import io.quorate.fabric.verdict.DeclaredModels;
 import io.quorate.ovs.topology.LiveNames;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -112,8 +113,9 @@ final class HostClients {
 
   private void write() {
     for (int serviceIndex = 0; serviceIndex < histories.size(); serviceIndex++) {
+      // No model can check one host's part, which lacks the writes of the other hosts.
       HistoryWriter.writeJsonLines(
-          histories.get(serviceIndex).history(),
+          DeclaredModels.declare(histories.get(serviceIndex).history(), null),
           directory.resolve(host.name() + "-" + serviceIndex + ".jsonl"));
     }
   }

@@ -1,25 +1,23 @@
 package io.quorate.ovs.run;
 
 import io.quorate.base.text.Printable;
-import io.quorate.check.Checker;
 import io.quorate.check.history.History;
 import io.quorate.check.model.Model;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.cause.VerdictFile;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.traffic.Datagram;
 import io.quorate.fabric.traffic.ObservedTraffic;
 import io.quorate.fabric.traffic.UnknownStart;
+import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.ovs.host.PortRecorder;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the history of a run beside an existing network, and notes what it could not check. */
-final class AttachedHistory implements RunEnding.HistoryCheck {
+final class AttachedHistory {
   private final AttachPlan plan;
   private final List<String> problems = new ArrayList<>();
   private final List<String> unchecked = new ArrayList<>();
@@ -67,7 +65,7 @@ final class AttachedHistory implements RunEnding.HistoryCheck {
 
   /**
    * The built-in clients' own history is never cut short. But it lacks the writes of other clients,
-   * and what a kv server replies to writes, which matters if the server is the user's.
+   * and takes only the first reply to a request, which matters if the server is the user's.
    */
   private boolean isClientsHistoryBetter(PortRecorder.Recorded recorded, Workload workload) {
     boolean doubted = plan.ownServers() && workload.protocol() == Protocol.KEY_VALUE;
@@ -90,43 +88,32 @@ final class AttachedHistory implements RunEnding.HistoryCheck {
     return MergedHistory.of(histories, faults, originNs);
   }
 
-  /** Saves only what the user's own model found, for the run's page. */
-  @Override
-  public @Nullable Verdict checkAndSave(History history, Path historyFile) {
-    Verdict verdict = check(history);
-    if (verdict != null && model != null && !keyValue) {
-      VerdictFile.write(historyFile, history, verdict, model);
-    }
-    return verdict;
-  }
-
-  /** Returns null if the history cannot be checked. */
-  @Nullable Verdict check(History history) {
+  JudgedHistory judge(History history) {
     if (model == null) {
-      return null;
+      return JudgedHistory.withoutModel(history);
     }
-    Verdict verdict;
+    JudgedHistory judged;
     try {
-      verdict = Checker.check(history, model, plan.budget());
+      judged = JudgedHistory.of(history, model, plan.budget());
     } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
       if (keyValue) {
         throw e;
       }
       // A bug in the user's model must not cost the run's recordings.
       unchecked.add("the history: the model threw " + Printable.unbroken(e.toString()));
-      return null;
+      return JudgedHistory.withoutModel(history);
     }
-    if (verdict instanceof Verdict.Invalid && keyValue && plan.ownServers()) {
-      Verdict lenient = Checker.check(history, new UnknownStart(), plan.budget());
-      if (lenient instanceof Verdict.Valid) {
+    if (judged.verdict() instanceof Verdict.Invalid && keyValue && plan.ownServers()) {
+      JudgedHistory lenient = JudgedHistory.of(history, new UnknownStart(), plan.budget());
+      if (lenient.verdict() instanceof Verdict.Valid) {
         unchecked.add(
             "the history: it is linearizable only if the servers held data before; start them"
                 + " empty");
-        return null;
+        return JudgedHistory.withoutModel(history);
       }
       return lenient;
     }
-    return verdict;
+    return judged;
   }
 
   /** The counts of what was seen at the clients' ports. */

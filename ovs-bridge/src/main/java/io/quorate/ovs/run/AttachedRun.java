@@ -284,7 +284,7 @@ public final class AttachedRun {
     RunEnding ending =
         new RunEnding(attached.fabric(), plan.workload(), happened(), progress, directory);
     ending.addFigures(figures);
-    ending.addService(new RunEnding.Seen(history, history, said, settled), observed);
+    ending.addService(new RunEnding.Seen(history, history, said, settled), observed::judge);
     problems.addAll(observed.problems());
     unchecked.addAll(observed.unchecked());
     if (load != null) {

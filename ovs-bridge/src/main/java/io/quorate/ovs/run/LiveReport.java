@@ -2,8 +2,10 @@ package io.quorate.ovs.run;
 
 import static io.quorate.fabric.report.Line.counted;
 
+import io.quorate.base.text.Printable;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.report.Label;
@@ -12,6 +14,7 @@ import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.scenario.ProgramVersion;
+import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.ovs.replay.ReplayReport;
 import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.switchprocess.HostNotes;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The reports of live runs, attached runs and their replays. */
 public final class LiveReport {
@@ -41,7 +45,10 @@ public final class LiveReport {
             RunLines.violations(result.problems()).with("problems", result.problems()),
             replay(replayed).with("replay", logs(replayed)),
             violations(replayed))
-        .plus(result.services().stream().map(LiveReport::history).toList())
+        .plus(
+            result.services().stream()
+                .flatMap(each -> Stream.of(history(each), reason(each.judged())))
+                .toList())
         .plus(
             RunLines.despite(
                 result.outcome(),
@@ -98,6 +105,27 @@ public final class LiveReport {
         Line.field("logs", logs(replayed)));
   }
 
+  /** Adds what the run itself has found to the report of its replay. */
+  public static Report withVerdict(Report replay, SavedRun run, boolean hasWorkload) {
+    RunOutcome recorded =
+        switch (run.outcome()) {
+          case "fine" -> RunOutcome.FINE;
+          case "violation" -> RunOutcome.VIOLATION;
+          // Without built-in clients, attach itself exits with 0 unless it finds a violation.
+          default -> hasWorkload ? RunOutcome.UNKNOWN : RunOutcome.FINE;
+        };
+    List<String> histories =
+        run.histories().stream()
+            .flatMap(each -> each.findings().explanation().lines().limit(1))
+            .map(Printable::visible)
+            .toList();
+    return new Report(replay.outcome().worse(recorded), replay.indented(), replay.lines())
+        .plus(
+            Line.each(Label.HISTORY, histories).with("recorded-outcome", run.outcome()),
+            Line.of(Label.OUTCOME, run.outcome() + "; summary.txt says why")
+                .when(recorded != RunOutcome.FINE));
+  }
+
   private static Report begin(Fabric fabric, String kind, long durationNs, RunOutcome outcome) {
     return Report.compact(
         outcome,
@@ -135,6 +163,15 @@ public final class LiveReport {
     String advice = "; `quorate check` explains it from history.edn in the run directory";
     return RunLines.history(
         service.verdict(), service.verdict() instanceof Verdict.Invalid ? advice : "");
+  }
+
+  /** Says why a history has not passed. */
+  private static Line reason(JudgedHistory judged) {
+    return judged.verdict() instanceof Verdict.Invalid invalid
+        ? RunLines.explanation(
+            invalid.explanation().lines().limit(1).map(Printable::visible).toList())
+        : RunLines.explanation(List.of(RunLines.NOTHING_CHECKED))
+            .when(judged.model() != null && !judged.hasCheckedReplies());
   }
 
   private static Map<String, Object> json(LiveResult.ServiceResult service) {

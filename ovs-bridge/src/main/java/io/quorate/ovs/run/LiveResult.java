@@ -3,13 +3,13 @@ package io.quorate.ovs.run;
 import io.quorate.check.history.History;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.report.RunOutcome;
+import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.ovs.replay.ReplayedRun;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a live run.
@@ -25,15 +25,19 @@ public record LiveResult(
     List<String> unchecked,
     Map<String, String> figures) {
 
-  /**
-   * The result of one service. {@code verdict} is null if its history was not checked, and {@code
-   * hosts} is empty if it runs inside the switches.
-   */
-  public record ServiceResult(
-      int group, @Nullable Verdict verdict, History history, HostLogs hosts, HostVerdict said) {
+  /** The result of one service. {@code hosts} is empty if it runs inside the switches. */
+  public record ServiceResult(int group, JudgedHistory judged, HostLogs hosts, HostVerdict said) {
+
+    public Verdict verdict() {
+      return judged.verdict();
+    }
+
+    public History history() {
+      return judged.history();
+    }
 
     boolean isWrong() {
-      return verdict instanceof Verdict.Invalid
+      return verdict() instanceof Verdict.Invalid
           || !hosts.differences().isEmpty()
           || !said.violations().isEmpty();
     }
@@ -66,7 +70,7 @@ public record LiveResult(
       return RunOutcome.VIOLATION;
     }
     return !unchecked.isEmpty()
-            || services.stream().anyMatch(each -> each.verdict() instanceof Verdict.Unknown)
+            || services.stream().anyMatch(each -> each.judged().outcome() == RunOutcome.UNKNOWN)
         ? RunOutcome.UNKNOWN
         : RunOutcome.FINE;
   }

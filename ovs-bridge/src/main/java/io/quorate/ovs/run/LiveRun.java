@@ -6,6 +6,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.tally.SwitchTally;
+import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.sampling.LiveSampling;
 import io.quorate.ovs.server.ServersMain;
@@ -150,7 +151,7 @@ public final class LiveRun {
               .hostVerdict(serviceIndex, faults.player().begun(), originNs, Long.MAX_VALUE);
       ending.addService(
           new RunEnding.Seen(history, history, said, true),
-          RunEnding.HistoryCheck.against(scenario.application().model(), budget));
+          merged -> JudgedHistory.of(merged, scenario.application(), budget));
     }
     problems.addAll(ending.judge(load.breaks(), faults.player().begun(), originNs));
     return ending.finish(tally, scenario.workload(), originNs, problems, List.of());

@@ -3,7 +3,6 @@ package io.quorate.ovs.run;
 import io.quorate.base.disk.StagedDirectory;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonText;
-import io.quorate.check.history.HistoryWriter;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Workload;
@@ -124,6 +123,11 @@ public final class LiveRunDirectory implements AutoCloseable {
     }
   }
 
+  /** False if the clients of a saved run were the user's. */
+  public static boolean hasWorkload(Path directory) {
+    return !field(directory, "workload", "").isEmpty();
+  }
+
   /** What was run. The default workload stands for clients that were the user's. */
   public static LiveScenario scenario(Path directory) {
     Fabric fabric = fabric(directory);
@@ -154,9 +158,7 @@ public final class LiveRunDirectory implements AutoCloseable {
   Report finish(Heading heading, LiveResult result) {
     for (LiveResult.ServiceResult service : result.services()) {
       boolean first = service.group() == heading.fabric().group().id();
-      String name = first ? "" : "-" + service.group();
-      HistoryWriter.writeEdn(service.history(), draft.file("history" + name + ".edn"));
-      HistoryWriter.writeJsonLines(service.history(), draft.file("history" + name + ".jsonl"));
+      service.judged().save(draft.path(), first ? "" : "-" + service.group());
     }
     return finish(heading.faults(), LiveReport.of(heading, result));
   }

@@ -18,6 +18,7 @@ import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.machines.RemoteClock;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Report;
+import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.machine.MachineRequest;
 import io.quorate.ovs.replay.RecordingClocks;
@@ -193,7 +194,7 @@ public final class MachineRun implements AutoCloseable {
               : estimate;
       ending.addService(
           new RunEnding.Seen(history, estimate, hostVerdict(serviceIndex), true),
-          RunEnding.HistoryCheck.against(scenario.application().model(), budget));
+          merged -> JudgedHistory.of(merged, scenario.application(), budget));
       if (widens && serviceIndex == 0) {
         double errorMs = WidenedHistory.errorNs(recorded) / 1e6;
         ending.addFigures(

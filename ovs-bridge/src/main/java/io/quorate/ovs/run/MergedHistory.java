@@ -5,6 +5,8 @@ import io.quorate.check.history.Event;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryReader;
 import io.quorate.check.history.HistoryRecorder;
+import io.quorate.check.history.ReplyClaims;
+import io.quorate.fabric.verdict.DeclaredModels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +25,11 @@ final class MergedHistory {
 
   /** Reads the histories that client hosts have written. */
   static List<History> read(List<Path> files) {
-    return files.stream().filter(MergedHistory::hasEvents).map(HistoryReader::read).toList();
+    return files.stream()
+        .filter(MergedHistory::hasEvents)
+        .map(HistoryReader::read)
+        .map(DeclaredModels::upgraded)
+        .toList();
   }
 
   /** {@code faults} must be in order of time. */
@@ -66,7 +72,7 @@ final class MergedHistory {
         assert number >= 0 : "operations are numbered";
       }
       case OK -> merged.ok(event.process(), event.value(), timeNs);
-      case FAIL -> merged.fail(event.process(), event.error(), timeNs);
+      case FAIL -> ReplyClaims.fail(merged, event.process(), event.value(), event.error(), timeNs);
       case INFO -> merged.info(event.process(), event.error(), timeNs);
     }
   }

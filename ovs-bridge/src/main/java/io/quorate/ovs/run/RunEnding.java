@@ -1,13 +1,8 @@
 package io.quorate.ovs.run;
 
-import io.quorate.check.Checker;
 import io.quorate.check.history.History;
-import io.quorate.check.model.Model;
-import io.quorate.check.verdict.Budget;
-import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.cause.VerdictFile;
 import io.quorate.fabric.cause.ViolationFile;
 import io.quorate.fabric.client.BrokenConnection;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -17,6 +12,7 @@ import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
@@ -27,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,19 +33,6 @@ import org.jspecify.annotations.Nullable;
  * replays the members' inputs.
  */
 final class RunEnding {
-
-  /** Checks a history, and saves the findings beside its file. Returns null if it cannot. */
-  interface HistoryCheck {
-    @Nullable Verdict checkAndSave(History history, Path historyFile);
-
-    static HistoryCheck against(Model<?> model, Budget budget) {
-      return (history, historyFile) -> {
-        Verdict verdict = Checker.check(history, model, budget);
-        VerdictFile.write(historyFile, history, verdict, model);
-        return verdict;
-      };
-    }
-  }
 
   /**
    * What a run has seen of one service.
@@ -89,7 +73,7 @@ final class RunEnding {
   }
 
   /** Checks the next of the fabric's services. */
-  void addService(Seen seen, HistoryCheck check) {
+  void addService(Seen seen, Function<History, JudgedHistory> judge) {
     int index = services.size();
     Fabric serviceFabric = fabric.perService().get(index);
     int group = serviceFabric.group().id();
@@ -103,9 +87,8 @@ final class RunEnding {
       unsettled.add("whether every host gets the last packets: the run ended before all had them");
       hosts = compareHosts(index, seen.said(), false);
     }
-    Path file = directory.resolve(index == 0 ? "history.edn" : "history-" + group + ".edn");
-    Verdict verdict = check.checkAndSave(seen.history(), file);
-    services.add(new LiveResult.ServiceResult(group, verdict, seen.history(), hosts, seen.said()));
+    services.add(
+        new LiveResult.ServiceResult(group, judge.apply(seen.history()), hosts, seen.said()));
     estimates.add(seen.estimate());
   }
 

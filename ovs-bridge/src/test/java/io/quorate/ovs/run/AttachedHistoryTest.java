@@ -42,7 +42,7 @@ final class AttachedHistoryTest {
     AttachedHistory observed =
         new AttachedHistory(plan, new PortRecorder.Recorded(datagrams, ""), null);
 
-    assertThat(observed.check(observed.merged(List.of(), 0))).isNull();
+    assertThat(observed.judge(observed.merged(List.of(), 0)).model()).isNull();
     assertThat(observed.unchecked())
         .containsExactly(
             "the history: the model threw java.lang.NoClassDefFoundError: com/example/Parser");

@@ -6,6 +6,8 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.Knobs;
+import io.quorate.fabric.planted.OneVerdict;
+import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.NodeRun;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
@@ -34,7 +36,11 @@ public final class StoreTrial implements BiFunction<String, Long, List<String>> 
   static RunResult inSwitches(long seed) {
     Scenario scenario =
         Knobs.drawn(FABRIC, Workload.DEFAULT, seed, DURATION_NS, new StoreApplication());
-    return Run.execute(scenario, Outputs.NONE, Progress.NONE, BUDGET);
+    RunResult result = Run.execute(scenario, Outputs.NONE, Progress.NONE, BUDGET);
+    if (result.verdict() instanceof Verdict.Invalid wrong) {
+      OneVerdict.require(scenario, wrong);
+    }
+    return result;
   }
 
   static RunResult run(StoreInNodes store) {
@@ -47,6 +53,7 @@ public final class StoreTrial implements BiFunction<String, Long, List<String>> 
         switch (result.verdict()) {
           case Verdict.Valid _ -> Stream.empty();
           case Verdict.Invalid invalid -> Stream.of("linearizability: " + invalid.explanation());
+          case Verdict.Unknown _ when result.count(Figure.ANSWERED) == 0 -> Stream.empty();
           default -> Stream.of("no verdict: " + result.verdict());
         };
     return Stream.concat(

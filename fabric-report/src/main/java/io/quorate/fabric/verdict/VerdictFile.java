@@ -1,23 +1,22 @@
-package io.quorate.fabric.cause;
+package io.quorate.fabric.verdict;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
-import io.quorate.check.Checker;
 import io.quorate.check.Recognition;
+import io.quorate.check.history.Declaration;
 import io.quorate.check.history.History;
+import io.quorate.check.judge.HistoryJudge;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.Models;
 import io.quorate.check.report.FailingStretch;
 import io.quorate.check.report.Findings;
-import io.quorate.check.report.FirstRefusal;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.RunLines;
-import io.quorate.fabric.server.RequestModel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,39 +26,40 @@ import java.util.Locale;
 /**
  * The findings on a run's history. A user's model is not available when the run is opened, so the
  * run saves its findings as {@code verdict.json} beside {@code history.edn}. A history without that
- * file is checked again, with the built-in model that has its calls.
+ * file is checked again, with the model that it declares.
  */
 public final class VerdictFile {
 
   private static final int FORMAT = 1;
-  private static final Duration RECHECK = Duration.ofSeconds(10);
+  private static final Duration RECHECK = Duration.ofSeconds(60);
+
+  private static final Duration STRETCH = Duration.ofSeconds(10);
 
   private record Saved(int format, Findings findings) {}
 
   private VerdictFile() {}
 
-  /** Saves the findings beside a history file, unless a built-in model can find them again. */
-  public static void write(Path historyFile, History history, Verdict verdict, Model<?> model) {
-    if (model.getClass().getPackage() != Models.class.getPackage()) {
-      Findings findings = Findings.of(verdict, null, model);
-      if (findings.isInvalid() && model instanceof RequestModel) {
-        findings = FirstRefusal.in(history, model, findings);
-      }
-      String text = JsonText.write(new Saved(FORMAT, findings));
-      if (text.length() < JsonText.CHARS_MAX) {
-        AtomicFile.write(beside(historyFile), out -> out.append(text).append('\n'));
-      }
+  /** Saves the findings beside a history file. */
+  static void write(Path historyFile, Findings findings) {
+    String text = JsonText.write(new Saved(FORMAT, findings));
+    if (text.length() < JsonText.CHARS_MAX) {
+      AtomicFile.write(beside(historyFile), out -> out.append(text).append('\n'));
     }
   }
 
   /**
    * Reads the findings or finds them again.
    *
-   * @param recorded the summary's word for the history, or empty; a model must agree with it
+   * @param recorded the summary's word for the history, or empty
    */
-  static Findings findings(Path historyFile, History history, String recorded) {
+  public static Findings findings(Path historyFile, History history, String recorded) {
+    String word = recorded.toLowerCase(Locale.ROOT);
+    if (word.startsWith(RunLines.NOT_CHECKED)
+        || Declaration.NO_MODEL.equals(Declaration.modelOf(history))) {
+      return Findings.bare("unknown", RunLines.NOT_CHECKED + "\nThe run's summary says why.");
+    }
     Path file = beside(historyFile);
-    return Files.exists(file) ? read(file, history) : recheck(history, recorded);
+    return Files.exists(file) ? read(file, history) : recheck(history, word);
   }
 
   private static Path beside(Path historyFile) {
@@ -88,17 +88,18 @@ public final class VerdictFile {
     }
   }
 
-  private static Findings recheck(History history, String recorded) {
-    String word = recorded.toLowerCase(Locale.ROOT);
-    if (word.equals(RunLines.NOT_CHECKED)) {
-      return Findings.bare("unknown", word + "\nThe run's summary says why.");
+  private static Findings recheck(History history, String word) {
+    Model<?> declared = DeclaredModels.of(history);
+    if (declared != null) {
+      // If the run's check has spent its budget, another search would only spend it again.
+      return word.startsWith("unknown") ? Findings.bare("unknown", word) : check(history, declared);
     }
     String expected =
         word.startsWith("not") ? "invalid" : word.startsWith("linearizable") ? "valid" : "unknown";
     for (String name : Recognition.of(history)) {
       if (Models.names().contains(name)) {
         Findings found = check(history, Models.named(name));
-        if (word.isEmpty() || found.verdict().equals(expected)) {
+        if (word.isEmpty() || found.isInvalid() || found.verdict().equals(expected)) {
           return found;
         }
       }
@@ -110,10 +111,10 @@ public final class VerdictFile {
   }
 
   private static Findings check(History history, Model<?> model) {
-    Verdict verdict = Checker.check(history, model, Budget.of(RECHECK));
+    Verdict verdict = HistoryJudge.verdict(history, model, Budget.of(RECHECK));
     FailingStretch stretch =
         verdict instanceof Verdict.Invalid invalid
-            ? FailingStretch.of(history, model, invalid, Budget.of(RECHECK))
+            ? FailingStretch.of(history, model, invalid, Budget.of(STRETCH))
             : null;
     return Findings.of(verdict, stretch, model);
   }

@@ -1,0 +1,104 @@
+package io.quorate.check.guess;
+
+import io.quorate.check.history.Declaration;
+import io.quorate.check.history.Edn;
+import io.quorate.check.history.Event;
+import io.quorate.check.history.History;
+import io.quorate.check.history.HistoryInternals;
+import io.quorate.check.history.Keying;
+import io.quorate.check.history.MalformedHistory;
+import io.quorate.check.history.ReplyClaims;
+import io.quorate.check.history.Tagged;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the fields of a {@link Declaration}, and finishes such a history without any guess. */
+final class DeclaredFields {
+
+  private final String file;
+
+  /** The claims by the indexes of their events. */
+  private final Map<Long, Tagged> claims = new HashMap<>();
+
+  private @Nullable String model;
+
+  DeclaredFields(String file) {
+    this.file = file;
+  }
+
+  /** Takes the fields out of an event whose other fields are settled. */
+  void take(RawEvent raw) {
+    raw.unknown.removeIf(field -> take(field, raw));
+  }
+
+  private boolean take(RawEvent.Unknown field, RawEvent raw) {
+    if (field.name().equals(Declaration.FIELD) && field.content() instanceof Map<?, ?> heading) {
+      model = modelIn(heading, raw.line);
+      return true;
+    }
+    if (!field.name().equals(Declaration.CLAIM_FIELD)) {
+      return false;
+    }
+    Tagged claim =
+        field.content() instanceof List<?> pair && pair.size() == 2
+            ? new Tagged(String.valueOf(pair.getFirst()), pair.getLast())
+            : null;
+    if (claim == null || !ReplyClaims.isClaim(claim)) {
+      throw new MalformedHistory(
+          file,
+          raw.line,
+          Edn.print(field.content()) + " is not a claim; see docs/test/checkers.md");
+    }
+    if (!(raw.index instanceof Long index) || claims.put(index, claim) != null) {
+      throw new MalformedHistory(file, raw.line, "an event with a claim needs an index of its own");
+    }
+    return true;
+  }
+
+  private String modelIn(Map<?, ?> heading, long line) {
+    Object format = TransactionEcho.part(heading, "format");
+    if (!Objects.equals(format, Declaration.FORMAT)) {
+      throw new MalformedHistory(
+          file,
+          line,
+          "has the unknown format "
+              + Edn.print(format)
+              + "; use the version of Quorate that wrote the file");
+    }
+    if (model != null) {
+      throw new MalformedHistory(
+          file, line, "the history of a second run begins here; check each history alone");
+    }
+    if (!(TransactionEcho.part(heading, "model") instanceof String name)) {
+      throw new MalformedHistory(file, line, "the field quorate names no model");
+    }
+    return name;
+  }
+
+  boolean isEmpty() {
+    return model == null && claims.isEmpty();
+  }
+
+  /** Only key-value histories have claims, so an excerpt without the first line is read as one. */
+  History finish(History parsed, Keying keying) {
+    return Declaration.with(
+        Objects.requireNonNullElse(model, "kv"),
+        HistoryInternals.withEvents(
+            parsed, event -> claimed(keying == Keying.PLAIN ? event : keyed(event))));
+  }
+
+  /** EDN has the key in the value. The calls of a run that have no key take and return texts. */
+  private static Event keyed(Event event) {
+    return event.key() == null && event.value() instanceof List<?> pair && pair.size() == 2
+        ? Declaration.withContent(event, pair.getFirst(), pair.getLast())
+        : event;
+  }
+
+  private Event claimed(Event event) {
+    Tagged claim = event.key() == null ? null : claims.get(event.index());
+    return claim == null ? event : Declaration.withContent(event, event.key(), claim);
+  }
+}

@@ -1,0 +1,97 @@
+package io.quorate.check.judge;
+
+import io.quorate.check.Answer;
+import io.quorate.check.Checker;
+import io.quorate.check.Engine;
+import io.quorate.check.history.Call;
+import io.quorate.check.history.Declaration;
+import io.quorate.check.history.History;
+import io.quorate.check.history.Operation;
+import io.quorate.check.history.Outcome;
+import io.quorate.check.history.ReplyClaims;
+import io.quorate.check.model.Model;
+import io.quorate.check.model.Role;
+import io.quorate.check.verdict.Budget;
+import io.quorate.check.verdict.DeadEnd;
+import io.quorate.check.verdict.Exhaustion;
+import io.quorate.check.verdict.Order;
+import io.quorate.check.verdict.Verdict;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns an engine's result into the verdict on a history. A history in which nothing was checked
+ * does not pass. For a user's service, the verdict names the first wrong reply in the log.
+ */
+public final class HistoryJudge {
+
+  private HistoryJudge() {}
+
+  /** Judges with the cheapest engine that applies. */
+  public static Verdict verdict(History history, Model<?> model, Budget budget) {
+    return judge(history, model, Engine.AUTO, budget).verdict();
+  }
+
+  /** Throws what {@link Checker#judge} throws. */
+  public static <S> Answer judge(History history, Model<S> model, Engine engine, Budget budget) {
+    Answer answer = Checker.judge(history, model, engine, budget);
+    if (answer.verdict() instanceof Verdict.Valid valid) {
+      String why = whyEmpty(history, model, valid, budget);
+      Verdict unknown = new Verdict.Unknown(Exhaustion.UNSUITED, null, valid.effort());
+      return why == null
+          ? answer
+          : new Answer(unknown, answer.engine(), why + ", so there is nothing to check");
+    }
+    boolean isOfService = Declaration.OWN_MODEL.equals(Declaration.modelOf(history));
+    DeadEnd first =
+        isOfService && answer.verdict() instanceof Verdict.Invalid
+            ? FirstRefusal.in(history, model)
+            : null;
+    return first == null
+        ? answer
+        : new Answer(new Verdict.Invalid(first, answer.verdict().effort()), answer.engine());
+  }
+
+  /**
+   * Tells whether the {@link #verdict} on a run's history is unknown for lack of a reply to check.
+   */
+  public static boolean hasCheckedNothing(@Nullable Verdict verdict) {
+    return verdict instanceof Verdict.Unknown unknown && unknown.why() == Exhaustion.UNSUITED;
+  }
+
+  /** Says why any system would have passed; null if some reply was checked. */
+  private static <S> @Nullable String whyEmpty(
+      History history, Model<S> model, Verdict.Valid valid, Budget budget) {
+    if (history.calls().stream().noneMatch(HistoryJudge::hasResult)) {
+      return "no operation succeeded";
+    }
+    if (history.calls().stream()
+        .noneMatch(call -> hasResult(call) && model.role(call) != Role.IGNORED)) {
+      return "the model ignores every operation that succeeded";
+    }
+    if (!(model instanceof PartialModel<S> partial)) {
+      return null;
+    }
+    // Knossos does not report the order that it has found.
+    Verdict ordered = valid.orders().isEmpty() ? Checker.check(history, model, budget) : valid;
+    return ordered instanceof Verdict.Valid found
+            && found.orders().stream().noneMatch(order -> checksReply(partial, order))
+        ? "the model accepts any reply to these requests"
+        : null;
+  }
+
+  private static boolean hasResult(Call call) {
+    return call.outcome() == Outcome.OK || ReplyClaims.isClaim(call.output());
+  }
+
+  private static <S> boolean checksReply(PartialModel<S> model, Order order) {
+    S state = model.init();
+    for (Operation each : order) {
+      if (hasResult(each.call()) && model.checksReply(state, each.call())) {
+        return true;
+      }
+      state = Objects.requireNonNull(model.step(state, each.call()));
+    }
+    return false;
+  }
+}

@@ -1,0 +1,11 @@
+package io.quorate.check.judge;
+
+import io.quorate.check.history.Call;
+import io.quorate.check.model.Model;
+
+/** A model that accepts any reply to some calls. */
+public interface PartialModel<S> extends Model<S> {
+
+  /** False if the model accepts any reply to this call in this state. */
+  boolean checksReply(S state, Call call);
+}

@@ -1,0 +1,153 @@
+package io.quorate.cli;
+
+import io.quorate.check.Engine;
+import io.quorate.check.Recognition;
+import io.quorate.check.command.CannotCheck;
+import io.quorate.check.command.CheckResult;
+import io.quorate.check.command.CheckResult.Status;
+import io.quorate.check.command.CheckSettings;
+import io.quorate.check.command.HistoryCheck;
+import io.quorate.check.history.Declaration;
+import io.quorate.check.history.History;
+import io.quorate.check.history.HistoryReader;
+import io.quorate.check.history.Keying;
+import io.quorate.check.history.MalformedHistory;
+import io.quorate.check.model.Model;
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.report.RunOutcome;
+import io.quorate.fabric.run.RunDirectory;
+import io.quorate.fabric.run.ScenarioModels;
+import io.quorate.fabric.verdict.DeclaredModels;
+import io.quorate.fabric.verdict.SecondOpinion;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks one file for {@code check}. The model comes from the options, or else from the history's
+ * own declaration, or else from its calls.
+ */
+final class FileCheck {
+
+  private final CheckSettings settings;
+  private final @Nullable String classPath;
+
+  /** Throws {@link BadFile} if the options do not fit the model that they name. */
+  FileCheck(CheckSettings settings, @Nullable String classPath) {
+    this.settings = settings;
+    this.classPath = classPath;
+    try {
+      var _ = new HistoryCheck(settings);
+    } catch (CannotCheck e) {
+      throw badFile(e);
+    }
+  }
+
+  CheckResult of(Path file, boolean asksKnossos) {
+    try {
+      return check(file, read(file), asksKnossos);
+    } catch (CannotCheck e) {
+      return CheckResult.unusable(badFile(e).getMessage());
+    } catch (BadFile | MalformedHistory e) {
+      return CheckResult.unusable(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private History read(Path file) {
+    if (file.equals(HistoryFiles.STANDARD_INPUT)) {
+      return HistoryReader.read(
+          file.toString(), System.in, Keying.DETECT, settings.answers(), settings.fields());
+    }
+    History history =
+        HistoryReader.read(file, Keying.DETECT, settings.answers(), settings.fields());
+    return isOfRun(file) ? DeclaredModels.upgraded(history) : history;
+  }
+
+  private static boolean isOfRun(Path file) {
+    return !file.equals(HistoryFiles.STANDARD_INPUT)
+        && HistoryFiles.isRun(HistoryFiles.directoryOf(file));
+  }
+
+  private CheckResult check(Path file, History history, boolean asksKnossos) {
+    CheckSettings chosen = settingsFor(file, history);
+    if (chosen == null) {
+      return withoutModel(file, history, asksKnossos || settings.engine() == Engine.KNOSSOS);
+    }
+    CheckResult result = new HistoryCheck(chosen).check(file.toString(), history);
+    return asksKnossos && !result.isUnusable()
+        ? compared(
+            result,
+            new HistoryCheck(chosen.withEngine(Engine.KNOSSOS)).check(file.toString(), history))
+        : result;
+  }
+
+  /** Returns null for the history of a run whose model is not at hand. */
+  private @Nullable CheckSettings settingsFor(Path file, History history) {
+    if (classPath != null) {
+      return settings.withModel(
+          Declaration.OWN_MODEL, ofTrial(HistoryFiles.directoryOf(file), classPath));
+    }
+    if (settings.model() != null) {
+      return settings;
+    }
+    String name = Declaration.modelOf(history);
+    if (name == null) {
+      return isOfRun(file) && Recognition.of(history).isEmpty() ? null : settings;
+    }
+    // Only the checkers' own kv takes --initial and --reading.
+    boolean hasOptions = settings.initial() != null || settings.reading() != null;
+    if (hasOptions || (name.equals("kv") && !DeclaredModels.hasFileRequests(history))) {
+      return settings.withModel("kv", null);
+    }
+    Model<?> declared = DeclaredModels.of(history);
+    return declared == null ? null : settings.withModel(name, declared);
+  }
+
+  private static @Nullable Model<?> ofTrial(Path run, String classPath) {
+    Application application = TrialClasses.application(run, classPath);
+    return ScenarioModels.needsReplay(application)
+        ? ScenarioModels.of(RunDirectory.read(run, application).scenario())
+        : application.model();
+  }
+
+  /** The verdict that a run has saved is no answer to a question for Knossos. */
+  private static CheckResult withoutModel(Path file, History history, boolean needsModel) {
+    CheckResult saved = needsModel ? null : SavedVerdict.of(file);
+    if (saved != null) {
+      return saved;
+    }
+    throw Declaration.NO_MODEL.equals(Declaration.modelOf(history))
+        ? BadFile.whole(
+            file.toString(), "its run had no model for this history", "name one with --model")
+        : BadFile.whole(
+            file.toString(),
+            "its model is not built in",
+            "pass --model PATH:CLASS, or " + TrialClasses.OPTION + " for the run of a trial");
+  }
+
+  static CheckResult compared(CheckResult own, CheckResult knossos) {
+    SecondOpinion opinion =
+        new SecondOpinion(
+            outcome(own), outcome(knossos), knossos.explanation().lines().findFirst().orElse(""));
+    Status status =
+        switch (outcome(own).worse(opinion.outcome())) {
+          case FINE -> Status.VALID;
+          case UNKNOWN -> Status.UNKNOWN;
+          case VIOLATION -> Status.INVALID;
+          case BUG -> Status.DISPUTED;
+        };
+    return own.with(status, "Knossos " + opinion.text(), "knossos", opinion.word());
+  }
+
+  private static RunOutcome outcome(CheckResult result) {
+    return switch (result.status()) {
+      case VALID -> RunOutcome.FINE;
+      case INVALID -> RunOutcome.VIOLATION;
+      case UNKNOWN, UNUSABLE, DISPUTED -> RunOutcome.UNKNOWN;
+    };
+  }
+
+  private static BadFile badFile(CannotCheck e) {
+    return BadFile.whole(e.subject(), e.problem(), e.remedy());
+  }
+}

@@ -1,0 +1,103 @@
+package io.quorate.fabric.client;
+
+import io.quorate.check.history.HistoryRecorder;
+import io.quorate.check.history.ReplyClaims;
+import io.quorate.check.history.Tagged;
+import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.Workload;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records all that a reply says about its key, so that the model can check it. Replies have the
+ * form of the protocol {@code kv}, into which the channels translate those of memcached and Redis.
+ */
+public final class KeyValueReplies {
+
+  /** Memcached has the key of a cas, but the client did not know which version to send. */
+  static final String EXISTS = "exists";
+
+  private final Workload workload;
+  private final boolean isMemcached;
+
+  /**
+   * Whether {@code ok} means that a delete has found its key. A server of {@code kv} may answer
+   * every delete with {@code ok}, so this is known only after a delete has got {@code nil}.
+   */
+  private boolean reportsAbsentKeys;
+
+  KeyValueReplies(Workload workload) {
+    this.workload = workload;
+    this.isMemcached = !workload.protocol().comparesValues();
+    this.reportsAbsentKeys = workload.protocol() != Protocol.KEY_VALUE;
+  }
+
+  /** Completes the pending call of {@code f}, and returns false if that call has failed. */
+  boolean record(String f, String answer, HistoryRecorder history, int process, long nowNs) {
+    boolean isNil = answer.equals("nil");
+    if (f.equals("get") && (isNil || begins(answer, "ok"))) {
+      history.ok(process, isNil ? null : valueIn(answer), nowNs);
+    } else if (f.equals("delete") && isNil) {
+      reportsAbsentKeys = true;
+      history.ok(process, new Tagged(ReplyClaims.EXISTED, false), nowNs);
+    } else if (begins(answer, "ok")) {
+      Tagged claim = ofSuccess(f, valueIn(answer));
+      if (claim == null) {
+        history.ok(process, nowNs);
+      } else {
+        history.ok(process, claim, nowNs);
+      }
+    } else {
+      ReplyClaims.fail(history, process, ofFailure(f, answer), answer, nowNs);
+      return false;
+    }
+    return true;
+  }
+
+  private @Nullable Tagged ofSuccess(String f, String value) {
+    if (value.isEmpty()) {
+      boolean needsKey = f.equals("delete") ? reportsAbsentKeys : f.equals("append") && isMemcached;
+      return needsKey ? new Tagged(ReplyClaims.EXISTED, true) : null;
+    }
+    if (workload.protocol() == Protocol.REDIS) {
+      return new Tagged(ReplyClaims.NEW, Long.valueOf(value));
+    }
+    return new Tagged(f.equals("delete") ? ReplyClaims.OLD : ReplyClaims.NEW, value);
+  }
+
+  private @Nullable Tagged ofFailure(String f, String answer) {
+    if (begins(answer, "error")) {
+      return null;
+    }
+    if (isMemcached && f.equals("append") && answer.equals("nil")) {
+      // Memcached has the same reply for an absent key and for a value that would be too long.
+      return workload.valueBytes() == 0 ? new Tagged(ReplyClaims.EXISTED, false) : null;
+    }
+    if (isMemcached && (answer.equals(EXISTS) || answer.equals("fail"))) {
+      return new Tagged(answer.equals(EXISTS) ? ReplyClaims.EXISTED : ReplyClaims.MISMATCH, true);
+    }
+    Tagged claim = f.equals("cas") ? ofFailedCas(answer) : null;
+    return claim == null ? new Tagged(ReplyClaims.IMPOSSIBLE, answer) : claim;
+  }
+
+  /** What the reply to a cas claims; null if the reply does not report a comparison. */
+  public static @Nullable Tagged ofFailedCas(String answer) {
+    if (answer.equals("nil")) {
+      return new Tagged(ReplyClaims.EXISTED, false);
+    }
+    if (answer.equals("fail")) {
+      return new Tagged(ReplyClaims.MISMATCH, false);
+    }
+    return begins(answer, "fail") ? new Tagged(ReplyClaims.OLD, valueIn(answer)) : null;
+  }
+
+  private static boolean begins(String answer, String word) {
+    return answer.startsWith(word)
+        && (answer.length() == word.length() || answer.charAt(word.length()) == ' ');
+  }
+
+  /** The V of {@code ok V} or {@code fail V}; empty for other replies. */
+  static String valueIn(String answer) {
+    boolean shows = answer.startsWith("ok ") || answer.startsWith("fail ");
+    return shows ? answer.substring(answer.indexOf(' ') + 1) : "";
+  }
+}

@@ -1,0 +1,87 @@
+package io.quorate.fabric.verdict;
+
+import io.quorate.check.history.Declaration;
+import io.quorate.check.history.Event;
+import io.quorate.check.history.EventType;
+import io.quorate.check.history.History;
+import io.quorate.check.history.HistoryInternals;
+import io.quorate.check.history.Tagged;
+import io.quorate.check.model.Model;
+import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.ProvidedStore;
+import io.quorate.fabric.app.RealServer;
+import io.quorate.fabric.client.KeyValueReplies;
+import io.quorate.fabric.script.ScriptLine;
+import io.quorate.fabric.server.RequestModel;
+import io.quorate.fabric.traffic.UnknownStart;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Translates between the models of runs and the names in their histories' {@link Declaration}s. */
+public final class DeclaredModels {
+
+  private static final Map<String, Supplier<Model<?>>> BUILT_IN =
+      new TreeMap<>(
+          Map.<String, Supplier<Model<?>>>of(
+              "kv",
+              Protocol.KEY_VALUE::model,
+              "dns",
+              Protocol.DNS::model,
+              "store",
+              () -> ProvidedStore.load("the history").model(),
+              UnknownStart.NAME,
+              UnknownStart::new));
+
+  private DeclaredModels() {}
+
+  /** Returns a copy of the history that names this model, or no model if it is null. */
+  public static History declare(History history, @Nullable Model<?> model) {
+    if (model == null) {
+      return Declaration.with(Declaration.NO_MODEL, history);
+    }
+    boolean isOwn = model instanceof RequestModel || !BUILT_IN.containsKey(model.name());
+    return Declaration.with(isOwn ? Declaration.OWN_MODEL : model.name(), history);
+  }
+
+  /** The built-in model that the history declares; null if it declares no such model. */
+  public static @Nullable Model<?> of(History history) {
+    Supplier<Model<?>> model =
+        BUILT_IN.get(Objects.requireNonNullElse(Declaration.modelOf(history), ""));
+    if (model == null) {
+      return null;
+    }
+    return hasFileRequests(history) ? RealServer.besideScript(model.get()) : model.get();
+  }
+
+  /** True if clients have sent lines of a user's file, which no model checks. */
+  public static boolean hasFileRequests(History history) {
+    return history.calls().stream().anyMatch(call -> call.f().equals(ScriptLine.SEND));
+  }
+
+  /**
+   * Adds the claims to a history that a run wrote in format 1. Such a file has the reply to a
+   * failed cas only as the text of an error.
+   */
+  public static History upgraded(History history) {
+    return Declaration.modelOf(history) != null
+            || history.events().stream().allMatch(each -> claimOf(each) == null)
+        ? history
+        : HistoryInternals.withEvents(
+            history,
+            each ->
+                claimOf(each) == null
+                    ? each
+                    : Declaration.withContent(each, each.key(), claimOf(each)));
+  }
+
+  private static @Nullable Tagged claimOf(Event event) {
+    return event.type() == EventType.FAIL
+            && event.f().equals("cas")
+            && event.error() instanceof String reply
+        ? KeyValueReplies.ofFailedCas(reply)
+        : null;
+  }
+}

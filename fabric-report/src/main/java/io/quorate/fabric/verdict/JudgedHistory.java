@@ -1,0 +1,91 @@
+package io.quorate.fabric.verdict;
+
+import io.quorate.check.history.Declaration;
+import io.quorate.check.history.History;
+import io.quorate.check.history.HistoryWriter;
+import io.quorate.check.history.Outcome;
+import io.quorate.check.judge.HistoryJudge;
+import io.quorate.check.model.Model;
+import io.quorate.check.model.Models;
+import io.quorate.check.report.Findings;
+import io.quorate.check.verdict.Budget;
+import io.quorate.check.verdict.Effort;
+import io.quorate.check.verdict.Exhaustion;
+import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.report.RunOutcome;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The history of one service of a run, and the verdict on it.
+ *
+ * @param history declares its model
+ * @param model null if no model can check the history; the verdict is then unknown
+ */
+public record JudgedHistory(History history, @Nullable Model<?> model, Verdict verdict) {
+
+  public static JudgedHistory of(History recorded, Application application, Budget budget) {
+    return application.hasModel()
+        ? of(recorded, application.model(), budget)
+        : withoutModel(recorded);
+  }
+
+  public static JudgedHistory of(History recorded, Model<?> model, Budget budget) {
+    History history = DeclaredModels.declare(recorded, model);
+    return new JudgedHistory(history, model, HistoryJudge.verdict(history, model, budget));
+  }
+
+  public static JudgedHistory withoutModel(History recorded) {
+    Effort none = new Effort(0, recorded.size(), 0, 0, 0);
+    return new JudgedHistory(
+        DeclaredModels.declare(recorded, null),
+        null,
+        new Verdict.Unknown(Exhaustion.UNSUITED, null, none));
+  }
+
+  /**
+   * False if any service would have passed. Without a model, a reply still counts, because the run
+   * has compared the replies of several copies.
+   */
+  public static boolean hasCheckedReplies(History history, Verdict verdict) {
+    return lacksModel(history)
+        ? history.calls().stream().anyMatch(call -> call.outcome() == Outcome.OK)
+        : !HistoryJudge.hasCheckedNothing(verdict);
+  }
+
+  public boolean hasCheckedReplies() {
+    return hasCheckedReplies(history, verdict);
+  }
+
+  private static boolean lacksModel(History history) {
+    return Declaration.NO_MODEL.equals(Declaration.modelOf(history));
+  }
+
+  public RunOutcome outcome() {
+    return outcome(history, verdict);
+  }
+
+  /** What a history adds to the outcome of its run. */
+  public static RunOutcome outcome(History history, Verdict verdict) {
+    return switch (verdict) {
+      case Verdict.Valid _ -> RunOutcome.FINE;
+      case Verdict.Invalid _ -> RunOutcome.VIOLATION;
+      case Verdict.Unknown _ ->
+          lacksModel(history) && hasCheckedReplies(history, verdict)
+              ? RunOutcome.FINE
+              : RunOutcome.UNKNOWN;
+    };
+  }
+
+  /** Writes the history as EDN and as JSON. The findings of a user's model are written too. */
+  public void save(Path directory, String suffix) {
+    Path file = directory.resolve("history" + suffix + ".edn");
+    HistoryWriter.writeEdn(history, file);
+    HistoryWriter.writeJsonLines(history, directory.resolve("history" + suffix + ".jsonl"));
+    // Scripts may read the findings for dns and the store, although those can be found again.
+    if (model != null && model.getClass().getPackage() != Models.class.getPackage()) {
+      VerdictFile.write(file, Findings.of(verdict, null, model));
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.quorate.fabric.run;
+
+import io.quorate.check.model.Model;
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.verdict.JudgedHistory;
+import io.quorate.node.StampedStateMachine;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the model with which a finished run was judged, since a result does not keep its model. */
+public final class ScenarioModels {
+
+  private ScenarioModels() {}
+
+  /**
+   * True if the model is a single copy of a machine that gets the time and the seed of each
+   * command.
+   */
+  public static boolean needsReplay(Application application) {
+    return application instanceof OwnMachine own
+        && own.specification() == null
+        && own.machine() instanceof StampedStateMachine;
+  }
+
+  /** Null if the scenario's application has no model. */
+  public static @Nullable Model<?> of(Scenario scenario) {
+    Application application = scenario.application();
+    if (needsReplay(application)) {
+      return new NodeRun(scenario, (OwnMachine) application, null, Outputs.NONE).model();
+    }
+    return application.hasModel() ? application.model() : null;
+  }
+
+  public static JudgedHistory judged(Scenario scenario, ServiceVerdict service) {
+    return new JudgedHistory(service.history(), of(scenario), service.verdict());
+  }
+}
