@@ -107,7 +107,7 @@ final class OneVerdictTest {
   @ValueSource(strings = {"stubborn", "shouts"})
   void aWrongReplyToACas(String flaw) throws IOException {
     assertAllFail(
-        run("wan-three", "--server", server(flaw), "--workload", "kv:keys=1,reads=20"),
+        run("wan-three", "--server", server(flaw), "--workload", "kv:keys=1,reads=20,clients=1"),
         Invocation.of("replay", place(), "--server", server(flaw)),
         Invocation.of("check", bare("history.edn")),
         Invocation.of("check", bare("history.jsonl")),
