@@ -9,16 +9,10 @@
 
 #include "calls.h"
 
-enum { BATCH_ENTRIES = 1024, BATCH_BYTES = 32768 };
+enum { BATCH_BYTES = 32768 };
 
 /* Every file system lets a folder's offset be so large. */
 enum { PLACES = 1 << 30 };
-
-/* The first entries from some place on. Each has its place in d_off. */
-static struct {
-  struct dirent64 entries[BATCH_ENTRIES + 1], *sorted[BATCH_ENTRIES + 1];
-  size_t count;
-} batch;
 
 static bool is_dot(const char *name) {
   return !strcmp(name, ".") || !strcmp(name, "..");
@@ -37,22 +31,22 @@ static bool is_before(const struct dirent64 *one, const struct dirent64 *other) 
 }
 
 static void add_to_batch(const struct dirent64 *entry) {
-  bool is_full = batch.count == COUNT(batch.sorted);
-  if (is_full && !is_before(entry, batch.sorted[BATCH_ENTRIES])) return;
-  size_t at = is_full ? BATCH_ENTRIES : batch.count++;
-  struct dirent64 *copy = is_full ? batch.sorted[at] : &batch.entries[at];
+  bool is_full = server->batch.count == COUNT(server->batch.sorted);
+  if (is_full && !is_before(entry, server->batch.sorted[BATCH_ENTRIES])) return;
+  size_t at = is_full ? BATCH_ENTRIES : server->batch.count++;
+  struct dirent64 *copy = is_full ? server->batch.sorted[at] : &server->batch.entries[at];
   memcpy(copy, entry, offsetof(struct dirent64, d_name));
   strncpy(copy->d_name, entry->d_name, sizeof copy->d_name);
-  for (; at > 0 && is_before(copy, batch.sorted[at - 1]); at--) {
-    batch.sorted[at] = batch.sorted[at - 1];
+  for (; at > 0 && is_before(copy, server->batch.sorted[at - 1]); at--) {
+    server->batch.sorted[at] = server->batch.sorted[at - 1];
   }
-  batch.sorted[at] = copy;
+  server->batch.sorted[at] = copy;
 }
 
 static long read_batch(int fd, off_t from) {
   static _Alignas(struct dirent64) char entries[BATCH_BYTES];
   long bytes;
-  batch.count = 0;
+  server->batch.count = 0;
   KERNEL(lseek, fd, 0, SEEK_SET);
   while ((bytes = KERNEL(getdents64, fd, entries, sizeof entries)) > 0) {
     for (long at = 0; at < bytes;) {
@@ -69,9 +63,10 @@ static long read_batch(int fd, off_t from) {
 static size_t fitting_entries(size_t room) {
   size_t fitting = 0;
   size_t bytes = 0;
-  for (size_t i = 0; i < MIN(batch.count, BATCH_ENTRIES); i++) {
-    bytes += batch.sorted[i]->d_reclen;
-    bool ends_place = i + 1 == batch.count || batch.sorted[i + 1]->d_off != batch.sorted[i]->d_off;
+  for (size_t i = 0; i < MIN(server->batch.count, BATCH_ENTRIES); i++) {
+    bytes += server->batch.sorted[i]->d_reclen;
+    bool ends_place = i + 1 == server->batch.count ||
+                      server->batch.sorted[i + 1]->d_off != server->batch.sorted[i]->d_off;
     if (bytes <= room && ends_place) fitting = i + 1;
   }
   return fitting;
@@ -83,14 +78,14 @@ static long list_sorted(int fd, char *entries, size_t room) {
   size_t count = error ? 0 : fitting_entries(room);
   long bytes = 0;
   for (size_t i = 0; i < count; i++) {
-    struct dirent64 *entry = batch.sorted[i];
+    struct dirent64 *entry = server->batch.sorted[i];
     next = ++entry->d_off;
     memcpy(entries + bytes, entry, entry->d_reclen);
     bytes += entry->d_reclen;
   }
   KERNEL(lseek, fd, next, SEEK_SET);
   if (error) return error;
-  return count == 0 && batch.count > 0 ? -EINVAL : bytes;
+  return count == 0 && server->batch.count > 0 ? -EINVAL : bytes;
 }
 
 long on_getdents64(int fd, char *entries, unsigned room) {

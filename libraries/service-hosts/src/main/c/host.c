@@ -1,5 +1,6 @@
 /* What the server sees of its host: one processor, one hardware address, and no counters. */
 #include <dlfcn.h>
+#include <linux/rseq.h>
 #include <net/if_arp.h>
 #include <sys/mman.h>
 #include <sys/mount.h>
@@ -21,13 +22,22 @@ void show_one_processor(void) {
   KERNEL(mount, WORLD "/processors", "/sys/devices/system/cpu/possible", NULL, MS_BIND);
 }
 
-/* With glibc 2.35 and later, the kernel writes the processor's number into each thread's memory,
- * for rseq(2). */
+/*
+ * With glibc 2.35 and later, the kernel writes the processor's number into each thread's memory,
+ * for rseq(2). The kernel stops only if it is told the size that glibc has registered. That size
+ * depends on the versions of both, so each size is tried.
+ */
 void hide_processor_number(void) {
-  enum { AREA_BYTES = 32, UNREGISTER = 1, SIGNATURE = 0x53053053 };
+  enum { BYTES_MIN = 32, BYTES_MAX = 4096, UNREGISTER = 1, SIGNATURE = 0x53053053 };
   const ptrdiff_t *offset = dlsym(RTLD_DEFAULT, "__rseq_offset");
   if (!offset) return;
-  KERNEL(rseq, (char *)__builtin_thread_pointer() + *offset, AREA_BYTES, UNREGISTER, SIGNATURE);
+  const struct rseq *area = (struct rseq *)((char *)__builtin_thread_pointer() + *offset);
+  bool is_registered = (int32_t)area->cpu_id >= 0;
+  long result = is_registered ? -EINVAL : 0;
+  for (int bytes = BYTES_MIN; result == -EINVAL && bytes <= BYTES_MAX; bytes++) {
+    result = KERNEL(rseq, area, bytes, UNREGISTER, SIGNATURE);
+  }
+  must(result, "turn rseq off (set GLIBC_TUNABLES=glibc.pthread.rseq=0)");
 }
 
 static bool exists(pid_t thread) {

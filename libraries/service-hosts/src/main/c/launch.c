@@ -30,6 +30,9 @@ enum { STATE_KEY = 0x51554f52 };
 /* Revision 1 is loaded through this descriptor if LD_PRELOAD cannot take its path. */
 enum { FORMER_LIBRARY_FD = STEPS_FD - 1 };
 
+/* build/clock-library places this section, and so gives the library a fixed size. */
+__asm__(".pushsection .last_page, \"aw\", @nobits; .zero 1; .popsection");
+
 /* The program as it was started. */
 static struct {
   char path[PATH_MAX], library[PATH_MAX];

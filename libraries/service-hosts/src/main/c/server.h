@@ -4,6 +4,7 @@
  */
 #pragma once
 
+#include <dirent.h>
 #include <netinet/in.h>
 #include <stdatomic.h>
 #include <ucontext.h>
@@ -13,6 +14,7 @@
 
 enum { THREADS_MAX = 4096, PROCESSES_MAX = 2048, TIMERS_MAX = 4096, STREAMS_MAX = 8192 };
 enum {
+  BATCH_ENTRIES = 1024,
   IDS_MAX = 1 << 22,
   FILES_MAX = 1 << 22,
   FILE_BUCKETS = 1 << 18,
@@ -271,6 +273,12 @@ struct server {
   struct timer timers[TIMERS_MAX];
   struct stream streams[STREAMS_MAX];
   struct reader readers[STREAMS_MAX];
+
+  /* The entries that a folder lists next, each with its place in d_off; see folders.c. */
+  struct {
+    struct dirent64 entries[BATCH_ENTRIES + 1], *sorted[BATCH_ENTRIES + 1];
+    size_t count;
+  } batch;
 
   uint32_t inodes_used, free_inode, buckets[FILE_BUCKETS];
   uint64_t created_files, found_files, nameless_files, unlinks;

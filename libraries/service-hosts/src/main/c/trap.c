@@ -161,7 +161,7 @@ static void write_to_vdso(uint8_t *code, const uint8_t *bytes, size_t count) {
   long memory = KERNEL(open, "/proc/self/mem", O_WRONLY);
   long written = KERNEL(pwrite64, memory, bytes, count, code);
   KERNEL(close, memory);
-  if (written > 0) return;
+  if (written == (long)count) return;
   const Elf64_Ehdr *image = (const Elf64_Ehdr *)getauxval(AT_SYSINFO_EHDR);
   size_t size = image->e_shoff + image->e_shnum * sizeof(Elf64_Shdr);
   must(KERNEL(mprotect, image, size, PROT_READ | PROT_WRITE), "change the vDSO");
@@ -169,7 +169,7 @@ static void write_to_vdso(uint8_t *code, const uint8_t *bytes, size_t count) {
   must(KERNEL(mprotect, image, size, PROT_READ | PROT_EXEC), "change the vDSO");
 }
 
-/* Replaces a function of the vDSO by its system call, or by ENOSYS if it has none here. */
+/* Replaces a function of the vDSO by its system call. Each function has room for 16 bytes. */
 static void replace_function(const char *name, uint8_t *code) {
   static const struct {
     const char *name;
@@ -178,15 +178,20 @@ static void replace_function(const char *name, uint8_t *code) {
                {"__vdso_gettimeofday", SYS_gettimeofday},
                {"__vdso_time", SYS_time},
                {"__vdso_getcpu", SYS_getcpu},
-               {"__vdso_getrandom", 0}};
+               {"__vdso_getrandom", SYS_getrandom}};
   for (size_t i = 0; i < COUNT(calls); i++) {
     if (strcmp(name, calls[i].name) != 0) continue;
     /* mov $number, %eax; syscall; ret */
     uint8_t call[] = {0xb8, 0, 0, 0, 0, 0x0f, 0x05, 0xc3};
-    /* mov $-ENOSYS, %rax; ret */
-    uint8_t refusal[] = {0x48, 0xc7, 0xc0, (uint8_t)-ENOSYS, 0xff, 0xff, 0xff, 0xc3};
     memcpy(call + 1, &calls[i].number, sizeof calls[i].number);
-    write_to_vdso(code, calls[i].number ? call : refusal, sizeof call);
+    if (calls[i].number == SYS_getrandom) {
+      /* A fifth argument of -1 asks for the vDSO's parameters. Invalid flags make that query fail,
+       * and the caller then uses the system call: inc %r8; jnz 1f; not %edx; 1: */
+      static const uint8_t fail_query[] = {0x49, 0xff, 0xc0, 0x75, 0x02, 0xf7, 0xd2};
+      write_to_vdso(code, fail_query, sizeof fail_query);
+      code += sizeof fail_query;
+    }
+    write_to_vdso(code, call, sizeof call);
   }
 }
 
