@@ -6,6 +6,7 @@
  * a later step, and sees that step's time. Slices are counted in calls, so they are equal on all
  * hosts. How long a slice has taken shows in the log's time, which is equal too.
  */
+#include "calls.h"
 #include "scheduler.h"
 
 /* A slice ends with so many reads of the clock, polls that find nothing, or calls of any kind. */
@@ -65,7 +66,7 @@ void pause_busy_thread(void) {
   struct wait pause = next_pause();
   while (!await_quietly(pause)) continue;
   if (step != server->step.number && !is_polling(ME)) adapt_slice(effort, server->now - began);
-  ME->process->busy += server->now - began;
+  spend_processor_time(server->now - began);
   /* Slices differ in length, or the time might never move between two reads of one loop.
    * So the count begins at a number from 0 to 3, which is a hash of the number of pauses. */
   effort->reads = ++effort->pauses * 0x9e3779b9U >> 30;

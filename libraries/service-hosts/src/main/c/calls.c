@@ -6,6 +6,7 @@
 
 #include <stdarg.h>
 
+#include "paths.h"
 #include "piped.h"
 #include "scheduler.h"
 
@@ -45,11 +46,12 @@ static const struct entry CALLS[LAST_CALL + 1] = {
     HANDLE(getppid, on_getppid),
     HANDLE(prctl, on_prctl),
     HANDLE(unshare, on_unshare),
+    HANDLE(munmap, on_munmap),
     HANDLE(futex, on_futex),
     HANDLE(sched_yield, on_sched_yield),
     HANDLE(pkey_alloc, on_optional_call),
     REFUSE(ptrace, EPERM),
-    REFUSE(seccomp, ENOSYS),
+    HANDLE(seccomp, on_seccomp),
     REFUSE(setns, EPERM),
     REFUSE(userfaultfd, ENOSYS),
 
@@ -65,7 +67,7 @@ static const struct entry CALLS[LAST_CALL + 1] = {
     HANDLE(tkill, on_tkill),
     HANDLE(rt_sigqueueinfo, on_kill),
     HANDLE(rt_tgsigqueueinfo, on_tgkill),
-    REFUSE(pidfd_send_signal, ENOSYS),
+    HANDLE(pidfd_send_signal, on_pidfd_send_signal),
 
     /* clocks and timers */
     HANDLE(clock_gettime, on_clock_gettime),
@@ -133,6 +135,7 @@ static const struct entry CALLS[LAST_CALL + 1] = {
     REFUSE(io_uring_setup, ENOSYS),
 
     /* sockets */
+    HANDLE(socket, on_socket),
     HANDLE(bind, on_bind),
     HANDLE(listen, on_listen),
     HANDLE(accept, on_accept),
@@ -203,6 +206,11 @@ static const struct entry CALLS[LAST_CALL + 1] = {
     HANDLE(getcpu, on_getcpu),
     HANDLE(rseq, on_optional_call),
     HANDLE(sysinfo, on_sysinfo),
+    HANDLE(uname, on_uname),
+    HANDLE(personality, on_personality),
+    HANDLE(getrlimit, on_getrlimit),
+    HANDLE(setrlimit, on_setrlimit),
+    HANDLE(prlimit64, on_prlimit64),
     REFUSE(perf_event_open, ENOSYS),
 };
 
@@ -210,7 +218,7 @@ static const struct entry CALLS[LAST_CALL + 1] = {
 static const char *call_name(long number) {
   static char name[40];
   if (number >= 0 && number <= LAST_CALL && CALLS[number].name) return CALLS[number].name;
-  snprintf(name, sizeof name, "system call %ld", number);
+  format_text(name, sizeof name, "system call %ld", number);
   return name;
 }
 
@@ -241,7 +249,8 @@ long answer_call(struct call *call) {
   }
   ME->call_number = call->number;
   if (server->bypass.unread) call_init();
-  long result = server->is_translated ? dispatch_translated(call) : dispatch(call);
+  long result = dispatch_with_paths(call);
+  if (result == -EMFILE) check_descriptor_limit();
   ME->call_number = -1;
   if (call->is_interrupted && call->mask != own_mask) run_handlers(call->mask);
   return result;
@@ -253,7 +262,7 @@ void say_once(const char *format, ...) {
   char line[300];
   va_list values;
   va_start(values, format);
-  vsnprintf(line, sizeof line, format, values);
+  format_values(line, sizeof line, format, values);
   va_end(values);
   uint32_t hash = 1;
   for (const char *each = line; *each; each++) hash = 31 * hash + *each;
@@ -265,11 +274,16 @@ void say_once(const char *format, ...) {
   }
 }
 
+const char *advice_on_refusal(void) {
+  bool is_seccomp = has(SECCOMP_ADVICE) && strcmp(server->last_refusal.name, "seccomp") == 0;
+  return is_seccomp ? "; --ignore-seccomp runs the server without its filter" : "";
+}
+
 long refuse(const char *what, int error) {
-  snprintf(server->last_refusal.name, sizeof server->last_refusal.name, "%s", what);
+  format_text(server->last_refusal.name, sizeof server->last_refusal.name, "%s", what);
   server->last_refusal.calls = server->calls;
-  say_once("refused %s (%s), which deterministic mode does not support", what,
-           strerrorname_np(error));
+  say_once("refused %s (%s), which deterministic mode does not support%s", what,
+           strerrorname_np(error), advice_on_refusal());
   return -error;
 }
 
@@ -283,10 +297,10 @@ const char *describe_thread(const struct thread *thread) {
   char name[20];
   read_text(name, sizeof name, "/proc/%d/task/%d/comm", thread->process->id, thread->id);
   name[strcspn(name, "\n")] = '\0';
-  const char *deed = thread->effort.since ? "computes or polls without end"
-                                          : "computes or spins without a system call";
+  const char *deed =
+      thread->effort.since ? "computes or polls" : "computes or spins without a system call";
   bool waits = thread->call_number >= 0;
-  snprintf(text, sizeof text, "its thread %d (%s) %s%s", shown_id(thread->id), name,
-           waits ? "waits in " : deed, waits ? call_name(thread->call_number) : "");
+  format_text(text, sizeof text, "its thread %d (%s) %s%s", shown_id(thread->id), name,
+              waits ? "waits in " : deed, waits ? call_name(thread->call_number) : "");
   return text;
 }

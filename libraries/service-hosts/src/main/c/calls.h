@@ -14,6 +14,7 @@
 #include <sys/times.h>
 #include <sys/timex.h>
 #include <sys/uio.h>
+#include <sys/utsname.h>
 #include <utime.h>
 
 #include "server.h"
@@ -28,6 +29,7 @@
 #define WORLD_FILES WORLD "/files"
 #define WORLD_TEMPORARY WORLD "/tmp"
 #define WORLD_SHARED WORLD "/shm" /* also mounted as /dev/shm */
+#define WORLD_OWN WORLD "/own"    /* what the server has written below /tmp */
 #define WORLD_LIBRARY WORLD "/libquorate-inside.so"
 
 /* Servers look their own name up, and this one needs no name server. */
@@ -35,6 +37,10 @@
 
 /* Tells the library that its program runs inside a server. The value is 0, or 1 + the state_id. */
 #define INSIDE_VARIABLE "QUORATE_INSIDE"
+
+/* Quorate's options for the library, which the server does not see. */
+#define TIMEOUT_VARIABLE "QUORATE_START_TIMEOUT"
+#define SECCOMP_VARIABLE "QUORATE_SECCOMP"
 
 /* ------------------------------------------------------------------------------------ calls.c */
 
@@ -48,6 +54,9 @@ long forward(void);
 
 /* Names what the library cannot do in the server's output, and returns the negative error. */
 long refuse(const char *what, int error);
+
+/* What the user can do about the latest refusal, as the end of a sentence; may be empty. */
+const char *advice_on_refusal(void);
 
 /* Names something that the library lets happen, although the hosts may differ afterwards. */
 void not_covered(const char *what);
@@ -73,18 +82,38 @@ void return_from_signal(void);
 signal_set *mask_of(ucontext_t *context);
 bool is_call_of_loader(void);
 
+/* The stack pointer with which the server has made its system call. */
+char *callers_stack(void);
+
+/* sigaltstack(2), as if the caller's stack pointer were `stack`. Signals must be blocked. */
+long change_signal_stack(const stack_t *wanted, stack_t *former, char *stack);
+
+/* Jumps to a program's first instruction, with the registers that the kernel would give it. */
+_Noreturn void enter_program(uintptr_t entry, void *stack);
+
 /* The child calls begin_thread, and then returns from the caller's system call on that stack. */
 long clone_onto_stack(long flags, char *stack, int *parent_id, int *child_id, long tls,
                       struct thread *thread);
 
-/* --------------------------------------------------------------------------------- programs.c */
+/* -------------------------------------------------------------------------------- environment.c */
 
 /* Null if the environment has no such variable. */
 const char *variable(char *const environment[], const char *name);
 
 /* Each returns a changed copy of the environment, which the next call overwrites. */
 char **preloading(const char *library, char *const environment[]);
+char **without_options(char *const environment[]);
 char **inside_environment(char *const arguments[], char *const environment[], bool is_first);
+
+/* ------------------------------------------------------------------------------------- loader.c */
+
+/* Runs the static program of the calling process. `arguments` lie where the kernel has put them. */
+_Noreturn void run_static_program(char **arguments, char **environment);
+
+/* The real path of a static program if `link` is its /proc/PID/exe; otherwise null. */
+const char *static_program_at(const char *link);
+
+/* ----------------------------------------------------------------------------------- programs.c */
 
 /* Why the library cannot enter a program; null if the program's file shows no reason. */
 const char *obstacle(int folder, const char *path);
@@ -123,7 +152,9 @@ long on_thread_exit(int status);
 long on_exit_group(int status);
 long on_unshare(int flags);
 long on_getppid(void);
-long on_prctl(int option, long value);
+long on_prctl(int option, long value, const void *filter);
+long on_seccomp(unsigned operation, unsigned flags, const void *filter);
+long on_munmap(char *address, size_t bytes);
 long on_wait4(pid_t id, int *status, int options, struct rusage *used);
 long on_waitid(int kind, pid_t id, siginfo_t *details, int options, struct rusage *used);
 
@@ -158,8 +189,9 @@ long on_rt_sigprocmask(int how, const signal_set *wanted, signal_set *former, si
 long on_rt_sigsuspend(const signal_set *mask, size_t bytes);
 long on_rt_sigtimedwait(const signal_set *set, siginfo_t *details, const struct timespec *span,
                         size_t bytes);
-long on_sigaltstack(const stack_t *wanted);
+long on_sigaltstack(const stack_t *wanted, stack_t *former);
 long on_pause(void);
+long on_pidfd_send_signal(void);
 long on_kill(pid_t id, int number);
 long on_tgkill(pid_t id, pid_t thread, int number);
 long on_tkill(pid_t thread, int number);
@@ -190,6 +222,9 @@ bool duplicate_timer(int fd, int copy);
 bool inherit_timers(struct process *child);
 void forget_timers(unsigned first_fd, unsigned last_fd);
 void forget_timers_at_exec(void);
+
+/* Adds to the processor time that the calling process is shown, and fires its profiling timers. */
+void spend_processor_time(ns span);
 
 long on_alarm(unsigned seconds);
 long on_getitimer(int kind, struct itimerval *setting);
@@ -288,6 +323,7 @@ long on_tee(int in, int out, size_t count, int flags);
 
 /* ---------------------------------------------------------------------------------- sockets.c */
 
+long on_socket(int family, int type, int protocol);
 long on_bind(int fd, const void *address, socklen_t length);
 long on_listen(int fd);
 long on_accept(int fd, void *peer, socklen_t *room);
@@ -319,6 +355,10 @@ uint64_t shown_number(struct file_id file);
 void note_created_outside(struct file_id file);
 
 bool was_created(struct file_id file);
+
+/* A twin holds the server's own entries of a folder in the machine's /tmp. */
+void note_twin(struct file_id folder);
+bool is_twin(struct file_id folder);
 
 /* True for those three folders, and for the folders that the server has made in them. */
 bool is_own_folder(struct file_id file);
@@ -397,10 +437,36 @@ long on_sched_getaffinity(pid_t id, size_t bytes, void *set);
 long on_sched_setaffinity(pid_t id, size_t bytes, const uint8_t *set);
 long on_getcpu(unsigned *processor, unsigned *node);
 long on_sysinfo(struct sysinfo *figures);
+long on_uname(struct utsname *names);
+long on_personality(unsigned persona);
+
+/* For the first process, before it runs the command. */
+void fix_addresses(void);
+
+/* True for a file that would show the machine's control groups. */
+bool is_of_control_groups(const char *path);
+
+/* ------------------------------------------------------------------------------------- limits.c */
+
+/* For the first process, before it runs the command. */
+void fix_limits(void);
+
+/* Call after EMFILE. Names the machine's limit if the server has not reached the shown limit. */
+void check_descriptor_limit(void);
+
+/* The text of /proc/self/limits. The next call overwrites it. */
+const char *limits_text(void);
+
+long on_getrlimit(unsigned resource, struct rlimit *limit);
+long on_setrlimit(unsigned resource, const struct rlimit *limit);
+long on_prlimit64(pid_t id, unsigned resource, const struct rlimit *wanted, struct rlimit *former);
 
 /* ---------------------------------------------------------------------------------- folders.c */
 
 long on_getdents64(int fd, char *entries, unsigned room);
+
+/* 0 if the server sees no entry in the folder; otherwise -ENOTEMPTY or another error. */
+long check_empty(const char *path);
 
 /* Visits all files below a folder, in the same order on every host. Only for init. Changes `path`.
  */

@@ -84,7 +84,7 @@ static void note_given(const char *path, const struct stat *file) {
 
 void note_first_files(void) {
   char files[PATH_MAX];
-  snprintf(files, sizeof files, "%s", real_path(WORLD_FILES));
+  format_text(files, sizeof files, "%s", real_path(WORLD_FILES));
   note_path(note_created, AT_FDCWD, files, 0);
   note_path(note_created, AT_FDCWD, real_path(WORLD_TEMPORARY), 0);
   note_path(note_created, AT_FDCWD, real_path("/dev/shm"), 0);
@@ -129,6 +129,7 @@ static long open_fifo(int folder, const char *path, int flags) {
 
 long on_openat(int folder, const char *path, int flags, mode_t mode) {
   if (!path) return -EFAULT;
+  if (is_of_control_groups(path)) return -ENOENT;
   long fd = open_counters(path, flags);
   if (fd != -ENOENT) return note_nameless(fd);
   struct stat file;
@@ -140,7 +141,7 @@ long on_openat(int folder, const char *path, int flags, mode_t mode) {
   bool may_wait = !(flags & (O_NONBLOCK | O_PATH)) && (flags & O_ACCMODE) != O_RDWR;
   if (existed && S_ISFIFO(file.st_mode) && may_wait) return open_fifo(folder, path, flags);
   fd = KERNEL(openat, folder, path, flags, mode);
-  if (fd == -EEXIST && existed && strncmp(path, "/tmp/", strlen("/tmp/")) == 0 &&
+  if (!has(OWN_TMP) && fd == -EEXIST && existed && strncmp(path, "/tmp/", strlen("/tmp/")) == 0 &&
       !was_created(id_of(&file))) {
     not_covered("a name in /tmp, not in $TMPDIR, that another copy may have taken");
   }

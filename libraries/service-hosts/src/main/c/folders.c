@@ -8,11 +8,15 @@
 #include <dirent.h>
 
 #include "calls.h"
+#include "paths.h"
 
 enum { BATCH_BYTES = 32768 };
 
 /* Every file system lets a folder's offset be so large. */
 enum { PLACES = 1 << 30 };
+
+/* A bit of d_type for the entries of a twin, which lies on another device than its folder. */
+enum { HAS_SHOWN_NUMBER = 0x80 };
 
 static bool is_dot(const char *name) {
   return !strcmp(name, ".") || !strcmp(name, "..");
@@ -43,20 +47,54 @@ static void add_to_batch(const struct dirent64 *entry) {
   server->batch.sorted[at] = copy;
 }
 
-static long read_batch(int fd, off_t from) {
+/*
+ * Adds a folder's entries to the batch. `shared` is the path of a folder in the machine's /tmp, and
+ * `twin` is the status of such a folder's twin; both are null for any other folder.
+ */
+static long read_entries(int fd, off_t from, const char *shared, const struct stat *twin) {
   static _Alignas(struct dirent64) char entries[BATCH_BYTES];
   long bytes;
-  server->batch.count = 0;
   KERNEL(lseek, fd, 0, SEEK_SET);
   while ((bytes = KERNEL(getdents64, fd, entries, sizeof entries)) > 0) {
     for (long at = 0; at < bytes;) {
       struct dirent64 *entry = (struct dirent64 *)(entries + at);
-      entry->d_off = place_of(entry->d_name);
-      if (entry->d_off >= from) add_to_batch(entry);
+      const char *name = entry->d_name;
       at += entry->d_reclen;
+      entry->d_off = place_of(name);
+      if (entry->d_off < from) continue;
+      if (shared && !is_dot(name) && !shows_shared_entry(shared, name)) continue;
+      if (twin) {
+        struct file_id file = {twin->st_dev, entry->d_ino};
+        if (is_dot(name) || is_twin(file)) continue;
+        entry->d_ino = shown_number(file);
+        entry->d_type |= HAS_SHOWN_NUMBER;
+      }
+      add_to_batch(entry);
     }
   }
   return bytes;
+}
+
+static long read_batch(int fd, off_t from) {
+  struct stat status;
+  const char *shared = shared_folder(fd);
+  server->batch.count = 0;
+  long error = read_entries(fd, from, shared, NULL);
+  if (error || !shared) return error;
+  long twin = open_twin(shared);
+  if (twin < 0) return twin == -ENOENT ? 0 : twin;
+  error = KERNEL(fstat, twin, &status);
+  if (!error) error = read_entries(twin, from, NULL, &status);
+  KERNEL(close, twin);
+  return error;
+}
+
+long check_empty(const char *path) {
+  long fd = KERNEL(open, path, O_RDONLY | O_DIRECTORY);
+  if (fd < 0) return fd;
+  long error = read_batch(fd, place_of("..") + 1);
+  KERNEL(close, fd);
+  return server->batch.count ? -ENOTEMPTY : error;
 }
 
 /* Entries with one place are returned together, since no offset lies between them. */
@@ -91,11 +129,13 @@ static long list_sorted(int fd, char *entries, size_t room) {
 long on_getdents64(int fd, char *entries, unsigned room) {
   struct stat folder = {0};
   KERNEL(fstat, fd, &folder);
-  long bytes =
-      entries && is_own_folder(id_of(&folder)) ? list_sorted(fd, entries, room) : forward();
+  bool is_sorted = entries && (is_own_folder(id_of(&folder)) || shared_folder(fd));
+  long bytes = is_sorted ? list_sorted(fd, entries, room) : forward();
   for (long at = 0; entries && at < bytes;) {
     struct dirent64 *entry = (struct dirent64 *)(entries + at);
-    entry->d_ino = shown_number((struct file_id){folder.st_dev, entry->d_ino});
+    struct file_id file = {folder.st_dev, entry->d_ino};
+    if (!(entry->d_type & HAS_SHOWN_NUMBER)) entry->d_ino = shown_number(file);
+    entry->d_type &= ~HAS_SHOWN_NUMBER;
     at += entry->d_reclen;
   }
   return bytes;
@@ -109,7 +149,7 @@ void visit_below(char path[PATH_MAX], visitor *visit) {
     for (long at = 0; at < bytes; at += ((struct dirent64 *)(entries + at))->d_reclen) {
       struct stat file;
       const char *name = ((struct dirent64 *)(entries + at))->d_name;
-      size_t longer = length + snprintf(path + length, PATH_MAX - length, "/%s", name);
+      size_t longer = length + format_text(path + length, PATH_MAX - length, "/%s", name);
       if (is_dot(name) || longer >= PATH_MAX || KERNEL(lstat, path, &file) < 0) continue;
       visit(path, &file);
       if (S_ISDIR(file.st_mode)) visit_below(path, visit);

@@ -96,7 +96,7 @@ void stand_still(void) {
   write_list();
   for (int fd = STEPS_FD; fd <= LOCKS_FD; fd++) KERNEL(close, fd);
   server->selector = SYSCALL_DISPATCH_FILTER_ALLOW;
-  snprintf(facts, sizeof facts, "%lu %s", be64toh(server->step.number), last_id);
+  format_text(facts, sizeof facts, "%lu %s", be64toh(server->step.number), last_id);
   write_text(STILL, facts);
   while (is_held()) real_poll(NULL, 0, MS);
   server->selector = SYSCALL_DISPATCH_FILTER_BLOCK;

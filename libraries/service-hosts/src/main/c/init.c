@@ -20,7 +20,7 @@ enum { FIRINGS_MAX = 10000 };
 #define LOOK_MIN MS
 #define LOOK_MAX (100 * MS)
 
-/* A server is refused if it has not bound its port after waiting or polling for so long. */
+/* A server is refused if it has not bound its port after waiting for so long. */
 #define UNBOUND_MAX (40 * SECOND)
 #define UNBOUND_WITHOUT_TIMER_MAX (10 * SECOND)
 
@@ -90,7 +90,7 @@ static bool is_server_an_outsider(void) {
   return has_outsider();
 }
 
-static _Noreturn void refuse_unbound_server(const struct thread *culprit) {
+static _Noreturn void refuse_unbound_server(const struct thread *culprit, ns limit) {
   unsigned port = ntohs(server->service_port);
   if (has_outsider() && server->unreached[0]) {
     if (server->is_piped) give_up("deterministic mode cannot control %s", server->unreached);
@@ -104,9 +104,12 @@ static _Noreturn void refuse_unbound_server(const struct thread *culprit) {
   } else if (server->is_piped && !server->is_translated && server->has_used_netlink) {
     hint = ", and may need a network interface, but has only a loopback here";
   }
-  give_up("it does not bind port %u ($SERVICE_PORT) on $HOST_ADDRESS or 0.0.0.0%s%s; %s", port,
-          hint, server->other_binds,
-          culprit ? describe_thread(culprit) : "only a program outside the order runs");
+  give_up(
+      "it does not bind port %u ($SERVICE_PORT) on $HOST_ADDRESS or 0.0.0.0 within %ld s%s%s; %s; "
+      "--start-timeout %lds would wait longer",
+      port, limit / SECOND, hint, server->other_binds,
+      culprit ? describe_thread(culprit) : "only a program outside the order runs",
+      2 * MAX(server->start_timeout, USUAL_START_TIMEOUT) / SECOND);
 }
 
 /* A busy thread, or else the first thread of the last process; null if there is no thread. */
@@ -143,7 +146,14 @@ static ns run_without_port(void) {
   return span;
 }
 
-/* A start that is only slow, as on a busy machine, is not refused. */
+/* A server that only waits is refused early, unless the user has raised the timeout. */
+static void limit_wait(ns waited, ns usual_limit, const struct thread *thread) {
+  ns timeout = server->start_timeout;
+  ns limit = timeout > USUAL_START_TIMEOUT ? timeout : MIN(timeout, usual_limit);
+  if (waited > limit) refuse_unbound_server(thread, limit);
+}
+
+/* HangWatch.java limits how long a piped server computes, by its processor time. */
 static void await_bind(void) {
   static ns slept;
   ns slept_in_vain = 0;
@@ -155,10 +165,11 @@ static void await_bind(void) {
     slept += span;
     slept_in_vain = may_go_on() ? 0 : slept_in_vain + span;
     busy_since = thread && thread->effort.since ? MIN(busy_since, real_now()) : NEVER;
-    bool is_late = MAX(slept, real_now() - busy_since) > UNBOUND_MAX ||
-                   slept_in_vain > UNBOUND_WITHOUT_TIMER_MAX ||
-                   (server->is_piped && is_server_an_outsider());
-    if (is_late && !server->was_bound) refuse_unbound_server(thread);
+    if (server->was_bound) return;
+    limit_wait(slept, UNBOUND_MAX, thread);
+    limit_wait(slept_in_vain, UNBOUND_WITHOUT_TIMER_MAX, thread);
+    if (!server->is_piped) limit_wait(real_now() - busy_since, USUAL_START_TIMEOUT, thread);
+    if (server->is_piped && is_server_an_outsider()) refuse_unbound_server(thread, slept);
   }
 }
 
@@ -281,11 +292,14 @@ static void allow_all_descriptors(void) {
   struct rlimit limit;
   must(KERNEL(getrlimit, RLIMIT_NOFILE, &limit), "read the limit of descriptors");
   limit.rlim_cur = limit.rlim_max;
-  KERNEL(setrlimit, RLIMIT_NOFILE, &limit);
+  must(KERNEL(setrlimit, RLIMIT_NOFILE, &limit), "raise the limit of descriptors");
 }
 
 void run_init(void) {
   allow_all_descriptors();
+  /* Without this call, init would never notice the end of a process. */
+  long first = must(KERNEL(pidfd_open, real_id(FIRST_PROCESS)), "watch processes by pidfd_open");
+  KERNEL(close, first);
   if (!server->is_translated) {
     must(set_option(RAW_FD, SOL_SOCKET, SO_MARK, REQUEST_MARK), "mark the requests");
   }

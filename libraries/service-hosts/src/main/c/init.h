@@ -14,6 +14,8 @@ enum { STEPS_FD = 1020, RAW_FD, LOCKS_FD };
 /* A piped server is never started again, so the pipe of its reports can have this number. */
 enum { REPORTS_FD = LOCKS_FD };
 
+#define USUAL_START_TIMEOUT (120 * SECOND)
+
 /* Init's datagrams have this mark, which only a privileged process can set. */
 enum { REQUEST_MARK = 0x51530000 };
 
@@ -38,8 +40,9 @@ extern struct iovec request;
 /* Filters a UDP socket by the port of the sender and, unless that is 0, by its address. */
 void admit_only_sender(int fd, uint16_t port, uint32_t address);
 
-/* False if another process has the port, or this one may not have it. */
-bool take_port(uint16_t port, uint32_t service);
+void take_port(uint16_t port, uint32_t service);
+
+int revision_of(const struct step *start);
 
 /* Waits for a start, and leaves that in the socket. Returns its revision. */
 int await_start(struct step *start, uint32_t *service);

@@ -74,6 +74,15 @@ bool was_created(struct file_id file) {
   return server->inodes[*link_to(file)].is_created;
 }
 
+void note_twin(struct file_id folder) {
+  note_created(folder);
+  entry_of(folder)->is_twin = true;
+}
+
+bool is_twin(struct file_id folder) {
+  return server->inodes[*link_to(folder)].is_twin;
+}
+
 bool is_own_folder(struct file_id file) {
   return server->inodes[*link_to(file)].number % 2 == 1;
 }

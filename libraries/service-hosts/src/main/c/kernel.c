@@ -1,7 +1,10 @@
 #include "kernel.h"
 
-#include <stdarg.h>
+#include <asm/prctl.h>
+#include <stdio.h>
 #include <sys/socket.h>
+
+#include "server.h"
 
 struct timespec timespec_of(ns time) {
   return (struct timespec){time / SECOND, time % SECOND};
@@ -24,10 +27,36 @@ bool is_valid(const struct timespec *time) {
   return !time || (time->tv_sec >= 0 && time->tv_nsec >= 0 && time->tv_nsec < SECOND);
 }
 
+/* Null unless the process runs a static program. */
+static void *thread_pointer;
+
+void keep_thread_pointer(void) {
+  thread_pointer = __builtin_thread_pointer();
+}
+
+int format_values(char *text, size_t room, const char *format, va_list values) {
+  void *of_program = NULL;
+  if (thread_pointer) {
+    KERNEL(arch_prctl, ARCH_GET_FS, &of_program);
+    KERNEL(arch_prctl, ARCH_SET_FS, thread_pointer);
+  }
+  int length = vsnprintf(text, room, format, values);
+  if (thread_pointer) KERNEL(arch_prctl, ARCH_SET_FS, of_program);
+  return length;
+}
+
+int format_text(char *text, size_t room, const char *format, ...) {
+  va_list values;
+  va_start(values, format);
+  int length = format_values(text, room, format, values);
+  va_end(values);
+  return length;
+}
+
 static void write_line(const char *beginning, const char *format, va_list values) {
   char line[600];
-  size_t length = snprintf(line, sizeof line, "quorate: %s", beginning);
-  vsnprintf(line + length, sizeof line - length - 1, format, values);
+  size_t length = format_text(line, sizeof line, "quorate: %s", beginning);
+  format_values(line + length, sizeof line - length - 1, format, values);
   length = strlen(line);
   line[length] = '\n';
   KERNEL(write, STDERR_FILENO, line, length + 1);
@@ -53,8 +82,12 @@ void end_process(int status) {
 }
 
 long must(long result, const char *what) {
-  if (result < 0) give_up("cannot %s: %s", what, strerrordesc_np((int)-result));
-  return result;
+  if (result >= 0) return result;
+  const char *error = strerrordesc_np((int)-result);
+  if (server) server->has_failed = has(FAILURE_ENDS_ALL);
+  if (server && server->revision && !server->is_starting) give_up("cannot %s: %s", what, error);
+  say("cannot set up deterministic mode: cannot %s: %s", what, error);
+  end_process(1);
 }
 
 ns real_now(void) {
@@ -89,7 +122,7 @@ void read_text(char *text, size_t room, const char *path, ...) {
   char name[100];
   va_list values;
   va_start(values, path);
-  vsnprintf(name, sizeof name, path, values);
+  format_values(name, sizeof name, path, values);
   va_end(values);
   long fd = KERNEL(open, name, O_RDONLY | O_CLOEXEC);
   long length = KERNEL(read, fd, text, room - 1);
@@ -97,11 +130,22 @@ void read_text(char *text, size_t room, const char *path, ...) {
   KERNEL(close, fd);
 }
 
+long copy_file(const char *source, const char *target) {
+  long from = KERNEL(open, source, O_RDONLY);
+  if (from < 0) return from;
+  long to = KERNEL(open, target, O_WRONLY | O_CREAT | O_EXCL, 0600);
+  long result = to;
+  while (to >= 0 && (result = KERNEL(sendfile, to, from, NULL, INT_MAX)) > 0) continue;
+  KERNEL(close, to);
+  KERNEL(close, from);
+  return result;
+}
+
 uint64_t status_field(pid_t process, const char *name, unsigned base) {
   static const char digits[] = "0123456789abcdef";
   static char text[4096];
   char label[32];
-  snprintf(label, sizeof label, "\n%s:\t", name);
+  format_text(label, sizeof label, "\n%s:\t", name);
   read_text(text, sizeof text, "/proc/%d/status", process);
   const char *field = strstr(text, label);
   if (!field) return 0;

@@ -9,10 +9,10 @@
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdarg.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
 #include <sys/syscall.h>
@@ -46,6 +46,15 @@ ns ns_of_timeval(const struct timeval *time);
 /* True for a null pointer, and for a time that Linux accepts. */
 bool is_valid(const struct timespec *time);
 
+/*
+ * The C library's snprintf reads thread-local variables, and a static program has its own thread
+ * pointer. These two put back the pointer that keep_thread_pointer has seen, while they work.
+ */
+__attribute__((format(printf, 3, 4))) int format_text(char *text, size_t room, const char *format,
+                                                      ...);
+int format_values(char *text, size_t room, const char *format, va_list values);
+void keep_thread_pointer(void);
+
 /* Writes one line to the server's output. */
 __attribute__((format(printf, 1, 2))) void say(const char *format, ...);
 
@@ -54,7 +63,7 @@ __attribute__((format(printf, 1, 2))) _Noreturn void give_up(const char *format,
 
 _Noreturn void end_process(int status);
 
-/* Returns the result of a system call, and gives up if that is an error. */
+/* Returns the result of a system call. After an error it ends the process, and names the cause. */
 long must(long result, const char *what);
 
 #define ASSERT(condition) \
@@ -74,6 +83,9 @@ long set_option(int fd, int level, int name, int value);
 /* Reads the beginning of a file as a string, which is empty if the file cannot be read. */
 __attribute__((format(printf, 3, 4))) void read_text(char *text, size_t room, const char *path,
                                                      ...);
+
+/* Makes a new file with the bytes of another, and with the mode 0600. Returns 0 or an error. */
+long copy_file(const char *source, const char *target);
 
 /* A number of /proc/PID/status, in base 10 or 16; 0 if the file cannot be read. */
 uint64_t status_field(pid_t process, const char *name, unsigned base);

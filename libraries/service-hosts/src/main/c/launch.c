@@ -13,13 +13,13 @@
 #include <dlfcn.h>
 #include <linux/sched.h>
 #include <netinet/in.h>
-#include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/shm.h>
 #include <sys/wait.h>
 
 #include "calls.h"
 #include "init.h"
+#include "paths.h"
 #include "piped.h"
 #include "scheduler.h"
 
@@ -31,7 +31,7 @@ enum { STATE_KEY = 0x51554f52 };
 enum { FORMER_LIBRARY_FD = STEPS_FD - 1 };
 
 /* build/clock-library places this section, and so gives the library a fixed size. */
-__asm__(".pushsection .last_page, \"aw\", @nobits; .zero 1; .popsection");
+__asm__(".pushsection .last_page, \"aw\", @progbits; .zero 1; .popsection");
 
 /* The program as it was started. */
 static struct {
@@ -66,13 +66,27 @@ static uint32_t address_in(const char *name) {
   return htonl(address);
 }
 
-/* Follows links, since ClockLibrary.java may have put one in the library's place. */
+static void read_options(void) {
+  const char *timeout = variable(program.environment, TIMEOUT_VARIABLE);
+  const char *seccomp = variable(program.environment, SECCOMP_VARIABLE);
+  long seconds = timeout ? read_number(&timeout, INT_MAX, '\0') : USUAL_START_TIMEOUT / SECOND;
+  if (seconds <= 0) give_up("$" TIMEOUT_VARIABLE " is no positive number of seconds");
+  server->start_timeout = seconds * SECOND;
+  server->ignores_seccomp = seccomp && strcmp(seccomp, "ignore") == 0;
+}
+
+static void check_revision(int revision) {
+  if (revision > NEWEST_REVISION) give_up("its log has revision %d; upgrade Quorate", revision);
+  if (revision < OLDEST_REVISION) give_up("revision %d runs only on a live fabric", revision);
+}
+
+/* Follows links, since Quorate may have put one in the library's place. */
 static void find_paths(void) {
   Dl_info own;
   char link[40];
   ASSERT(dladdr(&program, &own));
   long fd = must(KERNEL(open, own.dli_fname, O_PATH), "find the preloaded library");
-  snprintf(link, sizeof link, "/proc/self/fd/%ld", fd);
+  format_text(link, sizeof link, "/proc/self/fd/%ld", fd);
   must(KERNEL(readlink, link, program.library, PATH_MAX - 1), "read /proc");
   must(KERNEL(readlink, "/proc/self/exe", program.path, PATH_MAX - 1), "read /proc");
   KERNEL(close, fd);
@@ -88,23 +102,20 @@ static _Noreturn void hand_over_to_revision_1(void) {
   char path[PATH_MAX + 16];
   const char *name = strrchr(program.library, '/');
   ASSERT(name);
-  snprintf(path, sizeof path, "%.*s/revision1%s", (int)(name - program.library), program.library,
-           name);
+  format_text(path, sizeof path, "%.*s/revision1%s", (int)(name - program.library), program.library,
+              name);
   long fd = must(KERNEL(open, path, O_RDONLY | O_CLOEXEC), "find the library of revision 1");
   if (strpbrk(path, " \t\n:$")) {
     must(KERNEL(dup2, fd, FORMER_LIBRARY_FD), "keep the library of revision 1");
-    snprintf(path, sizeof path, "/proc/self/fd/%d", FORMER_LIBRARY_FD);
+    format_text(path, sizeof path, "/proc/self/fd/%d", FORMER_LIBRARY_FD);
   }
-  run_program(preloading(path, program.environment));
+  run_program(without_options(preloading(path, program.environment)));
 }
 
 /* ---------------------------------------------------------------------------------- processes */
 
-/* False if there is no state. */
-static bool attach_state(long id) {
-  if (id < 0) return false;
+static void attach_state(long id) {
   server = (struct server *)must(KERNEL(shmat, id, STATE_ADDRESS), "map the shared state");
-  return true;
 }
 
 static long state_of_namespace(int flags) {
@@ -115,11 +126,11 @@ static long state_of_namespace(int flags) {
 void create_private_state(void) {
   long id = KERNEL(shmget, IPC_PRIVATE, sizeof *server, SHM_NORESERVE | 0600);
   attach_state(must(id, "make shared memory"));
-  KERNEL(shmctl, id, IPC_RMID);
+  must(KERNEL(shmctl, id, IPC_RMID), "make shared memory");
   server->state_id = id;
   server->is_translated = true;
   ASSERT(strlen(piped.folder) >= strlen(WORLD));
-  snprintf(server->world, sizeof server->world, "%s", piped.folder);
+  format_text(server->world, sizeof server->world, "%s", piped.folder);
   assign_id(KERNEL(getpid));
 }
 
@@ -131,6 +142,8 @@ static void create_state(const struct step *start, uint32_t service, uint16_t po
   assign_id(KERNEL(getpid));
   server->is_piped = piped.folder != NULL;
   server->step = *start;
+  server->revision = revision_of(start);
+  read_options();
   server->first_host = start->host;
   server->selector = SYSCALL_DISPATCH_FILTER_BLOCK;
   server->service = service;
@@ -143,31 +156,53 @@ static void create_state(const struct step *start, uint32_t service, uint16_t po
   server->turn = &server->init;
   note_devices();
   note_first_files();
+  if (has(OWN_TMP)) make_own_tmp();
+}
+
+/* The server must not depend on the signals that its caller blocks or ignores. */
+static void reset_signals(void) {
+  program.mask = 0;
+  for (int number = 1; number < NSIG; number++) {
+    if (number == SIGKILL || number == SIGSTOP) continue;
+    must(KERNEL(rt_sigaction, number, &(struct action){0}, NULL, sizeof(signal_set)),
+         "reset a signal");
+  }
 }
 
 static _Noreturn void run_first_process(struct thread *thread) {
   for (int fd = STEPS_FD; fd <= LOCKS_FD; fd++) KERNEL(close, fd);
-  KERNEL(setpgid);
-  /* A server that shows or sorts by an address must have the same on every host. */
-  long persona = KERNEL(personality, UINT_MAX);
-  KERNEL(personality, persona | ADDR_NO_RANDOMIZE);
+  must(KERNEL(setpgid), "make a process group");
   await_first_turn(thread);
+  fix_addresses();
+  if (has(FIXED_LIMITS)) fix_limits();
+  if (has(FIXED_ENVIRONMENT)) reset_signals();
   thread->process->is_loading = true;
   thread->process->mask_after_loading = program.mask;
   run_program(inside_environment(program.arguments, program.environment, true));
 }
 
+/* A program that the library cannot control must not serve the port by itself. */
+static void demand_reachable(void) {
+  const char *why = obstacle(AT_FDCWD, "/proc/self/exe");
+  if (!why) return;
+  say("cannot reach %s: it %s", program.arguments[0], why);
+  end_process(1);
+}
+
 static _Noreturn void start_server(const struct step *start, uint32_t service, uint16_t port) {
-  KERNEL(prctl, PR_SET_NAME, "quorate-init");
-  KERNEL(prctl, PR_SET_CHILD_SUBREAPER, true);
-  KERNEL(setsid);
+  must(KERNEL(prctl, PR_SET_NAME, "quorate-init"), "name a process");
+  must(KERNEL(prctl, PR_SET_CHILD_SUBREAPER, true), "adopt orphans");
+  must(KERNEL(setsid), "make a session");
   create_state(start, service, port);
+  demand_reachable();
   struct thread *first = new_thread(new_process(NULL));
   long id = must(KERNEL(fork), "start the server");
   if (id == 0) run_first_process(first);
   first->id = id;
   first->process->id = id;
   assign_id(id);
+  /* An image loads only while the working directories of its processes exist. */
+  must(KERNEL(chdir, "/"), "leave the working directory");
   run_init();
 }
 
@@ -181,19 +216,16 @@ static _Noreturn void become_init(uint16_t port) {
   start_server(&start, service, port);
 }
 
-/* The server must not depend on the signals that its caller blocks or ignores. */
 static _Noreturn void launch_piped(uint16_t port) {
   struct step start;
   const char *namespaces = variable(program.environment, "QUORATE_NAMESPACES");
   set_signal_mask(ALL_SIGNALS);
-  for (int number = 1; number < NSIG; number++) {
-    KERNEL(rt_sigaction, number, &(struct action){0}, NULL, sizeof(signal_set));
-  }
+  reset_signals();
   piped.host = address_in("HOST_ADDRESS");
   find_paths();
   take_pipes();
   fork_piped_init(program.library, !namespaces || strcmp(namespaces, "no") != 0);
-  if (await_piped_start(&start) != REVISION) give_up("it needs a start of revision %d", REVISION);
+  check_revision(await_piped_start(&start));
   start_server(&start, address_in("SERVICE_ADDRESS"), port);
 }
 
@@ -222,8 +254,8 @@ static bool is_init(void) {
 
 /* While an image is loaded, one init ends and another takes its id. */
 static _Noreturn void become_warden(void) {
-  KERNEL(prctl, PR_SET_PDEATHSIG, SIGKILL);
-  KERNEL(prctl, PR_SET_NAME, "quorate-warden");
+  must(KERNEL(prctl, PR_SET_PDEATHSIG, SIGKILL), "tie the server to its first process");
+  must(KERNEL(prctl, PR_SET_NAME, "quorate-warden"), "name a process");
   build_world(program.library, variable(program.environment, "SERVER_DIR"));
   if (must(KERNEL(fork), "start init") == 0) run_program_as_init();
   while (true) {
@@ -236,33 +268,47 @@ static _Noreturn void become_warden(void) {
   }
 }
 
-static void launch(uint16_t port) {
+static _Noreturn void launch(uint16_t port) {
   struct step start;
   uint32_t service;
   piped.folder = variable(program.environment, PIPED_VARIABLE);
   if (piped.folder) launch_piped(port);
   if (is_init()) become_init(port);
-  if (!take_port(port, address_in("SERVICE_ADDRESS"))) return;
+  take_port(port, address_in("SERVICE_ADDRESS"));
   long locks = must(KERNEL(memfd_create, "quorate"), "make a file in memory");
   must(KERNEL(dup2, locks, LOCKS_FD), "use the descriptors 1020 to 1022");
   KERNEL(close, locks);
   find_paths();
   int revision = await_start(&start, &service);
   if (revision == 1) hand_over_to_revision_1();
-  if (revision != REVISION) give_up("its log has revision %d; upgrade Quorate", revision);
+  check_revision(revision);
   program.mask = set_signal_mask(ALL_SIGNALS);
   /* A process that ignores SIGCHLD cannot wait for its children. */
-  KERNEL(rt_sigaction, SIGCHLD, &(struct action){0}, NULL, sizeof(signal_set));
+  must(KERNEL(rt_sigaction, SIGCHLD, &(struct action){0}, NULL, sizeof(signal_set)),
+       "reset a signal");
   long warden = must(KERNEL(clone, CLONE_NEWPID | SIGCHLD), "make namespaces (start it as root)");
   if (warden == 0) become_warden();
   KERNEL(close, STEPS_FD);
   KERNEL(close, RAW_FD);
-  KERNEL(prctl, PR_SET_NAME, "quorate-server");
+  must(KERNEL(prctl, PR_SET_NAME, "quorate-server"), "name a process");
   int status = stand_in_for(warden);
   if (KERNEL(lseek, LOCKS_FD, 0, SEEK_END) == 0) end_process(status);
   KERNEL(close, LOCKS_FD);
   set_signal_mask(program.mask);
   run_program(program.environment);
+}
+
+/* `padding` is the value of INSIDE_VARIABLE. */
+static void enter_server(char *padding) {
+  /* A dynamic loader that runs as a static program loads the library a second time. */
+  if (!*padding) return;
+  long state = read_number(&(const char *){padding}, UINT_MAX, '\0');
+  *padding = '\0'; /* It has placed the stack. A copy of it would shift the heap. */
+  attach_state(must(state > 0 ? state - 1 : state_of_namespace(0), "find the shared state"));
+  rejoin_order();
+  if (!server) return;
+  show_path((char *)variable(program.environment, "LD_PRELOAD"));
+  if (ME->process->loads_static) run_static_program(program.arguments, program.environment);
 }
 
 /* The linker's option initfirst makes this run before the constructors of all other libraries. */
@@ -276,19 +322,12 @@ __attribute__((constructor)) static void enter(int count, char **arguments, char
   }
   char *padding = (char *)variable(environment, INSIDE_VARIABLE);
   if (padding) {
-    long state = read_number(&(const char *){padding}, UINT_MAX, '\0');
-    *padding = '\0'; /* It has placed the stack. A copy of it would shift the heap. */
-    if (attach_state(state > 0 ? state - 1 : state_of_namespace(0))) rejoin_order();
-    if (server && server->is_translated) show_path((char *)variable(environment, "LD_PRELOAD"));
+    enter_server(padding);
     return;
   }
   const char *text = variable(environment, "SERVICE_PORT");
   long port = text ? read_number(&text, UINT16_MAX, '\0') : -1;
-  const char *why =
-      port > 0 ? obstacle(AT_FDCWD, "/proc/self/exe") : "has no port in $SERVICE_PORT";
-  if (why) say("cannot reach %s: it %s", arguments[0], why);
-  if (!why) launch(htons(port));
-  /* A program that cannot be reached must not serve the port by itself. */
-  if (why && variable(environment, PIPED_VARIABLE)) end_process(1);
-  if (why && port > 0) take_port(htons(port), 0);
+  if (port <= 0) give_up("$SERVICE_PORT has no port");
+  demand_reachable();
+  launch(htons(port));
 }

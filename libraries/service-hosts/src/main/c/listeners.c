@@ -49,7 +49,8 @@ static long adopt(const struct offer *offer) {
   }
   if (count == LISTENERS_MAX) return refuse("a further listener", ENOBUFS);
   long process = must(KERNEL(pidfd_open, offer->process), "find the server's process");
-  int fd = must(KERNEL(pidfd_getfd, process, offer->fd), "take the listener's other end");
+  int fd = must(KERNEL(pidfd_getfd, process, offer->fd),
+                "take the listener by pidfd_getfd (Docker needs --cap-add SYS_PTRACE)");
   KERNEL(close, process);
   /* Only root can exceed the machine's limit, whose default has room for about 500 connections. */
   long error = set_option(fd, SOL_SOCKET, SO_SNDBUFFORCE, QUEUE_BYTES);

@@ -21,7 +21,7 @@ static size_t frames_bytes;
 void take_pipes(void) {
   must(KERNEL(dup2, STDIN_FILENO, STEPS_FD), "use the descriptors 1020 to 1022");
   must(KERNEL(dup2, STDOUT_FILENO, REPORTS_FD), "use the descriptors 1020 to 1022");
-  KERNEL(dup2, STDERR_FILENO, STDOUT_FILENO);
+  must(KERNEL(dup2, STDERR_FILENO, STDOUT_FILENO), "redirect the server's output");
   KERNEL(close, STDIN_FILENO);
   must(KERNEL(open, "/dev/null", O_RDONLY), "open /dev/null");
 }
@@ -61,15 +61,18 @@ void write_frame(const void *bytes, size_t count) {
 
 static const char *in_folder(const char *name) {
   static char path[PATH_MAX];
-  snprintf(path, sizeof path, "%s/%s", piped.folder, name);
+  format_text(path, sizeof path, "%s/%s", piped.folder, name);
   return path;
 }
 
-static bool write_file(const char *path, const char *text) {
+/* Returns 0 or an error. */
+static long write_file(const char *path, const char *text) {
   long fd = KERNEL(open, path, O_WRONLY | O_CREAT, 0644);
+  if (fd < 0) return fd;
   long written = KERNEL(write, fd, text, strlen(text));
   KERNEL(close, fd);
-  return written == (long)strlen(text);
+  if (written < 0) return written;
+  return written == (long)strlen(text) ? 0 : -ENOSPC;
 }
 
 void note_source(int fd) {
@@ -79,7 +82,7 @@ void note_source(int fd) {
     say_once("the server reads so many files that its version leaves some out");
     return;
   }
-  snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+  format_text(link, sizeof link, "/proc/self/fd/%d", fd);
   long length = KERNEL(readlink, link, end, PATH_MAX);
   if (length <= 0) return;
   end[length] = '\n';
@@ -87,7 +90,7 @@ void note_source(int fd) {
 }
 
 void write_sources(void) {
-  if (!write_file(in_folder("sources"), server->sources)) give_up("cannot write to $TMPDIR");
+  must(write_file(in_folder("sources"), server->sources), "write to $TMPDIR");
 }
 
 /* --------------------------------------------------------------------------------- namespaces */
@@ -95,10 +98,11 @@ void write_sources(void) {
 /* The user keeps the same ids. Init has all rights in the namespace, and execve drops them. */
 static bool map_user(long user, long group) {
   char users[48], groups[48];
-  snprintf(users, sizeof users, "%ld %ld 1", user, user);
-  snprintf(groups, sizeof groups, "%ld %ld 1", group, group);
-  return write_file("/proc/self/setgroups", "deny") && write_file("/proc/self/uid_map", users) &&
-         write_file("/proc/self/gid_map", groups);
+  format_text(users, sizeof users, "%ld %ld 1", user, user);
+  format_text(groups, sizeof groups, "%ld %ld 1", group, group);
+  return write_file("/proc/self/setgroups", "deny") == 0 &&
+         write_file("/proc/self/uid_map", users) == 0 &&
+         write_file("/proc/self/gid_map", groups) == 0;
 }
 
 /* The loopback has the host's address, and a route to all clients. */
@@ -113,8 +117,8 @@ static bool make_network(void) {
   long raw = KERNEL(socket, AF_INET, SOCK_RAW, IPPROTO_RAW);
   KERNEL(dup2, raw, RAW_FD);
   KERNEL(close, raw);
-  write_file("/proc/sys/net/ipv4/ip_unprivileged_port_start", "0");
-  return KERNEL(ioctl, RAW_FD, SIOCSIFFLAGS, &up) == 0 &&
+  return write_file("/proc/sys/net/ipv4/ip_unprivileged_port_start", "0") == 0 &&
+         KERNEL(ioctl, RAW_FD, SIOCSIFFLAGS, &up) == 0 &&
          KERNEL(ioctl, RAW_FD, SIOCSIFADDR, &host) == 0 &&
          KERNEL(ioctl, RAW_FD, SIOCSIFNETMASK, &mask) == 0 &&
          KERNEL(ioctl, RAW_FD, SIOCADDRT, &route) == 0;
@@ -150,9 +154,9 @@ static long fork_warden(void) {
 static void build_translated_world(void) {
   make_open_folder(in_folder("tmp"));
   make_open_folder(in_folder("shm"));
-  if (!write_file(in_folder("processors"), "0\n")) give_up("cannot write to $TMPDIR");
+  must(write_file(in_folder("processors"), "0\n"), "write to $TMPDIR");
   /* Only root's server can change its user, and must then still reach its files. */
-  if (KERNEL(geteuid) == 0) KERNEL(chmod, piped.folder, 0711);
+  if (KERNEL(geteuid) == 0) must(KERNEL(chmod, piped.folder, 0711), "open the server's folder");
 }
 
 /* ------------------------------------------------------------------------------------ the end */
@@ -193,19 +197,19 @@ static _Noreturn void outlast(pid_t child) {
 }
 
 void fork_tethered(void) {
-  KERNEL(prctl, PR_SET_CHILD_SUBREAPER, true);
+  must(KERNEL(prctl, PR_SET_CHILD_SUBREAPER, true), "adopt orphans");
   long child = must(KERNEL(fork), "start the command");
   if (child == 0) return;
   set_signal_mask(ALL_SIGNALS);
-  KERNEL(dup2, STDIN_FILENO, STEPS_FD);
+  must(KERNEL(dup2, STDIN_FILENO, STEPS_FD), "use the descriptors 1020 to 1022");
   outlast(child);
 }
 
 void fork_piped_init(const char *library, bool may_use_namespaces) {
-  KERNEL(prctl, PR_SET_NAME, "quorate-server");
-  KERNEL(prctl, PR_SET_CHILD_SUBREAPER, true);
+  must(KERNEL(prctl, PR_SET_NAME, "quorate-server"), "name a process");
+  must(KERNEL(prctl, PR_SET_CHILD_SUBREAPER, true), "adopt orphans");
   /* Shrinking a run repeats a crash hundreds of times, so a crash leaves no core file. */
-  KERNEL(setrlimit, RLIMIT_CORE, &(struct rlimit){0});
+  must(KERNEL(setrlimit, RLIMIT_CORE, &(struct rlimit){0}), "turn core files off");
   long warden = may_use_namespaces ? fork_warden() : -1;
   if (warden > 0) outlast(warden);
   piped.is_translated = warden < 0;

@@ -65,10 +65,7 @@ long dispatch_with_ids(struct call *call);
 /* Where a path below WORLD really is. The next call overwrites the text. */
 const char *real_path(const char *shown);
 
-/* Turns a real path into the path that the server knows. */
-void show_path(char *path);
-
-/* Answers any call of a translated server. */
+/* Answers any call of a translated server, once paths.c has changed the paths. */
 long dispatch_translated(struct call *call);
 
 /* ----------------------------------------------------------------------- translated_sockets.c */

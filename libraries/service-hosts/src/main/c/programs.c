@@ -5,75 +5,21 @@
 
 #include "bypass.h"
 #include "calls.h"
+#include "paths.h"
 #include "piped.h"
 #include "scheduler.h"
 
-enum { VARIABLES_MAX = 1 << 14, ADDED_MAX = 4, STACK_UNIT = 1024, ID_DIGITS = 10 };
+/* Linux reads so many bytes of a script's first line. */
+enum { INTERPRETERS_MAX = 4, LINE_BYTES = 256, SCRIPT_WORDS_MAX = 4096 };
 
-/* Only the thread that has the turn uses these, and a child of vfork can free nothing. */
-static char *variables[VARIABLES_MAX];
-static char preload[2 * PATH_MAX];
-static char padding[sizeof INSIDE_VARIABLE + STACK_UNIT + ID_DIGITS + 1];
+static const char IS_STATIC[] = "is linked statically";
 
-static bool has_name(const char *setting, const char *name) {
-  return strncmp(setting, name, strlen(name)) == 0 && setting[strlen(name)] == '=';
-}
-
-const char *variable(char *const environment[], const char *name) {
-  for (char *const *each = environment; each && *each; each++) {
-    if (has_name(*each, name)) return *each + strlen(name) + 1;
-  }
-  return NULL;
-}
-
-/* Keeps the user's own libraries behind this one. */
-static void name_preloads(const char *library, const char *former) {
-  size_t length = snprintf(preload, sizeof preload, "LD_PRELOAD=%s", library);
-  for (const char *each = former; each && *each && length < sizeof preload;) {
-    size_t bytes = strcspn(each, " :");
-    if (bytes > 0 && !memmem(each, bytes, "quorate-", strlen("quorate-"))) {
-      length += snprintf(preload + length, sizeof preload - length, ":%.*s", (int)bytes, each);
-    }
-    each += bytes + (each[bytes] != '\0');
-  }
-}
-
-char **preloading(const char *library, char *const environment[]) {
-  size_t count = 0;
-  name_preloads(library, variable(environment, "LD_PRELOAD"));
-  for (char *const *each = environment; each && *each; each++) {
-    if (count == VARIABLES_MAX - ADDED_MAX) give_up("a program has more than %zu variables", count);
-    if (has_name(*each, "LD_PRELOAD") || has_name(*each, INSIDE_VARIABLE)) continue;
-    if (has_name(*each, PIPED_VARIABLE) || has_name(*each, "QUORATE_NAMESPACES")) continue;
-    variables[count++] = *each;
-  }
-  variables[count++] = preload;
-  variables[count] = NULL;
-  return variables;
-}
-
-static size_t stack_bytes(char *const strings[]) {
-  size_t bytes = 0;
-  for (char *const *each = strings; each && *each; each++) bytes += strlen(*each) + 1 + sizeof each;
-  return bytes;
-}
-
-char **inside_environment(char *const arguments[], char *const environment[], bool is_first) {
-  char **end = preloading(real_path(WORLD_LIBRARY), environment);
-  for (; *end; end++) {
-    if (is_first && has_name(*end, "SERVER_DIR")) *end = "SERVER_DIR=" WORLD_FILES;
-    if (is_first && has_name(*end, "TMPDIR")) *end = "TMPDIR=" WORLD_TEMPORARY;
-  }
-  if (is_first && !variable(variables, "TMPDIR")) *end++ = "TMPDIR=" WORLD_TEMPORARY;
-  *end = NULL;
-  /* The hosts' names have different lengths. The padding gives the stack one address anyway. */
-  int spare = STACK_UNIT - (stack_bytes(arguments) + stack_bytes(variables)) % STACK_UNIT;
-  unsigned state = server->is_translated ? server->state_id + 1U : 0;
-  snprintf(padding, sizeof padding, INSIDE_VARIABLE "=%0*u", spare + ID_DIGITS, state);
-  end[0] = padding;
-  end[1] = NULL;
-  return variables;
-}
+/* The interpreters that the latest call of `obstacle` has met. The last one is no script. */
+static struct interpreter {
+  char path[LINE_BYTES];
+  char *option; /* lies behind the path, and may be empty */
+} interpreters[INTERPRETERS_MAX + 1];
+static int interpreter_count;
 
 /* Go's own sections may lie anywhere in the file, so the table of names is searched. */
 static bool has_sections_of_go(int fd, const Elf64_Ehdr *header) {
@@ -93,7 +39,10 @@ static const char *obstacle_in_elf(int fd, const char *bytes, size_t length) {
   if (length < sizeof header || memcmp(bytes, ELFMAG, SELFMAG) != 0) return NULL;
   memcpy(&header, bytes, sizeof header);
   if (header.e_ident[EI_CLASS] != ELFCLASS64) return "is no 64-bit program";
-  if (header.e_shoff && has_sections_of_go(fd, &header)) return "is written in Go";
+  if (header.e_machine != EM_X86_64) return "is no program for x86-64";
+  if (header.e_type != ET_EXEC && header.e_type != ET_DYN) return NULL;
+  bool refuses_go = server && !has(STATIC_AND_GO);
+  if (refuses_go && header.e_shoff && has_sections_of_go(fd, &header)) return "is written in Go";
   for (size_t i = 0; i < header.e_phnum; i++) {
     Elf64_Phdr part;
     size_t at = header.e_phoff + i * sizeof part;
@@ -101,7 +50,7 @@ static const char *obstacle_in_elf(int fd, const char *bytes, size_t length) {
     memcpy(&part, bytes + at, sizeof part);
     if (part.p_type == PT_INTERP) return NULL;
   }
-  return "is linked statically";
+  return IS_STATIC;
 }
 
 /* The loader ignores LD_PRELOAD in a program that changes the user or the group. */
@@ -111,11 +60,20 @@ static bool changes_user(const struct stat *file) {
   return user != KERNEL(getuid) || group != KERNEL(getgid);
 }
 
+static void read_interpreter(struct interpreter *to, const char *line) {
+  line += strspn(line, " \t");
+  int length = strcspn(line, "\n");
+  while (length > 0 && strchr(" \t", line[length - 1])) length--;
+  format_text(to->path, sizeof to->path, "%.*s", length, line);
+  char *end = to->path + strcspn(to->path, " \t");
+  to->option = end + strspn(end, " \t");
+  *end = '\0';
+}
+
 /* A script is as reachable as its interpreter, which may be a script too. */
 const char *obstacle(int folder, const char *path) {
-  enum { INTERPRETERS_MAX = 4 };
   static char bytes[8192];
-  for (int depth = 0; depth <= INTERPRETERS_MAX; depth++) {
+  for (interpreter_count = 0; interpreter_count <= INTERPRETERS_MAX; interpreter_count++) {
     struct stat file;
     if (KERNEL(newfstatat, folder, path, &file) < 0 || !S_ISREG(file.st_mode)) return NULL;
     long fd = KERNEL(openat, folder, path, O_RDONLY | O_CLOEXEC);
@@ -130,10 +88,9 @@ const char *obstacle(int folder, const char *path) {
       }
       return in_elf;
     }
-    char *interpreter = bytes + 2 + strspn(bytes + 2, " \t");
-    interpreter[strcspn(interpreter, " \t\n")] = '\0';
+    read_interpreter(&interpreters[interpreter_count], bytes + 2);
     folder = AT_FDCWD;
-    path = interpreter;
+    path = interpreters[interpreter_count].path;
   }
   return NULL;
 }
@@ -141,39 +98,93 @@ const char *obstacle(int folder, const char *path) {
 ino_t program_of(const struct process *process) {
   char link[32];
   struct stat file = {0};
-  snprintf(link, sizeof link, "/proc/%d/exe", process->id);
+  format_text(link, sizeof link, "/proc/%d/exe", process->id);
   KERNEL(stat, link, &file);
   return file.st_ino;
 }
 
-long on_execveat(int folder, const char *path, char *const arguments[], char *const environment[],
-                 int flags) {
+/* Returns only after an error. */
+static long replace_program(int folder, const char *path, char *const arguments[],
+                            char *const environment[], int flags, bool is_unreachable) {
   struct process *process = ME->process;
-  if (!path) return -EFAULT;
-  char link[32];
-  snprintf(link, sizeof link, "/proc/self/fd/%d", folder);
-  const char *name = !*path && flags & AT_EMPTY_PATH ? link : path;
-  const char *why = obstacle(folder, name);
-  if (!why && KERNEL(access, real_path(WORLD_LIBRARY), R_OK) < 0)
-    why = "runs in another root folder";
-  if (why && !server->was_bound) {
-    snprintf(server->unreached, sizeof server->unreached, "%.200s: it %s", name, why);
-    say("cannot reach %s", server->unreached);
-  }
-  if (why && server->was_bound) say_once("%s runs outside the order: it %s", name, why);
-  if (!why) environment = inside_environment(arguments, environment, false);
   process->mask_after_loading = ME->call->mask;
   process->former_program = program_of(process);
-  process->is_unreachable = why != NULL;
+  process->is_unreachable = is_unreachable;
   process->is_loading = true;
   /* The loader reads the processor's counter, and nobody unblocks an outsider's signals. */
   trap_time_stamps(false);
-  signal_set mask = set_signal_mask(why ? ME->call->mask : ALL_SIGNALS);
+  signal_set mask = set_signal_mask(is_unreachable ? ME->call->mask : ALL_SIGNALS);
   long error = KERNEL(execveat, folder, path, arguments, environment, flags);
   set_signal_mask(mask);
   trap_time_stamps(true);
   process->is_loading = false;
   return error;
+}
+
+/* The arguments that Linux gives the last interpreter of a script; null if there are too many. */
+static char **script_arguments(const char *script, char *const arguments[]) {
+  static char *words[SCRIPT_WORDS_MAX];
+  size_t count = 0;
+  for (int i = interpreter_count - 1; i >= 0; i--) {
+    words[count++] = interpreters[i].path;
+    if (*interpreters[i].option) words[count++] = interpreters[i].option;
+  }
+  words[count++] = (char *)script;
+  for (char *const *each = arguments; each && each[0] && each[1]; each++) {
+    if (count == COUNT(words) - 1) return NULL;
+    words[count++] = each[1];
+  }
+  words[count] = NULL;
+  return words;
+}
+
+/* Runs the library's own file, which then loads the program; see loader.c. */
+static long replace_by_static(int folder, const char *path, char *const arguments[],
+                              char *const environment[]) {
+  struct process *process = ME->process;
+  long error = KERNEL(faccessat2, folder, path, X_OK, AT_EACCESS);
+  format_text(process->started_as, PATH_MAX, "%s", path);
+  show_path(process->started_as);
+  for (int i = 0; i < interpreter_count && !error; i++) {
+    folder = AT_FDCWD;
+    path = interpreters[i].path;
+    error = KERNEL(faccessat2, folder, path, X_OK, AT_EACCESS);
+  }
+  if (error) return error;
+  if (interpreter_count > 0) arguments = script_arguments(process->started_as, arguments);
+  if (interpreter_count > 0 && !arguments) return refuse("so many arguments of a script", E2BIG);
+  must(KERNEL(access, real_path(WORLD_LIBRARY), X_OK),
+       "execute the library, to load a static program");
+  process->program_fd = KERNEL(openat, folder, path, O_RDONLY);
+  if (process->program_fd < 0) return process->program_fd;
+  environment = inside_environment(arguments, environment, false);
+  process->loads_static = true;
+  error = replace_program(AT_FDCWD, real_path(WORLD_LIBRARY), arguments, environment, 0, false);
+  process->loads_static = false;
+  KERNEL(close, process->program_fd);
+  return error;
+}
+
+long on_execveat(int folder, const char *path, char *const arguments[], char *const environment[],
+                 int flags) {
+  if (!path) return -EFAULT;
+  char link[32];
+  format_text(link, sizeof link, "/proc/self/fd/%d", folder);
+  const char *name = !*path && flags & AT_EMPTY_PATH ? link : path;
+  const char *why = obstacle(folder, name);
+  bool needs_loader = why == IS_STATIC && has(STATIC_AND_GO);
+  if ((!why || needs_loader) && KERNEL(access, real_path(WORLD_LIBRARY), R_OK) < 0) {
+    why = "runs in another root folder";
+  } else if (needs_loader) {
+    return replace_by_static(folder, name, arguments, environment);
+  }
+  if (why && !server->was_bound) {
+    format_text(server->unreached, sizeof server->unreached, "%.200s: it %s", name, why);
+    say("cannot reach %s", server->unreached);
+  }
+  if (why && server->was_bound) say_once("%s runs outside the order: it %s", name, why);
+  if (!why) environment = inside_environment(arguments, environment, false);
+  return replace_program(folder, path, arguments, environment, flags, why != NULL);
 }
 
 long on_execve(const char *path, char *const arguments[], char *const environment[]) {
@@ -198,6 +209,7 @@ void rejoin_order(void) {
   self->call_number = -1;
   self->hidden_mask = process->mask_after_loading & LIBRARY_SIGNALS;
   memset(process->descriptors, 0, sizeof process->descriptors);
+  process->static_program[0] = '\0';
   process->has_port = process == server->binder;
   release_parent(process);
   forget_timers_at_exec();

@@ -7,9 +7,12 @@
 #include <dirent.h>
 #include <netinet/in.h>
 #include <stdatomic.h>
+#include <sys/resource.h>
+#include <sys/uio.h>
 #include <ucontext.h>
 
 #include "kernel.h"
+#include "revisions.h"
 #include "wire.h"
 
 enum { THREADS_MAX = 4096, PROCESSES_MAX = 2048, TIMERS_MAX = 4096, STREAMS_MAX = 8192 };
@@ -61,8 +64,9 @@ struct thread {
   struct effort effort;
   unsigned restores; /* those that the thread has caught up with */
   struct call *call;
-  long call_number;       /* -1 while it runs the server's own code */
-  signal_set hidden_mask; /* the library's signals that the server believes it has blocked */
+  struct iovec freed_stack; /* the stack that the thread has unmapped just before its end */
+  long call_number;         /* -1 while it runs the server's own code */
+  signal_set hidden_mask;   /* the library's signals that the server believes it has blocked */
   struct futex_wait {
     const uint32_t *word; /* null unless it waits, and once it is woken */
     uint32_t bits;
@@ -137,6 +141,17 @@ struct process {
   int next_timer_id;
   unsigned restores;                  /* those that the process has caught up with */
   struct descriptor descriptors[256]; /* a cache; see descriptors.c */
+
+  uint32_t ending_word;     /* serves as ending_thread if the thread has named no word */
+  struct iovec freed_stack; /* of the ending thread */
+  struct profiling_timer {
+    ns left, interval;
+  } profiling_timers[2];
+  struct rlimit limits[RLIM_NLIMITS]; /* as the server sees them; see limits.c */
+  bool loads_static;                  /* the program that execve is loading is static */
+  int program_fd;                     /* that program's file */
+  char started_as[PATH_MAX];          /* the path that execve was given for that program */
+  char static_program[PATH_MAX];      /* the real path of the running program, if that is static */
 };
 
 struct timer {
@@ -193,12 +208,18 @@ struct inode {
   struct file_id file;
   uint32_t next; /* in its bucket, or among the free places; 0 for none */
   bool is_created, is_removed;
+  bool is_twin;                   /* see own_tmp.c */
   uint64_t removal;               /* the count of removals when this file was removed */
   uint64_t number;                /* 0 until the file needs one */
   ns accessed, modified, changed; /* each 0 until the server sets it */
 };
 
 struct server {
+  unsigned revision;
+  ns start_timeout;     /* --start-timeout */
+  bool ignores_seccomp; /* --ignore-seccomp */
+  bool has_failed;      /* the library has failed in some process, and has named the cause */
+
   ns now, started;
   ns cycles;             /* the latest value of RDTSC */
   struct step step;      /* the latest */
@@ -285,6 +306,10 @@ struct server {
   struct file_id unlinked[UNLINKED_MAX];
   struct inode inodes[FILES_MAX];
 
+  /* A hash set of the paths in the machine's /tmp that the server has removed or copied. */
+  unsigned hidden_count;
+  uint64_t hidden[1 << 17];
+
   /* Only a piped server uses the rest; see piped.h. */
   bool is_piped, is_translated;
   int state_id;         /* of this shared memory, if the server is translated */
@@ -316,6 +341,10 @@ struct sent {
 
 /* Null in a program that is left alone. */
 extern struct server *server;
+
+static inline bool has(enum change change) {
+  return server->revision >= change;
+}
 
 /* The calling thread, since no other one runs. */
 #define ME (server->turn)

@@ -54,11 +54,31 @@ static long change_action_of_children(const struct action *wanted, struct action
   return 0;
 }
 
+static void handle_calls(unsigned long flags) {
+  struct action own = {on_system_call, flags | SA_SIGINFO | HAS_RESTORER, return_from_signal,
+                       ALL_SIGNALS};
+  must(change_action(SIGSYS, &own, NULL), "handle SIGSYS");
+}
+
+static bool runs_go;
+
+/*
+ * A goroutine's stack is too small for a trap, but Go gives each thread a large signal stack. The
+ * signal stacks of other programs may be small. Go's runtime shows itself by its handler of SIGURG,
+ * which blocks all signals. That sign also holds for a stripped program and for a library.
+ */
+static void notice_go(int number, const struct action *action) {
+  enum { FIRST_SIGNALS = INT_MAX };
+  if (!has(STATIC_AND_GO) || number != SIGURG || !(action->flags & SA_ONSTACK)) return;
+  if ((action->mask & FIRST_SIGNALS) != FIRST_SIGNALS) return;
+  runs_go = true;
+  handle_calls(SA_ONSTACK);
+}
+
 void take_library_signals(void) {
-  struct action own = {on_system_call, SA_SIGINFO | HAS_RESTORER, return_from_signal, ALL_SIGNALS};
   struct action of_children = {0};
   memset(ME->process->hidden_actions, 0, sizeof ME->process->hidden_actions);
-  must(change_action(SIGSYS, &own, NULL), "handle SIGSYS");
+  handle_calls(0);
   handle_faults();
   change_action(SIGCHLD, NULL, &of_children);
   change_action_of_children(&of_children, NULL);
@@ -83,6 +103,7 @@ long on_rt_sigaction(int number, const struct action *wanted, struct action *for
   if (number == SIGCHLD) return change_action_of_children(wanted, former);
   struct action action = {0};
   if (wanted) action = *wanted;
+  notice_go(number, &action);
   if (SIGNAL_BIT(number) & LIBRARY_SIGNALS) {
     if (former) *former = *hidden_action(number);
     if (wanted) *hidden_action(number) = action;
@@ -109,10 +130,11 @@ long on_rt_sigprocmask(int how, const signal_set *wanted, signal_set *former, si
   return 0;
 }
 
-long on_sigaltstack(const stack_t *wanted) {
-  long result = forward();
-  if (result == 0 && wanted) KERNEL(sigaltstack, NULL, &ME->call->context->uc_stack);
-  return result;
+/* Linux changes no signal stack that is in use, and the trap itself may run on that stack. */
+long on_sigaltstack(const stack_t *wanted, stack_t *former) {
+  long error = change_signal_stack(wanted, former, callers_stack());
+  if (!error && wanted) change_signal_stack(NULL, &ME->call->context->uc_stack, callers_stack());
+  return error;
 }
 
 long wait_with_mask(const signal_set *mask, size_t bytes) {
@@ -247,6 +269,11 @@ long on_kill(pid_t id, int number) {
 long on_tgkill(pid_t id, pid_t thread, int number) {
   long error = KERNEL(tgkill, id, thread);
   return error ? error : send_signal(id, thread, number);
+}
+
+/* Go only tries this call, before it starts its first child. */
+long on_pidfd_send_signal(void) {
+  return runs_go ? -ENOSYS : refuse("pidfd_send_signal", ENOSYS);
 }
 
 long on_tkill(pid_t thread, int number) {

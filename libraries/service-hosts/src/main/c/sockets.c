@@ -64,6 +64,12 @@ long on_getpeername(int fd, void *peer, socklen_t *room) {
 
 /* ------------------------------------------------------------------------------------ binding */
 
+/* A client's connection ends at its switch, which speaks plain TCP. */
+long on_socket(int family, int type, int protocol) {
+  bool is_multipath = (family == AF_INET || family == AF_INET6) && protocol == IPPROTO_MPTCP;
+  return is_multipath && has(MPTCP_AS_TCP) ? KERNEL(socket, family, type, IPPROTO_TCP) : forward();
+}
+
 void become_binder(void) {
   ME->process->has_port = true;
   if (server->binder) return;
@@ -89,11 +95,11 @@ static void note_bind(int fd, const union address *address) {
   const uint8_t *part = (const uint8_t *)&address->four.sin_addr;
   size_t used = strlen(server->other_binds);
   if (address->any.sa_family == AF_INET) {
-    snprintf(host, sizeof host, "%u.%u.%u.%u", part[0], part[1], part[2], part[3]);
+    format_text(host, sizeof host, "%u.%u.%u.%u", part[0], part[1], part[2], part[3]);
   }
   size_t more =
-      snprintf(text, sizeof text, "%s%s %s:%u", used ? ", " : "",
-               kind_of(fd) == UDP_SOCKET ? "UDP" : "TCP", host, ntohs(address->four.sin_port));
+      format_text(text, sizeof text, "%s%s %s:%u", used ? ", " : "",
+                  kind_of(fd) == UDP_SOCKET ? "UDP" : "TCP", host, ntohs(address->four.sin_port));
   if (used + more < sizeof server->other_binds) memcpy(server->other_binds + used, text, more);
 }
 
@@ -196,19 +202,41 @@ long on_shutdown(int fd, int how) {
 
 /* ------------------------------------------------------------------------------------ options */
 
+long refuse_option(int level, int name) {
+  char what[60];
+  if (level == IPPROTO_TCP && name == TCP_ULP) return refuse("TCP_ULP", ENOPROTOOPT);
+  format_text(what, sizeof what, "socket option %d of level %d", name, level);
+  return refuse(what, ENOPROTOOPT);
+}
+
+/* On any socket, these options would show a number or the clock of the host. */
+static bool is_hosts_own(int level, int name) {
+  return has(CHECKED_OPTIONS) && level == SOL_SOCKET &&
+         (name == SO_COOKIE || name == SO_TIMESTAMPING || name == SO_TIMESTAMPING_NEW);
+}
+
+static bool may_become_listener(int fd) {
+  union address own = {0};
+  return server->has_streams && option_of(fd, SOL_SOCKET, SO_PROTOCOL) == IPPROTO_TCP &&
+         KERNEL(getsockname, fd, &own, &(socklen_t){sizeof own}) == 0 &&
+         own.any.sa_family != AF_NETLINK && !own.four.sin_port;
+}
+
 long on_setsockopt(int fd, int level, int name, const void *value, socklen_t length) {
   if (descriptor_of(fd)->stream) return set_stream_option(fd, level, name, value, length);
   if (kind_of(fd) == UDP_SOCKET) return set_udp_option(fd, level, name, value, length);
-  /* The socket may become a listener, whose clients the signatures would not protect. */
+  /* TCP signatures are refused, because a client's connection ends at the edge. */
   if (server->has_streams && level == IPPROTO_TCP &&
       (name == TCP_MD5SIG || name == TCP_MD5SIG_EXT)) {
     return refuse("TCP_MD5SIG", ENOPROTOOPT);
   }
-  return forward();
+  if (has(CHECKED_OPTIONS) && may_become_listener(fd))
+    return set_early_option(fd, level, name, value, length);
+  return is_hosts_own(level, name) ? refuse_option(level, name) : forward();
 }
 
 long on_getsockopt(int fd, int level, int name, void *value, socklen_t *room) {
   if (descriptor_of(fd)->stream) return get_stream_option(fd, level, name, value, room);
-  if (kind_of(fd) == UDP_SOCKET) name = real_udp_option(level, name);
-  return KERNEL(getsockopt, fd, level, name, value, room);
+  if (kind_of(fd) == UDP_SOCKET) return get_udp_option(fd, level, name, value, room);
+  return is_hosts_own(level, name) ? refuse_option(level, name) : forward();
 }

@@ -41,17 +41,30 @@ long show_address(const union address *address, void *to, socklen_t *room);
 /* The calling process has bound the service's port. */
 void become_binder(void);
 
+long refuse_option(int level, int name);
+
+/* ----------------------------------------------------------------------------------- controls.c */
+
+/* Honours or refuses each control message for a client. `datagram` is null on a connection. */
+long take_controls(const struct msghdr *message, struct report *datagram);
+
+long refuse_control(const struct cmsghdr *control);
+
+/* Makes the control messages that the server has received equal on all hosts. */
+void show_controls(struct msghdr *message);
+
 /* -------------------------------------------------------------------------------------- udp.c */
 
 /* The port on which the server's socket really is. */
 uint16_t real_port(uint16_t shown);
 
+/* Replaces the host's address, if that is at this place, by the service's. */
+void show_service(void *place);
+
 long bind_udp(int fd, union address *address, socklen_t length);
 long connect_udp(int fd, const void *address, socklen_t length);
 long name_udp(int fd, void *own, socklen_t *room);
 long name_udp_peer(int fd, void *peer, socklen_t *room);
-int real_udp_option(int level, int name);
-long set_udp_option(int fd, int level, int name, const void *value, socklen_t length);
 long send_udp(int fd, struct msghdr *message, int flags);
 
 /* True if send_udp would only put the datagram into the outbox, and so keep the turn. */
@@ -59,6 +72,14 @@ bool fits_outbox(int fd, const struct msghdr *message);
 
 long receive_udp(int fd, struct msghdr *message, int flags);
 bool is_resolver(int fd);
+
+/* -------------------------------------------------------------------------------- udp_options.c */
+
+long set_udp_option(int fd, int level, int name, const void *value, socklen_t length);
+long get_udp_option(int fd, int level, int name, void *value, socklen_t *room);
+
+/* For a control message whose level is not SOL_SOCKET. */
+long take_udp_control(const struct cmsghdr *control, struct report *report);
 
 /* -------------------------------------------------------------------------------------- tcp.c */
 
@@ -95,6 +116,9 @@ void note_output(struct stream *stream, size_t bytes);
 
 /* Keeps the options that were set on a TCP socket before a listener took its place. */
 void keep_options(struct stream *stream, int fd);
+
+/* For a TCP socket of the kernel, which may yet become a listener. */
+long set_early_option(int fd, int level, int name, const void *value, socklen_t length);
 
 /* Copies the options that the kernel itself must know. */
 void copy_timeouts(int from, int to);

@@ -53,24 +53,18 @@ void admit_only_sender(int fd, uint16_t port, uint32_t address) {
        "filter the steps");
 }
 
-bool take_port(uint16_t port, uint32_t service) {
+void take_port(uint16_t port, uint32_t service) {
   struct sockaddr_in any = {.sin_family = AF_INET, .sin_port = port};
   int steps = must(KERNEL(socket, AF_INET, SOCK_DGRAM), "open a socket");
   /* Only the switch sends from the service's port, which no other user of the host can bind. */
   admit_only_sender(steps, port, service);
-  long result = KERNEL(bind, steps, &any, sizeof any);
-  if (result == -EADDRINUSE || result == -EACCES) {
-    KERNEL(close, steps);
-    return false;
-  }
-  must(result, "bind $SERVICE_PORT");
+  must(KERNEL(bind, steps, &any, sizeof any), "bind $SERVICE_PORT for UDP");
   if (set_option(steps, SOL_SOCKET, SO_RCVBUFFORCE, QUEUE_BYTES) < 0) {
-    set_option(steps, SOL_SOCKET, SO_RCVBUF, QUEUE_BYTES);
+    must(set_option(steps, SOL_SOCKET, SO_RCVBUF, QUEUE_BYTES), "size the queue of steps");
   }
   keep_as(steps, STEPS_FD);
   long raw = KERNEL(socket, AF_INET, SOCK_RAW, IPPROTO_RAW);
   keep_as(must(raw, "open a raw socket (start the server as root)"), RAW_FD);
-  return true;
 }
 
 /* ------------------------------------------------------------------------------------ reports */
@@ -212,6 +206,10 @@ static bool receive_step(struct step *step) {
   return true;
 }
 
+int revision_of(const struct step *start) {
+  return ntohl(start->kind) >> 8 & 0xff;
+}
+
 int await_start(struct step *start, uint32_t *service) {
   while (true) {
     events_of(STEPS_FD, POLLIN, NEVER);
@@ -223,12 +221,12 @@ int await_start(struct step *start, uint32_t *service) {
     if (is_step) tell_state(NOT_STARTED);
   }
   *service = incoming.sender.sin_addr.s_addr;
-  return ntohl(start->kind) >> 8 & 0xff;
+  return revision_of(start);
 }
 
 int await_piped_start(struct step *start) {
   while (!receive_step(start) || !is_start(start)) tell_state(NOT_STARTED);
-  return ntohl(start->kind) >> 8 & 0xff;
+  return revision_of(start);
 }
 
 /* Takes the same time for every seed, since the seed is a secret. */

@@ -206,7 +206,8 @@ long send_stream(int fd, struct msghdr *message, int flags) {
   if (flags & MSG_OOB) return refuse("urgent data", EOPNOTSUPP);
   struct stream *stream = descriptor_of(fd)->stream;
   struct msghdr bare = {.msg_iov = message->msg_iov, .msg_iovlen = message->msg_iovlen};
-  long result = take_reset(fd);
+  long result = take_controls(message, NULL);
+  if (!result) result = take_reset(fd);
   if (!result) result = KERNEL(sendmsg, fd, &bare, flags);
   if (result > 0) note_output(stream, result);
   return result;

@@ -112,19 +112,34 @@ void copy_timeouts(int from, int to) {
   }
 }
 
-static long refuse_option(int level, int name) {
-  char what[60];
-  if (level == IPPROTO_TCP && name == TCP_ULP) return refuse("TCP_ULP", ENOPROTOOPT);
-  snprintf(what, sizeof what, "socket option %d of level %d", name, level);
-  return refuse(what, ENOPROTOOPT);
-}
-
 /* True if a new socket has this value already. */
 static bool is_usual(int trial, int level, int name, const void *value, socklen_t length) {
   int usual = 0;
   socklen_t bytes = sizeof usual;
   return KERNEL(getsockopt, trial, level, name, &usual, &bytes) == 0 && value &&
          bytes == sizeof usual && length == bytes && memcmp(value, &usual, bytes) == 0;
+}
+
+/* These options matter only for the bind itself, or for the host's own TCP. */
+static bool is_for_host(int level, int name) {
+  if (level == SOL_SOCKET) {
+    return name == SO_BINDTODEVICE || name == SO_BINDTOIFINDEX || name == SO_SNDBUFFORCE ||
+           name == SO_RCVBUFFORCE || name == SO_INCOMING_CPU || name == SO_BUSY_POLL ||
+           name == SO_DEBUG;
+  }
+  if (level == IPPROTO_IP) {
+    return name == IP_TRANSPARENT || name == IP_BIND_ADDRESS_NO_PORT || name == IP_RECVERR ||
+           name == IP_PKTINFO || name == IP_RECVTOS || name == IP_MULTICAST_ALL;
+  }
+  if (level == IPPROTO_TCP)
+    return name == TCP_CONGESTION || name == TCP_FASTOPEN_CONNECT || name == TCP_FASTOPEN_KEY;
+  return level == IPPROTO_IPV6;
+}
+
+long set_early_option(int fd, int level, int name, const void *value, socklen_t length) {
+  bool is_honoured = index_of(level, name) >= 0 || is_kept_by_kernel(level, name) ||
+                     is_for_host(level, name) || is_usual(fd, level, name, value, length);
+  return is_honoured ? forward() : refuse_option(level, name);
 }
 
 /* A new TCP socket of the kernel checks the value, and says what becomes of it. */

@@ -1,6 +1,7 @@
 /* The beginning and the end of threads and processes, and the waits for children. */
 #include <linux/futex.h>
 #include <linux/sched.h>
+#include <linux/seccomp.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -21,6 +22,8 @@ struct process *new_process(struct process *parent) {
   memcpy(process->hidden_actions, parent->hidden_actions, sizeof parent->hidden_actions);
   memcpy(process->handlers, parent->handlers, sizeof parent->handlers);
   process->asks_for_stops = parent->asks_for_stops;
+  memcpy(process->limits, parent->limits, sizeof parent->limits);
+  strcpy(process->static_program, parent->static_program);
   process->has_port = parent->has_port;
   process->parent_thread = ME;
   return process;
@@ -69,8 +72,12 @@ static long refuse_namespaces(void) {
   return refuse("a new PID or IPC namespace", EINVAL);
 }
 
+/* A start script asks for namespaces to keep the server from the machine, which is done already. */
 long on_unshare(int flags) {
-  return flags & HIDING_NAMESPACES ? refuse_namespaces() : forward();
+  if (!(flags & HIDING_NAMESPACES)) return forward();
+  if (!has(EARLY_UNSHARE) || server->was_bound || server->is_translated) return refuse_namespaces();
+  say_once("unshare makes no PID or IPC namespace, because the server has its own");
+  return KERNEL(unshare, flags & ~HIDING_NAMESPACES);
 }
 
 void begin_thread(struct thread *self) {
@@ -149,6 +156,23 @@ long on_exit_group(int status) {
   end_process(status);
 }
 
+/* A detached thread of musl unmaps its stack just before its end, but a trap needs that stack. */
+long on_munmap(char *address, size_t bytes) {
+  if (!has(STATIC_AND_GO) || (size_t)(callers_stack() - address) >= bytes) return forward();
+  ME->freed_stack = (struct iovec){address, bytes};
+  return 0;
+}
+
+/* The next thread may free the stack of the ending thread, and so must be able to await its end. */
+static void announce_end(struct process *process) {
+  must(KERNEL(prctl, PR_GET_TID_ADDRESS, &process->ending_thread),
+       "end a thread, which needs a kernel with CONFIG_CHECKPOINT_RESTORE");
+  process->freed_stack = ME->freed_stack;
+  if (process->ending_thread) return;
+  process->ending_thread = &process->ending_word;
+  process->ending_word = KERNEL(set_tid_address, process->ending_thread);
+}
+
 long on_thread_exit(int status) {
   struct thread *self = ME;
   struct thread *heir = NULL;
@@ -156,8 +180,7 @@ long on_thread_exit(int status) {
     if (!heir && each != self && each->process == self->process) heir = each;
   }
   if (!heir) return on_exit_group(status);
-  must(KERNEL(prctl, PR_GET_TID_ADDRESS, &self->process->ending_thread),
-       "end a thread, which needs a kernel with CONFIG_CHECKPOINT_RESTORE");
+  announce_end(self->process);
   orphan_children_of(self);
   self->process = NULL;
   recheck_shared_futexes();
@@ -172,6 +195,8 @@ void await_ended_thread(void) {
     KERNEL(futex, word, FUTEX_WAIT, id);
   }
   ME->process->ending_thread = NULL;
+  struct iovec stack = ME->process->freed_stack;
+  if (stack.iov_len) KERNEL(munmap, stack.iov_base, stack.iov_len);
 }
 
 /* A daemon sees that its parent has ended by the parent 1, and init adopts such processes. */
@@ -180,9 +205,30 @@ long on_getppid(void) {
   return parent == INIT_PROCESS ? 1 : parent;
 }
 
-long on_prctl(int option, long value) {
+/* A filter would also judge the library's own calls, so none is ever installed. */
+static long ignore_filter(void) {
+  say_once("the server's seccomp filter is not installed, because of --ignore-seccomp");
+  return 0;
+}
+
+/* Programs find out what the kernel supports by calls that install nothing. */
+long on_seccomp(unsigned operation, unsigned flags, const void *filter) {
+  if (!server->ignores_seccomp) return refuse("seccomp", ENOSYS);
+  if (operation == SECCOMP_SET_MODE_STRICT && !flags && !filter) return ignore_filter();
+  if (operation != SECCOMP_SET_MODE_FILTER || !filter) return forward();
+  if (flags & SECCOMP_FILTER_FLAG_NEW_LISTENER) return refuse("a listener of seccomp", EINVAL);
+  return ignore_filter();
+}
+
+static long set_seccomp_mode(long mode, const void *filter) {
+  if (!server->ignores_seccomp) return refuse("seccomp", EINVAL);
+  bool installs = mode == SECCOMP_MODE_STRICT || (mode == SECCOMP_MODE_FILTER && filter);
+  return installs ? ignore_filter() : forward();
+}
+
+long on_prctl(int option, long value, const void *filter) {
   if (option == PR_SET_SYSCALL_USER_DISPATCH) return refuse("syscall user dispatch", EINVAL);
-  if (option == PR_SET_SECCOMP) return refuse("seccomp", EINVAL);
+  if (option == PR_SET_SECCOMP) return set_seccomp_mode(value, filter);
   if (option == PR_SET_TSC) return refuse("PR_SET_TSC", EINVAL);
   if (option == PR_SET_PDEATHSIG) ME->dies_with_parent = value == SIGKILL;
   return forward();

@@ -134,7 +134,35 @@ void deliver_expirations(void) {
 
 /* ------------------------------------------------------------------------------------- alarms */
 
+/* Null unless the kind is a timer of processor time that the library keeps. */
+static struct profiling_timer *profiling_timer(int kind) {
+  if (!has(PROFILING_TIMERS) || (kind != ITIMER_VIRTUAL && kind != ITIMER_PROF)) return NULL;
+  return &ME->process->profiling_timers[kind == ITIMER_PROF];
+}
+
+void spend_processor_time(ns span) {
+  ME->process->busy += span;
+  for (int kind = ITIMER_VIRTUAL; kind <= ITIMER_PROF; kind++) {
+    struct profiling_timer *timer = profiling_timer(kind);
+    if (!timer || !timer->left) continue;
+    timer->left -= span;
+    if (timer->left > 0) continue;
+    timer->left = timer->interval;
+    KERNEL(kill, ME->process->id, kind == ITIMER_PROF ? SIGPROF : SIGVTALRM);
+    notice_signal(ME->process, 0);
+  }
+}
+
+static bool is_valid_timeval(struct timeval time) {
+  return time.tv_sec >= 0 && time.tv_usec >= 0 && time.tv_usec < SECOND / US;
+}
+
 long on_getitimer(int kind, struct itimerval *setting) {
+  const struct profiling_timer *profiling = profiling_timer(kind);
+  if (profiling && setting) {
+    *setting = (struct itimerval){timeval_of(profiling->interval), timeval_of(profiling->left)};
+    return 0;
+  }
   if (kind != ITIMER_REAL) return forward();
   if (!setting) return -EFAULT;
   struct timer *timer = find_timer(ALARM, 0);
@@ -146,6 +174,15 @@ long on_getitimer(int kind, struct itimerval *setting) {
 
 long on_setitimer(int kind, const struct itimerval *wanted, struct itimerval *former) {
   struct itimerval setting = wanted ? *wanted : (struct itimerval){0};
+  struct profiling_timer *profiling = profiling_timer(kind);
+  if (profiling) {
+    if (!is_valid_timeval(setting.it_value) || !is_valid_timeval(setting.it_interval))
+      return -EINVAL;
+    if (former) on_getitimer(kind, former);
+    profiling->left = ns_of_timeval(&setting.it_value);
+    profiling->interval = ns_of_timeval(&setting.it_interval);
+    return 0;
+  }
   if (kind == ITIMER_PROF || kind == ITIMER_VIRTUAL) {
     if (timerisset(&setting.it_value)) return refuse("a timer of processor time", EINVAL);
   }

@@ -1,6 +1,7 @@
 /* Reading and writing. Each call tries without blocking, and lets the others run while it must
  * wait. */
 #include "calls.h"
+#include "paths.h"
 #include "scheduler.h"
 #include "sockets.h"
 
@@ -76,7 +77,10 @@ static long receive_once(int fd, struct msghdr *message, int flags) {
   flags = (flags | MSG_DONTWAIT) & ~MSG_WAITALL;
   if (kind == UDP_SOCKET) return receive_udp(fd, message, flags);
   if (kind == LISTENER) return -ENOTCONN;
-  return kind == STREAM ? receive_stream(fd, message, flags) : KERNEL(recvmsg, fd, message, flags);
+  if (kind == STREAM) return receive_stream(fd, message, flags);
+  long got = KERNEL(recvmsg, fd, message, flags);
+  if (got >= 0 && has(CHECKED_OPTIONS)) show_controls(message);
+  return got;
 }
 
 /* For MSG_PEEK with MSG_WAITALL: finds nothing until all bytes, or the end, have come. */
@@ -178,7 +182,8 @@ static long send_once(int fd, struct msghdr *message, int flags) {
   flags |= MSG_DONTWAIT;
   if (kind == UDP_SOCKET) return send_udp(fd, message, flags);
   if (kind == LISTENER) return -EPIPE;
-  return kind == STREAM ? send_stream(fd, message, flags) : KERNEL(sendmsg, fd, message, flags);
+  return kind == STREAM ? send_stream(fd, message, flags)
+                        : send_to_real_address(fd, message, flags);
 }
 
 long on_sendmsg(int fd, struct msghdr *message, int flags) {

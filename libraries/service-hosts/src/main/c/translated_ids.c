@@ -80,7 +80,9 @@ void assign_id(pid_t real) {
 
 void show_id_to_thread(void) {
   pid_t *word = NULL;
-  if (server->is_translated) KERNEL(prctl, PR_GET_TID_ADDRESS, &word);
+  if (!server->is_translated) return;
+  must(KERNEL(prctl, PR_GET_TID_ADDRESS, &word),
+       "find a thread's id, which needs a kernel with CONFIG_CHECKPOINT_RESTORE");
   if (word && *word == ME->id) *word = shown_id(ME->id);
 }
 
@@ -121,7 +123,7 @@ static long change_action(int number, const struct action *wanted, struct action
 static void show_senders_in_read(int fd, struct signalfd_siginfo *signals, size_t bytes) {
   char link[32], target[32] = "";
   if (bytes % sizeof *signals || kind_of(fd) != PIPE) return;
-  snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+  format_text(link, sizeof link, "/proc/self/fd/%d", fd);
   KERNEL(readlink, link, target, sizeof target - 1);
   if (strcmp(target, "anon_inode:[signalfd]") != 0) return;
   for (struct signalfd_siginfo *each = signals; each < signals + bytes / sizeof *each; each++) {

@@ -68,7 +68,7 @@ void open_relay(void) {
   long fd = must(KERNEL(socket, AF_INET, SOCK_DGRAM), "open a socket");
   must(admit_nothing(fd), "filter a socket");
   must(KERNEL(bind, fd, &own, length), "bind a port");
-  KERNEL(getsockname, fd, &own, &length);
+  must(KERNEL(getsockname, fd, &own, &length), "bind a port");
   server->relay_port = own.sin_port;
   must(KERNEL(dup2, fd, RAW_FD), "use the descriptors 1020 to 1022");
   KERNEL(close, fd);

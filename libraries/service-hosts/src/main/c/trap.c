@@ -12,7 +12,7 @@
 #include "scheduler.h"
 
 #ifndef __x86_64__
-#error "revision 2 of the library is for x86-64"
+#error "this library is for x86-64"
 #endif
 
 enum { USER_DISPATCH = 2, SYSCALL_BYTES = 2, RED_ZONE = 128 };
@@ -54,11 +54,28 @@ __asm__(
     "  movq $15, %rax\n"
     "  syscall\n"
     "  ud2\n"
-    "untrapped_end:\n");
+    ".globl change_signal_stack, enter_program\n"
+    ".hidden change_signal_stack, enter_program\n"
+    "change_signal_stack:\n"
+    "  xchg %rdx, %rsp\n"
+    "  mov $131, %eax\n"
+    "  syscall\n"
+    "  mov %rdx, %rsp\n"
+    "  ret\n"
+    "untrapped_end:\n"
+    "enter_program:\n"
+    "  mov %rsi, %rsp\n"
+    "  xor %edx, %edx\n"
+    "  xor %ebp, %ebp\n"
+    "  jmp *%rdi\n");
 
 extern const char untrapped_begin[], untrapped_end[];
 long start_clone(long flags, void *stack, int *parent_id, int *child_id, long tls,
                  struct thread *thread);
+
+char *callers_stack(void) {
+  return (char *)ME->call->context->uc_mcontext.gregs[REG_RSP];
+}
 
 signal_set *mask_of(ucontext_t *context) {
   return (signal_set *)&context->uc_sigmask;
@@ -130,7 +147,7 @@ bool is_call_of_loader(void) {
 /* -------------------------------------------------------------------------- the other clocks */
 
 void trap_time_stamps(bool is_on) {
-  KERNEL(prctl, PR_SET_TSC, is_on ? PR_TSC_SIGSEGV : PR_TSC_ENABLE);
+  must(KERNEL(prctl, PR_SET_TSC, is_on ? PR_TSC_SIGSEGV : PR_TSC_ENABLE), "trap RDTSC");
 }
 
 /* The length of the instruction if it is RDTSC or RDTSCP, and otherwise 0. */

@@ -4,7 +4,6 @@
  */
 #include <linux/filter.h>
 #include <net/if_arp.h>
-#include <netinet/udp.h>
 
 #include "calls.h"
 #include "init.h"
@@ -14,9 +13,6 @@
 
 /* These ports lie above those that Linux chooses. */
 enum { ASIDE_PORT = 61000, CHOSEN_PORTS = 61002, CHOICES_MAX = 100, DNS_PORT = 53 };
-
-/* With this SO_RCVBUF, a socket holds the joined datagrams of any step. */
-enum { ROOMY_BUFFER_BYTES = 1 << 16 };
 
 static uint16_t aside_port(void) {
   return htons(ASIDE_PORT + (ntohs(server->service_port) == ASIDE_PORT));
@@ -30,8 +26,7 @@ static void replace_address(void *place, uint32_t former, uint32_t address) {
   if (memcmp(place, &former, sizeof former) == 0) memcpy(place, &address, sizeof address);
 }
 
-/* The server sees the service's address in the place of its host's. */
-static void show_service(void *place) {
+void show_service(void *place) {
   if (server->is_translated) replace_address(place, loopback_of_copy(), server->service);
   replace_address(place, server->step.host, server->service);
   replace_address(place, server->first_host, server->service);
@@ -173,26 +168,6 @@ bool is_resolver(int fd) {
   return kind_of(fd) == OUTSIDE && option_of(fd, SOL_SOCKET, SO_PROTOCOL) == IPPROTO_UDP;
 }
 
-/* Of sockets that share a port, each kernel would choose another. This way the last gets all. */
-int real_udp_option(int level, int name) {
-  return level == SOL_SOCKET && name == SO_REUSEPORT ? SO_REUSEADDR : name;
-}
-
-long set_udp_option(int fd, int level, int name, const void *value, socklen_t length) {
-  server->udp_changes++;
-  if (level == SOL_UDP) return refuse("an option of UDP, such as UDP_GRO", ENOPROTOOPT);
-  if (level != SOL_SOCKET) return forward();
-  if (name == SO_TIMESTAMPING) return refuse("SO_TIMESTAMPING", ENOPROTOOPT);
-  if (name == SO_ATTACH_FILTER || name == SO_ATTACH_BPF || name == SO_DETACH_FILTER) {
-    return refuse("a filter on a UDP socket", ENOPROTOOPT);
-  }
-  long error = KERNEL(setsockopt, fd, level, real_udp_option(level, name), value, length);
-  if (!error && (name == SO_RCVBUF || name == SO_RCVBUFFORCE)) {
-    server->has_small_udp_buffer |= *(const int *)value < ROOMY_BUFFER_BYTES;
-  }
-  return error;
-}
-
 /* ---------------------------------------------------------------------------------- datagrams */
 
 /* False unless the datagram leaves the host. */
@@ -247,6 +222,8 @@ long send_udp(int fd, struct msghdr *message, int flags) {
                                 .address = ipv4_of(&to),
                                 .port = to.four.sin_port,
                                 .source_port = sender.port};
+  long error = take_controls(message, &sent.report);
+  if (error) return error;
   if (!outbox_has_room(sent.bytes)) call_init();
   append_to_outbox(&sent, sizeof sent);
   for (size_t i = 0; i < message->msg_iovlen; i++) {
@@ -255,35 +232,11 @@ long send_udp(int fd, struct msghdr *message, int flags) {
   return sent.bytes;
 }
 
-static bool is_control(const struct cmsghdr *control, int level, int type, size_t bytes) {
-  return control->cmsg_level == level && control->cmsg_type == type &&
-         control->cmsg_len == CMSG_LEN(bytes);
-}
-
-/* Gives a datagram the same time of arrival and the same destination on every host. */
-static void restamp(struct cmsghdr *control) {
-  struct timespec fine = timespec_of(server->now);
-  struct timeval coarse = timeval_of(server->now);
-  void *value = CMSG_DATA(control);
-  if (is_control(control, SOL_SOCKET, SCM_TIMESTAMP, sizeof coarse)) {
-    memcpy(value, &coarse, sizeof coarse);
-  } else if (is_control(control, SOL_SOCKET, SCM_TIMESTAMPNS, sizeof fine)) {
-    memcpy(value, &fine, sizeof fine);
-  } else if (is_control(control, IPPROTO_IPV6, IPV6_PKTINFO, sizeof(struct in6_pktinfo))) {
-    show_service(&((struct in6_pktinfo *)value)->ipi6_addr.s6_addr32[3]);
-  } else if (is_control(control, IPPROTO_IP, IP_PKTINFO, sizeof(struct in_pktinfo))) {
-    show_service(&((struct in_pktinfo *)value)->ipi_addr);
-    show_service(&((struct in_pktinfo *)value)->ipi_spec_dst);
-  }
-}
-
 long receive_udp(int fd, struct msghdr *message, int flags) {
   socklen_t room = message->msg_namelen;
   long got = KERNEL(recvmsg, fd, message, flags);
   if (got < 0) return got;
   show_client(message->msg_name, MIN(room, message->msg_namelen));
-  for (struct cmsghdr *each = CMSG_FIRSTHDR(message); each; each = CMSG_NXTHDR(message, each)) {
-    restamp(each);
-  }
+  show_controls(message);
   return got;
 }

@@ -79,6 +79,7 @@ static void note_crash(const struct process *process) {
 }
 
 static void bury(struct process *process) {
+  if (server->has_failed) end_process(1);
   if (piped.folder && !server->is_starting) note_crash(process);
   /* The kernel sends SIGCHLD a moment after the end, under a lock that this call takes too. */
   collect_children();
@@ -128,8 +129,8 @@ void end_if_empty(void) {
   EACH_PROCESS (each) return;
   if (exit_status != 0 && server->last_refusal.name[0] &&
       server->calls - server->last_refusal.calls <= CALLS_AFTER_REFUSAL) {
-    give_up("it has ended with status %d after %s was refused", exit_status,
-            server->last_refusal.name);
+    give_up("it has ended with status %d after %s was refused%s", exit_status,
+            server->last_refusal.name, advice_on_refusal());
   }
   end_process(exit_status);
 }
@@ -153,6 +154,7 @@ static bool take_turn_from(struct thread *holder) {
 
 /* A crash happens on all hosts alike. After a kill from outside, this copy is no longer one. */
 static void notice_end(struct process *process, bool had_run) {
+  if (server->has_failed) end_process(1);
   if ((!had_run || fatal_signal_of(process) == SIGKILL) && !process->is_ending) {
     say("process %d of the server was killed from outside, so the server ends",
         shown_id(process->id));
@@ -162,10 +164,19 @@ static void notice_end(struct process *process, bool had_run) {
   server->needs_init = true;
 }
 
+static ns hang_limit(void) {
+  return server->is_starting && !server->is_piped ? server->start_timeout : HANG;
+}
+
+/* HangWatch.java ends a piped server. */
 static void name_hang(const struct thread *holder) {
   const char *what = describe_thread(holder);
-  if (server->is_starting) give_up("%s, and has done so for %ld s", what, HANG / SECOND);
-  say("the server hangs: %s, and has done so for %ld s", what, HANG / SECOND);
+  long seconds = hang_limit() / SECOND;
+  if (server->is_starting && !server->is_piped) {
+    give_up("%s, and has done so for %ld s; --start-timeout raises that limit", what, seconds);
+  }
+  say("the server %s: %s, and has done so for %ld s",
+      server->is_starting ? "has not started yet" : "hangs", what, seconds);
 }
 
 void watch_turn(ns waited) {
@@ -191,7 +202,7 @@ void watch_turn(ns waited) {
     process->has_port = false;
     server->needs_init = true;
     server->changes++;
-  } else if (stuck_before < HANG && stuck >= HANG) {
+  } else if (stuck_before < hang_limit() && stuck >= hang_limit()) {
     name_hang(holder);
   }
 }

@@ -7,13 +7,6 @@
 
 #include <stdint.h>
 
-/*
- * What a server sees under this library is a stored format, because a log rebuilds its server only
- * while that stays the same. Once a revision is released, a change of the order of threads, of the
- * clock, of the random bytes or of any call's result needs the next number.
- */
-enum { REVISION = 2 };
-
 enum { DATAGRAM_MAX = 65507, BUNDLE = 0x51420100, BUNDLE_MAX = 1400 };
 
 /* A start has the log's revision in its third byte. */

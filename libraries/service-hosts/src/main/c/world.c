@@ -28,13 +28,14 @@ static void uncover(long former, const char *folder) {
       const struct dirent64 *entry = (struct dirent64 *)(entries + at);
       char source[NAME_MAX + 40], target[NAME_MAX + 40], link[PATH_MAX] = "";
       if (!strcmp(entry->d_name, ".") || !strcmp(entry->d_name, "..")) continue;
-      snprintf(source, sizeof source, "/proc/self/fd/%ld/%s", former, entry->d_name);
-      snprintf(target, sizeof target, "%s/%s", folder, entry->d_name);
-      if (KERNEL(readlink, source, link, sizeof link - 1) > 0) {
-        KERNEL(symlink, link, target);
-      } else {
-        bind_mount(source, target, entry->d_type == DT_DIR); /* The entry may be gone by now. */
-      }
+      format_text(source, sizeof source, "/proc/self/fd/%ld/%s", former, entry->d_name);
+      format_text(target, sizeof target, "%s/%s", folder, entry->d_name);
+      long error = KERNEL(readlink, source, link, sizeof link - 1) > 0
+                       ? KERNEL(symlink, link, target)
+                       : bind_mount(source, target, entry->d_type == DT_DIR);
+      /* The entry may be gone by now. */
+      if (error && error != -ENOENT)
+        say("the server cannot see %s: %s", target, strerrordesc_np(-error));
     }
   }
   KERNEL(close, former);
@@ -43,7 +44,8 @@ static void uncover(long former, const char *folder) {
 /* The copies on one machine would choose the same names there. What is there stays visible. */
 static void separate_shared_memory(void) {
   long former = KERNEL(open, "/dev/shm", O_RDONLY | O_DIRECTORY);
-  if (former < 0) return;
+  if (former == -ENOENT) return;
+  must(former, "read /dev/shm");
   make_open_folder(WORLD_SHARED);
   must(bind_mount(WORLD_SHARED, "/dev/shm", true), "mount /dev/shm");
   uncover(former, "/dev/shm");
@@ -53,20 +55,16 @@ static void separate_shared_memory(void) {
 static void make_mount_point(void) {
   long result = KERNEL(mkdir, WORLD, 0755);
   if (result == 0 || result == -EEXIST) return;
-  long former = KERNEL(open, "/run", O_RDONLY | O_DIRECTORY);
+  long former = must(KERNEL(open, "/run", O_RDONLY | O_DIRECTORY), "read /run");
   must(KERNEL(mount, "quorate", "/run", "tmpfs", 0, "mode=755"), "mount /run");
   uncover(former, "/run");
-  KERNEL(mkdir, WORLD, 0755);
+  KERNEL(mkdir, WORLD, 0755); /* After a failure, the mount on this folder fails. */
 }
 
 /* A copy stays as it is when Quorate is upgraded, and every user can read it. */
 static void copy_library(const char *path) {
-  long from = must(KERNEL(open, path, O_RDONLY), "read the library");
-  long to = must(KERNEL(creat, WORLD_LIBRARY), "copy the library");
-  while (must(KERNEL(sendfile, to, from, NULL, INT_MAX), "copy the library") > 0) continue;
-  KERNEL(fchmod, to, 0755);
-  KERNEL(close, to);
-  KERNEL(close, from);
+  must(copy_file(path, WORLD_LIBRARY), "copy the library");
+  must(KERNEL(chmod, WORLD_LIBRARY, 0755), "copy the library");
 }
 
 /*
@@ -80,11 +78,11 @@ static void reopen_in_world(int fd) {
   long flags = KERNEL(fcntl, fd, F_GETFL);
   if (KERNEL(fstat, fd, &file) < 0) return;
   if (!S_ISCHR(file.st_mode) && !(S_ISREG(file.st_mode) && flags & O_APPEND)) return;
-  snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+  format_text(link, sizeof link, "/proc/self/fd/%d", fd);
   KERNEL(readlink, link, path, sizeof path - 1);
   long copy = KERNEL(open, path, flags | O_NOCTTY);
   if (copy < 0) return;
-  KERNEL(dup2, copy, fd);
+  must(KERNEL(dup2, copy, fd), "open a standard stream again");
   KERNEL(close, copy);
 }
 

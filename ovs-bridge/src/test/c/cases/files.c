@@ -217,7 +217,7 @@ CASE(inode_numbers_are_unique) {
 CASE(states_of_other_descriptors) {
   int ends[2];
   MUST(pipe(ends));
-  int fds[] = {ends[0], SERVICE_FD, memfd_create("memory", 0), fileno(tmpfile()),
+  int fds[] = {ends[0], SERVICE_FD, memfd_create("memory", 0), open(".", O_TMPFILE | O_RDWR, 0600),
                open("/dev/null", O_RDONLY)};
   for (int i = 0; i < 5; i++) {
     struct stat state;

@@ -345,3 +345,16 @@ EARLY_CASE(first_of_two_workers_with_their_own_listeners_ends) {
   client("connect; read 4");
   MUST(kill(second, SIGKILL));
 }
+
+/* Go's listeners fall back to TCP in the same way. */
+CASE(listener_of_multipath_tcp) {
+  int listener = socket(AF_INET, SOCK_STREAM, IPPROTO_MPTCP);
+  if (listener < 0) {
+    listener = MUST(socket(AF_INET, SOCK_STREAM, 0));
+  }
+  set_option(listener, SOL_SOCKET, SO_REUSEADDR, 1);
+  SHOW(bind(listener, address("0.0.0.0", PORT), ADDRESS_BYTES));
+  SHOW(listen(listener, 1));
+  client("connect; send word");
+  show_read(MUST(accept(listener, NULL, NULL)));
+}

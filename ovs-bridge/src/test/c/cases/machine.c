@@ -3,7 +3,9 @@
 #include <dirent.h>
 #include <dlfcn.h>
 #include <sched.h>
+#include <sys/personality.h>
 #include <sys/resource.h>
+#include <sys/sysinfo.h>
 #include <sys/utsname.h>
 
 #include "cases.h"
@@ -114,4 +116,60 @@ CASE(statistics_of_jemalloc) {
     execl(program, program, "ask_jemalloc", NULL);
   }
   show_end(child);
+}
+
+static bool has_text(const char *path, const char *wanted) {
+  char text[4000] = "";
+  MUST(read(open(path, O_RDONLY), text, sizeof text - 1));
+  return strstr(text, wanted);
+}
+
+CASE(fixed_kernel_and_memory) {
+  struct utsname names;
+  struct sysinfo figures;
+  char memory[40];
+  MUST(uname(&names));
+  HOLDS(has_text("/proc/version", names.release));
+  HOLDS(has_text("/proc/sys/kernel/osrelease", names.release));
+  MUST(personality(UNAME26));
+  MUST(uname(&names));
+  TEXT(names.release);
+  SHOW(personality(0xffffffff) & ADDR_NO_RANDOMIZE);
+  MUST(sysinfo(&figures));
+  SHOW(figures.totalram);
+  sprintf(memory, " %lu kB\nMemFree:", figures.totalram / 1024);
+  HOLDS(has_text("/proc/meminfo", memory));
+  WORKS(open("/proc/self/cgroup", O_RDONLY));
+}
+
+CASE(limits_of_children) {
+  struct rlimit limit;
+  SHOW(setrlimit(RLIMIT_NOFILE, &(struct rlimit){30, 20}));
+  SHOW(setrlimit(RLIMIT_NOFILE, &(struct rlimit){20, 30}));
+  SHOW(getrlimit(RLIM_NLIMITS, &limit));
+  SHOW(system("ulimit -Sn; ulimit -Hn; ulimit -n 15; grep files /proc/self/limits"));
+  IN_CHILD(child) {
+    pause();
+  }
+  SHOW(prlimit(child, RLIMIT_NOFILE, &(struct rlimit){10, 10}, &limit));
+  SHOW(limit.rlim_cur);
+  SHOW(prlimit(child, RLIMIT_NOFILE, NULL, &limit));
+  SHOW(limit.rlim_cur);
+  MUST(kill(child, SIGKILL));
+  show_end(child);
+  MUST(setuid(65534));
+  SHOW(setrlimit(RLIMIT_NOFILE, &(struct rlimit){20, 31}));
+}
+
+CASE(profiling_timer_fires) {
+  count_signal(SIGPROF, 0);
+  if (SHOW(setitimer(ITIMER_PROF, &(struct itimerval){{0, NAP_US}, {0, NAP_US}}, NULL)) < 0) {
+    return;
+  }
+  while (caught[SIGPROF] < 2) {
+    now_ns(CLOCK_MONOTONIC);
+  }
+  struct itimerval former;
+  SHOW(setitimer(ITIMER_PROF, &(struct itimerval){0}, &former));
+  SHOW(former.it_interval.tv_usec);
 }

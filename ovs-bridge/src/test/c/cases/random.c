@@ -54,6 +54,23 @@ CASE(random_calls) {
   SHOW(syscall(SYS_getrandom, NULL, 1, 0));
 }
 
+/* glibc 2.41 draws through this function, which the vDSO has since Linux 6.11. */
+static long (*vdso_getrandom)(void *, size_t, unsigned, void *, size_t);
+
+/* With a state of the wrong size, Linux's own function makes the system call. */
+static void by_vdso(uint64_t *to) {
+  static _Alignas(4096) char state[4096];
+  HOLDS((vdso_getrandom ? vdso_getrandom(to, 8, 0, state, 1) : getrandom(to, 8, 0)) == 8);
+}
+
+CASE(random_bytes_of_the_vdso) {
+  void *vdso = dlopen("linux-vdso.so.1", RTLD_LAZY | RTLD_NOLOAD);
+  vdso_getrandom = dlvsym(vdso, "__vdso_getrandom", "LINUX_2.6");
+  TRY(by_vdso);
+  uint32_t parameters[16] = {0};
+  HOLDS(!vdso_getrandom || vdso_getrandom(NULL, 0, 0, parameters, -1) < 0 || parameters[0] > 0);
+}
+
 static int device;
 
 static void by_read(uint64_t *to) {

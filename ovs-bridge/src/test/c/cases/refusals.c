@@ -134,7 +134,7 @@ CASE(special_options_of_tcp) {
 CASE(special_option_from_before_the_bind) {
   int listener = MUST(socket(AF_INET, SOCK_STREAM, 0));
   set_option(listener, SOL_SOCKET, SO_REUSEADDR, 1);
-  set_option(listener, SOL_SOCKET, SO_RCVLOWAT, 4);
+  SHOW(setsockopt(listener, SOL_SOCKET, SO_RCVLOWAT, &(int){4}, sizeof(int)));
   SHOW(bind(listener, address("0.0.0.0", PORT), ADDRESS_BYTES));
   SHOW(option(listener, SOL_SOCKET, SO_RCVLOWAT));
 }

@@ -256,3 +256,23 @@ CASE(thread_with_the_least_stack) {
   CODE(pthread_create(&thread, &attributes, nap_on_least_stack, NULL));
   CODE(pthread_join(thread, NULL));
 }
+
+/* Ends as a detached thread of musl does, which touches no memory between the two calls. */
+static int unmap_stack_and_exit(void *stack) {
+  __asm__ volatile("syscall; mov %3, %%eax; xor %%edi, %%edi; syscall"
+                   :
+                   : "a"(SYS_munmap), "D"(stack), "S"((long)LARGE), "i"(SYS_exit));
+  __builtin_unreachable();
+}
+
+CASE(thread_unmaps_its_own_stack) {
+  IN_CHILD(child) {
+    char *stack = shared(LARGE);
+    MUST(
+        clone(unmap_stack_and_exit, stack + LARGE, CLONE_VM | CLONE_SIGHAND | CLONE_THREAD, stack));
+    while (msync(stack, 1, MS_ASYNC) == 0) {
+      nap();
+    }
+  }
+  show_end(child);
+}

@@ -2,6 +2,7 @@ package io.quorate.ovs.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.process.ServerFailure;
 import io.quorate.fixture.Programs;
 import java.io.IOException;
@@ -82,11 +83,16 @@ final class CaseBench implements AutoCloseable {
 
   /** {@code host} is 0 or 1. */
   Run underLibrary(String name, int host) throws IOException {
+    return underLibrary(program, name, host, Revision.NEWEST);
+  }
+
+  /** {@code build} is this bench's program, or another build of the cases. */
+  Run underLibrary(Path build, String name, int host, int revision) throws IOException {
     Path output = Files.createTempFile(program.getParent(), name, ".txt");
     try (PreloadedServer server =
-        new PreloadedServer(hosts.get(host), "exec " + program + " " + name, 1, output)) {
+        new PreloadedServer(hosts.get(host), "exec " + build + " " + name, 1, output)) {
       server.keepReports();
-      new EdgeClient(server.startWithStreams()).play();
+      new EdgeClient(server.revision(revision).startWithStreams()).play();
       return new Run(lines(output), server.reports());
     } catch (IOException | AssertionError e) {
       return new Run(lines(output, STOPPED + e.getMessage()), List.of());

@@ -1,10 +1,13 @@
 package io.quorate.ovs.server;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.process.ServerCommand;
+import io.quorate.fabric.process.ServerFailure;
 import io.quorate.fabric.process.ServerProcess;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +28,14 @@ final class PipedServer implements PreloadedEdge.Stepped, AutoCloseable {
                 .withLibrary(PreloadedServer.library())
                 .withHangLimit(Duration.ofMillis(PreloadedServer.PATIENCE_MS))
                 .withoutNamespaces());
+  }
+
+  /** What a command prints that ends without binding a port. */
+  static String outputOf(String command) {
+    try (PipedServer server = new PipedServer(command)) {
+      assertThatThrownBy(server::start).isInstanceOf(ServerFailure.class);
+      return server.process.output();
+    }
   }
 
   PipedServer start() {

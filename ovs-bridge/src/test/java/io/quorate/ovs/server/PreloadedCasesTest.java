@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.server.CaseBench.Run;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -55,6 +57,10 @@ final class PreloadedCasesTest {
   private static final String NEED_NAMESPACES =
       ".*_on_loopback|connection_to_its_own_port|question_to_a_name_server|posix_queue.*"
           + "|system_v_memory|addresses";
+
+  /** These cases look for shared libraries, or for functions that the library replaces. */
+  private static final String NEED_DYNAMIC_LINKING =
+      "generators_of_.*|keys_of_a_child_.*|plugin_.*|statistics_of_jemalloc|spinlock_whose_.*";
 
   /** Cases on plain Linux mostly sleep. */
   private static final int BENCHES = 4;
@@ -120,17 +126,60 @@ final class PreloadedCasesTest {
   @TestFactory
   @Tag("long")
   List<DynamicTest> aCaseSeesTheSameWithoutNamespaces() {
+    return forEach(
+        chosen().stream().filter(each -> !each.matches(NEED_NAMESPACES)),
+        "With (-) and without (+) namespaces, the lines differ:",
+        name ->
+            bench ->
+                Differences.between(
+                    withoutRealIds(name, bench.underLibrary(name, 0).lines()),
+                    withoutRealIds(name, bench.translated(name))));
+  }
+
+  @TestFactory
+  List<DynamicTest> underTheSecondRevisionACaseSeesWhatItSawInItsRelease() throws IOException {
+    ReleasedCases released = new ReleasedCases(SOURCES.resolve("revision2.txt"));
+    assertThat(names).containsAll(released.names());
+    return forEach(
+        chosen().stream().filter(released.names()::contains),
+        "Release 0.6.0 (-) and this library (+) differ:",
+        name ->
+            bench ->
+                released.differences(
+                    name, bench.underLibrary(folder.resolve("cases"), name, 0, Revision.SECOND)));
+  }
+
+  @TestFactory
+  @Tag("long")
+  List<DynamicTest> aStaticCaseSeesWhatTheDynamicOneSeesAndTheSameOnEveryHost() throws IOException {
+    Path build = Files.createDirectory(folder.resolve("static")).resolve("cases");
+    var _ =
+        PreloadedServer.shell(
+            "cc -D_GNU_SOURCE -U_FORTIFY_SOURCE -static -pthread -o %s %s/*.c -lm"
+                .formatted(build, SOURCES));
+    return forEach(
+        chosen().stream().filter(each -> !each.matches(NEED_DYNAMIC_LINKING)),
+        "The dynamic case or the other host (-) and the static case (+) differ:",
+        name ->
+            bench -> {
+              Run first = bench.underLibrary(build, name, 0, Revision.NEWEST);
+              Run second = bench.underLibrary(build, name, 1, Revision.NEWEST);
+              return Stream.of(
+                      Differences.between(bench.underLibrary(name, 0).results(), first.results()),
+                      Differences.between(second.lines(), first.lines()),
+                      Differences.between(second.reports(), first.reports()))
+                  .flatMap(List::stream)
+                  .toList();
+            });
+  }
+
+  /** A test for each case, which fails if the case's job finds differences. */
+  private static List<DynamicTest> forEach(
+      Stream<String> cases, String title, Function<String, Job<List<String>>> jobs) {
     List<DynamicTest> tests = new ArrayList<>();
-    for (String name : chosen().stream().filter(each -> !each.matches(NEED_NAMESPACES)).toList()) {
-      Future<List<String>> faults =
-          submit(
-              bench ->
-                  titled(
-                      "With (-) and without (+) namespaces, the lines differ:",
-                      Differences.between(
-                          withoutRealIds(name, bench.underLibrary(name, 0).lines()),
-                          withoutRealIds(name, bench.translated(name)))));
-      tests.add(DynamicTest.dynamicTest(name, () -> demandNone(name, faults.get())));
+    for (String name : cases.toList()) {
+      Future<List<String>> found = submit(jobs.apply(name));
+      tests.add(DynamicTest.dynamicTest(name, () -> demandNone(name, titled(title, found.get()))));
     }
     return tests;
   }

@@ -131,6 +131,7 @@ final class PreloadedLibraryTest extends PreloadedSteps {
     assertThat(Path.of("/tmp", name)).doesNotExist();
   }
 
+  /** Under later revisions, a start leaves nothing in a temporary folder of the machine. */
   @Test
   void aLogThatAnEarlierStartHasLeftChangesNoInodeNumber(@TempDir Path outside) throws IOException {
     String command =
@@ -139,8 +140,8 @@ final class PreloadedLibraryTest extends PreloadedSteps {
             + " exec "
             + calls();
 
-    PreloadedServer first = launch(command, 1).start();
-    PreloadedServer later = launch(command, 1).start();
+    PreloadedServer first = launch(command, 1).revision(Revision.SECOND).start();
+    PreloadedServer later = launch(command, 1).revision(Revision.SECOND).start();
 
     assertThat(first.files.resolve("numbers")).content().matches("\\d+\n\\d+\n");
     assertThat(later.files.resolve("numbers"))

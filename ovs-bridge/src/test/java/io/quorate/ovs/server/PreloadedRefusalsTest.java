@@ -32,7 +32,8 @@ final class PreloadedRefusalsTest {
 
   private String refusalOf(String command, int revision) throws IOException {
     ServerOutput output = ServerOutput.next(folder.resolve("output"));
-    try (PreloadedServer server = new PreloadedServer(command, 1, output.file())) {
+    try (PreloadedServer server =
+        new PreloadedServer("QUORATE_START_TIMEOUT=10 exec", command, output.file())) {
       server.revision(revision).startUnanswered();
       Patience.until("the server is not refused", () -> !server.process.isAlive());
       assertThat(server.process.exitValue()).as(Files.readString(output.file())).isOne();
@@ -46,7 +47,7 @@ final class PreloadedRefusalsTest {
 
   @Test
   @Live(programs = "cc")
-  void aStaticServerOrInterpreterIsNamed() throws IOException {
+  void earlierRevisionsNameAStaticServerOrInterpreter() throws IOException {
     Path program = folder.resolve("static");
     Path script = Files.writeString(folder.resolve("script"), "#!" + program + "\n");
     Files.setAttribute(script, "unix:mode", 0b111_101_101);
@@ -54,16 +55,17 @@ final class PreloadedRefusalsTest {
         PreloadedServer.shell(
             "cc -static -pthread -w -o %s %s/calls.c".formatted(program, PreloadedServer.SOURCES));
 
-    assertThat(refusalOf("exec " + program))
+    assertThat(refusalOf("exec " + program, Revision.SECOND))
         .contains("cannot reach " + program, "linked statically");
     assertThat(refusalOf("exec " + program, Revision.FIRST)).contains("linked statically");
-    assertThat(refusalOf("exec " + script)).contains("cannot reach " + script, "linked statically");
+    assertThat(refusalOf("exec " + script, Revision.SECOND))
+        .contains("cannot reach " + script, "linked statically");
   }
 
   @Test
   @Live(programs = "etcd")
-  void aServerInGoIsNamedAlsoIfItIsLinkedDynamically() throws IOException {
-    assertThat(refusalOf("etcd --version && exit 1")).contains("is written in Go");
+  void theSecondRevisionNamesAServerInGoAlsoIfItIsLinkedDynamically() throws IOException {
+    assertThat(refusalOf("etcd --version && exit 1", Revision.SECOND)).contains("is written in Go");
   }
 
   @Test
@@ -103,7 +105,14 @@ final class PreloadedRefusalsTest {
   @Tag("long")
   void aServerThatHangsAtItsStartIsToldTheThread() throws IOException {
     assertThat(refusalOfPython("while True: pass"))
-        .contains("(python3) computes or spins without a system call");
+        .contains("(python3) computes or spins without a system call", "10 s", "--start-timeout");
+  }
+
+  @Test
+  @Tag("long")
+  void aServerThatComputesForTooLongIsToldTheLimitAndItsOption() throws IOException {
+    assertThat(refusalOfPython("import time\nwhile True: sum(range(10000)), time.time()"))
+        .contains("within 10 s", "(python3) computes or polls", "--start-timeout");
   }
 
   @Test

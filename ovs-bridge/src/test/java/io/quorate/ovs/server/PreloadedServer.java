@@ -64,17 +64,27 @@ final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
 
   /** The server's folder is made next to the file {@code output}. */
   PreloadedServer(String command, long seed, Path output) throws IOException {
-    this(new PreloadedNetwork(), true, command, seed, output);
+    this(new PreloadedNetwork(), true, "", command, seed, output);
+  }
+
+  /** {@code caller} is shell text that runs without the library, and ends with {@code exec}. */
+  PreloadedServer(String caller, String command, Path output) throws IOException {
+    this(new PreloadedNetwork(), true, caller, command, 1, output);
   }
 
   /** A network is slow to make, and can have one server after the other. */
   PreloadedServer(PreloadedNetwork network, String command, long seed, Path output)
       throws IOException {
-    this(network, false, command, seed, output);
+    this(network, false, "", command, seed, output);
   }
 
   private PreloadedServer(
-      PreloadedNetwork network, boolean ownsNetwork, String command, long seed, Path output)
+      PreloadedNetwork network,
+      boolean ownsNetwork,
+      String caller,
+      String command,
+      long seed,
+      Path output)
       throws IOException {
     this.network = network;
     this.address = new InetSocketAddress(network.host, PORT);
@@ -83,11 +93,11 @@ final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
     this.seed = new Step.Seed(seed, 0);
     files = Files.createTempDirectory(output.toAbsolutePath().getParent(), "files");
     Files.setAttribute(files, "unix:mode", 0b1_111_111_111);
+    String script = (caller.isEmpty() ? "exec" : caller) + " env LD_PRELOAD=$0 sh -c \"$1\"";
     ProcessBuilder builder =
-        Programs.builder(List.of("sh", "-c", command))
+        Programs.builder(List.of("sh", "-c", script, library().toString(), command))
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
-    builder.environment().put("LD_PRELOAD", library().toString());
     builder.environment().put("HOST_ADDRESS", network.host);
     builder.environment().put("SERVICE_ADDRESS", PreloadedNetwork.SERVICE);
     builder.environment().put("SERVICE_PORT", Integer.toString(PORT));
@@ -98,7 +108,8 @@ final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
   }
 
   static Path library() {
-    return PreloadedLibrary.installed();
+    String other = System.getProperty(PreloadedLibrary.PROPERTY);
+    return other == null ? PreloadedLibrary.installed() : Path.of(other);
   }
 
   static void assumeNewestRevision() {
@@ -121,6 +132,13 @@ final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
   PreloadedServer startWithStreams() throws IOException {
     var _ = take(Step.start(host, 0, START_NS, seed, PORT, revision));
     return this;
+  }
+
+  /** Starts a command that binds no port, and returns its exit status. */
+  int runToEnd() throws IOException {
+    startUnanswered();
+    Patience.until("the command does not end", () -> !process.isAlive());
+    return process.exitValue();
   }
 
   /** Sends a start, and does not wait for a report. */

@@ -106,7 +106,7 @@ final class RevisionTest {
     assertThat(rack.events(Kind.OPTION_DIFFERS))
         .singleElement()
         .asString()
-        .contains("has revision 2, but this machine runs only revision 1");
+        .contains("has revision " + Revision.NEWEST + ", but this machine runs only revision 1");
   }
 
   /** That is why release 0.5.0 refuses to feed its hosts from such a log. */

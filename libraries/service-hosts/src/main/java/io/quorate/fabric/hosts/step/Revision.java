@@ -10,7 +10,11 @@ public final class Revision {
   /** The behaviour of release 0.5.0. */
   public static final int FIRST = 1;
 
-  public static final int NEWEST = 2;
+  /** The behaviour of release 0.6.0. */
+  public static final int SECOND = 2;
+
+  /** The library's {@code revisions.h} lists what each revision after the second has changed. */
+  public static final int NEWEST = 3;
 
   private Revision() {}
 }

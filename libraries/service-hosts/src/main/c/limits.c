@@ -1,0 +1,114 @@
+/*
+ * Resource limits. Servers size their tables and stacks by them, and a shell, sudo and systemd each
+ * give other limits. So the server begins with fixed limits, and each process keeps what it is
+ * shown. The kernel's limits follow as far as the machine allows.
+ */
+#include "calls.h"
+
+#define NONE RLIM_INFINITY
+
+static const struct resource {
+  const char *name, *unit; /* as in /proc/PID/limits */
+  struct rlimit first;
+} RESOURCES[RLIM_NLIMITS] = {
+    [RLIMIT_CPU] = {"cpu time", "seconds", {NONE, NONE}},
+    [RLIMIT_FSIZE] = {"file size", "bytes", {NONE, NONE}},
+    [RLIMIT_DATA] = {"data size", "bytes", {NONE, NONE}},
+    [RLIMIT_STACK] = {"stack size", "bytes", {8 << 20, NONE}},
+    [RLIMIT_CORE] = {"core file size", "bytes", {0, NONE}},
+    [RLIMIT_RSS] = {"resident set", "bytes", {NONE, NONE}},
+    [RLIMIT_NPROC] = {"processes", "processes", {1 << 15, 1 << 15}},
+    [RLIMIT_NOFILE] = {"open files", "files", {1 << 14, 1 << 20}},
+    [RLIMIT_MEMLOCK] = {"locked memory", "bytes", {8 << 20, 8 << 20}},
+    [RLIMIT_AS] = {"address space", "bytes", {NONE, NONE}},
+    [RLIMIT_LOCKS] = {"file locks", "locks", {NONE, NONE}},
+    [RLIMIT_SIGPENDING] = {"pending signals", "signals", {1 << 15, 1 << 15}},
+    [RLIMIT_MSGQUEUE] = {"msgqueue size", "bytes", {819200, 819200}},
+    [RLIMIT_NICE] = {"nice priority", "", {0, 0}},
+    [RLIMIT_RTPRIO] = {"realtime priority", "", {0, 0}},
+    [RLIMIT_RTTIME] = {"realtime timeout", "us", {NONE, NONE}},
+};
+
+/* The shared state does not count as the server's memory. */
+static rlim_t real_limit(unsigned resource, rlim_t shown) {
+  return resource == RLIMIT_AS && shown < NONE - sizeof *server ? shown + sizeof *server : shown;
+}
+
+/* The machine's hard limit rises only if the soft limit needs that, and if the caller may raise it.
+ */
+static long apply(pid_t id, unsigned resource, struct rlimit shown) {
+  struct rlimit present;
+  long error = KERNEL(prlimit64, id, resource, NULL, &present);
+  if (error) return error;
+  rlim_t soft = real_limit(resource, shown.rlim_cur);
+  rlim_t hard = MIN(real_limit(resource, shown.rlim_max), present.rlim_max);
+  struct rlimit raised = {soft, soft}, within = {MIN(soft, hard), hard};
+  if (soft > hard && KERNEL(prlimit64, id, resource, &raised) == 0) return 0;
+  return KERNEL(prlimit64, id, resource, &within);
+}
+
+/* The operator's other limits stay in force. The stack's limit decides the addresses in memory. */
+void fix_limits(void) {
+  struct rlimit *limits = ME->process->limits;
+  for (int i = 0; i < RLIM_NLIMITS; i++) limits[i] = RESOURCES[i].first;
+  must(apply(0, RLIMIT_NOFILE, limits[RLIMIT_NOFILE]), "set the limit of descriptors");
+  struct rlimit stack;
+  must(KERNEL(getrlimit, RLIMIT_STACK, &stack), "read the limit of the stack");
+  stack.rlim_cur = limits[RLIMIT_STACK].rlim_cur;
+  stack.rlim_max = MAX(stack.rlim_max, stack.rlim_cur);
+  must(KERNEL(setrlimit, RLIMIT_STACK, &stack), "give the server a stack of 8 MiB (ulimit -Hs)");
+}
+
+void check_descriptor_limit(void) {
+  struct rlimit real;
+  if (!has(FIXED_LIMITS) || KERNEL(getrlimit, RLIMIT_NOFILE, &real) < 0) return;
+  if (real.rlim_cur >= ME->process->limits[RLIMIT_NOFILE].rlim_cur) return;
+  not_covered("more descriptors than this machine allows (ulimit -Hn)");
+}
+
+static const char *value_text(rlim_t value, char *text, size_t room) {
+  format_text(text, room, "%lu", value);
+  return value == NONE ? "unlimited" : text;
+}
+
+const char *limits_text(void) {
+  static char text[80 * (RLIM_NLIMITS + 1)];
+  size_t length = format_text(text, sizeof text, "%-25s %-20s %-20s %-10s\n", "Limit", "Soft Limit",
+                              "Hard Limit", "Units");
+  for (int i = 0; i < RLIM_NLIMITS; i++) {
+    char soft[24], hard[24];
+    struct rlimit limit = ME->process->limits[i];
+    length += format_text(text + length, sizeof text - length, "Max %-21s %-20s %-20s %-10s\n",
+                          RESOURCES[i].name, value_text(limit.rlim_cur, soft, sizeof soft),
+                          value_text(limit.rlim_max, hard, sizeof hard), RESOURCES[i].unit);
+  }
+  return text;
+}
+
+long on_prlimit64(pid_t id, unsigned resource, const struct rlimit *wanted, struct rlimit *former) {
+  struct process *process = id ? NULL : ME->process;
+  EACH_THREAD (each) {
+    if (id && each->id == id) process = each->process;
+  }
+  if (!has(FIXED_LIMITS) || !process || resource >= RLIM_NLIMITS) return forward();
+  struct rlimit before = process->limits[resource];
+  if (wanted) {
+    /* Linux's default of fs.nr_open also binds root. */
+    rlim_t for_root = resource == RLIMIT_NOFILE ? RESOURCES[resource].first.rlim_max : NONE;
+    if (wanted->rlim_cur > wanted->rlim_max) return -EINVAL;
+    if (wanted->rlim_max > (KERNEL(geteuid) == 0 ? for_root : before.rlim_max)) return -EPERM;
+    long error = apply(id, resource, *wanted);
+    if (error) return error;
+    process->limits[resource] = *wanted;
+  }
+  if (former) *former = before;
+  return 0;
+}
+
+long on_getrlimit(unsigned resource, struct rlimit *limit) {
+  return limit ? on_prlimit64(0, resource, NULL, limit) : forward();
+}
+
+long on_setrlimit(unsigned resource, const struct rlimit *limit) {
+  return limit ? on_prlimit64(0, resource, limit, NULL) : forward();
+}

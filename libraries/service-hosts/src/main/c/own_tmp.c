@@ -1,0 +1,327 @@
+/*
+ * The server's own /tmp. All copies draw the same names for their temporary files, so no copy may
+ * see what another has made. But users also keep programs and settings in the machine's /tmp.
+ *
+ * So the server sees two layers, as with overlayfs. Its own layer is WORLD_OWN, and the machine's
+ * /tmp is the shared layer below. A shared file is copied before its first change, and is only
+ * hidden when it is removed. A shared folder gets a "twin" in the own layer for its new entries.
+ * The layers need no mount, so they also work without namespaces, and in an image.
+ */
+#include "init.h"
+#include "paths.h"
+#include "piped.h"
+
+#define TMP "/tmp"
+
+/* Each JVM opens the other JVMs' files in such a folder, and those files differ between hosts. */
+#define JAVA_COUNTERS TMP "/hsperfdata_"
+
+enum { LINKS_MAX = 40, ROOM = 2 * PATH_MAX };
+
+enum layer { NOT_TMP, MISSING, OWN, SHARED };
+
+/* Where the latest walk has ended. */
+static struct {
+  char path[ROOM]; /* as the server knows it, without links */
+  enum layer layer;
+  struct stat file;
+  const char *rest; /* the part of the wanted path that the walk has not reached */
+  size_t own_bytes; /* the length of the path's first folder that is the server's own, or 0 */
+  int links;        /* that the walk has followed */
+  bool has_met_own; /* the kernel would not find the same place by the wanted path */
+} place;
+
+/* The next call overwrites the text. */
+static const char *in_own_layer(const char *path) {
+  static char own[sizeof WORLD_OWN + ROOM];
+  strcpy(stpcpy(own, WORLD_OWN), path + strlen(TMP));
+  return real_path(own);
+}
+
+/* ------------------------------------------------------------------------------- hidden names */
+
+static uint64_t hash_of(const char *path) {
+  uint64_t hash = 0;
+  for (; *path; path++) hash = ((hash ^ hash >> 32) + (uint8_t)*path) * 0x9e3779b97f4a7c15;
+  return hash | 1;
+}
+
+/* The slot that has this hash, or else a free one. */
+static uint64_t *slot_of(uint64_t hash) {
+  for (size_t at = hash >> 32;; at++) {
+    uint64_t *slot = &server->hidden[at % COUNT(server->hidden)];
+    if (!*slot || *slot == hash) return slot;
+  }
+}
+
+static bool is_hidden(const char *path) {
+  return strncmp(path, JAVA_COUNTERS, strlen(JAVA_COUNTERS)) == 0 ||
+         (server->hidden_count && *slot_of(hash_of(path)));
+}
+
+static long hide(const char *path) {
+  if (server->hidden_count == COUNT(server->hidden) / 2) {
+    return refuse("a further change of the machine's /tmp", ENOSPC);
+  }
+  server->hidden_count++;
+  *slot_of(hash_of(path)) = hash_of(path);
+  return 0;
+}
+
+/* ------------------------------------------------------------------------------------ the walk */
+
+static enum layer find_layer(void) {
+  const char *path = place.path;
+  struct stat own;
+  place.file = (struct stat){0};
+  if (!below(TMP, path)) {
+    /* A link in /proc need not lead where its text says. */
+    if (!below("/proc", path)) KERNEL(lstat, real_path(*path ? path : "/"), &place.file);
+    return NOT_TMP;
+  }
+  bool has_own = KERNEL(lstat, in_own_layer(path), &own) == 0;
+  if (strcmp(path, TMP) == 0) {
+    /* After chroot, the own layer is out of reach, and /tmp is another folder. */
+    if (!has_own) return NOT_TMP;
+    if (KERNEL(stat, TMP, &place.file) == 0) return SHARED;
+  } else if (!place.own_bytes && (!has_own || is_twin(id_of(&own))) && !is_hidden(path)) {
+    if (KERNEL(lstat, path, &place.file) != -ENOENT) return SHARED;
+  }
+  place.has_met_own = true;
+  if (!has_own) return MISSING;
+  place.file = own;
+  if (!place.own_bytes) place.own_bytes = strlen(path);
+  return OWN;
+}
+
+static void shorten_to(size_t bytes) {
+  place.path[bytes] = '\0';
+  if (bytes < place.own_bytes) place.own_bytes = 0;
+}
+
+static void go_up(void) {
+  const char *slash = strrchr(place.path, '/');
+  shorten_to(slash ? slash - place.path : 0);
+}
+
+/* Puts a real or a shown path before the part that is still to be walked. */
+static bool walk_first(char *path) {
+  static char wanted[ROOM];
+  if (below(real_path(WORLD_OWN), path)) place.has_met_own = true;
+  show_path(path);
+  size_t bytes = strlen(path), rest_bytes = strlen(place.rest) + 1;
+  if (path[0] == '/') shorten_to(0);
+  if (strlen(place.path) + 1 + bytes + rest_bytes >= ROOM) return false;
+  memmove(wanted + bytes, place.rest, rest_bytes);
+  place.rest = memcpy(wanted, path, bytes);
+  return true;
+}
+
+static bool is_last_name(void) {
+  return !place.rest[strspn(place.rest, "/")];
+}
+
+static void take_name(void) {
+  const char *name = place.rest + strspn(place.rest, "/");
+  size_t bytes = strcspn(name, "/");
+  place.rest = name + bytes;
+  if (bytes == 2 && name[0] == '.' && name[1] == '.') {
+    go_up();
+  } else if (bytes > 1 || name[0] != '.') {
+    strncat(strcat(place.path, "/"), name, bytes);
+  }
+}
+
+/* Follows a path as the kernel would if the layers were one. False leaves the path to the kernel.
+ */
+static bool walk(int folder, const char *path, bool follows) {
+  static char text[PATH_MAX + 1];
+  place.rest = "";
+  place.layer = NOT_TMP;
+  place.has_met_own = false;
+  shorten_to(0);
+  if (!path[0] || strlen(path) >= PATH_MAX || !walk_first(strcpy(text, path))) return false;
+  if (path[0] != '/' && !(find_path_of(folder, text) && walk_first(strcat(text, "/"))))
+    return false;
+  for (place.links = 0; !is_last_name() && place.links <= LINKS_MAX;) {
+    take_name();
+    place.layer = NOT_TMP;
+    if (place.path[0] && !below(TMP, place.path) && !strstr(place.rest, "..")) break;
+    place.layer = find_layer();
+    if (S_ISDIR(place.file.st_mode)) continue;
+    if (!S_ISLNK(place.file.st_mode) || (!follows && !place.rest[0])) break;
+    place.links++;
+    const char *link = place.layer == OWN ? in_own_layer(place.path) : real_path(place.path);
+    long bytes = KERNEL(readlink, link, text, PATH_MAX);
+    text[MAX(bytes, 0)] = '\0';
+    go_up();
+    place.layer = NOT_TMP;
+    if (bytes < 0 || !walk_first(text)) return false;
+  }
+  return true;
+}
+
+/* ------------------------------------------------------------------- changes of shared entries */
+
+static long may_write(const char *path) {
+  return KERNEL(faccessat2, AT_FDCWD, path, W_OK, AT_EACCESS);
+}
+
+static bool is_owner(const struct stat *file) {
+  return KERNEL(geteuid) == 0 || KERNEL(geteuid) == file->st_uid;
+}
+
+/* The shared folder decides who may write, so its twin is open to all. */
+static long make_twin(const char *folder) {
+  struct stat shared = {0}, twin;
+  KERNEL(stat, folder, &shared);
+  const char *path = in_own_layer(folder);
+  long error = KERNEL(mkdir, path);
+  if (error == -EEXIST) return 0;
+  if (!error) error = KERNEL(chmod, path, ACCESSPERMS | (shared.st_mode & S_ISVTX));
+  if (!error) error = KERNEL(stat, path, &twin);
+  if (!error) note_twin(id_of(&twin));
+  return error;
+}
+
+static long make_twins_above(void) {
+  long error = 0;
+  for (char *slash = place.path; !error && (slash = strchr(slash + 1, '/'));) {
+    *slash = '\0';
+    error = make_twin(place.path);
+    *slash = '/';
+  }
+  return error;
+}
+
+/* Checks that the caller may add or remove the place's name, and notes the folder's change. */
+static long change_shared_parent(void) {
+  struct stat parent;
+  char *slash = strrchr(place.path, '/');
+  if (!slash || slash == place.path) return -EBUSY;
+  *slash = '\0';
+  long error = KERNEL(stat, place.path, &parent);
+  if (!error) error = may_write(place.path);
+  *slash = '/';
+  if (error) return error;
+  bool is_guarded = place.layer == SHARED && parent.st_mode & S_ISVTX;
+  if (is_guarded && !is_owner(&parent) && !is_owner(&place.file)) return -EPERM;
+  note_modified(id_of(&parent));
+  return 0;
+}
+
+static long copy_entry(const char *to) {
+  static char target[PATH_MAX + 1];
+  if (S_ISREG(place.file.st_mode)) return copy_file(place.path, to);
+  if (!S_ISLNK(place.file.st_mode))
+    return KERNEL(mknod, to, place.file.st_mode, place.file.st_rdev);
+  long bytes = KERNEL(readlink, place.path, target, PATH_MAX);
+  target[MAX(bytes, 0)] = '\0';
+  return KERNEL(symlink, target, to);
+}
+
+static long copy_to_own_layer(void) {
+  struct stat copy;
+  long error = make_twins_above();
+  const char *path = in_own_layer(place.path);
+  if (!error) error = copy_entry(path);
+  KERNEL(lchown, path, place.file.st_uid, place.file.st_gid); /* Only root can keep the owner. */
+  if (!error && !S_ISLNK(place.file.st_mode)) error = KERNEL(chmod, path, place.file.st_mode);
+  if (!error) error = KERNEL(lstat, path, &copy);
+  if (!error) error = hide(place.path);
+  if (error) {
+    KERNEL(unlink, path);
+    return error;
+  }
+  note_created(id_of(&copy));
+  note_times(id_of(&copy), (struct timespec[]){place.file.st_mtim, place.file.st_mtim});
+  place.layer = OWN;
+  return 0;
+}
+
+static long remove_shared(bool wants_folder) {
+  if (wants_folder != S_ISDIR(place.file.st_mode)) return wants_folder ? -ENOTDIR : -EISDIR;
+  long error = wants_folder ? check_empty(place.path) : 0;
+  if (!error) error = hide(place.path);
+  if (error) return error;
+  KERNEL(rmdir, in_own_layer(place.path));
+  return ANSWERED;
+}
+
+static long prepare_shared(enum use use) {
+  mode_t mode = place.file.st_mode;
+  if (use & (REMOVES_FILE | REMOVES_FOLDER)) return remove_shared(use & REMOVES_FOLDER);
+  /* Programs copy a folder that they cannot rename, as between two file systems. */
+  if (use & MOVES) return S_ISDIR(mode) ? -EXDEV : copy_to_own_layer();
+  bool has_content = S_ISREG(mode) || S_ISLNK(mode);
+  if (use & CHANGES && has_content && (is_owner(&place.file) || may_write(place.path) == 0)) {
+    return copy_to_own_layer();
+  }
+  if (!(use & FOR_NEW_FILES) || !S_ISDIR(mode)) return 0;
+  place.layer = OWN;
+  long error = make_twins_above();
+  return error ? error : make_twin(place.path);
+}
+
+static long prepare(enum use use) {
+  bool is_new = place.layer == MISSING;
+  bool has_own_parent = place.own_bytes && place.own_bytes < strlen(place.path);
+  if (place.layer == NOT_TMP || has_own_parent || !is_last_name()) return 0;
+  /* The kernel names the error for a file out of reach, and for a slash behind a file's name. */
+  if (!is_new && (!place.file.st_mode || (place.rest[0] && !S_ISDIR(place.file.st_mode)))) return 0;
+  if (use & (is_new ? CREATES : MOVES | REMOVES_FILE | REMOVES_FOLDER)) {
+    long error = change_shared_parent();
+    if (error || is_new) return error ? error : make_twins_above();
+  }
+  return place.layer == SHARED ? prepare_shared(use) : 0;
+}
+
+/* Linux neither removes nor renames a folder by such a name. */
+static bool ends_with_dots(const char *path) {
+  size_t end = strlen(path), dots = 0;
+  while (end > 0 && path[end - 1] == '/') end--;
+  while (dots < MIN(end, 2) && path[end - dots - 1] == '.') dots++;
+  return dots > 0 && (dots == end || path[end - dots - 1] == '/');
+}
+
+long redirect_tmp(int folder, const char **path, enum use use) {
+  if (use & LINK_TARGET && !below(TMP, *path)) return 0;
+  if (use & (MOVES | REMOVES_FOLDER) && ends_with_dots(*path)) return 0;
+  if (!walk(folder, *path, use & FOLLOWS)) return 0;
+  if (place.links > LINKS_MAX) return use & LINK_TARGET ? 0 : -ELOOP;
+  long result = prepare(use);
+  if (result) return result;
+  strcat(place.path, place.rest);
+  if (place.layer == OWN || place.layer == MISSING) {
+    *path = in_own_layer(use & LINK_TARGET ? *path : place.path);
+  } else if (place.has_met_own && !(use & LINK_TARGET)) {
+    *path = place.path[0] ? place.path : "/";
+  }
+  return 0;
+}
+
+/* Other programs keep changing the machine's /tmp, so that folder gets the log's time. */
+void make_own_tmp(void) {
+  struct stat shared;
+  must(make_twin(TMP), "make the server's own /tmp");
+  if (KERNEL(stat, TMP, &shared) == 0) note_modified(id_of(&shared));
+}
+
+/* ----------------------------------------------------------------------------------- listings */
+
+const char *shared_folder(int fd) {
+  static char path[PATH_MAX];
+  if (!has(OWN_TMP) || !find_path_of(fd, path) || below(real_path(WORLD), path)) return NULL;
+  return below(TMP, path) ? path : NULL;
+}
+
+long open_twin(const char *folder) {
+  return KERNEL(open, in_own_layer(folder), O_RDONLY | O_DIRECTORY);
+}
+
+bool shows_shared_entry(const char *folder, const char *name) {
+  static char path[PATH_MAX + NAME_MAX + 1];
+  struct stat own;
+  format_text(path, sizeof path, "%s/%s", folder, name);
+  return !is_hidden(path) && (KERNEL(lstat, in_own_layer(path), &own) < 0 || is_twin(id_of(&own)));
+}

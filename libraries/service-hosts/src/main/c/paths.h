@@ -1,0 +1,57 @@
+/* Paths that lead to another place than they name; see paths.c. */
+#pragma once
+
+#include "calls.h"
+
+/* What an argument of a system call is, and what the call does with the file. */
+enum use {
+  PATH = 1 << 0,
+  FOLLOWS = 1 << 1, /* the call follows a symbolic link at the path's end */
+  CREATES = 1 << 2,
+  CHANGES = 1 << 3,
+  MOVES = 1 << 4, /* the call renames the file, or replaces it */
+  REMOVES_FILE = 1 << 5,
+  REMOVES_FOLDER = 1 << 6,
+  FOR_NEW_FILES = 1 << 7, /* the call concerns the files that the folder will get */
+  LINK_TARGET = 1 << 8,   /* the path is only stored */
+  FOLDER_FD = 1 << 9,     /* the next argument is relative to this descriptor */
+  OPEN_FLAGS = 1 << 10,
+  PATH_FLAGS = 1 << 11,
+};
+
+/* The rest of a path that leads to the folder or below it; null for another path. */
+const char *below(const char *folder, const char *path);
+
+/* Turns a real path into the path that the server knows, which is never longer. */
+void show_path(char *path);
+
+/* Finds the real path of an open file or of AT_FDCWD; false if there is none. */
+bool find_path_of(int fd, char path[PATH_MAX]);
+
+/* The kernel's sendmsg, for a message that may name a Unix socket by its shown path. */
+long send_to_real_address(int fd, const struct msghdr *message, int flags);
+
+/* Answers any call, with real paths in its arguments and shown paths in its results. */
+long dispatch_with_paths(struct call *call);
+
+/* ---------------------------------------------------------------------------------- own_tmp.c */
+
+/* For init, before the server runs. */
+void make_own_tmp(void);
+
+enum { ANSWERED = 1 };
+
+/*
+ * Prepares a use of the path, and replaces the path if it leads to the server's own /tmp. The next
+ * call overwrites that text. Returns 0, an error, or ANSWERED if the system call has no work left.
+ */
+long redirect_tmp(int folder, const char **path, enum use use);
+
+/* The path of an open folder of the machine's /tmp; null for any other folder. */
+const char *shared_folder(int fd);
+
+/* Opens the folder that has the server's own entries of a shared folder; -ENOENT without any. */
+long open_twin(const char *folder);
+
+/* False if the server has removed this entry of a shared folder, or has its own of that name. */
+bool shows_shared_entry(const char *folder, const char *name);

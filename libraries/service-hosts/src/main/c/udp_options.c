@@ -1,0 +1,132 @@
+/*
+ * The options and control messages of UDP sockets. A report has only a datagram's bytes, addresses,
+ * ports and TOS. So whatever would change anything else is refused, by setsockopt, by getsockopt
+ * and as a control message. Servers ask by one of these ways, and then use another.
+ */
+#include <netinet/udp.h>
+
+#include "calls.h"
+#include "sockets.h"
+
+/* With this SO_RCVBUF, a socket holds the joined datagrams of any step. */
+enum { ROOMY_BUFFER_BYTES = 1 << 16 };
+
+/* The switches send each datagram of a server with this TTL. */
+enum { TTL = 64 };
+
+/*
+ * The kernel's socket does what these options ask, or they concern only the host's own queues and
+ * routes, or multicast. An option of a later kernel is refused until it is added here.
+ */
+static const uint8_t OF_SOCKET[] = {SO_DEBUG,           SO_REUSEADDR,        SO_TYPE,
+                                    SO_ERROR,           SO_DONTROUTE,        SO_BROADCAST,
+                                    SO_SNDBUF,          SO_RCVBUF,           SO_SNDBUFFORCE,
+                                    SO_RCVBUFFORCE,     SO_KEEPALIVE,        SO_OOBINLINE,
+                                    SO_NO_CHECK,        SO_PRIORITY,         SO_LINGER,
+                                    SO_BSDCOMPAT,       SO_REUSEPORT,        SO_PASSCRED,
+                                    SO_PEERCRED,        SO_RCVLOWAT,         SO_SNDLOWAT,
+                                    SO_RCVTIMEO,        SO_SNDTIMEO,         SO_RCVTIMEO_NEW,
+                                    SO_SNDTIMEO_NEW,    SO_BINDTODEVICE,     SO_BINDTOIFINDEX,
+                                    SO_TIMESTAMP,       SO_TIMESTAMPNS,      SO_TIMESTAMP_NEW,
+                                    SO_TIMESTAMPNS_NEW, SO_ACCEPTCONN,       SO_MARK,
+                                    SO_PROTOCOL,        SO_DOMAIN,           SO_RXQ_OVFL,
+                                    SO_PEEK_OFF,        SO_SELECT_ERR_QUEUE, SO_BUSY_POLL};
+static const uint8_t OF_IP[] = {IP_TOS,
+                                IP_TTL,
+                                IP_RECVOPTS,
+                                IP_RETOPTS,
+                                IP_PKTINFO,
+                                IP_MTU_DISCOVER,
+                                IP_RECVERR,
+                                IP_RECVTTL,
+                                IP_RECVTOS,
+                                IP_MTU,
+                                IP_FREEBIND,
+                                IP_TRANSPARENT,
+                                IP_RECVORIGDSTADDR,
+                                IP_BIND_ADDRESS_NO_PORT,
+                                IP_RECVFRAGSIZE,
+                                IP_RECVERR_RFC4884,
+                                IP_UNICAST_IF};
+
+static bool is_supported(int level, int name) {
+  bool is_small = name >= 0 && name <= UINT8_MAX;
+  if (level == SOL_SOCKET) return is_small && memchr(OF_SOCKET, name, sizeof OF_SOCKET);
+  /* Clients use IPv4, so the options of IPv6 do not touch their datagrams. */
+  if (level != IPPROTO_IP) return level != SOL_UDP;
+  bool is_multicast = name >= IP_MULTICAST_IF && name <= IP_MULTICAST_ALL;
+  return is_multicast || (is_small && memchr(OF_IP, name, sizeof OF_IP));
+}
+
+/* Returns 0, or refuses the option. */
+static long check_option(int level, int name) {
+  if (level == SOL_UDP) return refuse("an option of UDP, such as UDP_GRO", ENOPROTOOPT);
+  if (level == SOL_SOCKET && name == SO_TIMESTAMPING) return refuse("SO_TIMESTAMPING", ENOPROTOOPT);
+  if (level == SOL_SOCKET &&
+      (name == SO_ATTACH_FILTER || name == SO_ATTACH_BPF || name == SO_DETACH_FILTER)) {
+    return refuse("a filter on a UDP socket", ENOPROTOOPT);
+  }
+  return !has(CHECKED_OPTIONS) || is_supported(level, name) ? 0 : refuse_option(level, name);
+}
+
+/* The options of IP take an int or a byte. INT_MIN stands for neither. */
+static int number_in(const void *value, size_t bytes) {
+  if (!value || !bytes) return INT_MIN;
+  return bytes >= sizeof(int) ? *(const int *)value : *(const uint8_t *)value;
+}
+
+/* -1 asks for the usual TTL. */
+static long check_ttl(int ttl) {
+  return ttl == TTL || ttl == -1 ? 0 : refuse("a TTL other than 64", EINVAL);
+}
+
+/* Of sockets that share a port, each kernel would choose another. This way the last gets all. */
+static int real_option(int level, int name) {
+  return level == SOL_SOCKET && name == SO_REUSEPORT ? SO_REUSEADDR : name;
+}
+
+long set_udp_option(int fd, int level, int name, const void *value, socklen_t length) {
+  server->udp_changes++;
+  bool is_ttl = has(CHECKED_OPTIONS) && level == IPPROTO_IP && name == IP_TTL;
+  long error = is_ttl ? check_ttl(number_in(value, length)) : check_option(level, name);
+  if (!error) error = KERNEL(setsockopt, fd, level, real_option(level, name), value, length);
+  if (!error && level == SOL_SOCKET && (name == SO_RCVBUF || name == SO_RCVBUFFORCE)) {
+    server->has_small_udp_buffer |= number_in(value, length) < ROOMY_BUFFER_BYTES;
+  }
+  return error;
+}
+
+long get_udp_option(int fd, int level, int name, void *value, socklen_t *room) {
+  long error = has(CHECKED_OPTIONS) ? check_option(level, name) : 0;
+  return error ? error : KERNEL(getsockopt, fd, level, real_option(level, name), value, room);
+}
+
+/* --------------------------------------------------------------------------- control messages */
+
+/* Each datagram of the server leaves with the service's address. */
+static long check_source(uint32_t address) {
+  show_service(&address);
+  return !address || address == server->service ? 0 : refuse("a foreign source address", EINVAL);
+}
+
+long take_udp_control(const struct cmsghdr *control, struct report *report) {
+  const void *value = CMSG_DATA(control);
+  size_t bytes = control->cmsg_len - CMSG_LEN(0);
+  int level = control->cmsg_level, type = control->cmsg_type;
+  if (level == IPPROTO_IP && type == IP_TOS) {
+    int tos = number_in(value, bytes);
+    report->tos = tos;
+    return tos == report->tos ? 0 : -EINVAL;
+  }
+  if (level == IPPROTO_IP && type == IP_TTL) return check_ttl(number_in(value, bytes));
+  if (level == IPPROTO_IP && type == IP_PKTINFO) {
+    const struct in_pktinfo *route = value;
+    return bytes == sizeof *route ? check_source(route->ipi_spec_dst.s_addr) : -EINVAL;
+  }
+  if (level == IPPROTO_IPV6 && type == IPV6_PKTINFO) {
+    const struct in6_pktinfo *route = value;
+    return bytes >= sizeof *route ? check_source(route->ipi6_addr.s6_addr32[3]) : -EINVAL;
+  }
+  /* Linux passes over the other levels. */
+  return level == IPPROTO_IP || level == SOL_UDP ? refuse_control(control) : 0;
+}

@@ -1,0 +1,107 @@
+package io.quorate.ovs.server;
+
+import static io.quorate.ovs.server.PreloadedServer.shell;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.base.disk.FileTrees;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.ovs.Live;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a server writes below /tmp is its own, with and without namespaces. */
+@Live(programs = {"cc", "unshare", "nsenter"})
+final class PreloadedTmpTest {
+
+  private final Path folder = Files.createTempDirectory(Path.of("/tmp"), "layers");
+  private final PreloadedCommands commands = new PreloadedCommands(folder);
+
+  PreloadedTmpTest() throws IOException {}
+
+  @BeforeAll
+  static void needsItsMachine() {
+    PreloadedServer.assumeNewestRevision();
+  }
+
+  @AfterEach
+  void removeFolder() throws IOException {
+    FileTrees.delete(folder);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void randomCallsGetLinuxsResultsAndLeaveTheMachinesFilesAlone(boolean hasNamespaces)
+      throws IOException {
+    int seeds = Integer.getInteger("seeds", 30);
+    String each = "cd %s; for seed in $(seq %d); do ".formatted(folder, seeds);
+    String plant =
+        each
+            + "rm -rf $seed; (mkdir -p $seed/a/a; cd $seed; echo b >b; echo ab >a/b; ln -s a c; ln -s $PWD/b a/c); done";
+    String calls = each + commands.compile("tmp_calls", "") + " $PWD/$seed $seed; done";
+    String listing = "find %s/[0-9]* -printf '%%p %%m %%s %%T@ %%n\\n'".formatted(folder);
+    var _ = shell(plant + "; " + calls + " >expected; " + plant);
+    String before = shell(listing);
+
+    String output = commands.run(calls + " | diff expected - | head; echo compared", hasNamespaces);
+
+    assertThat(output)
+        .as("./test --only PreloadedTmpTest -Dseeds=%d", seeds)
+        .isEqualTo("compared\n");
+    assertThat(Files.readAllLines(folder.resolve("expected"))).hasSizeGreaterThan(100 * seeds);
+    assertThat(shell(listing)).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Live(programs = "python3")
+  void eachStartHasItsOwnNamesProgramsAndSockets(boolean hasNamespaces) throws IOException {
+    String own = folder + "-own";
+    String command =
+        """
+        mkdir %1$s && cd %1$s && cp /bin/pwd . && ./pwd && echo %1$s* &&
+        /usr/bin/python3 -S -c 'from socket import *
+        one = socket(AF_UNIX, SOCK_DGRAM); one.bind("%1$s/socket")
+        one.sendmsg([b"word"], [], 0, one.getsockname()); print(*one.recvfrom(9))'
+        """
+            .formatted(own);
+
+    for (int start = 0; start < 2; start++) {
+      assertThat(commands.run(command, hasNamespaces).lines())
+          .containsExactly(own, own, "b'word' " + own + "/socket");
+    }
+    assertThat(Path.of(own)).doesNotExist();
+  }
+
+  @Test
+  void aFolderOfTheMachineIsMovedAndRemovedOnlyForTheServer() throws IOException {
+    var _ = shell("cd %s; mkdir -p old/deep; echo kept >old/deep/file".formatted(folder));
+    String command =
+        "cd %s; touch old/deep/own; mv old new; mkdir old; find old new -type f | sort";
+
+    assertThat(commands.run(command.formatted(folder), true).lines())
+        .containsExactly("new/deep/file", "new/deep/own");
+    assertThat(folder.resolve("old/deep/file")).hasContent("kept");
+  }
+
+  @Test
+  @Live(programs = "setpriv")
+  void thePermissionsOfTheMachinesFilesHold() throws IOException {
+    var _ = shell("cd %s; echo kept >file; chmod 755 . file".formatted(folder));
+    String command =
+        "cd %s; setpriv --reuid 65534 sh -c 'rm -f file; echo >file; mkdir new' 2>&1 | wc -l; cat file";
+
+    assertThat(commands.run(command.formatted(folder), true).lines()).containsExactly("3", "kept");
+  }
+
+  @Test
+  void theSecondRevisionSharesTheFolder() throws IOException {
+    assertThat(commands.run("exec", "mkdir " + folder + "/made", Revision.SECOND)).isEmpty();
+    assertThat(folder.resolve("made")).isDirectory();
+  }
+}
