@@ -60,8 +60,15 @@ final class HostBugs {
           named("proof-never-fails", "A host that is fed again counts whatever it has answered.")
               .in(
                   "fabric/hosts/packetfeed/Proof",
-                  "return range.binds(sent.request, reply.digest);",
+                  "return reply.digest.hasReply() && stillHolds && range.checks(reply.sent.request);",
                   "return false;"),
+          named(
+                  "unsure-reply-not-proved",
+                  "A replay need not give a reply that may belong to another request.")
+              .in(
+                  "fabric/hosts/packetfeed/Proof",
+                  "return reply.digest.hasReply() &&",
+                  "return reply.digest.isBinding() &&"),
           named(
                   "kept-socket-taken-for-empty",
                   "A new server counts as empty, whatever it has found in its socket.")
@@ -74,7 +81,7 @@ final class HostBugs {
                   "A host that is fed again gets as many requests as it can hold.")
               .in(
                   "fabric/hosts/packetfeed/Proof",
-                  "sent.isAwaited = !digest.isLate() || overlap(digest) == 0;",
+                  "sent.isAwaited = true;",
                   "sent.isAwaited = false;"),
           named("restarts-without-end", "A host is restarted however often it has disagreed.")
               .in(

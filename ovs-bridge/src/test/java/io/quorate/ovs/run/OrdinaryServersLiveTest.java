@@ -171,6 +171,26 @@ final class OrdinaryServersLiveTest {
 
   @Tag("long")
   @Test
+  void aSilentRequestDoesNotExcuseAWriteThatCannotBeRepeated() throws IOException {
+    TestFabric fabric = start("");
+    DatagramSocket client = client(fabric);
+    Path expiry = folder.resolve("expired");
+    requests = 100; // All requests begin with the same two bytes, so the switches see no ids.
+    assertThat(ask(client, "get")).isEqualTo("0");
+    send(client, "quiet");
+    assertThat(ask(client, "until " + expiry)).isEqualTo("done");
+    Files.createFile(expiry);
+
+    crash(fabric, "h1");
+    Patience.until(
+        "h1 is not judged", () -> count(fabric, Kind.UNPROVEN) + count(fabric, Kind.BACK) > 0);
+
+    assertThat(count(fabric, Kind.BACK)).isZero();
+    assertThat(ask(client, "get")).isEqualTo("2");
+  }
+
+  @Tag("long")
+  @Test
   void aWorkerThatIsReplacedBehindAKeptSocketIsFedAgain() throws IOException {
     TestFabric fabric = start("master");
     DatagramSocket client = client(fabric);

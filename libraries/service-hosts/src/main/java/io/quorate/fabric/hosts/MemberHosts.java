@@ -42,9 +42,6 @@ import org.jspecify.annotations.Nullable;
 /** The part of {@link ServiceHosts} that only members have: the packet log, and the local hosts. */
 final class MemberHosts {
 
-  /** Each step adds a digest, and a write for each would slow the switch down. */
-  private static final long STEP_DIGESTS_EVERY_NS = 25 * Site.MS;
-
   final OrderedPackets packets;
   final SnapshotGate snapshots;
   private final Site site;
@@ -68,9 +65,6 @@ final class MemberHosts {
 
   private boolean isServing = true;
   private boolean hasNamedPort;
-
-  /** When the digests are next written. Looks see to the last ones. */
-  private long keepNs = Long.MIN_VALUE;
 
   private boolean hasNamedOption;
 
@@ -164,10 +158,8 @@ final class MemberHosts {
     if (!usesStates()) {
       shelf.states().deleteUnused();
     }
-    if (site.nowNs() >= keepNs) {
-      keepNs = site.nowNs() + (site.isStepped ? STEP_DIGESTS_EVERY_NS : 0);
-      digests.keep();
-    }
+    digests.keep(); // In the same turn as the votes, so that a crash loses no reply that a client
+    // gets.
     retention.pump(!local.isEmpty(), isHeldUp());
     dueNs = Math.min(dueNs, Math.min(copyStates(), votes.pump()));
     return packets.sync.hasWork() ? site.nowNs() : dueNs;

@@ -25,13 +25,16 @@ class LateRepliesTest {
 
   @Test
   void theRestOfALongReplyMayComeAfterTheSwitchHasRestarted() {
+    rack.ask("parts 3");
+    all.forEach(each -> each.loses = "=0.1"::equals);
     rack.ask("parts 2");
+    all.forEach(each -> each.loses = _ -> false);
     Stream.of("S1", "S2", "S3").map(rack::node).forEach(Rack.Node::start);
     rack.run(100);
     all.forEach(each -> each.stall(true));
     rack.send("add");
     rack.run(5);
-    answer("rest", h1, h2, h3);
+    answer("=0.1", h1, h2, h3);
     all.forEach(each -> each.stall(false));
     rack.run(333);
 
@@ -58,39 +61,9 @@ class LateRepliesTest {
     rack.run(1_000);
     if (switchesRestart) {
       members.forEach(Rack.Node::start);
+      rack.run(1_000); // The replay begins again.
     }
 
-    rack.ask("add");
-    answer("late", h1, h2, h3);
-    rack.run(4_000);
-
-    assertThat(rack.replies).containsExactly("=2");
-  }
-
-  @Test
-  void aDatagramThatWasOnlyDelayedExcusesNoLateReplyAfterASwitchRestarts() {
-    List.of("quiet", "get", "long 5").forEach(rack::ask);
-    answer("late", h1, h2, h3);
-    rack.run(333);
-    for (Server each : all) {
-      each.holdsBack = true;
-      each.loses =
-          text -> {
-            if (text.equals("long 5")) {
-              each.stall(true);
-              each.holdsBack = false;
-              each.flush();
-            }
-            return false;
-          };
-      each.restart();
-    }
-    rack.runUntil(() -> all.stream().noneMatch(each -> each.holdsBack));
-    rack.run(1);
-
-    Stream.of("S1", "S2", "S3").map(rack::node).forEach(Rack.Node::start);
-    all.forEach(each -> each.stall(false));
-    rack.run(1_000);
     rack.ask("add");
     answer("late", h1, h2, h3);
     rack.run(4_000);
@@ -175,48 +148,22 @@ class LateRepliesTest {
     assertThat(rack.replies).containsExactly("done", "done");
   }
 
-  @Test
-  void repliesThatWereTakenForLostDoNotHideALaterLoss() {
-    for (int each = 0; each < 10; each++) {
-      rack.ask("parts 3");
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void repliesThatWaitInTheHostDuringAReplayFailNoProof(boolean switchRestarts) {
+    List.of("parts 3", "long 4", "add").forEach(rack::ask);
+    h1.holdsBack = true;
+    h1.restart();
+    rack.run(2_000);
+    if (switchRestarts) {
+      rack.node("S1").start();
     }
-    rack.send(4_001, "long 5");
-    rack.run(333);
-    rack.send(4_002, "add");
-    rack.run(333);
-    h1.holdsBack = true;
-    h1.loses =
-        text -> {
-          h1.holdsBack &= !text.equals("long 5");
-          return text.equals("=1");
-        };
-
-    h1.restart();
+    h1.holdsBack = false;
+    h1.flush();
     rack.run(15_000);
 
     assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
-    assertThat(rack.status("h1").hasAll()).isTrue();
-  }
-
-  @Test
-  void repliesThatAFormerSwitchTookForLostDoNotHideALaterLoss() {
-    List.of("parts 3", "long 4", "long 5").forEach(rack::ask);
-    rack.send(4_002, "add");
-    rack.run(333);
-    h1.holdsBack = true;
-    h1.loses =
-        text -> {
-          if (text.equals("long 4")) {
-            rack.after(Rack.MS, rack.node("S1")::start);
-          }
-          h1.holdsBack &= !text.equals("long 5");
-          return text.equals("=1");
-        };
-
-    h1.restart();
-    rack.run(15_000);
-
-    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    rack.assertAllInStep();
   }
 
   @Test

@@ -4,7 +4,6 @@ import static io.quorate.fabric.hosts.Programs.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
-import io.quorate.fabric.hosts.driver.HostOutput;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.supervision.HostStatus.State;
 import java.nio.ByteBuffer;
@@ -338,19 +337,6 @@ class ProofTest {
     assertThat(rack.ask("get")).containsExactly("=1");
   }
 
-  @Test
-  void aReplyThatTheLinkLosesDuringTheProofCostsNoRestart() {
-    rack.started();
-    List.of("add", "add", "add").forEach(rack::ask);
-    rack.server("h1").loses = "=2"::equals;
-
-    restartAndWait("h1");
-
-    assertThat(rack.status("h1").hasAll()).isTrue();
-    assertThat(rack.server("h1").starts).isEqualTo(2);
-    assertThat(rack.count(HostOutput.Count.UNCHECKED_REPLY)).isOne();
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {1, 8})
   void aHostIsFedAgainWithAsManyRequestsAtOnceAsAtFirst(int together) {
@@ -479,7 +465,7 @@ class ProofTest {
     ByteBuffer stored = ByteBuffer.wrap(HexFormat.of().parseHex("400200030000000500000009"));
 
     assertThat(ReplyDigest.get(stored))
-        .isEqualTo(new ReplyDigest(ReplyDigest.Source.HOST, 5, 9, 2, 3, false, false));
+        .isEqualTo(new ReplyDigest(ReplyDigest.Source.HOST, 5, 9, 2, 3, false));
   }
 
   @ParameterizedTest
@@ -533,49 +519,5 @@ class ProofTest {
     rack.run(15_000);
 
     assertThat(rack.status("h2").state()).isEqualTo(State.KEPT_OUT);
-  }
-
-  @Test
-  void aRestartOfTheSwitchDoesNotExcuseUnsureRepliesThatAReplayLacks() {
-    writeUnsurely(3);
-    rack.server("h1").restart();
-    rack.runUntil(() -> rack.server("h1").handled.size() >= 4);
-    rack.run(10);
-    rack.node("S1").start();
-    rack.run(15_000);
-
-    assertThat(rack.status("h1").state()).isEqualTo(State.KEPT_OUT);
-  }
-
-  private void replayUnsureWrites(int writes) {
-    writeUnsurely(writes);
-    restartAndWait("h1");
-  }
-
-  private void writeUnsurely(int writes) {
-    rack.started().ask("quiet");
-    for (int round = 0; round < writes; round++) {
-      rack.send("signed add");
-    }
-    rack.run(333);
-    hasExpired = true;
-  }
-
-  @Test
-  void oneUnsureReplyThatAReplayLacksGetsAWarning() {
-    replayUnsureWrites(1);
-
-    assertThat(rack.events(Kind.UNCHECKED))
-        .singleElement()
-        .asString()
-        .contains("h1", "--deterministic");
-  }
-
-  @Test
-  void threeUnsureRepliesThatAReplayLacksKeepTheHostOut() {
-    replayUnsureWrites(3);
-
-    assertThat(rack.status("h1").state()).isEqualTo(State.KEPT_OUT);
-    assertThat(rack.events(Kind.BACK)).isEmpty();
   }
 }

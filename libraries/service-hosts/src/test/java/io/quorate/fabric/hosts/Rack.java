@@ -107,6 +107,10 @@ final class Rack {
 
   LongSupplier noteDelayNs = () -> 0;
   long lookDelayNs;
+
+  /** The time from taking a look to its answer. */
+  long lookAgeNs;
+
   boolean hasQuickCheck = true;
 
   private final Map<String, Node> nodes = new LinkedHashMap<>();
@@ -502,7 +506,10 @@ final class Rack {
     @Override
     public void look(Host host, Consumer<Look> seen) {
       Runnable look = () -> later(() -> seen.accept(server(host.name()).look()));
-      if (lookDelayNs == 0) {
+      if (lookAgeNs > 0) {
+        Look taken = server(host.name()).look();
+        after(lookAgeNs, () -> later(() -> seen.accept(taken)));
+      } else if (lookDelayNs == 0) {
         look.run();
       } else {
         after(lookDelayNs, look);

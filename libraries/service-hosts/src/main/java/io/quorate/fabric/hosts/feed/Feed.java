@@ -56,8 +56,26 @@ public abstract class Feed {
    * A host has not repeated a reply; {@code sent} is its wrong datagram, or null if it has none.
    */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  public record Failure(Request request, byte @Nullable [] sent) {
+  public record Failure(Kind kind, Request request, byte @Nullable [] sent) {
+    public enum Kind {
+      /** The server has given another reply, or none. */
+      WRONG,
+      /**
+       * The reply has not come. It may be very late, or may have come when the switch could not see
+       * it.
+       */
+      MISSING,
+      /**
+       * The host has sent something that did not reach the switch, which may have been the reply.
+       */
+      LOST
+    }
+
     public String describe() {
+      if (kind == Kind.LOST) {
+        return "must replay the log again, because its reply to %s was lost"
+            .formatted(request.describe());
+      }
       return (sent == null ? "did not answer %s as before" : "answered %s otherwise than before")
           .formatted(request.describe());
     }
@@ -210,6 +228,17 @@ public abstract class Feed {
   /** True if the reply to the entry at this offset votes. */
   public final boolean counts(long offset) {
     return offset >= registers.get(COUNTS_FROM);
+  }
+
+  /**
+   * Call before entries are sent. A replay includes the entries that its member is still copying.
+   */
+  protected final void extendReplayOverGap() {
+    if (packets.hasGap() && !counts(sent())) {
+      registers.set(COUNTS_FROM, Long.MAX_VALUE);
+    } else if (registers.get(COUNTS_FROM) == Long.MAX_VALUE) {
+      registers.set(COUNTS_FROM, log.end());
+    }
   }
 
   /** The server has read all entries below this offset, and all requests up to this number. */

@@ -30,12 +30,11 @@ public final class HostRegisters {
     REPLIES,
     /** 1 if a reply was seen to have several datagrams. */
     HAS_LONG_REPLIES,
-    /**
-     * The longest, unless the reply to a request that was read may still come; see {@code
-     * ReplayEnd.saved}.
-     */
+    /** The longest, unless the reply to a request that was read may still come. */
     UNANSWERED,
-    /** From the lowest bit on: {@link #fearsCopy}, {@link #expectedProbes}, {@link #isDoubted}. */
+    /**
+     * From the lowest bit on: {@link #fearsCopy}, {@link #expectedProbes}, {@link #isReplaying}.
+     */
     LINK
   }
 
@@ -50,7 +49,7 @@ public final class HostRegisters {
 
   public static final int COUNT = Field.values().length;
 
-  private static final long DOUBTED = Long.MIN_VALUE;
+  private static final long REPLAYING = Long.MIN_VALUE;
 
   private final HostOutput output;
   private final int first;
@@ -79,20 +78,20 @@ public final class HostRegisters {
 
   /** The host's count of {@code Probes} once those that are under way have arrived. */
   public long expectedProbes() {
-    return (get(Field.LINK) & ~DOUBTED) >>> 1;
+    return (get(Field.LINK) & ~REPLAYING) >>> 1;
   }
 
   public void setExpectedProbes(long count) {
-    set(Field.LINK, (count << 1) | (get(Field.LINK) & (DOUBTED | 1)));
+    set(Field.LINK, (count << 1) | (get(Field.LINK) & (REPLAYING | 1)));
   }
 
-  /** True while a reply of a replay is wrong or overdue, and the {@code Proof} still waits. */
-  public boolean isDoubted() {
-    return (get(Field.LINK) & DOUBTED) != 0;
+  /** True from the start of a replay of packets until its proof has passed. */
+  public boolean isReplaying() {
+    return (get(Field.LINK) & REPLAYING) != 0;
   }
 
-  public void setDoubted(boolean isDoubted) {
-    set(Field.LINK, (get(Field.LINK) & ~DOUBTED) | (isDoubted ? DOUBTED : 0));
+  public void setReplaying(boolean isReplaying) {
+    set(Field.LINK, (get(Field.LINK) & ~REPLAYING) | (isReplaying ? REPLAYING : 0));
   }
 
   public void set(Field field, long value) {

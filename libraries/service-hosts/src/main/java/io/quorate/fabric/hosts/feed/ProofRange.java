@@ -15,6 +15,9 @@ import io.quorate.fabric.hosts.site.Site;
  */
 public final class ProofRange {
 
+  /** A repeated proof is slow for so many requests on either side of the failed one. */
+  private static final int SLOW_REQUESTS = 64;
+
   private final Site site;
   private final OrderedPackets packets;
   private final ReplyDigests digests;
@@ -28,6 +31,12 @@ public final class ProofRange {
 
   private boolean isWaived;
 
+  /** The request at which the last proof has failed; 0 once the host is back. */
+  private long failedAt;
+
+  /** True if proofs have failed at different places, so that the whole replay is slow. */
+  private boolean isAllSlow;
+
   ProofRange(Site site, OrderedPackets packets, ReplyDigests digests) {
     this.site = site;
     this.packets = packets;
@@ -38,6 +47,32 @@ public final class ProofRange {
   /** While this is on, no reply fails the proof. */
   public void waive(boolean on) {
     isWaived = on;
+  }
+
+  /**
+   * Makes the next replay slow around this request. True if the last proof has failed there too.
+   */
+  public boolean failAt(long number) {
+    boolean isSame = number == failedAt;
+    isAllSlow |= failedAt > 0 && !isSlowAt(number);
+    failedAt = number;
+    return isSame;
+  }
+
+  /** True if a replay must send this request alone. */
+  public boolean isSlowAt(long number) {
+    return isAllSlow || (failedAt > 0 && Math.abs(number - failedAt) <= SLOW_REQUESTS);
+  }
+
+  /** The host counts again. */
+  public void pass() {
+    isWaived = false;
+    failedAt = 0;
+    isAllSlow = false;
+  }
+
+  public boolean covers(long number) {
+    return number <= last;
   }
 
   public void forget() {
@@ -87,17 +122,8 @@ public final class ProofRange {
     return number <= last ? digests.of(number) : ReplyDigest.NONE;
   }
 
-  /** True if a reply that differs from this digest fails the proof. */
-  public boolean binds(Request request, ReplyDigest digest) {
-    return digest.isBinding() && checks(request);
-  }
-
-  /** True if the server must send this unsure reply again, though perhaps for another request. */
-  public boolean bindsLoosely(Request request, ReplyDigest digest) {
-    return digest.source() == ReplyDigest.Source.UNSURE_HOST && checks(request);
-  }
-
-  private boolean checks(Request request) {
+  /** False if the operator has accepted any reply to this request. */
+  public boolean checks(Request request) {
     return !isWaived && !site.mayDiffer(request);
   }
 }

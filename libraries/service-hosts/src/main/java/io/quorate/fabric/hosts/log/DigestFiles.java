@@ -5,6 +5,7 @@ import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -17,18 +18,21 @@ public final class DigestFiles {
 
   public static final int PER_FILE = 1 << 16;
 
-  private static final String PREFIX = "replies2-";
-
-  /** Format 1 has no checksums. Its files are read where those of format 2 have nothing. */
-  private static final String FORMER_PREFIX = "replies1-";
+  /**
+   * Format 1 has no checksums, and format 2 lacks {@link ReplyDigest#isMissed}. The files of an
+   * older format are read where those of a newer format have nothing.
+   */
+  private static final int FORMAT = 3;
 
   private static final int PLACE_BYTES = ReplyDigest.BYTES + Integer.BYTES;
   private static final int PER_PAGE = 1 << 8;
 
   private final HostFiles files;
   private final NumberedFiles parts;
-  private final NumberedFiles formerParts;
-  private final boolean hasFormerParts;
+
+  /** The formats that may have files, oldest first. */
+  private final int[] formats;
+
   private final Consumer<Count> counts;
 
   /** The digests from the request {@link #pageFrom} on, and the range of the unwritten ones. */
@@ -40,16 +44,27 @@ public final class DigestFiles {
 
   public DigestFiles(HostFiles files, Consumer<Count> counts) {
     this.files = files;
-    this.parts = new NumberedFiles(files, PREFIX);
-    this.formerParts = new NumberedFiles(files, FORMER_PREFIX);
-    this.hasFormerParts = !formerParts.list().isEmpty();
+    this.parts = parts(files, FORMAT);
+    this.formats =
+        IntStream.rangeClosed(1, FORMAT)
+            .filter(each -> each == FORMAT || !parts(files, each).list().isEmpty())
+            .toArray();
     this.counts = counts;
+  }
+
+  private static NumberedFiles parts(HostFiles files, int format) {
+    return new NumberedFiles(files, "replies" + format + "-");
+  }
+
+  private static int placeBytes(int format) {
+    return format == 1 ? ReplyDigest.BYTES : PLACE_BYTES;
   }
 
   /** Deletes the digests of the requests after this one. */
   public static void dropAfter(HostFiles files, long number) {
-    truncate(new NumberedFiles(files, PREFIX), PLACE_BYTES, number);
-    truncate(new NumberedFiles(files, FORMER_PREFIX), ReplyDigest.BYTES, number);
+    for (int format = 1; format <= FORMAT; format++) {
+      truncate(parts(files, format), placeBytes(format), number);
+    }
   }
 
   private static void truncate(NumberedFiles parts, int placeBytes, long last) {
@@ -60,8 +75,10 @@ public final class DigestFiles {
 
   /** Deletes the files that have only requests before this one. */
   public void dropBefore(long number) {
-    parts.list().headSet(number - PER_FILE, true).forEach(parts::delete);
-    formerParts.list().headSet(number - PER_FILE, true).forEach(formerParts::delete);
+    for (int format : formats) {
+      NumberedFiles all = parts(files, format);
+      all.list().headSet(number - PER_FILE, true).forEach(all::delete);
+    }
   }
 
   public ReplyDigest get(long number) {
@@ -88,19 +105,15 @@ public final class DigestFiles {
 
   private void readPage() {
     Arrays.fill(page, ReplyDigest.NONE);
-    if (hasFormerParts) {
-      ByteBuffer in = read(formerParts, ReplyDigest.BYTES);
-      for (int index = 0; in.remaining() >= ReplyDigest.BYTES; index++) {
-        page[index] = ReplyDigest.get(in);
-      }
-    }
-    ByteBuffer in = read(parts, PLACE_BYTES);
-    for (int index = 0; in.remaining() >= PLACE_BYTES; index++) {
-      ReplyDigest digest = ReplyDigest.get(in);
-      if (checksumOfLastDigest(in) == in.getInt()) {
-        page[index] = digest;
-      } else if (!digest.equals(ReplyDigest.NONE)) {
-        counts.accept(Count.DIGEST_DAMAGED);
+    for (int format : formats) {
+      ByteBuffer in = read(parts(files, format), placeBytes(format));
+      for (int index = 0; in.remaining() >= placeBytes(format); index++) {
+        ReplyDigest digest = ReplyDigest.get(in);
+        if (format == 1 || checksumOfLastDigest(in) == in.getInt()) {
+          page[index] = digest;
+        } else if (!digest.equals(ReplyDigest.NONE)) {
+          counts.accept(Count.DIGEST_DAMAGED);
+        }
       }
     }
   }

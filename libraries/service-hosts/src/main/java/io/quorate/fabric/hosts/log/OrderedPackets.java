@@ -189,6 +189,7 @@ public final class OrderedPackets {
 
   /** Appends an entry that this or another member has derived; false if the disk has no room. */
   public boolean add(LogEntry entry) {
+    assert log.isEmpty() || entry.position().equals(log.next()) : "the log gets a gap";
     long offset = log.end();
     boolean hasRoom = log.append(entry);
     if (hasRoom) {
@@ -254,6 +255,8 @@ public final class OrderedPackets {
         return true;
       }
     }
+    assert unwritten.isEmpty() == (unwrittenBytes == 0)
+        : "the waiting deliveries have lost count of their bytes";
     if (ahead.end() == 0) {
       return false;
     }

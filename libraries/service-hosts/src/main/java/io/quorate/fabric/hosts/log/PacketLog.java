@@ -126,6 +126,14 @@ public final class PacketLog {
     cuts++;
     mark(Math.min(synced, starts.isEmpty() ? 0 : starts.last()));
     syncing = synced;
+    assertOffsetsInOrder();
+  }
+
+  private void assertOffsetsInOrder() {
+    assert starts.isEmpty() == (last == null) : "the log has a file without an entry";
+    assert starts.isEmpty() || starts.last() < end - gathered.size() : "the last file is empty";
+    assert synced <= syncing && syncing <= end - gathered.size()
+        : "unwritten entries count as synced";
   }
 
   /** Has the finished files synced, so that a restart need not check them. */
@@ -134,6 +142,7 @@ public final class PacketLog {
       long below = starts.last();
       int cutsBefore = cuts;
       syncing = below;
+      assertOffsetsInOrder();
       sync.then(() -> mark(cuts == cutsBefore ? below : synced));
     }
   }
@@ -164,6 +173,7 @@ public final class PacketLog {
   private void trim() {
     while (starts.last() + fileBytes - start() > bytesMax && canSpareTheOldest()) {
       parts.delete(starts.removeFirst());
+      assert start() <= keptFrom : "the log has dropped entries that a replay needs";
     }
   }
 
@@ -242,6 +252,7 @@ public final class PacketLog {
 
   /** Writes another member's copy over the damaged entry; false if the disk has no room. */
   boolean overwriteDamage(LogEntry entry) {
+    assert isDamaged() : "an intact entry is overwritten";
     long start = Objects.requireNonNull(starts.floor(damagedAt));
     long next = damagedAt + entry.length();
     if (!files.write(name(start), damagedAt - start, entry.encode())) {
@@ -278,6 +289,7 @@ public final class PacketLog {
     }
     end += entry.length();
     last = entry;
+    assertOffsetsInOrder();
     return true;
   }
 

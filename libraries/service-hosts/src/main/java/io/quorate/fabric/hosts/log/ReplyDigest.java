@@ -13,6 +13,8 @@ import java.util.zip.CRC32C;
  *     or hosts have sent different numbers of datagrams
  * @param isGapless true if no datagram before the last one was lost; only for a binding digest of
  *     several datagrams
+ * @param isMissed true if some host has not seen this reply for this request. That host may have
+ *     matched the reply with a later request
  */
 @SuppressWarnings("EnumOrdinal") // The stored form.
 public record ReplyDigest(
@@ -22,7 +24,8 @@ public record ReplyDigest(
     int datagrams,
     int overlap,
     boolean isLate,
-    boolean isGapless) {
+    boolean isGapless,
+    boolean isMissed) {
 
   /** Who says so. A later one overrules an earlier one. */
   public enum Source {
@@ -35,17 +38,25 @@ public record ReplyDigest(
     SEVERAL_HOSTS,
     /** The client's edge, which has passed this reply on although a host differed. */
     EDGE,
-    /** The client's edge, which has found no majority. */
+    /**
+     * The client's edge, which has found no majority of sure hosts. The digest covers the datagrams
+     * that a replay must still give, if any.
+     */
     UNSURE_EDGE
   }
 
   public static final int BYTES = 12;
-  public static final int OVERLAP_UNKNOWN = 0x7fff;
+  public static final int OVERLAP_UNKNOWN = 0x3fff;
   public static final ReplyDigest NONE = new ReplyDigest(Source.NOBODY, 0, 0, 0, 0, false);
+
+  /** A host has gone on without a reply to the request. */
+  public static final ReplyDigest MISSED =
+      new ReplyDigest(Source.UNSURE_HOST, 0, 0, 0, OVERLAP_UNKNOWN, false, false, true);
 
   private static final int DATAGRAMS_BITS = 13;
   private static final int DATAGRAMS_MAX = (1 << DATAGRAMS_BITS) - 1;
   private static final int LATE = 0x8000;
+  private static final int WAS_MISSED = 0x4000;
   private static final Source[] SOURCES = Source.values();
 
   /** The stored sources of gapless digests. Release 0.5.0 ignores such a digest. */
@@ -59,7 +70,7 @@ public record ReplyDigest(
 
   public ReplyDigest(
       Source source, int first, int sum, int datagrams, int overlap, boolean isLate) {
-    this(source, first, sum, datagrams, overlap, isLate, false);
+    this(source, first, sum, datagrams, overlap, isLate, false, false);
   }
 
   public static int hash(byte[] datagram) {
@@ -68,9 +79,29 @@ public record ReplyDigest(
     return (int) crc.getValue() + datagram.length;
   }
 
-  /** True if a host that is fed the request must give this reply. */
+  /** True if a replay must give these datagrams, though perhaps for an earlier request. */
+  public boolean hasReply() {
+    return switch (source) {
+      case NOBODY, SEVERAL_HOSTS -> false;
+      case UNSURE_HOST, HOST, EDGE -> datagrams > 0;
+      case UNSURE_EDGE -> sum != 0;
+    };
+  }
+
+  /** True if a replay must give this reply for this very request. */
   public boolean isBinding() {
     return source == Source.HOST || source == Source.EDGE;
+  }
+
+  /** The datagrams of a reply so far, which a member records before their vote leaves. */
+  public static ReplyDigest draft(int first, int sum, int datagrams) {
+    return new ReplyDigest(Source.UNSURE_HOST, first, sum, datagrams, OVERLAP_UNKNOWN, false);
+  }
+
+  private boolean isDraftOf(ReplyDigest longer) {
+    return source == Source.UNSURE_HOST
+        && datagrams < longer.datagrams
+        && overlap == OVERLAP_UNKNOWN;
   }
 
   /** What the two say together. Hosts may have seen more or less of the same reply. */
@@ -81,6 +112,7 @@ public record ReplyDigest(
     int order =
         source == other.source ? datagrams - other.datagrams : source.compareTo(other.source);
     ReplyDigest better = order >= 0 ? this : other;
+    boolean isBeginning = first == other.first && (isDraftOf(other) || other.isDraftOf(this));
     boolean conflict =
         source == Source.HOST
             && other.source == Source.HOST
@@ -91,8 +123,14 @@ public record ReplyDigest(
         better.sum,
         better.datagrams,
         Math.min(overlap, other.overlap),
-        isLate || other.isLate || (source == other.source && order != 0),
-        better.isGapless || (sum == other.sum && (isGapless || other.isGapless)));
+        isLate
+            || other.isLate
+            || (!isBeginning
+                && source == other.source
+                && order != 0
+                && Math.min(datagrams, other.datagrams) > 0),
+        better.isGapless || (sum == other.sum && (isGapless || other.isGapless)),
+        isMissed || other.isMissed || (sum != other.sum && !isBeginning));
   }
 
   public ByteBuffer put(ByteBuffer out) {
@@ -100,7 +138,8 @@ public record ReplyDigest(
     int kind =
         (isGapless ? gapless : source.ordinal()) << DATAGRAMS_BITS
             | Math.min(datagrams, DATAGRAMS_MAX);
-    out.putShort((short) kind).putShort((short) (overlap | (isLate ? LATE : 0)));
+    out.putShort((short) kind)
+        .putShort((short) (overlap | (isLate ? LATE : 0) | (isMissed ? WAS_MISSED : 0)));
     return out.putInt(first).putInt(sum);
   }
 
@@ -123,8 +162,9 @@ public record ReplyDigest(
             first,
             sum,
             kind & DATAGRAMS_MAX,
-            timing & ~LATE,
+            timing & OVERLAP_UNKNOWN,
             timing >= LATE,
-            stored >= GAPLESS_HOST);
+            stored >= GAPLESS_HOST,
+            (timing & WAS_MISSED) != 0);
   }
 }

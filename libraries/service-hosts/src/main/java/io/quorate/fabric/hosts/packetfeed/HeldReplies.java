@@ -1,14 +1,15 @@
 package io.quorate.fabric.hosts.packetfeed;
 
 import static io.quorate.fabric.hosts.feed.HostRegisters.Field.COUNTS_FROM;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.HAS_LONG_REPLIES;
 import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ;
 
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.feed.FirstReplies;
 import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.ReplyDigests;
@@ -21,8 +22,8 @@ import java.util.List;
 
 /**
  * One host's replies from their arrival to their vote and their digest. A reply votes once the
- * requests before its own are known to be read, and are proved. Its digest is kept by the next
- * look.
+ * requests before its own are known to be read, and are proved. A draft of its digest is recorded
+ * with the vote, and the whole digest after the next look.
  *
  * <p>A server may restart at any moment, and then answers from an empty state. No vote protects
  * clients if most of the counting hosts do that. So a reply also waits until the keeper has seen
@@ -31,7 +32,7 @@ import java.util.List;
 final class HeldReplies {
 
   /** {@code serial} numbers the datagrams that have come from the host. */
-  private record Held(SentRequest sent, Reply reply, long serial, long cameNs) {}
+  private record Held(SentRequest sent, Reply reply, ReplyDigest draft, long serial, long cameNs) {}
 
   /** A retry that is answered after the datagram with this serial number. */
   private record Retry(long offset, LogEntry entry, long serial) {}
@@ -39,6 +40,7 @@ final class HeldReplies {
   private final Site site;
   private final HostRegisters registers;
   private final Proof proof;
+  private final LostDatagrams losses;
   private final LocalVotes votes;
   private final ReplyDigests digests;
   private final FirstReplies firstReplies;
@@ -52,19 +54,14 @@ final class HeldReplies {
   /** The datagrams up to this serial number are known to come from the server that is fed. */
   private long verified;
 
-  HeldReplies(
-      Site site,
-      HostRegisters registers,
-      Proof proof,
-      LocalVotes votes,
-      ReplyDigests digests,
-      long retryReachBytes) {
-    this.site = site;
-    this.registers = registers;
+  HeldReplies(Feed.Parts parts, Proof proof, LostDatagrams losses) {
+    this.site = parts.site();
+    this.registers = parts.registers();
     this.proof = proof;
-    this.votes = votes;
-    this.digests = digests;
-    this.firstReplies = new FirstReplies(retryReachBytes);
+    this.losses = losses;
+    this.votes = parts.votes();
+    this.digests = parts.digests();
+    this.firstReplies = new FirstReplies(parts.packets().retryReachBytes());
   }
 
   /** The datagrams and retries that have yet to vote. */
@@ -76,7 +73,8 @@ final class HeldReplies {
   void add(SentRequest sent, int tos, byte[] payload, long serial) {
     boolean mayDiffer = sent.isUnsure || site.mayDiffer(sent.request);
     Reply reply = new Reply(sent.request, sent.datagrams - 1, tos, payload, mayDiffer);
-    held.add(new Held(sent, reply, serial, site.nowNs()));
+    ReplyDigest draft = ReplyDigest.draft(sent.first, sent.sum, sent.datagrams);
+    held.add(new Held(sent, reply, draft, serial, site.nowNs()));
   }
 
   /** The keeper has seen the same server after the datagram with this serial number. */
@@ -139,6 +137,8 @@ final class HeldReplies {
     if (reply.request().offset() < registers.get(COUNTS_FROM)) {
       site.output.count(Count.WITHHELD_REPLY);
     } else {
+      assert !registers.isReplaying() : "a host votes before the end of its replay";
+      digests.add(reply.request().number(), each.draft());
       votes.add(voter, reply);
       voted.add(each);
     }
@@ -178,26 +178,14 @@ final class HeldReplies {
       SentRequest sent = each.sent();
       digests.add(
           sent.request.number(),
-          sent.digest(each.reply().mayDiffer(), proof.isLosslessSince(sent.sentNs)));
-    }
-  }
-
-  /**
-   * Keeps digests between looks, in batches, so that a crash of the switch loses few. Only replies
-   * of several datagrams need a look, which shows whether they have gaps.
-   */
-  void keepShortDigests() {
-    if (registers.get(HAS_LONG_REPLIES) == 0
-        && !voted.isEmpty()
-        && voted.element().cameNs() <= site.nowNs() - 2 * ReplyMatcher.LINGER_NS) {
-      keepDigests(site.nowNs());
+          sent.digest(each.reply().mayDiffer(), losses.isLosslessSince(sent.sentNs)));
     }
   }
 
   /** Drops all replies, because the server's state is wrong. */
   void clear() {
     firstReplies.clear();
-    voted.clear();
+    keepDigests(Long.MAX_VALUE); // Clients may have got the replies that have voted.
     held.forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
     held.clear();
     retries.forEach(_ -> site.output.count(Count.RETRY_UNANSWERED));

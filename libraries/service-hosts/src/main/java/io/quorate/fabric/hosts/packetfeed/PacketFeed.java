@@ -14,7 +14,9 @@ import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.feed.HostPort;
 import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.step.StepReport;
@@ -39,6 +41,8 @@ public final class PacketFeed extends Feed {
   /** So many unsent requests are a backlog. */
   private static final int BACKLOG = 4;
 
+  private final LostDatagrams losses = new LostDatagrams();
+  private final ReplyDigests digests;
   private final Proof proof;
   private final HeldReplies held;
   private final ReplyMatcher matcher;
@@ -54,11 +58,7 @@ public final class PacketFeed extends Feed {
 
   private long answered;
 
-  /**
-   * The datagrams that have come from the host, and how many more it had sent at the last start.
-   */
-  private long datagrams;
-
+  /** How many of the host's datagrams were missing when its last server began. */
   private long unseenAtBegin = Long.MIN_VALUE;
 
   /** The next entry if it was read and had to wait, and its offset. */
@@ -69,22 +69,21 @@ public final class PacketFeed extends Feed {
 
   public PacketFeed(Parts parts) {
     super(parts);
-    this.proof = new Proof(site, host, range, registers);
+    this.digests = parts.digests();
+    this.proof = new Proof(site, range, registers, losses);
     this.matcher = new ReplyMatcher(site, registers);
     this.unread = new UnreadRequests(site, host, registers);
     this.drain = new LinkDrain(site, new Probes(site, host, registers), port);
-    this.replayEnd = new ReplayEnd(site, registers, unread, proof, matcher, () -> datagrams);
-    this.held =
-        new HeldReplies(
-            site, registers, proof, parts.votes(), parts.digests(), packets.retryReachBytes());
+    this.replayEnd = new ReplayEnd(site, registers, unread, proof, matcher, losses);
+    this.held = new HeldReplies(parts, proof, losses);
     this.answeredAt = registers.get(READ);
     this.answered = registers.get(READ_NUMBER);
   }
 
   @Override
   public boolean resume() {
-    if (registers.isDoubted() && !voter().isOriginal()) {
-      return false; // Only a new replay can show that reply again.
+    if (registers.isReplaying() || !(counts(registers.get(READ)) || voter().isOriginal())) {
+      return false; // Only a new replay can show the replies that the former process awaited.
     }
     LogEntry next = log.peek(sent());
     if (next != null && next.kind() == LogEntry.Kind.REQUEST && next.number() == lastSent()) {
@@ -103,8 +102,8 @@ public final class PacketFeed extends Feed {
     // The rest of a long reply may wait in the host too, although its request counts as answered.
     if (registers.get(UNANSWERED) != Long.MAX_VALUE || registers.get(HAS_LONG_REPLIES) != 0) {
       matcher.expectUnknownReplies();
+      digests.markUnknownAsMissed(read());
     }
-    replayEnd.resume();
     range.fallBehind();
     advance();
     doubt();
@@ -119,18 +118,17 @@ public final class PacketFeed extends Feed {
   @Override
   public boolean begin(SavedStates.State state, HostKeeper.Look look) {
     boolean isFirst = voter().epoch() == 0 && log.requests() <= WINDOW;
-    boolean mayHaveLeftReplies = look.sent() - datagrams != unseenAtBegin;
+    losses.looked(look.sent(), datagrams(), site.nowNs());
+    losses.writeOff(losses.recent());
     goOnFrom(state.offset(), state.requests(), look, isFirst ? 0 : log.end());
-    if (voter().epoch() != 0 && mayHaveLeftReplies) {
+    if (voter().epoch() != 0 && losses.total() != unseenAtBegin) {
       matcher.expectUnknownReplies();
     }
-    unseenAtBegin = look.sent() - datagrams;
-    var _ = proof.looked(unseenAtBegin, site.nowNs(), 0, true);
+    unseenAtBegin = losses.total();
     if (!isFirst || startsLate()) {
       range.fallBehind();
     }
-    replayEnd.begin(!counts(sent()));
-    replayEnd.looked(look, datagrams);
+    registers.setReplaying(!counts(sent()));
     return registers.get(COUNTS_FROM) > 0;
   }
 
@@ -162,8 +160,7 @@ public final class PacketFeed extends Feed {
 
   @Override
   public void serverEnded(HostKeeper.Look look, Asked asked) {
-    proof.lostAtMost(look.sent() - asked.datagrams());
-    held.keepDigests(Long.MAX_VALUE);
+    losses.looked(look.sent(), asked.datagrams(), site.nowNs());
     Request first = unfinished();
     if (first != null) {
       fatalSearch.add(first, first.number(), false);
@@ -191,6 +188,7 @@ public final class PacketFeed extends Feed {
     unread.clear();
     port.clear();
     registers.setFearsCopy(false);
+    registers.setReplaying(false);
   }
 
   @Override
@@ -240,6 +238,7 @@ public final class PacketFeed extends Feed {
 
   @Override
   public long send() {
+    extendReplayOverGap();
     long nowNs = site.nowNs();
     if (unread.isEmpty() && !port.isFull()) {
       unread.progress();
@@ -283,7 +282,11 @@ public final class PacketFeed extends Feed {
     Request request = Request.of(offset, entry.number(), entry.packet());
     range.lag();
     if (!port.isFull()) {
-      boolean isFull = held.size() >= BEHIND_MAX || !unread.hasRoomFor(request);
+      boolean goesAlone = !counts(offset) && range.isSlowAt(request.number());
+      boolean isFull =
+          held.size() >= BEHIND_MAX
+              || (goesAlone && !unread.isEmpty())
+              || !unread.hasRoomFor(request);
       long untilNs = isFull ? Long.MAX_VALUE : matcher.holdsBackUntil(request);
       untilNs = untilNs > nowNs ? untilNs : proof.allowsNs(request.number(), !counts(offset));
       if (untilNs > nowNs) {
@@ -303,6 +306,10 @@ public final class PacketFeed extends Feed {
   private SentRequest expect(Request request, boolean isInherited) {
     SentRequest sent = new SentRequest(request, port.sentNs());
     sent.isInherited = isInherited;
+    SentRequest rival = matcher.rival(request);
+    if (rival != null && rival.datagrams == 0) {
+      digests.add(rival.request.number(), ReplyDigest.MISSED);
+    }
     unread.add(sent);
     matcher.add(sent);
     return sent;
@@ -325,17 +332,17 @@ public final class PacketFeed extends Feed {
 
   @Override
   public long datagrams() {
-    return datagrams;
+    return losses.arrived();
   }
 
   @Override
   public boolean awaitsLateReply() {
-    return replayEnd.isWaiting();
+    return registers.isReplaying() && counts(sent()) && unread.isEmpty();
   }
 
   @Override
   public void countDatagram() {
-    datagrams++;
+    losses.countArrival();
   }
 
   @Override
@@ -343,13 +350,14 @@ public final class PacketFeed extends Feed {
     // A frame that the link has doubled keeps its identification; some hosts always write 0.
     boolean isCopy = Ipv4.identification(frame, ip) != 0 && Arrays.equals(frame, lastFrame);
     lastFrame = frame;
-    datagrams += isCopy ? 0 : 1;
+    if (!isCopy) {
+      losses.countArrival();
+    }
     if (isCopy || !isFed) {
       site.output.count(Count.WITHHELD_REPLY);
     } else {
       long socket = Request.socket(Ipv4.destination(frame, ip), Udp.destinationPort(frame, udp));
       replied(socket, Ipv4.tos(frame, ip), Udp.payload(frame, udp));
-      replayEnd.received();
     }
   }
 
@@ -358,23 +366,23 @@ public final class PacketFeed extends Feed {
     if (sent == null || sent.datagrams > StepReport.DATAGRAMS_MAX) {
       site.output.count(Count.UNASKED_REPLY);
       if (sent == null && matcher.expectsUnknownReplies()) {
-        proof.cameLate();
+        losses.writeOff(-1); // The datagram had waited in the host, and was taken for lost.
       }
+
       return;
     }
     answeredAt = Math.max(answeredAt, sent.request.offset());
     answered = Math.max(answered, sent.request.number());
     proof.replied(sent, payload);
-    held.add(sent, tos, payload, datagrams);
+    held.add(sent, tos, payload, datagrams());
     advance();
   }
 
   @Override
   public void checkSender() {
     if (held.hasUnverified() && site.setup.keeper().stillRuns(host, registers.get(SOCKET))) {
-      held.verify(datagrams);
+      held.verify(datagrams());
       held.release(voter());
-      held.keepShortDigests();
     }
   }
 
@@ -393,16 +401,17 @@ public final class PacketFeed extends Feed {
   @Override
   public boolean hasCounted() {
     return super.hasCounted()
-        && !replayEnd.isAhead()
+        && !registers.isReplaying()
         && !proof.isOpenAt(registers.get(COUNTS_FROM) - 1);
   }
 
   @Override
   public @Nullable Failure prove(HostKeeper.Look look, Asked asked) {
     long askedNs = asked.timeNs();
-    proof.lostAtMost(look.sent() - asked.datagrams());
-    boolean isQuiet = unread.isEmpty() && askedNs >= quietNs();
-    Failure failure = proof.looked(look.sent() - datagrams, askedNs, registers.get(READ), isQuiet);
+    if (isIdle() && askedNs >= quietNs() && !registers.isReplaying()) {
+      losses.writeOff(losses.recent());
+    }
+    Failure failure = proof.looked(askedNs);
     if (failure == null) {
       held.verify(asked.datagrams());
       advance();
@@ -413,11 +422,11 @@ public final class PacketFeed extends Feed {
 
   @Override
   public @Nullable Finding looked(HostKeeper.Look look, Asked asked) {
-    replayEnd.looked(look, asked.datagrams());
+    losses.looked(look.sent(), asked.datagrams(), site.nowNs());
     return switch (unread.looked(look, asked, quietNs(), held.isAnyAhead())) {
       case UNDECIDED -> null;
       case READ -> {
-        registers.set(UNANSWERED, matcher.isAnyReplyDue() ? replayEnd.saved() : Long.MAX_VALUE);
+        registers.set(UNANSWERED, matcher.isAnyReplyDue() ? 0 : Long.MAX_VALUE);
         advance();
         yield null;
       }

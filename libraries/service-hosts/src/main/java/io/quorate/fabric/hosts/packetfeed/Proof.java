@@ -1,92 +1,96 @@
 package io.quorate.fabric.hosts.packetfeed;
 
-import io.quorate.fabric.Host;
-import io.quorate.fabric.hosts.driver.HostEvent;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.HAS_LONG_REPLIES;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SENT_NUMBER;
+
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.feed.Feed.Failure;
 import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.feed.ProofRange;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.site.Site;
+import java.util.ArrayDeque;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a host which gets old requests gives the replies that clients got for them, and lets
- * only those requests overlap that overlapped then.
+ * Checks that a host which gets old requests sends every reply that clients got for them. Only
+ * those requests overlap that overlapped the first time.
  *
- * <p>A reply that does not come is a failure, unless the host's kernel has sent more datagrams than
- * have arrived: the link has then lost it.
+ * <p>In a replay, each reply that does not arrive is a {@link Failure}, whatever the cause. A host
+ * that has merely fallen behind is checked too. But its link may lose a reply, as the link of any
+ * host in step may.
  */
 final class Proof {
-
   private static final int EXPECTED_MAX = 1 << 10;
 
-  /** An earlier loss must not excuse a reply that is merely under way. */
-  private static final long MISSING_NS = 10 * Site.MS;
+  /** A repeated proof waits so many times as long for a reply that was late the first time. */
+  private static final int SLOW_WAITS = 10;
 
+  /** A reply that has yet to be found. */
   private static final class Expected {
+    final SentRequest sent;
     final ReplyDigest digest;
-    boolean hasFirst;
-    boolean isExcused;
+
+    /** When the last request was sent that may be the cause of this reply. */
+    long causedNs;
+
+    /** True if the host is only behind, and its link has lost a datagram. */
+    boolean isLost;
+
+    /** The datagram to show if the proof fails. */
     byte @Nullable [] suspect;
 
-    Expected(ReplyDigest digest) {
+    Expected(SentRequest sent, ReplyDigest digest) {
+      this.sent = sent;
       this.digest = digest;
+      this.causedNs = sent.sentNs;
+    }
+
+    /** True if this later request was ordered before the reply came the first time. */
+    boolean overlaps(long number) {
+      return digest.overlap() != ReplyDigest.OVERLAP_UNKNOWN
+          && number - sent.request.number() <= digest.overlap();
+    }
+
+    boolean isShort() {
+      return sent.datagrams < digest.datagrams();
     }
   }
 
   private final Site site;
-  private final Host host;
   private final ProofRange range;
   private final HostRegisters registers;
-  private final UnsureReplies unsure = new UnsureReplies();
+  private final LostDatagrams losses;
+  private final SentDatagrams datagrams;
 
-  /** The requests whose replies are still to be checked, oldest first. */
-  private final LinkedHashMap<SentRequest, Expected> expected = new LinkedHashMap<>();
+  /** Oldest first. */
+  private final ArrayDeque<Expected> expected = new ArrayDeque<>();
 
-  /**
-   * Those of a replay whose replies are wrong or overdue. A restart of the switch must not clear
-   * them.
-   */
-  private final Set<SentRequest> doubted = new LinkedHashSet<>();
-
-  /** True if no datagram has come since one was excused, so that the next need not be awaited. */
+  /** True if no datagram has come since one was lost, so that the next need not be awaited. */
   private boolean isLosing;
 
-  /** The host's datagrams that are known not to have come, and that excuse nothing more. */
-  private long lost = Long.MAX_VALUE;
-
-  /** When a look last set {@link #lost}. */
-  private long countedNs = Long.MIN_VALUE;
-
-  /** When a loss last excused a reply. */
-  private long excusedNs = Long.MIN_VALUE;
-
-  /** When a look last left open whether the link has lost a datagram. */
-  private long lossNs = Long.MIN_VALUE;
-
-  private boolean hasWarned;
-  private boolean lacksDatagram;
-
-  Proof(Site site, Host host, ProofRange range, HostRegisters registers) {
-    this.registers = registers;
-    this.host = host;
+  Proof(Site site, ProofRange range, HostRegisters registers, LostDatagrams losses) {
     this.site = site;
     this.range = range;
+    this.registers = registers;
+    this.losses = losses;
+    this.datagrams = new SentDatagrams(range);
   }
 
   void forget() {
     expected.clear();
-    doubted.clear();
-    registers.setDoubted(false);
-    unsure.clear();
+    datagrams.clear();
+    isLosing = false;
     range.forget();
-    lacksDatagram = false;
+  }
+
+  /** The requests from this offset on were lost, and will be sent again. */
+  void forgetFrom(long offset) {
+    expected.removeIf(each -> each.sent.request.offset() >= offset);
   }
 
   /**
@@ -95,214 +99,153 @@ final class Proof {
    */
   long allowsNs(long number, boolean isWithheld) {
     range.extendFor(number, isWithheld);
-    for (Map.Entry<SentRequest, Expected> each : expected.entrySet()) {
-      SentRequest earlier = each.getKey();
-      if (earlier.isAwaited
-          && number - earlier.request.number() > overlap(each.getValue().digest)) {
+    boolean isSlow = isWithheld && range.isSlowAt(number);
+    for (Expected each : expected) {
+      boolean setsPace = isSlow || !each.digest.isLate() || each.digest.overlap() == 0;
+      if (each.sent.isAwaited && setsPace && !each.overlaps(number)) {
         return Long.MAX_VALUE;
       }
+      if (isSlow && site.nowNs() < each.sent.sentNs + site.patienceNs) {
+        return each.sent.sentNs + site.patienceNs;
+      }
     }
-    if (expected.size() == EXPECTED_MAX) {
-      return Long.MAX_VALUE;
-    }
-    return range.knownNs(number, isWithheld);
-  }
-
-  private static int overlap(ReplyDigest digest) {
-    return digest.overlap() == ReplyDigest.OVERLAP_UNKNOWN ? 0 : digest.overlap();
+    return expected.size() == EXPECTED_MAX ? Long.MAX_VALUE : range.knownNs(number, isWithheld);
   }
 
   void sent(SentRequest sent) {
-    unsure.sent(sent.request);
-    ReplyDigest digest = range.agreed(sent.request.number());
-    sent.lacksDigest = digest.source() == ReplyDigest.Source.NOBODY;
-    if (!sent.lacksDigest) {
-      sent.datagramsDue = digest.datagrams();
-      expected.put(sent, new Expected(digest));
-      sent.isAwaited = !digest.isLate() || overlap(digest) == 0;
+    long number = sent.request.number();
+    assert expected.isEmpty() || expected.getLast().sent.request.number() < number
+        : "a request is proved twice";
+    datagrams.sending(number);
+    for (Expected each : expected) {
+      each.causedNs = each.overlaps(number) ? sent.sentNs : each.causedNs;
     }
-  }
-
-  /** The requests from this offset on were lost, and will be sent again. */
-  void forgetFrom(long offset) {
-    expected.keySet().removeIf(each -> each.request.offset() >= offset);
-    doubted.retainAll(expected.keySet());
-    registers.setDoubted(!doubted.isEmpty());
+    ReplyDigest digest = range.agreed(number);
+    sent.isInProof = range.covers(number);
+    sent.lacksDigest = digest.datagrams() == 0;
+    if (!sent.lacksDigest) {
+      expected.add(new Expected(sent, digest));
+      sent.isAwaited = true;
+    }
   }
 
   /** Takes a datagram that {@code sent} has counted. */
   void replied(SentRequest sent, byte[] datagram) {
     isLosing = false;
-    boolean isSurplus =
-        sent.datagrams > sent.datagramsDue && excusedNs > site.nowNs() - site.lateNs;
-    if (isSurplus || sent.sentNs < countedNs) {
-      cameLate(); // A look may have taken this datagram for lost.
-    }
     int hash = ReplyDigest.hash(datagram);
-    unsure.add(sent, hash);
-    Expected reply = expected.get(sent);
-    if (reply == null) {
-      return;
-    }
-    ReplyDigest digest = reply.digest;
-    reply.hasFirst |= hash == digest.first();
-    // A longer reply must begin with the agreed one, unless that has gaps or this has foreign
-    // datagrams.
-    boolean mayHaveMore =
-        !digest.isGapless() || sent.isUnsure || (sent.isHurried && sent.first != digest.first());
-    boolean isRight = sent.datagrams > digest.datagrams() ? mayHaveMore : sent.sum == digest.sum();
-    if (isUnsureAndMissing(sent, reply)) {
-      sent.isAwaited = false; // The former reply may come with the next request.
-      reply.suspect = datagram;
-    } else if (sent.datagrams >= digest.datagrams()
-        && (!isChecked(sent, reply) || (reply.hasFirst && isRight))) {
-      expected.remove(sent);
-      sent.isAwaited = false;
-      // An unsure digest may be that of a part of the reply.
-      sent.isComplete = digest.source() != ReplyDigest.Source.UNSURE_HOST;
-    } else if (reply.suspect == null || (reply.hasFirst && sent.datagrams <= digest.datagrams())) {
-      reply.suspect = datagram;
-    }
-    doubt(sent, reply, expected.containsKey(sent));
-  }
-
-  private void doubt(SentRequest sent, Expected reply, boolean isOpen) {
-    boolean isReplayed = sent.request.offset() < registers.get(HostRegisters.Field.COUNTS_FROM);
-    if (isOpen
-        && isReplayed
-        && !reply.isExcused
-        && (isChecked(sent, reply) || isUnsureAndMissing(sent, reply))) {
-      doubted.add(sent);
-    } else {
-      doubted.remove(sent);
-    }
-    registers.setDoubted(!doubted.isEmpty());
-  }
-
-  private boolean isUnsureAndMissing(SentRequest sent, Expected reply) {
-    return range.bindsLoosely(sent.request, reply.digest) && unsure.isMissing(sent, reply.digest);
-  }
-
-  private void warnOnce() {
-    if (!hasWarned) {
-      hasWarned = true;
-      site.note(
-          HostEvent.Kind.UNCHECKED,
-          "",
-          "%s answers old requests otherwise than before, but missing or late replies hide whether its state is wrong; try --deterministic"
-              .formatted(host.name()));
+    datagrams.add(sent, hash, registers.get(SENT_NUMBER), oldestOpen());
+    for (Iterator<Expected> all = expected.iterator(); all.hasNext(); ) {
+      Expected each = all.next();
+      if (each.sent.request.socket() == sent.request.socket()
+          && each.sent.datagrams > 0
+          && tryToFind(each)) {
+        all.remove();
+      } else if (each.sent == sent) {
+        each.suspect = hash == each.digest.first() ? each.suspect : datagram;
+        // The rest of an unsure reply may be the late reply to an earlier request.
+        sent.isAwaited =
+            !each.isLost
+                && (each.digest.isBinding()
+                    || !each.isShort()
+                    || range.isSlowAt(sent.request.number()));
+      }
     }
   }
 
-  private boolean isChecked(SentRequest sent, Expected reply) {
-    return range.binds(sent.request, reply.digest);
+  private long oldestOpen() {
+    return expected.isEmpty() ? Long.MAX_VALUE : expected.element().sent.request.number();
+  }
+
+  private boolean tryToFind(Expected reply) {
+    boolean isFound =
+        isChecked(reply)
+            ? datagrams.take(reply.sent, reply.digest, oldestOpen())
+            : !reply.isShort();
+    reply.sent.isAwaited &= !isFound;
+    reply.sent.isComplete = isFound && reply.digest.isBinding();
+    return isFound;
+  }
+
+  private boolean isChecked(Expected reply) {
+    // The edge may have reported meanwhile that the hosts had no majority.
+    boolean stillHolds = range.agreed(reply.sent.request.number()).hasReply();
+    return reply.digest.hasReply() && stillHolds && range.checks(reply.sent.request);
   }
 
   /** True while the reply to this request, or to an earlier one, is still to be checked. */
   boolean isOpenAt(long offset) {
-    return !expected.isEmpty() && expected.firstEntry().getKey().request.offset() <= offset;
+    return !expected.isEmpty() && expected.element().sent.request.offset() <= offset;
   }
 
-  /** True if a client has got a datagram that this server has not sent in its place. */
-  boolean lacksDatagram() {
-    return lacksDatagram;
-  }
-
-  /** The time from which a look may excuse a reply that holds up the feed. */
+  /** The time from which a reply that holds up the feed calls for a look. */
   long doubtNs() {
-    for (SentRequest each : expected.keySet()) {
-      if (each.isAwaited) {
-        return each.activeNs + MISSING_NS;
+    for (Expected each : expected) {
+      if (each.sent.isAwaited) {
+        return each.sent.activeNs + Feed.SUSPECT_NS;
       }
     }
     return Long.MAX_VALUE;
   }
 
-  /** A datagram has come that had waited in the host. It must not hide the loss of another. */
-  void cameLate() {
-    lost -= lost == Long.MAX_VALUE ? 0 : 1;
-  }
-
-  /** At most so many datagrams are missing. Some that were taken for lost may have come late. */
-  void lostAtMost(long unseen) {
-    lossNs = lost == Long.MAX_VALUE || unseen > lost ? site.nowNs() : lossNs;
-    lost = lost == Long.MAX_VALUE ? lost : Math.min(lost, unseen);
-  }
-
-  /** True if all datagrams have come that the host has sent from this time to the last look. */
-  boolean isLosslessSince(long timeNs) {
-    return timeNs > lossNs;
-  }
-
-  /**
-   * Ends the waits that are over, and returns the first failure, if any.
-   *
-   * @param unseen how many more datagrams the host has ever sent than have arrived
-   * @param read the offset below which the server has read all requests
-   * @param isQuiet true if no datagram can be under way
-   */
-  @Nullable Failure looked(long unseen, long askedNs, long read, boolean isQuiet) {
-    if (expected.isEmpty()) {
-      if (isQuiet || lost == Long.MAX_VALUE) {
-        // The switch's former process may have excused any of them.
-        excusedNs = lost == Long.MAX_VALUE && unseen > 0 ? site.nowNs() : excusedNs;
-        lost = unseen;
-        countedNs = site.nowNs();
+  /** Takes a look that was asked for at this time. Returns the first failure, if any. */
+  @Nullable Failure looked(long askedNs) {
+    for (Iterator<Expected> all = expected.iterator(); all.hasNext(); ) {
+      Expected reply = all.next();
+      SentRequest sent = reply.sent;
+      long waitedNs = askedNs - sent.activeNs;
+      if (sent.request.offset() >= registers.get(READ)
+          || (waitedNs < Feed.SUSPECT_NS && !isLosing)) {
+        continue;
       }
-      return null;
-    }
-    for (Iterator<Map.Entry<SentRequest, Expected>> all = expected.entrySet().iterator();
-        all.hasNext(); ) {
-      Map.Entry<SentRequest, Expected> each = all.next();
-      SentRequest sent = each.getKey();
-      Expected reply = each.getValue();
-      if (sent.request.offset() >= read) {
-        break;
+      if (tryToFind(reply)) {
+        all.remove();
+        continue;
       }
-      boolean isShort = sent.datagrams < reply.digest.datagrams();
-      boolean isMissing =
-          (isShort || sent.isUnsure) && (isLosing || askedNs - sent.activeNs >= MISSING_NS);
-      if (!reply.isExcused && isMissing && unseen > lost) {
-        lost++;
-        excusedNs = site.nowNs();
-        sent.datagramsDue = sent.datagrams;
-        reply.isExcused = true;
+      boolean isWrong = isChecked(reply) && isContradicted(reply);
+      boolean isReplayed = sent.request.offset() < registers.get(COUNTS_FROM);
+      if (!isReplayed && !isWrong && !reply.isLost && losses.recent() > 0) {
+        losses.writeOff(1);
+        reply.isLost = true;
         isLosing = true;
         sent.isAwaited = false;
       }
-      if (isMissing) {
-        doubt(sent, reply, !reply.digest.isLate() || reply.suspect != null);
-      }
-      if (askedNs - sent.activeNs < waitNs(sent, reply)) {
+      if (waitedNs < site.patienceNs) {
         continue;
       }
-      boolean isForgiven =
-          isShort && reply.digest.isLate() && (reply.hasFirst || sent.datagrams == 0);
-      if (isChecked(sent, reply) && !reply.isExcused && !isForgiven) {
-        return new Failure(sent.request, reply.suspect);
+      if (isWrong) {
+        return new Failure(Failure.Kind.WRONG, sent.request, reply.suspect);
       }
-      if (!reply.isExcused && isUnsureAndMissing(sent, reply)) {
-        if (unsure.countMissing(sent.request)) {
-          return new Failure(sent.request, reply.suspect);
-        }
-        warnOnce();
+      if (reply.isLost || !isChecked(reply)) {
+        site.output.count(Count.UNCHECKED_REPLY);
+        sent.isAwaited = false;
+        all.remove();
+      } else if (Math.min(waitedNs, askedNs - reply.causedNs) >= waitNs(reply)) {
+        return new Failure(kindOfMissing(reply), sent.request, reply.suspect);
       }
-      site.output.count(Count.UNCHECKED_REPLY);
-      // Replies that had waited in a host came at once, and were taken for one long reply.
-      boolean wasBacklog =
-          sent.datagrams > 0 && reply.digest.isLate() && unsure.isCutElsewhere(sent, reply.digest);
-      lacksDatagram |= isShort && !reply.isExcused && !wasBacklog;
-      sent.isAwaited = false;
-      all.remove();
-      doubt(sent, reply, false);
     }
     return null;
   }
 
-  private long waitNs(SentRequest sent, Expected reply) {
-    boolean hasAnswered = reply.hasFirst || (sent.datagrams > 0 && !sent.isUnsure);
-    return hasAnswered || reply.isExcused || !isChecked(sent, reply)
-        ? site.patienceNs
-        : site.lateNs;
+  /** True if the server has given another reply, which no loss and no late datagram explains. */
+  private boolean isContradicted(Expected reply) {
+    boolean mayLackPart =
+        registers.get(HAS_LONG_REPLIES) != 0 && (reply.isLost || losses.recent() > 0);
+    return reply.digest.isBinding() && !reply.sent.isUnsure && !reply.isShort() && !mayLackPart;
+  }
+
+  private long waitNs(Expected reply) {
+    boolean mayBeSlow =
+        reply.digest.isLate()
+            && reply.isShort()
+            && losses.recent() == 0
+            && range.isSlowAt(reply.sent.request.number());
+    return mayBeSlow ? SLOW_WAITS * site.lateNs : site.lateNs;
+  }
+
+  private Failure.Kind kindOfMissing(Expected reply) {
+    if (losses.recent() > 0) {
+      return Failure.Kind.LOST;
+    }
+    return losses.total() > 0 || reply.digest.isLate() ? Failure.Kind.MISSING : Failure.Kind.WRONG;
   }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * the same request on all hosts, a request {@linkplain #holdsBackUntil waits} while such an earlier
  * one is open: until that is answered, or the server has read it and stayed silent. If an earlier
  * request that the datagram could answer has got no reply, the match is {@linkplain
- * SentRequest#isUnsure unsure}, and proves nothing for or against the host.
+ * SentRequest#isUnsure unsure}, and the edge blames no host for it.
  */
 final class ReplyMatcher {
 
@@ -102,7 +102,7 @@ final class ReplyMatcher {
   }
 
   /** The latest request whose reply could not be told from this one's. */
-  private @Nullable SentRequest rival(Request request) {
+  @Nullable SentRequest rival(Request request) {
     if (hasIds()) {
       return latestWithId.get(key(request.socket(), request.payload()));
     }
@@ -152,7 +152,6 @@ final class ReplyMatcher {
     SentRequest rival = rival(request);
     if (rival != null) {
       sent.doubtfulNs = doubtfulNs(rival);
-      sent.isHurried = rival.isComplete && sent.sentNs - rival.activeNs < LINGER_NS;
     }
     Client client = clients.computeIfAbsent(request.socket(), _ -> new Client(sent));
     client.latest = sent;

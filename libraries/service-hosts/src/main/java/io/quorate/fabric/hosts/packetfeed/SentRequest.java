@@ -30,17 +30,14 @@ final class SentRequest {
 
   boolean isComplete;
 
-  /** True if it was sent while the reply before it could still go on. */
-  boolean isHurried;
+  /** True if the request is in the range of the {@link Proof}. */
+  boolean isInProof;
 
   /** True if the {@link Proof} has no digest for it. */
   boolean lacksDigest;
 
   /** True if the switch's former process has sent it, and may have got its reply. */
   boolean isInherited;
-
-  /** The {@link Proof} waits for no more datagrams than these. */
-  int datagramsDue = Integer.MAX_VALUE;
 
   /** As in a {@link ReplyDigest}. */
   int datagrams;
@@ -72,6 +69,6 @@ final class SentRequest {
   ReplyDigest digest(boolean mayDiffer, boolean isLossless) {
     ReplyDigest.Source source =
         isUnsure || mayDiffer ? ReplyDigest.Source.UNSURE_HOST : ReplyDigest.Source.HOST;
-    return new ReplyDigest(source, first, sum, datagrams, overlap, isLate, isLossless);
+    return new ReplyDigest(source, first, sum, datagrams, overlap, isLate, isLossless, false);
   }
 }

@@ -131,6 +131,7 @@ final class UnreadRequests {
       bytes -= requests.remove().request.payload().length;
       progress();
     }
+    assert bytes >= 0 && (bytes == 0 || !isEmpty()) : "the window has lost count of its bytes";
   }
 
   void clear() {

@@ -5,6 +5,11 @@
  * UnreadRequests} infers what the server has read, and {@code ReplyMatcher} infers which request a
  * datagram answers. {@code Proof} compares a replay with the replies that clients have got.
  *
+ * <p>A match is <em>unsure</em> if the datagram could be the late reply to an earlier request. The
+ * proof demands an unsure reply too, but accepts it from any recent request of the same socket
+ * ({@code SentDatagrams}). If the switch cannot tell a healthy host from a wrong one, the proof
+ * fails. Add no rule that lets a replay pass without a reply.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

@@ -10,6 +10,9 @@ import java.util.List;
  */
 public final class DigestFetch {
 
+  /** So many digests before a proof are fetched too, since their replies may have come late. */
+  public static final int EARLIER = 256;
+
   private static final int NOTES_AHEAD = 8;
 
   private static final class Peer {
@@ -48,29 +51,34 @@ public final class DigestFetch {
    * Returns the present time if the digest of a request is known, and otherwise when to ask again.
    *
    * @param last the last request whose digest will be needed
-   * @param insists true to wait a patience for each member, and without end for the first one
+   * @param insists true to wait a patience for each member, and without end until one member has
+   *     answered and the digests of half of the hosts are known. Those hosts include one of every
+   *     majority
    */
   public long knownNs(long number, long last, boolean insists) {
     long nowNs = site.nowNs();
     long limitNs = insists ? site.patienceNs : Math.min(site.patienceNs, retryNs);
     boolean isAwaited = false;
     boolean hasAny = peers.isEmpty() || !insists;
+    int hostsHeard = site.hostsAt(site.node);
     long againNs = Long.MAX_VALUE;
     for (Peer peer : peers) {
       ask(peer, number, last);
       if (peer.sentBelow > number) {
         hasAny = true;
+        hostsHeard += site.hostsAt(peer.node);
       } else {
         isAwaited |= nowNs - limitNs < peer.silentNs;
         againNs = Math.min(againNs, peer.againNs);
       }
     }
-    return hasAny && !isAwaited ? nowNs : againNs;
+    boolean hasEnough = hasAny && (!insists || 2 * hostsHeard >= site.hosts.size());
+    return hasEnough && !isAwaited ? nowNs : againNs;
   }
 
   private void ask(Peer peer, long number, long last) {
     long ahead = (long) NOTES_AHEAD * ReplyDigests.perNote(site);
-    peer.sentBelow = Math.max(peer.sentBelow, number);
+    peer.sentBelow = Math.max(peer.sentBelow, site.isStepped ? number : number - EARLIER);
     boolean isDue = peer.silentNs == Long.MAX_VALUE || site.nowNs() >= peer.againNs;
     if (isDue && peer.sentBelow <= Math.min(last, number + ahead)) {
       peer.askedBelow = Math.min(last + 1, peer.sentBelow + ahead);

@@ -95,7 +95,7 @@ public sealed interface Note {
 
   /**
    * To every member: hosts differed over the request with this number, and this reply holds. The
-   * digest of an unsure host instead announces a late reply.
+   * edge also sends this note if only a few hosts have voted.
    */
   record Settled(long number, ReplyDigest digest) implements Note {}
 

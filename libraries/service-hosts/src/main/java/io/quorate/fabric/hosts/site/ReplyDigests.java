@@ -50,6 +50,15 @@ public final class ReplyDigests {
     }
   }
 
+  /** The switch has restarted, and replies to the requests just up to this one may still come. */
+  public void markUnknownAsMissed(long last) {
+    for (long number = Math.max(1, last - DigestFetch.EARLIER); number <= last; number++) {
+      if (of(number).source() == ReplyDigest.Source.NOBODY) {
+        add(number, ReplyDigest.MISSED);
+      }
+    }
+  }
+
   /** Writes what is new, and deletes the files of requests that have left the log. */
   public void keep() {
     files.flush();

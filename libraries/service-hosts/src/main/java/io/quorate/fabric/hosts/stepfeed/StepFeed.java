@@ -157,7 +157,7 @@ public final class StepFeed extends Feed {
     goBack();
     start.forget();
     range.forget();
-    var _ = proof.endReplay();
+
     votes.forget();
     reported = 0;
     finding = null;
@@ -178,6 +178,7 @@ public final class StepFeed extends Feed {
 
   @Override
   public long send() {
+    extendReplayOverGap();
     long nowNs = site.nowNs();
     if (isIdle()) {
       progressNs = nowNs;
@@ -232,6 +233,7 @@ public final class StepFeed extends Feed {
         given = Streams.substitute(site, entry);
         joins.skipped(entry, registers.get(FINISHED));
       }
+      assert entry.number() == read() + open.size() + 1 : "steps are sent without a gap";
       open.add(new Sent(next, given));
       openBytes += given.length();
       steps.add(given.step(host.ipv4()));
@@ -242,7 +244,10 @@ public final class StepFeed extends Feed {
   /** Returns the present time if this step may be sent, and otherwise when to ask again. */
   private long allowsNs(LogEntry step) {
     long number = step.number();
-    boolean goesAlone = fatalSearch.isSuspect(number) || fatalSearch.isSuspect(number - 1);
+    boolean goesAlone =
+        fatalSearch.isSuspect(number)
+            || fatalSearch.isSuspect(number - 1)
+            || (range.isSlowAt(number) && !hasCounted());
     int window = log.requests() - read() > BEHIND_MAX / 2 ? REPLAY_WINDOW : WINDOW;
     boolean isFull =
         open.size() >= window
@@ -253,12 +258,7 @@ public final class StepFeed extends Feed {
   }
 
   private void advance() {
-    long offset = open.isEmpty() ? next : open.element().offset();
-    if (counts(offset) && !proof.endReplay()) {
-      storeFailure();
-      found(Finding.Kind.GAP, "replays the log again, because most replies of its proof were lost");
-    }
-    readUpTo(offset, read());
+    readUpTo(open.isEmpty() ? next : open.element().offset(), read());
   }
 
   /** Lost steps are found by their missing reports. */
@@ -321,6 +321,8 @@ public final class StepFeed extends Feed {
     Sent step = open.remove();
     LogEntry entry = step.entry();
     openBytes -= entry.length();
+    assert entry.number() == read() + 1 : "steps finish in their order";
+    assert open.isEmpty() == (openBytes == 0) : "the window has lost count of its bytes";
     progressNs = site.nowNs();
     StepVotes.Outcome outcome = votes.close(step.offset(), entry);
     long timeNs = Objects.requireNonNull(entry.clock()).timeNs();

@@ -6,19 +6,20 @@ import io.quorate.fabric.hosts.feed.ProofRange;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.step.Outgoing;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a host which gets old steps sends exactly the datagrams that were agreed for them, or
  * none. The {@link ProofRange} says which steps are old.
+ *
+ * <p>A lost reply fails a replay too. The next replay sends that step alone, so the server can
+ * repeat its last report until that report arrives.
  */
 final class StepProof {
 
   private final Site site;
   private final ProofRange range;
-
-  /** In the present replay, the replies that were lost, less those that were compared. */
-  private long lostMargin;
 
   StepProof(Site site, ProofRange range) {
     this.site = site;
@@ -31,24 +32,18 @@ final class StepProof {
     return range.knownNs(number, isWithheld);
   }
 
-  /** Ends a replay. Returns false if most of its replies were lost, so that it proves nothing. */
-  boolean endReplay() {
-    boolean isEnough = lostMargin <= 0;
-    lostMargin = 0;
-    return isEnough;
-  }
-
   /** Null unless the step has failed. */
   Feed.@Nullable Failure check(StepVotes.Outcome outcome, boolean isReplayed) {
     Request step = outcome.request();
     ReplyDigest agreed = range.agreed(step.number());
     // Hosts have sent different numbers of datagrams, and no edge has said which were right.
     boolean isOpen = agreed.source() == ReplyDigest.Source.HOST && agreed.isLate();
-    if (isOpen || !range.binds(step, agreed)) {
+    if (isOpen || !agreed.isBinding() || !range.checks(step)) {
       return null;
     }
-    if (isReplayed) {
-      lostMargin += outcome.isWhole() ? -1 : 1;
+    boolean hadDatagram = agreed.sum() != ReplyDigest.hash(Outgoing.NOTHING);
+    if (!outcome.isWhole() && isReplayed && hadDatagram) {
+      return new Feed.Failure(Feed.Failure.Kind.LOST, step, null);
     }
     if (!outcome.isWhole()) {
       site.output.count(Count.UNCHECKED_REPLY);
@@ -59,6 +54,8 @@ final class StepProof {
       return null;
     }
     return new Feed.Failure(
-        step, outcome.hasDatagram() ? outcome.replies().getFirst().payload() : null);
+        Feed.Failure.Kind.WRONG,
+        step,
+        outcome.hasDatagram() ? outcome.replies().getFirst().payload() : null);
   }
 }

@@ -104,7 +104,7 @@ final class HostLife {
     if (reason.isEmpty() || isSilent() || !feed.isInStep()) {
       return false;
     }
-    feed.range.waive(false);
+    feed.range.pass();
     tries.back();
     reason = "";
     site.note(

@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostSupervisor {
 
+  /** Ends the status of a host that is kept out, outside deterministic mode. */
+  private static final String REMEDY =
+      "; use --deterministic or --request-id, or accept the host with `quorate live trust`";
+
   public final Host host;
   public final Feed feed;
   public final FatalStepSearch fatalSearch;
@@ -183,14 +187,30 @@ public final class HostSupervisor {
     }
   }
 
+  /**
+   * A lost reply says nothing about the server, so the replay is repeated without using up a try.
+   */
+  private void repeatReplay(Feed.Failure failure, boolean isSamePlace) {
+    life.spoilOrKeep(Kind.MISSED, failure.describe(), !feed.voter().isOriginal());
+    if (isSamePlace) {
+      calls.backoff.extend();
+    }
+  }
+
   private void failed(Feed.Failure failure) {
+    boolean isSamePlace = feed.range.failAt(failure.request().number());
+    if (failure.kind() == Feed.Failure.Kind.LOST) {
+      repeatReplay(failure, isSamePlace);
+      return;
+    }
     Note.Voter voter = feed.voter();
     boolean hasCounted = feed.hasCounted();
     tries.add(voter, failure);
     saves.distrust();
     String cause =
         site.isStepped ? feed.likelyCause() : ", as if its server were not deterministic";
-    life.spoilOrKeep(Kind.UNPROVEN, failure.describe() + cause, !voter.isOriginal());
+    boolean mayRestart = !voter.isOriginal() || failure.kind() == Feed.Failure.Kind.MISSING;
+    life.spoilOrKeep(Kind.UNPROVEN, failure.describe() + cause, mayRestart);
     if (life.phase() == Phase.WRONG) {
       calls.backoff.extend();
     }
@@ -364,7 +384,8 @@ public final class HostSupervisor {
               "the packet log no longer reaches back to its first request, and no state is saved";
           case OUT_OF_STEP ->
               life.reason() + (keeper.canRestart() ? "" : "; restart its server, empty");
-          case SILENT, KEPT_OUT -> life.reason();
+          case SILENT -> life.reason();
+          case KEPT_OUT -> life.reason() + (site.isStepped ? "" : REMEDY);
           case CATCHING_UP ->
               hasGap ? "its switch lacks packets" : awaited.isEmpty() ? life.reason() : awaited;
         };

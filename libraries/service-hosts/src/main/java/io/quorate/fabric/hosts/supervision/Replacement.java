@@ -78,7 +78,8 @@ final class Replacement {
     } else if (look.socket() != 0 && look.socket() != registers.get(SOCKET)) {
       boolean isUnread = look.received() == seen.received() && !look.hasQueue();
       boolean wasQuiet = seenNs >= drainedNs;
-      if (!wasQuiet && isUnread && nowNs < drainedNs) {
+      // A slow look may have been taken before the last requests arrived.
+      if (!wasQuiet && isUnread && askedNs < drainedNs) {
         return;
       }
       // A socket may outlive its server, and the next one then reads what waits in it.

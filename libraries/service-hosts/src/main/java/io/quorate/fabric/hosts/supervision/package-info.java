@@ -24,6 +24,37 @@
  * <p>A host begins as EMPTY. DISCARD also leads from EMPTY to WRONG, if the server turns out to
  * have had requests.
  *
+ * <h2>When a restarted host counts again</h2>
+ *
+ * <p>A host <em>counts</em> when its replies vote. Being FED is not enough. All of this must have
+ * happened:
+ *
+ * <ol>
+ *   <li>A look has shown that the new server is empty, and the server has been given the newest
+ *       saved state, if there is one ({@code Replacement}). The server must not have read its
+ *       predecessor's files ({@code FileWatch}).
+ *   <li>The server has had the <em>replay</em>: the requests that the log had when the feed began,
+ *       and those that its member was still copying. The replies to the replay are withheld.
+ *   <li>The <em>proof</em> has found each reply that a client got for those requests ({@code
+ *       Proof}, or {@code StepProof} in deterministic mode).
+ *   <li>Outside deterministic mode, no replayed request can still get a late reply ({@code
+ *       ReplayEnd}).
+ * </ol>
+ *
+ * <p>The replies to later requests then vote. The status says <em>in step</em> once the host is
+ * also near the end of the log.
+ *
+ * <p>A failed proof leads to WRONG, and so to a new server. Its replay sends one request at a time
+ * where the proof failed. A different or missing reply uses up a try, and the third such failure
+ * leads to KEPT ({@code FailedTries}). A reply that the link has lost uses up no try, and neither
+ * does a restart of the switch. The operator ends KEPT with {@code live trust}, which waives the
+ * proof, or with {@code live resync}, which discards the server.
+ *
+ * <p>A host goes from FED straight to KEPT if a restart might erase the only copy of a write. That
+ * applies to an <em>original</em>, whose server has run since the first request, if it fails a
+ * proof or only restarted hosts contradict it. It also applies to any host that has counted, for as
+ * long as another host's replay keeps failing ({@code ReplayWarnings}).
+ *
  * <p>{@code HostSaves} saves a server now and then, and {@code FatalSteps} skips a request that
  * ends all servers.
  *

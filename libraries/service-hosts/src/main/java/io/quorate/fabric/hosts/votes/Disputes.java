@@ -11,6 +11,7 @@ import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.votes.Poll.Option;
 import io.quorate.fabric.hosts.votes.Poll.Round;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
@@ -166,6 +167,31 @@ final class Disputes {
     }
     if (isWorthTelling && !poll.differs && !witnessesOf(poll).isEmpty()) {
       settle(poll);
+    } else if (isWorthTelling && witnessesOf(poll).isEmpty() && !site.isStepped) {
+      settleUnsure(poll, poll.hasDissent() ? Source.UNSURE_EDGE : Source.UNSURE_HOST, poll.passed);
+    }
+  }
+
+  /**
+   * Tells the members what the client has got in the first rounds, for which no sure host vouches.
+   */
+  private void settleUnsure(Poll poll, Source source, int rounds) {
+    List<Integer> hashes = new ArrayList<>();
+    for (Round round :
+        poll.rounds.subList(0, site.fabric.service().agree() == Service.MAJORITY ? rounds : 0)) {
+      // Three different datagrams without a majority suggest a reply that differs by its nature.
+      Option got = round.agreed != null || round.options.size() > 2 ? round.agreed : round.passed;
+      if (got != null && !round.isRepeated) {
+        hashes.add(ReplyDigest.hash(got.payload));
+      }
+    }
+    if (!hashes.isEmpty() || source == Source.UNSURE_EDGE) {
+      int first = hashes.isEmpty() ? 0 : hashes.getFirst();
+      int sum = hashes.stream().mapToInt(each -> each).sum();
+      ReplyDigest digest =
+          new ReplyDigest(
+              source, first, sum, Math.max(1, hashes.size()), ReplyDigest.OVERLAP_UNKNOWN, false);
+      site.toAllMembers(new Note.Settled(poll.number, digest));
     }
   }
 
@@ -272,9 +298,12 @@ final class Disputes {
       // The witnesses have restarted. Their word still binds, but overrules no member's digest.
       source = Source.HOST;
     }
+    if (source == Source.UNSURE_EDGE) {
+      settleUnsure(poll, source, poll.agreed);
+      return;
+    }
     ReplyDigest digest =
-        new ReplyDigest(
-            source, first, sum, Math.max(1, poll.agreed), ReplyDigest.OVERLAP_UNKNOWN, false);
+        new ReplyDigest(source, first, sum, poll.agreed, ReplyDigest.OVERLAP_UNKNOWN, false);
     site.toAllMembers(new Note.Settled(poll.number, digest));
   }
 
@@ -283,6 +312,7 @@ final class Disputes {
     List<Option> sure =
         round.options.stream().filter(each -> !poll.sure(each.hosts).isEmpty()).toList();
     if (sure.size() < 2) {
+      contest(poll);
       return;
     }
     settle(poll);

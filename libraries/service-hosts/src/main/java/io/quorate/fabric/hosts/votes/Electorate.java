@@ -48,6 +48,7 @@ final class Electorate {
 
   /** A host that was silent counts again once it votes in time. */
   void voted(int host, long request, boolean isInTime) {
+    assert !excluded.get(host) : "the vote of an excluded host is counted";
     latest[host] = Math.max(latest[host], request);
     if (isInTime) {
       counting.set(host);

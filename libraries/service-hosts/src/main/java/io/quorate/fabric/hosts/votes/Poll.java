@@ -50,6 +50,9 @@ final class Poll {
     /** The option that the client has got. */
     @Nullable Option passed;
 
+    /** True if that option was not sent, because the client had got its datagram before. */
+    boolean isRepeated;
+
     /** The first of those with the most hosts; null if nobody has voted. */
     @Nullable Option leading() {
       Option best = null;
@@ -150,6 +153,8 @@ final class Poll {
     if (round.voted.get(host)) {
       return;
     }
+    assert round.options.stream().noneMatch(each -> each.hosts.get(host))
+        : "a host has two votes in one round";
     round.voted.set(host);
     for (Option each : round.options) {
       if (Arrays.equals(each.payload, payload)) {

@@ -146,6 +146,7 @@ public final class ReplyVotes {
 
   private void forget(Poll poll) {
     bytes -= poll.bytes;
+    assert bytes >= 0 : "the polls have lost count of their bytes";
     forgotten = Math.max(forgotten, poll.request + 1);
     if (poll.passed > 0) {
       answered.add(poll.number);
@@ -215,6 +216,8 @@ public final class ReplyVotes {
     for (Option next = choice(poll); next != null; next = choice(poll)) {
       pass(poll, next);
     }
+    assert Math.max(poll.agreed, poll.passed) <= poll.rounds.size()
+        : "a round without a vote is decided";
     if (!poll.differs && poll.agreed > 0 && (poll.hasDissent() || disputes.isKnownToFew(poll))) {
       disputes.contest(poll);
     }
@@ -299,7 +302,12 @@ public final class ReplyVotes {
 
   private void pass(Poll poll, Option option) {
     boolean isRepeated = format.isRepeated(poll, option, polls.sequencedValues());
-    poll.rounds.get(poll.passed++).passed = option;
+    Round round = poll.rounds.get(poll.passed++);
+    assert round.passed == null : "a client gets two datagrams of one round";
+    assert option == round.agreed || poll.differs || service.agree() != Service.MAJORITY
+        : "a datagram passes while its round can still get a majority";
+    round.passed = option;
+    round.isRepeated = isRepeated;
     if (isRepeated) {
       site.output.count(Count.LATE_REPLY);
       return;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class DigestFilesTest {
 
-  private static final String FILE = "replies2-0000000000000000";
+  private static final String FILE = "replies3-0000000000000000";
   private static final ReplyDigest OF_HOST = new ReplyDigest(Source.HOST, 7, 7, 1, 3, false);
   private static final ReplyDigest OF_EDGE = new ReplyDigest(Source.EDGE, 8, 9, 2, 0, true);
 
@@ -63,7 +63,8 @@ class DigestFilesTest {
   /** Release 0.6.0 wrote these bytes for a reply of six datagrams. */
   @Test
   void aStoredDigestOfFormatTwoIsRead() {
-    disk.append(FILE, HexFormat.of().parseHex("400600000c2ad43c3e847e62f11af77f"));
+    disk.append(
+        "replies2-0000000000000000", HexFormat.of().parseHex("400600000c2ad43c3e847e62f11af77f"));
 
     assertThat(open().get(0))
         .isEqualTo(new ReplyDigest(Source.HOST, 0x0c2ad43c, 0x3e847e62, 6, 0, false));

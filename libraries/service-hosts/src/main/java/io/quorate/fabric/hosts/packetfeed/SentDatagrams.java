@@ -1,0 +1,173 @@
+package io.quorate.fabric.hosts.packetfeed;
+
+import io.quorate.fabric.hosts.feed.ProofRange;
+import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.site.DigestFetch;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/**
+ * The hashes of a server's latest datagrams, among which the {@link Proof} finds the agreed
+ * replies.
+ *
+ * <p>A reply uses its datagrams up, so one {@code stored} cannot prove two writes. The exception is
+ * a reply that some host has {@linkplain ReplyDigest#isMissed missed}. That host may have recorded
+ * the same datagram for a later request.
+ */
+final class SentDatagrams {
+  private static final int SOCKETS_MAX = 1 << 12;
+  private static final int SPARE_PER_SOCKET_MAX = 128;
+
+  /** The search for a reply with gaps is limited to so many datagrams and combinations. */
+  private static final int GAPPED_DATAGRAMS_MAX = 64;
+
+  private static final int COMBINATIONS_MAX = 1 << 14;
+
+  private static final class Datagram {
+    final int hash;
+
+    /** The last request that the server had been sent when the datagram came. */
+    final long after;
+
+    /** False if the datagram has continued a reply, which a pause may split between requests. */
+    boolean beginsReply = true;
+
+    /** The request for which the datagram has already counted, or 0. */
+    long usedBy;
+
+    Datagram(int hash, long after) {
+      this.hash = hash;
+      this.after = after;
+    }
+  }
+
+  private final ProofRange range;
+
+  /** By client socket, oldest first. */
+  private final LinkedHashMap<Long, List<Datagram>> bySocket = new LinkedHashMap<>();
+
+  /** The missed replies from just before {@link #first}, which only their digests still show. */
+  private final List<Datagram> inherited = new ArrayList<>();
+
+  /** The first request that this process has sent to the server, or 0. */
+  private long first;
+
+  private int combinationsLeft;
+
+  SentDatagrams(ProofRange range) {
+    this.range = range;
+  }
+
+  void clear() {
+    bySocket.clear();
+    inherited.clear();
+    first = 0;
+  }
+
+  /** Call for each request, once its digest is known. */
+  void sending(long number) {
+    if (first == 0) {
+      first = number;
+      for (long each = Math.max(1, first - DigestFetch.EARLIER); each < first; each++) {
+        ReplyDigest digest = range.agreed(each);
+        if (digest.isMissed() && digest.hasReply()) {
+          inherited.add(new Datagram(digest.first(), each));
+        }
+      }
+    } else if (number - first > DigestFetch.EARLIER) {
+      inherited.clear();
+    }
+  }
+
+  /**
+   * Takes a datagram that {@code sent} has counted. The proof awaits no request before {@code
+   * oldestOpen}.
+   */
+  void add(SentRequest sent, int hash, long lastSent, long oldestOpen) {
+    Datagram datagram = new Datagram(hash, lastSent);
+    datagram.beginsReply = sent.datagrams == 1;
+    datagram.usedBy = sent.isInProof ? 0 : sent.request.number();
+    List<Datagram> all = bySocket.computeIfAbsent(sent.request.socket(), _ -> new ArrayList<>());
+    all.add(datagram);
+    while (all.size() > SPARE_PER_SOCKET_MAX && all.getFirst().after < oldestOpen) {
+      all.removeFirst();
+    }
+    bySocket.putLast(sent.request.socket(), all);
+    if (bySocket.size() > SOCKETS_MAX) {
+      bySocket.pollFirstEntry();
+    }
+  }
+
+  /** True if the server has sent the reply with this digest, whose datagrams are then used up. */
+  boolean take(SentRequest sent, ReplyDigest digest, long oldestOpen) {
+    long number = sent.request.number();
+    List<Datagram> all = bySocket.getOrDefault(sent.request.socket(), new ArrayList<>());
+    List<Datagram> usable = new ArrayList<>(digest.isBinding() ? List.of() : inherited);
+    if (usable.size() + all.size() < digest.datagrams()) {
+      return false;
+    }
+    for (Datagram each : all) {
+      boolean isInPlace =
+          each.after >= number || !digest.isBinding() || (!each.beginsReply && sent.datagrams > 0);
+      if (isInPlace && isFree(each, number)) {
+        usable.add(each);
+      }
+    }
+    List<Datagram> reply = find(usable, sent, digest);
+    reply.forEach(each -> each.usedBy = number);
+    inherited.removeIf(each -> each.usedBy == number && !digest.isMissed());
+    if (!reply.isEmpty() && !digest.isMissed()) {
+      // A sure match shows that no earlier reply to this socket was still due.
+      all.removeIf(
+          each -> each.usedBy == number || (digest.isBinding() && each.after < oldestOpen));
+    }
+    return !reply.isEmpty();
+  }
+
+  private boolean isFree(Datagram datagram, long number) {
+    if (datagram.usedBy == 0) {
+      return true;
+    }
+    ReplyDigest user = range.agreed(datagram.usedBy);
+    return datagram.usedBy < number && (user.isMissed() || !user.hasReply());
+  }
+
+  /** The datagrams whose hashes add up to the digest; none if there are no such datagrams. */
+  private List<Datagram> find(List<Datagram> usable, SentRequest sent, ReplyDigest digest) {
+    combinationsLeft = digest.datagrams() > GAPPED_DATAGRAMS_MAX ? 0 : COMBINATIONS_MAX;
+    for (int start = usable.size() - 1; start >= 0; start--) {
+      if (usable.get(start).hash != digest.first()) {
+        continue;
+      }
+      for (int end = start, sum = 0; end < usable.size(); end++) {
+        sum += usable.get(end).hash;
+        if (sum == digest.sum() && end + 1 - start >= digest.datagrams()) {
+          return usable.subList(start, end + 1);
+        }
+      }
+      List<Datagram> others = new ArrayList<>(usable.subList(start + 1, usable.size()));
+      others.addAll(usable.subList(0, start).reversed());
+      List<Datagram> reply = new ArrayList<>(List.of(usable.get(start)));
+      if ((!digest.isGapless() || sent.isUnsure)
+          && pick(others, 0, digest.datagrams() - 1, digest.sum() - digest.first(), reply)) {
+        return reply;
+      }
+      // No host has seen all of this long reply, and only its first datagram can be identified.
+      if (combinationsLeft <= 0 && !digest.isGapless() && sent.datagrams > digest.datagrams()) {
+        return reply;
+      }
+    }
+    return List.of();
+  }
+
+  /** Adds {@code count} datagrams with this sum to the reply; false if it finds none. */
+  private boolean pick(List<Datagram> among, int from, int count, int sum, List<Datagram> reply) {
+    for (int at = from; count > 0 && at + count <= among.size() && combinationsLeft-- > 0; at++) {
+      if (pick(among, at + 1, count - 1, sum - among.get(at).hash, reply)) {
+        return reply.add(among.get(at));
+      }
+    }
+    return count == 0 && sum == 0;
+  }
+}
