@@ -102,6 +102,11 @@ public final class SoakSummary {
             ""),
         SimulatedReport.connections(soak::total),
         line(soak::total, Label.SLOTS, "{slots} delivered, {noops} no-ops"),
+        line(
+                soak::total,
+                Label.SERVICE_HOSTS,
+                "{hosts-back} came back; kept out: {healthy-hosts-kept-out} healthy, {hosts-kept-out} with faulty servers")
+            .when(soak.total(Figure.HOST_PACKETS) > 0),
         line(soak::total, Label.ELECTIONS, "{elections} won"),
         SimulatedReport.disks(soak::total).when(soak.total(Figure.SYNCS) > 0));
   }

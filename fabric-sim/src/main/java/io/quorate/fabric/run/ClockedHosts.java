@@ -9,7 +9,9 @@ import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.breach.ServiceFailure;
 import io.quorate.fabric.client.RetryIds;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.ServerHabit;
+import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
@@ -53,6 +55,9 @@ final class ClockedHosts {
   private static final int IDLE_TICKS_MAX = 2;
   private static final int STRAY_ONE_IN = 64;
 
+  /** So long after a fault, an edge may still take a host for silent. */
+  private static final int RECOVERY_PATIENCES = 10;
+
   final RightAnswers answers;
   final SameSteps steps;
 
@@ -78,6 +83,7 @@ final class ClockedHosts {
   private final Map<String, Map<Long, Runnable>> unchecked = new TreeMap<>();
 
   private boolean hasStrayed;
+  private long strayedNs;
 
   /** The latest timer that was to get a tick. */
   private long latestTimerNs;
@@ -92,7 +98,7 @@ final class ClockedHosts {
     this.habits = context.habits();
     this.report = report;
     this.random = new SeededRandom(context.scenario.seed()).split("stray");
-    this.answers = new RightAnswers(fabric.service(), () -> !context.isUndisturbed(), report);
+    this.answers = new RightAnswers(fabric.service(), this::mayStrayVoteAlone, report);
     this.streams =
         application.hasStreams() ? new StreamsRun(context, fabric, serviceIndex, report) : null;
     this.real =
@@ -175,6 +181,7 @@ final class ClockedHosts {
                   && random.nextInt(STRAY_ONE_IN) == 0
                   && areInStep.getAsBoolean();
           hasStrayed |= does;
+          strayedNs = does ? context.simulator.nowNs() : strayedNs;
           return does;
         };
     return new ClockedServer(
@@ -255,6 +262,22 @@ final class ClockedHosts {
     } catch (ServiceFailure e) {
       throw new BrokenRule(EqualAnswers.about(step, e.breach().at(host)));
     }
+  }
+
+  /** True if something may have kept the other hosts' votes from the edge when a server strayed. */
+  private boolean mayStrayVoteAlone() {
+    long sinceNs = strayedNs - RECOVERY_PATIENCES * ServiceHosts.patienceNs(fabric.group());
+    return context.losesFramesWithoutFaults()
+        || context.scenario.faults().faults().stream()
+            .filter(each -> each.atNs() <= context.simulator.nowNs())
+            .filter(each -> each.endNs() >= sinceNs || each.fault() instanceof Fault.Reconfigure)
+            .map(TimedFault::fault)
+            .anyMatch(
+                each -> !(each instanceof Fault.Servers || each instanceof Fault.Duplication));
+  }
+
+  boolean hasStrayed() {
+    return hasStrayed;
   }
 
   /** True if the service has a timer for which it is to get a tick. */

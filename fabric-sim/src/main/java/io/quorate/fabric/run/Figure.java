@@ -149,6 +149,8 @@ public enum Figure {
   /** The next figures are counted only with the habits of servers that cause them. */
   REQUESTS_SKIPPED("fatal requests that were skipped"),
   IMAGES_REFUSED("times that a host was refused a damaged image"),
+  HOSTS_KEPT_OUT("service hosts kept out after a server had broken the conditions"),
+  HEALTHY_HOSTS_KEPT_OUT("healthy service hosts kept out because their proofs stayed in doubt"),
   /** The next figures are counted only with a real server. */
   SERVER_STEPS("steps that both copies of a real server ran"),
   SERVER_REFUSALS("connections and datagrams for which a real server had no socket"),

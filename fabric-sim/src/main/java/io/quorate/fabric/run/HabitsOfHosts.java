@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +39,6 @@ final class HabitsOfHosts implements Observer {
   /** A few requests may overlap anew, whose replies no switch has remembered. */
   private static final int OVERLAPS_MAX = 100;
 
-  /** A few may be refused unnoticed, for the same reason. */
-  private static final int REFUSALS_MAX = 20;
-
   private final Simulator simulator;
   private final Set<ServerHabit> habits;
   private final SeededRandom random;
@@ -50,8 +48,10 @@ final class HabitsOfHosts implements Observer {
   /** By the hash of a request, when any server first had it. */
   private final Map<Integer, Long> firstNs = new TreeMap<>();
 
-  /** By host, the requests that its present server has refused. */
-  private final Map<String, Integer> refusals = new TreeMap<>();
+  final WrongReplays replays;
+
+  /** True once a server has refused a request, drawn a random bit, or kept its files. */
+  private boolean hasDeviated;
 
   /** By index, the requests that some host's first server has had, and that overlapped one. */
   private final BitSet arrived = new BitSet();
@@ -76,6 +76,12 @@ final class HabitsOfHosts implements Observer {
     this.habits = habits;
     this.random = new SeededRandom(seed).split("habits");
     this.report = report;
+    this.replays =
+        new WrongReplays(
+            simulator,
+            habits.contains(ServerHabit.WRONG_REPLAY),
+            new SeededRandom(seed).split("wrong replays"),
+            report);
   }
 
   @Override
@@ -83,18 +89,27 @@ final class HabitsOfHosts implements Observer {
     answeredNs = Ipv4.at(frame) < 0 ? answeredNs : simulator.nowNs();
   }
 
-  /** The service of a server that starts now. */
-  UdpService started(String host, UdpService service) {
-    refusals.remove(host);
+  /**
+   * The service of a server that starts now; {@code number} tells the number of its present
+   * request.
+   */
+  UdpService started(String host, UdpService service, LongSupplier number) {
     boolean hasClock = habits.contains(ServerHabit.CLOCK);
-    if (!hasClock && !habits.contains(ServerHabit.RANDOM)) {
+    if (!hasClock
+        && !habits.contains(ServerHabit.RANDOM)
+        && !habits.contains(ServerHabit.WRONG_REPLAY)) {
       return service;
     }
     long startNs = simulator.nowNs();
     long lastAnswerNs = answeredNs;
+    WrongReplays.Replay replay = replays.started(host, service);
     return new UdpService() {
       @Override
       public byte @Nullable [] answer(byte[] request) {
+        return replay.answer(number.getAsLong(), request, answerInTime(request), isLoading);
+      }
+
+      private byte @Nullable [] answerInTime(byte[] request) {
         long signedNs = firstNs.computeIfAbsent(Arrays.hashCode(request), _ -> simulator.nowNs());
         if (!hasClock
             || isLoading
@@ -102,7 +117,7 @@ final class HabitsOfHosts implements Observer {
             || Spared.EXPIRY_BEFORE_ANY_REPLY.when(lastAnswerNs < signedNs)) {
           return service.answer(request);
         }
-        refusals.merge(host, 1, Integer::sum);
+        hasDeviated = true;
         return bytes(new String(request, StandardCharsets.ISO_8859_1) + " error expired");
       }
 
@@ -110,6 +125,7 @@ final class HabitsOfHosts implements Observer {
       public List<byte[]> datagrams(byte[] reply) {
         List<byte[]> datagrams = new ArrayList<>(service.datagrams(reply));
         if (habits.contains(ServerHabit.RANDOM)) {
+          hasDeviated |= isOneIn(RANDOM_ONE_IN, reply);
           datagrams.add(
               bytes(RightAnswers.NONCE + (isOneIn(RANDOM_ONE_IN, reply) ? random.nextInt(2) : 0)));
         }
@@ -123,17 +139,9 @@ final class HabitsOfHosts implements Observer {
     };
   }
 
-  /** The host's switch has let it count again. */
-  void cameBack(String host) {
-    int refused = refusals.getOrDefault(host, 0);
-    if (refused > REFUSALS_MAX) {
-      report.violation(
-          Invariant.PROVEN_HOSTS
-              .broken(
-                  "%s counts again, although it has refused %d requests that others had executed"
-                      .formatted(host, refused))
-              .at(host));
-    }
+  /** True once some server has broken the conditions of replication. */
+  boolean hasDeviated() {
+    return hasDeviated || replays.hasSpoiled();
   }
 
   private static byte[] bytes(String text) {
@@ -191,6 +199,7 @@ final class HabitsOfHosts implements Observer {
     @Override
     public void restarted() {
       isFirst = false;
+      hasDeviated |= keepsState();
       putOff.clear();
       apart = 0;
       overlaps = 0;

@@ -99,6 +99,7 @@ final class HostsRun {
     if (hasHosts) {
       observers.add(agreement);
       observers.add(ofHosts);
+      observers.add(ofHosts.replays);
     }
   }
 
@@ -125,11 +126,19 @@ final class HostsRun {
 
   private SimulatedServer start(String host) {
     return clocked == null
-        ? new PlainServer(ofHosts.started(host, withHabits(copy(host))))
+        ? new PlainServer(
+            ofHosts.started(host, withHabits(copy(host)), () -> serverOf(host).receivedCount()))
         : clocked.start(
             host,
-            service -> ofHosts.started(host, service),
+            service -> ofHosts.started(host, service, () -> serverOf(host).receivedCount() + 1),
             () -> served().allMatch(each -> status(each).state() == HostStatus.State.IN_STEP));
+  }
+
+  private ServedPort serverOf(String host) {
+    return servers.stream()
+        .filter(each -> each.host().name().equals(host))
+        .findFirst()
+        .orElseThrow();
   }
 
   private UdpService withHabits(UdpService service) {
@@ -190,7 +199,7 @@ final class HostsRun {
   void noted(HostEvent event) {
     events.add(event);
     if (event.kind() == HostEvent.Kind.BACK) {
-      ofHosts.cameBack(event.host());
+      ofHosts.replays.cameBack(event.host(), status(serverOf(event.host())).packets());
     }
   }
 
@@ -223,14 +232,15 @@ final class HostsRun {
   }
 
   /**
-   * The hosts that must come back. One that cannot be saved need not, once the log has moved on;
-   * nor need one whose server cannot repeat its replies.
+   * The hosts that must come back. One that cannot be saved need not, once the log has moved on. A
+   * host may be kept out once a server has broken the conditions, or if its proof can stay in
+   * doubt.
    */
   private Stream<ServedPort> awaited() {
 
     return served()
         .filter(each -> !(mayBeGivenUp() && isGivenUp(each)))
-        .filter(each -> !(breaksConditions() && isKeptOut(each)));
+        .filter(each -> !(breaksConditions() && isKeptOut(each)) && !isKeptOutInDoubt(each));
   }
 
   private boolean mayBeGivenUp() {
@@ -239,7 +249,25 @@ final class HostsRun {
   }
 
   private boolean breaksConditions() {
-    return habits.stream().anyMatch(ServerHabit::breaksConditions);
+    return ofHosts.hasDeviated() || (clocked != null && clocked.hasStrayed());
+  }
+
+  /**
+   * Only a server whose replies have no ids, and are not one prompt datagram each, can leave a
+   * doubt.
+   */
+  private boolean isKeptOutInDoubt(ServedPort server) {
+    return clocked == null
+        && context.scenario.application() == Protocol.KEY_VALUE
+        && Stream.of(
+                ServerHabit.QUIET,
+                ServerHabit.LATE,
+                ServerHabit.GREETING,
+                ServerHabit.TRAILER,
+                ServerHabit.RANDOM)
+            .anyMatch(habits::contains)
+        && isKeptOut(server)
+        && status(server).reason().contains("--deterministic");
   }
 
   private boolean isKeptOut(ServedPort server) {
@@ -249,7 +277,8 @@ final class HostsRun {
   /** True if the hosts cannot answer any more: too few have the state, at switches that learn. */
   boolean areLost() {
     boolean areTooFew =
-        mayBeGivenUp() && awaited().count() < Math.max(1, serviceFabric.service().agree());
+        (mayBeGivenUp() || served().anyMatch(this::isKeptOutInDoubt))
+            && awaited().count() < Math.max(1, serviceFabric.service().agree());
     // A fabric on disks must never lose its data.
     boolean areAllGone =
         served().allMatch(each -> isGivenUp(each) && !habits.contains(ServerHabit.ON_DISK));
@@ -350,6 +379,13 @@ final class HostsRun {
     long most = servers.stream().mapToLong(ServedPort::receivedCount).max().orElse(0);
     figures.merge(Figure.HOST_PACKETS, most, Math::max);
     figures.merge(Figure.HOSTS_GIVEN_UP, served().filter(this::isGivenUp).count(), Long::sum);
+    long keptOut = served().filter(this::isKeptOut).count();
+    if (keptOut > 0) {
+      figures.merge(
+          breaksConditions() ? Figure.HOSTS_KEPT_OUT : Figure.HEALTHY_HOSTS_KEPT_OUT,
+          keptOut,
+          Long::sum);
+    }
     figures.merge(Figure.HOSTS_NOT_SERVED, servers.size() - served().count(), Long::sum);
     figures.merge(Figure.HOSTS_OUTVOTED, count(HostEvent.Kind.CONTRADICTED), Long::sum);
     figures.merge(Figure.HOSTS_RESTARTED, count(HostEvent.Kind.RESTARTED), Long::sum);

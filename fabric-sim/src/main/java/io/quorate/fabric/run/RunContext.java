@@ -187,10 +187,14 @@ final class RunContext {
   boolean isUndisturbed() {
     long habits =
         scenario.faults().faults().stream().filter(e -> e.fault() instanceof Fault.Servers).count();
-    return faults.begunCount() <= habits
-        && setbacks.isEmpty()
-        && scenario.fabric().links().stream().allMatch(link -> link.loss() == 0)
-        && overflows() == 0;
+    return faults.begunCount() <= habits && !losesFramesWithoutFaults();
+  }
+
+  /** True if a lossy link, a full queue or a setback outside the schedule may have cost a frame. */
+  boolean losesFramesWithoutFaults() {
+    return !setbacks.isEmpty()
+        || scenario.fabric().links().stream().anyMatch(link -> link.loss() > 0)
+        || overflows() > 0;
   }
 
   /** Frames that links have dropped because their queues were full. */

@@ -55,11 +55,13 @@ public final class DrawnServers {
         habits.contains(ServerHabit.DETERMINISTIC)
             || application.hasStreams()
             || application instanceof RealServer;
-    if (Spared.DISORDER_ON_HOST_LINKS.when(!hasSteps)) {
-      return with(habits, faults);
-    }
     List<TimedFault> all = new ArrayList<>(faults.faults());
-    all.addAll(new HostFaults(fabric, random.split("links"), 0, endNs).disorderBeside(all));
+    if (!Spared.DISORDER_ON_HOST_LINKS.when(!hasSteps)) {
+      all.addAll(new HostFaults(fabric, random.split("links"), 0, endNs).disorderBeside(all));
+    }
+    if (habits.contains(ServerHabit.WRONG_REPLAY)) {
+      all.addAll(new HostFaults(fabric, random.split("replays"), 0, endNs).replaysBeside(all));
+    }
     return with(habits, FaultSchedule.inOrder(all));
   }
 
@@ -101,6 +103,7 @@ public final class DrawnServers {
           BATCHES,
           ODD_STREAMS ->
           4;
+      case WRONG_REPLAY -> 3;
       case CLOCK, RANDOM, KEPT_FILES, NO_QUICK_CHECK -> 6;
       case DETERMINISTIC,
           ON_DISK,
@@ -123,6 +126,7 @@ public final class DrawnServers {
       case OWN, UNSAVED, SHORT_LOG, SLOW_LOOKS, SLOW, KEPT_SOCKET, NO_QUICK_CHECK, CONNECTED ->
           true;
       case BATCHES, DETERMINISTIC, LATE, CLOCK, KEPT_FILES -> isOurs;
+      case WRONG_REPLAY -> isOurs && !application.hasStreams();
       case QUIET ->
           !Spared.REPLIES_OUTSIDE_THE_PROTOCOL.when(
               !isKeyValue && application != Protocol.MEMCACHED);

@@ -91,6 +91,15 @@ public final class HostFaults {
     return someKinds(List.of(Kind.DUPLICATION, Kind.REORDERING), others);
   }
 
+  /** Restarts of servers, and delays on their links, which shift replies to later requests. */
+  List<TimedFault> replaysBeside(List<TimedFault> others) {
+    if (!services.isEmpty()) {
+      addRounds(Kind.DELAY, 2, others);
+      addRounds(Kind.REBOOT, 2, others);
+    }
+    return times.faults();
+  }
+
   private List<TimedFault> someKinds(List<Kind> all, List<TimedFault> others) {
     if (services.isEmpty() || draws.below(7) >= 3) {
       return times.faults();

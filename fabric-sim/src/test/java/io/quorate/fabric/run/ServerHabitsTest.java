@@ -99,6 +99,22 @@ final class ServerHabitsTest {
     assertThat(run.count(Figure.HOSTS_BACK)).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"quiet", "late", "deterministic"})
+  void aSingleWrongReplyFailsAReplayAlthoughTheSwitchRestarts(String habit) {
+    Story story =
+        with("wrong-replay")
+            .at("0s", "servers: " + habit)
+            .at("100ms", "reboot: h2")
+            .at("330ms", "reboot: S2")
+            .lasting("0.35s");
+
+    assertThat(
+            LongStream.range(0, 20)
+                .anyMatch(seed -> story.seed(seed).isFine().count(Figure.HOSTS_KEPT_OUT) == 1))
+        .isTrue();
+  }
+
   @Test
   void aRandomBitCostsAHostItsPlaceAndNoClientItsAnswer() {
     assertThat(with("random").lasting("2s").isFine().count(Figure.HOSTS_OUTVOTED))

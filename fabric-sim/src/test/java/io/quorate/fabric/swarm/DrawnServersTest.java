@@ -60,21 +60,26 @@ final class DrawnServersTest {
   }
 
   @Test
-  void noHabitChangesTheFaultsOfHosts() {
+  void noHabitRemovesTheFaultsOfHosts() {
     TimedFault[] faults = {
       new TimedFault(MS, MS, new Fault.HostCrash("h1")),
       new TimedFault(2 * MS, 0, new Fault.HostReboot("h2")),
       new TimedFault(3 * MS, 0, new Fault.HostReboot("h3"))
     };
 
-    assertThat(drawn(WAN_THREE, faults)).allMatch(each -> ofHosts(each).equals(List.of(faults)));
+    assertThat(drawn(WAN_THREE, faults))
+        .allMatch(
+            each ->
+                ServerHabit.in(each).contains(ServerHabit.WRONG_REPLAY)
+                    ? ofHosts(each).containsAll(List.of(faults))
+                    : ofHosts(each).equals(List.of(faults)));
   }
 
   @Test
   void linksOfHostsAreOutOfOrderOnlyInDeterministicMode() {
     assertThat(drawn(WAN_THREE))
         .filteredOn(
-            run -> run.faults().stream().anyMatch(each -> each.fault() instanceof Fault.OfLink))
+            run -> run.faults().stream().anyMatch(each -> each.fault() instanceof Fault.OfFrames))
         .isNotEmpty()
         .allMatch(run -> ServerHabit.in(run).contains(ServerHabit.DETERMINISTIC));
   }

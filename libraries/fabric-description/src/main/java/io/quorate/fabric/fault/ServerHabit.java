@@ -104,11 +104,18 @@ public enum ServerHabit {
   SLOW_IMAGES,
 
   /** On disks, one member's packet log and any of its images are damaged now and then. */
-  BAD_DISK;
+  BAD_DISK,
+
+  /** In a replay, most servers change or omit a single reply that a client has got. */
+  WRONG_REPLAY;
 
   /** True if a server with this habit may fail to repeat its replies, and is then kept out. */
   public boolean breaksConditions() {
-    return this == CLOCK || this == RANDOM || this == KEPT_FILES || this == STRAY;
+    return this == CLOCK
+        || this == RANDOM
+        || this == KEPT_FILES
+        || this == STRAY
+        || this == WRONG_REPLAY;
   }
 
   /** The habit's name in a fault file. */
