@@ -137,7 +137,7 @@ class Case(unittest.TestCase):
         return text
 
     def assert_readable(self, directory, check=0):
-        for verb, code in (("replay", 0), ("check", check)):
+        for verb, code in (("replay", check), ("check", check)):
             result = command(verb, directory)
             self.assertEqual(result.returncode, code, result.stdout + result.stderr)
 

@@ -120,6 +120,10 @@ final class AttachRunOptions {
     };
   }
 
+  boolean asksKnossos() {
+    return knossos.isAsked();
+  }
+
   Report withSecondOpinion(Report report, Path run) {
     return knossos.addTo(report, run, () -> ServiceSource.loadModel(model), check.budget());
   }

@@ -88,7 +88,7 @@ final class AttachSession implements AttachListener, AutoCloseable {
         report.outcome() == RunOutcome.UNKNOWN ? ExitCode.FINE : ExitCode.of(report.outcome());
     int code = console.print(report.plus(simulations(directory.place())), json);
     // Scripts that only attach expect 0 when Mininet ends, whatever their clients speak.
-    return plan.workload() == null ? failure : code;
+    return plan.workload() == null && !options.asksKnossos() ? failure : code;
   }
 
   /** The commands that take the run's network to the simulator. */

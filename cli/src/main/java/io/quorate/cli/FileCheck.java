@@ -14,6 +14,7 @@ import io.quorate.check.history.Keying;
 import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.model.Model;
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.run.RunDirectory;
@@ -45,7 +46,9 @@ final class FileCheck {
 
   CheckResult of(Path file, boolean asksKnossos) {
     try {
-      return check(file, read(file), asksKnossos);
+      CheckResult empty =
+          isOfRun(file) && SavedRun.hasNoRequests(file) ? SavedVerdict.of(file) : null;
+      return empty == null ? check(file, read(file), asksKnossos) : empty;
     } catch (CannotCheck e) {
       return CheckResult.unusable(badFile(e).getMessage());
     } catch (BadFile | MalformedHistory e) {
@@ -74,11 +77,16 @@ final class FileCheck {
       return withoutModel(file, history, asksKnossos || settings.engine() == Engine.KNOSSOS);
     }
     CheckResult result = new HistoryCheck(chosen).check(file.toString(), history);
-    return asksKnossos && !result.isUnusable()
-        ? compared(
-            result,
-            new HistoryCheck(chosen.withEngine(Engine.KNOSSOS)).check(file.toString(), history))
-        : result;
+    if (!asksKnossos || result.isUnusable()) {
+      return result;
+    }
+    try {
+      return compared(
+          result,
+          new HistoryCheck(chosen.withEngine(Engine.KNOSSOS)).check(file.toString(), history));
+    } catch (CannotCheck e) {
+      return compared(result, CheckResult.unusable(e.problem()));
+    }
   }
 
   /** Returns null for the history of a run whose model is not at hand. */
@@ -110,7 +118,7 @@ final class FileCheck {
         : application.model();
   }
 
-  /** The verdict that a run has saved is no answer to a question for Knossos. */
+  /** Gives the verdict that the run has saved, unless Knossos is asked, which needs the model. */
   private static CheckResult withoutModel(Path file, History history, boolean needsModel) {
     CheckResult saved = needsModel ? null : SavedVerdict.of(file);
     if (saved != null) {
@@ -125,7 +133,7 @@ final class FileCheck {
             "pass --model PATH:CLASS, or " + TrialClasses.OPTION + " for the run of a trial");
   }
 
-  static CheckResult compared(CheckResult own, CheckResult knossos) {
+  private static CheckResult compared(CheckResult own, CheckResult knossos) {
     SecondOpinion opinion =
         new SecondOpinion(
             outcome(own), outcome(knossos), knossos.explanation().lines().findFirst().orElse(""));

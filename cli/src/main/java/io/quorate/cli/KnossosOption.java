@@ -30,6 +30,10 @@ final class KnossosOption {
   @Option(names = NAME, description = DESCRIPTION)
   private boolean isAsked;
 
+  boolean isAsked() {
+    return isAsked;
+  }
+
   /** Refuses before the run begins, if Knossos is missing or will have nothing to check. */
   void requireUsable(boolean hasModel) {
     if (!isAsked) {

@@ -194,6 +194,7 @@ final class OneVerdictTest {
 
     assertThat(run.field("history")).isEqualTo("not checked");
     assertThat(run.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(Invocation.of("check", place()).exitCode()).isEqualTo(ExitCode.UNKNOWN);
   }
 
   /** The stored run is of format 1, which has the reply to a failed cas only as an error. */
@@ -219,5 +220,20 @@ final class OneVerdictTest {
     assertThat(Invocation.of("check", bare("history.edn")).exitCode())
         .as("the file alone could be another tool's")
         .isZero();
+  }
+
+  @Test
+  void aServerThatOnlyAcknowledgesWritesDoesNotPass() throws IOException {
+    Path file =
+        Files.writeString(
+            temp.resolve("history.edn"),
+            """
+        {:process 0, :type :invoke, :f :put, :value ["k" "a"], :quorate {:format 2, :model "kv"}}
+        {:process 0, :type :ok, :f :put, :value ["k" "a"]}
+        {:process 0, :type :invoke, :f :get, :value ["k" nil]}
+        {:process 0, :type :fail, :f :get, :value ["k" nil], :error "error busy"}
+        """);
+
+    assertThat(Invocation.of("check", file).out()).contains("unknown", "only writes succeeded");
   }
 }

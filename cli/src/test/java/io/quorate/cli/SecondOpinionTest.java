@@ -91,6 +91,9 @@ final class SecondOpinionTest {
       assertThat(Invocation.of("check", "run", "--model", ".:" + model, "--knossos").exitCode())
           .isEqualTo(ExitCode.BROKEN);
 
+      assertThat(Invocation.of("check", "rw-register-circle", "--knossos").out())
+          .contains("G1c", "Knossos has no verdict");
+
       Trial trial =
           Trial.service(OwnServiceTest.Tickets::new).runs(3).withKnossos().shrinking(Duration.ZERO);
       assertThat(trial.model(new OwnServiceTest.TicketModel()).check().runs()).isEqualTo(3);

@@ -37,7 +37,7 @@ final class KnossosOpinions {
     }
   }
 
-  /** A disagreement says nothing about the code under test, so it is not an assertion's error. */
+  /** Throws if the engines have disagreed, which is a bug in Quorate and not a failed test. */
   synchronized void requireNoDispute(String trial) {
     if (!disputed.isEmpty()) {
       throw new IllegalStateException(trial + ": " + first(disputed));

@@ -90,7 +90,7 @@ final class DeclaredFields {
             parsed, event -> claimed(keying == Keying.PLAIN ? event : keyed(event))));
   }
 
-  /** EDN has the key in the value. The calls of a run that have no key take and return texts. */
+  /** EDN writes a key as {@code [key value]}. A run has no other pairs at the top of a value. */
   private static Event keyed(Event event) {
     return event.key() == null && event.value() instanceof List<?> pair && pair.size() == 2
         ? Declaration.withContent(event, pair.getFirst(), pair.getLast())

@@ -69,6 +69,9 @@ public final class HistoryJudge {
         .noneMatch(call -> hasResult(call) && model.role(call) != Role.IGNORED)) {
       return "the model ignores every operation that succeeded";
     }
+    if (Declaration.modelOf(history) != null && hasLostAllReads(history, model)) {
+      return "only writes succeeded, and every state allows a write";
+    }
     if (!(model instanceof PartialModel<S> partial)) {
       return null;
     }
@@ -78,6 +81,14 @@ public final class HistoryJudge {
             && found.orders().stream().noneMatch(order -> checksReply(partial, order))
         ? "the model accepts any reply to these requests"
         : null;
+  }
+
+  /** True if clients have asked for more than plain writes, but have got nothing else. */
+  private static boolean hasLostAllReads(History history, Model<?> model) {
+    return history.calls().stream()
+            .filter(HistoryJudge::hasResult)
+            .allMatch(call -> model.role(call) == Role.OVERWRITE)
+        && history.calls().stream().anyMatch(call -> model.role(call) == Role.IGNORED);
   }
 
   private static boolean hasResult(Call call) {

@@ -49,7 +49,7 @@ public final class UnreadWrites {
         : null;
   }
 
-  /** Maps the number of each unread write to that of the first with its function and key. */
+  /** Maps the number of each unread write to that of the first write in its group. */
   private static Map<Integer, Integer> standIns(List<Call> calls, Budget budget, long beganNs) {
     Map<Integer, Integer> standIns = new HashMap<>();
     Map<Group, Integer> firsts = new HashMap<>();

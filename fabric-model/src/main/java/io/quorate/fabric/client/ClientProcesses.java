@@ -54,8 +54,8 @@ public final class ClientProcesses {
       RequestSource requests =
           switch (RealServer.spokenBy(application, number)) {
             case Protocol.DNS -> new DnsRequests(workload.keys(), own.split("requests"));
-            case Protocol _ ->
-                new KeyValueRequests(name, workload, onlyReads, own.split("requests"));
+            case Protocol spoken ->
+                new KeyValueRequests(name, spoken, workload, onlyReads, own.split("requests"));
             case ProvidedStore store -> store.requests(workload, onlyReads, own.split("requests"));
             case RealServer server -> new ScriptRequests(server, own.split("requests"));
             case OwnService service -> service.requests(own.split("requests"));

@@ -4,7 +4,6 @@ import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.history.ReplyClaims;
 import io.quorate.check.history.Tagged;
 import io.quorate.fabric.app.Protocol;
-import io.quorate.fabric.app.Workload;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +15,8 @@ public final class KeyValueReplies {
   /** Memcached has the key of a cas, but the client did not know which version to send. */
   static final String EXISTS = "exists";
 
-  private final Workload workload;
+  private final Protocol protocol;
+  private final boolean padsValues;
   private final boolean isMemcached;
 
   /**
@@ -25,10 +25,16 @@ public final class KeyValueReplies {
    */
   private boolean reportsAbsentKeys;
 
-  KeyValueReplies(Workload workload) {
-    this.workload = workload;
-    this.isMemcached = !workload.protocol().comparesValues();
-    this.reportsAbsentKeys = workload.protocol() != Protocol.KEY_VALUE;
+  KeyValueReplies(Protocol protocol, boolean padsValues) {
+    this.protocol = protocol;
+    this.padsValues = padsValues;
+    this.isMemcached = protocol == Protocol.MEMCACHED || protocol == Protocol.MEMCACHED_RETRY;
+    this.reportsAbsentKeys = protocol != Protocol.KEY_VALUE;
+  }
+
+  /** True if the reply to a call of {@code f} has the new value's length, and not that value. */
+  boolean isLength(String f) {
+    return protocol == Protocol.REDIS && f.equals("append");
   }
 
   /** Completes the pending call of {@code f}, and returns false if that call has failed. */
@@ -58,7 +64,7 @@ public final class KeyValueReplies {
       boolean needsKey = f.equals("delete") ? reportsAbsentKeys : f.equals("append") && isMemcached;
       return needsKey ? new Tagged(ReplyClaims.EXISTED, true) : null;
     }
-    if (workload.protocol() == Protocol.REDIS) {
+    if (isLength(f)) {
       return new Tagged(ReplyClaims.NEW, Long.valueOf(value));
     }
     return new Tagged(f.equals("delete") ? ReplyClaims.OLD : ReplyClaims.NEW, value);
@@ -70,7 +76,7 @@ public final class KeyValueReplies {
     }
     if (isMemcached && f.equals("append") && answer.equals("nil")) {
       // Memcached has the same reply for an absent key and for a value that would be too long.
-      return workload.valueBytes() == 0 ? new Tagged(ReplyClaims.EXISTED, false) : null;
+      return padsValues ? null : new Tagged(ReplyClaims.EXISTED, false);
     }
     if (isMemcached && (answer.equals(EXISTS) || answer.equals("fail"))) {
       return new Tagged(answer.equals(EXISTS) ? ReplyClaims.EXISTED : ReplyClaims.MISMATCH, true);

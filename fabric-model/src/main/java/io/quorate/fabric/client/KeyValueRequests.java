@@ -36,12 +36,13 @@ public final class KeyValueRequests implements RequestSource {
   /** The value that the latest request's key has if the answer is a bare {@code ok}; or empty. */
   private String latestValue = "";
 
-  KeyValueRequests(String process, Workload workload, boolean onlyReads, SeededRandom random) {
+  KeyValueRequests(
+      String process, Protocol spoken, Workload workload, boolean onlyReads, SeededRandom random) {
     this.process = process;
     this.onlyReads = onlyReads;
     this.workload = workload;
     this.random = random;
-    this.replies = new KeyValueReplies(workload);
+    this.replies = new KeyValueReplies(spoken, workload.valueBytes() > 0);
   }
 
   @Override
@@ -144,8 +145,8 @@ public final class KeyValueRequests implements RequestSource {
   private void learn(String answer) {
     boolean wrote = answer.equals("ok") && workload.protocol().comparesValues();
     String value = wrote ? latestValue : KeyValueReplies.valueIn(answer);
-    boolean isLength = workload.protocol() == Protocol.REDIS && latestF.equals("append");
-    if (!value.isEmpty() && !isLength) {
+
+    if (!value.isEmpty() && !replies.isLength(latestF)) {
       seen.put(latestKey, value);
     }
   }

@@ -99,7 +99,10 @@ public record DnsMessage(int id, int flags, Question question, List<Answer> answ
     return (flags & REPLY) != 0;
   }
 
-  /** A query's question, or a reply's response code and answers, and what no right reply has. */
+  /**
+   * A query's question, or a reply's response code and answers. Wrong flags and a wrong question
+   * are named too.
+   */
   public String text() {
     if (!isReply()) {
       return question.toString();
@@ -130,6 +133,7 @@ public record DnsMessage(int id, int flags, Question question, List<Answer> answ
       for (int i = 0; i < others; i++) {
         skipRecord(in);
       }
+      require(!in.hasRemaining() || (flags & REPLY) == 0);
       return new DnsMessage(id, flags, question, answers);
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
       return null;

@@ -134,14 +134,18 @@ public final class SavedRun {
 
   /** A run may fail without any request, whereas the reader takes such a history for a mistake. */
   private static History readHistory(Path file) {
+    return hasNoRequests(file)
+        ? new HistoryRecorder().history()
+        : DeclaredModels.upgraded(HistoryReader.read(file));
+  }
+
+  /** True if a run's {@code history.edn} has nothing but faults. */
+  public static boolean hasNoRequests(Path file) {
     try (BufferedReader lines = TextFile.lines(file)) {
-      if (lines.lines().allMatch(line -> line.startsWith("{:process :nemesis,"))) {
-        return new HistoryRecorder().history();
-      }
-    } catch (IOException | UncheckedIOException unreadable) {
-      // The reader below names the cause.
+      return lines.lines().allMatch(line -> line.startsWith("{:process :nemesis,"));
+    } catch (IOException | UncheckedIOException | BadFile unreadable) {
+      return false; // The reader of histories names the cause.
     }
-    return DeclaredModels.upgraded(HistoryReader.read(file));
   }
 
   public Path file(String name) {

@@ -20,7 +20,7 @@ public final class RunLines {
 
   /** Says why a run without a violation has not passed. */
   public static final String NOTHING_CHECKED =
-      "no request succeeded, or the model accepts any reply, so the outcome is unknown";
+      "the clients got no reply that could have been wrong, so the outcome is unknown";
 
   private RunLines() {}
 

@@ -178,7 +178,8 @@ final class KeyValueTraffic {
       case "get: ok VALUE" -> transcript.saw(exchange, call, value);
       case "get: nil" -> transcript.saw(exchange, call, null);
       case "put: ok", "cas: ok", "append: ok" -> transcript.ok(exchange, call);
-      case "append: ok VALUE" -> transcript.ok(exchange, call, new Tagged("new", value));
+      case "put: ok VALUE", "cas: ok VALUE", "append: ok VALUE" ->
+          transcript.ok(exchange, call, new Tagged("new", value));
       case "delete: ok" -> transcript.found(exchange, call);
       case "cas: nil", "delete: nil" -> {
         transcript.refused(exchange, call, answer);

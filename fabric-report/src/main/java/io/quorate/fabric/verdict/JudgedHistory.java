@@ -83,7 +83,7 @@ public record JudgedHistory(History history, @Nullable Model<?> model, Verdict v
     Path file = directory.resolve("history" + suffix + ".edn");
     HistoryWriter.writeEdn(history, file);
     HistoryWriter.writeJsonLines(history, directory.resolve("history" + suffix + ".jsonl"));
-    // Scripts may read the findings for dns and the store, although those can be found again.
+    // The checkers' own models need no verdict.json, because their check can be repeated.
     if (model != null && model.getClass().getPackage() != Models.class.getPackage()) {
       VerdictFile.write(file, Findings.of(verdict, null, model));
     }

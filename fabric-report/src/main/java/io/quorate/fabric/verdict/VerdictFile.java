@@ -89,13 +89,16 @@ public final class VerdictFile {
   }
 
   private static Findings recheck(History history, String word) {
-    Model<?> declared = DeclaredModels.of(history);
-    if (declared != null) {
-      // If the run's check has spent its budget, another search would only spend it again.
-      return word.startsWith("unknown") ? Findings.bare("unknown", word) : check(history, declared);
-    }
     String expected =
         word.startsWith("not") ? "invalid" : word.startsWith("linearizable") ? "valid" : "unknown";
+    Model<?> declared = DeclaredModels.of(history);
+    if (declared != null) {
+      // The run may have had another budget, so its summary decides wherever a search runs out.
+      Findings found = word.startsWith("unknown") ? null : check(history, declared);
+      return found == null || (found.verdict().equals("unknown") && !word.isEmpty())
+          ? Findings.bare(expected, word.replace('-', ' '))
+          : found;
+    }
     for (String name : Recognition.of(history)) {
       if (Models.names().contains(name)) {
         Findings found = check(history, Models.named(name));

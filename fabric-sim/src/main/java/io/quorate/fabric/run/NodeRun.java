@@ -125,7 +125,9 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
     return cluster.requests();
   }
 
-  /** Runs the scenario only to learn the stamps that its model needs. */
+  /**
+   * Runs the scenario again, because the model needs the time and the seed that each command got.
+   */
   Model<?> model() {
     new RunLoop(this, Progress.NONE, Long.MAX_VALUE).run(scenario.durationNs());
     return cluster.model();

@@ -13,8 +13,7 @@ public final class ScenarioModels {
   private ScenarioModels() {}
 
   /**
-   * True if the model is a single copy of a machine that gets the time and the seed of each
-   * command.
+   * True if the model needs the time and the seed of each command, which a history does not record.
    */
   public static boolean needsReplay(Application application) {
     return application instanceof OwnMachine own

@@ -132,6 +132,7 @@ final class FalsifiedRepliesTest {
           type of answer    | test | c00c0001         | c00c0002
           class of answer   | test | c00c00010001     | c00c00010003
           address           | test | ..$              | ff
+          further bytes     | test | $                | 00
           length of a name  | arpa | (?<=c00c.{18}).. | 01
           name in an answer | arpa | 7400$            | 7500
           """)
