@@ -4,8 +4,7 @@
 
 enum { VARIABLES_MAX = 1 << 14, ADDED_MAX = 4, STACK_UNIT = 1024, ID_DIGITS = 10 };
 
-/* The stack has one address for all environments up to this size. mkstemp draws from that address.
- */
+/* All environments up to this size give the stack one address, from which mkstemp draws. */
 enum { WIDE_STACK_UNIT = 32768 };
 
 /* Only the thread that has the turn uses these, and a child of vfork can free nothing. */

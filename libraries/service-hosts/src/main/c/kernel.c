@@ -131,7 +131,7 @@ void read_text(char *text, size_t room, const char *path, ...) {
 }
 
 long copy_file(const char *source, const char *target) {
-  long from = KERNEL(open, source, O_RDONLY);
+  long from = KERNEL(open, source, O_RDONLY | O_NOFOLLOW | O_NONBLOCK);
   if (from < 0) return from;
   long to = KERNEL(open, target, O_WRONLY | O_CREAT | O_EXCL, 0600);
   long result = to;

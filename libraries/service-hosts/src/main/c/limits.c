@@ -34,8 +34,7 @@ static rlim_t real_limit(unsigned resource, rlim_t shown) {
   return resource == RLIMIT_AS && shown < NONE - sizeof *server ? shown + sizeof *server : shown;
 }
 
-/* The machine's hard limit rises only if the soft limit needs that, and if the caller may raise it.
- */
+/* The real hard limit rises only if the soft limit needs that, and if the caller has the right. */
 static long apply(pid_t id, unsigned resource, struct rlimit shown) {
   struct rlimit present;
   long error = KERNEL(prlimit64, id, resource, NULL, &present);

@@ -27,7 +27,7 @@ static struct {
   struct stat file;
   const char *rest; /* the part of the wanted path that the walk has not reached */
   size_t own_bytes; /* the length of the path's first folder that is the server's own, or 0 */
-  int links;        /* that the walk has followed */
+  long error;       /* of a link that the walk must not follow */
   bool has_met_own; /* the kernel would not find the same place by the wanted path */
 } place;
 
@@ -132,25 +132,32 @@ static void take_name(void) {
   }
 }
 
-/* Follows a path as the kernel would if the layers were one. False leaves the path to the kernel.
- */
+/* With fs.protected_symlinks, Linux follows no link that another user has planted in /tmp. */
+static long check_link(void) {
+  struct stat target;
+  return place.layer != OWN && KERNEL(stat, place.path, &target) == -EACCES ? -EACCES : 0;
+}
+
+/* Follows a path as if the layers were one. False leaves the path to the kernel. */
 static bool walk(int folder, const char *path, bool follows) {
   static char text[PATH_MAX + 1];
   place.rest = "";
   place.layer = NOT_TMP;
   place.has_met_own = false;
+  place.error = 0;
   shorten_to(0);
   if (!path[0] || strlen(path) >= PATH_MAX || !walk_first(strcpy(text, path))) return false;
   if (path[0] != '/' && !(find_path_of(folder, text) && walk_first(strcat(text, "/"))))
     return false;
-  for (place.links = 0; !is_last_name() && place.links <= LINKS_MAX;) {
+  for (int links = 0; !is_last_name();) {
     take_name();
     place.layer = NOT_TMP;
     if (place.path[0] && !below(TMP, place.path) && !strstr(place.rest, "..")) break;
     place.layer = find_layer();
     if (S_ISDIR(place.file.st_mode)) continue;
     if (!S_ISLNK(place.file.st_mode) || (!follows && !place.rest[0])) break;
-    place.links++;
+    place.error = ++links > LINKS_MAX ? -ELOOP : check_link();
+    if (place.error) break;
     const char *link = place.layer == OWN ? in_own_layer(place.path) : real_path(place.path);
     long bytes = KERNEL(readlink, link, text, PATH_MAX);
     text[MAX(bytes, 0)] = '\0';
@@ -248,6 +255,12 @@ static long remove_shared(bool wants_folder) {
   return ANSWERED;
 }
 
+/* With fs.protected_regular, O_CREAT opens no file that another user has planted in /tmp. */
+static long check_creation(void) {
+  long fd = KERNEL(open, place.path, O_RDONLY | O_CREAT | O_NOFOLLOW | O_NONBLOCK);
+  return fd < 0 ? fd : KERNEL(close, fd);
+}
+
 static long prepare_shared(enum use use) {
   mode_t mode = place.file.st_mode;
   if (use & (REMOVES_FILE | REMOVES_FOLDER)) return remove_shared(use & REMOVES_FOLDER);
@@ -255,7 +268,8 @@ static long prepare_shared(enum use use) {
   if (use & MOVES) return S_ISDIR(mode) ? -EXDEV : copy_to_own_layer();
   bool has_content = S_ISREG(mode) || S_ISLNK(mode);
   if (use & CHANGES && has_content && (is_owner(&place.file) || may_write(place.path) == 0)) {
-    return copy_to_own_layer();
+    long error = use & CREATES ? check_creation() : 0;
+    return error ? error : copy_to_own_layer();
   }
   if (!(use & FOR_NEW_FILES) || !S_ISDIR(mode)) return 0;
   place.layer = OWN;
@@ -288,7 +302,7 @@ long redirect_tmp(int folder, const char **path, enum use use) {
   if (use & LINK_TARGET && !below(TMP, *path)) return 0;
   if (use & (MOVES | REMOVES_FOLDER) && ends_with_dots(*path)) return 0;
   if (!walk(folder, *path, use & FOLLOWS)) return 0;
-  if (place.links > LINKS_MAX) return use & LINK_TARGET ? 0 : -ELOOP;
+  if (place.error) return use & LINK_TARGET ? 0 : place.error;
   long result = prepare(use);
   if (result) return result;
   strcat(place.path, place.rest);

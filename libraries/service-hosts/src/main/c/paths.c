@@ -126,8 +126,7 @@ static long answer(struct call *call) {
   return server->is_translated ? dispatch_translated(call) : dispatch(call);
 }
 
-/* For a call that returns a socket's address. `with` has the address and the place of its length.
- */
+/* For a call that returns a socket's address. `with` has the address and its length. */
 static long answer_with_name(struct call *call, const long *with) {
   struct sockaddr_un *address = (struct sockaddr_un *)with[0];
   socklen_t *length = (socklen_t *)with[1];

@@ -34,6 +34,14 @@ static bool has_sections_of_go(int fd, const Elf64_Ehdr *header) {
   return false;
 }
 
+/* The library needs glibc's loader. */
+static const char *obstacle_in_loader(int fd, const Elf64_Phdr *name) {
+  char path[LINE_BYTES] = "";
+  if (!server || !has(STATIC_AND_GO)) return NULL;
+  KERNEL(pread64, fd, path, MIN(name->p_filesz, sizeof path - 1), name->p_offset);
+  return strstr(path, "/ld-musl-") ? "is linked dynamically with musl" : NULL;
+}
+
 static const char *obstacle_in_elf(int fd, const char *bytes, size_t length) {
   Elf64_Ehdr header;
   if (length < sizeof header || memcmp(bytes, ELFMAG, SELFMAG) != 0) return NULL;
@@ -48,7 +56,7 @@ static const char *obstacle_in_elf(int fd, const char *bytes, size_t length) {
     size_t at = header.e_phoff + i * sizeof part;
     if (at > length - sizeof part) return NULL;
     memcpy(&part, bytes + at, sizeof part);
-    if (part.p_type == PT_INTERP) return NULL;
+    if (part.p_type == PT_INTERP) return obstacle_in_loader(fd, &part);
   }
   return IS_STATIC;
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the newest library reports. {@link PreloadedCasesTest} has what its server sees. */
@@ -146,6 +147,23 @@ final class PreloadedLibraryTest extends PreloadedSteps {
     assertThat(first.files.resolve("numbers")).content().matches("\\d+\n\\d+\n");
     assertThat(later.files.resolve("numbers"))
         .hasSameTextualContentAs(first.files.resolve("numbers"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 0", "3, 32"})
+  @Live(programs = "python3")
+  void aControlMessageSetsTheTosOfADatagram(int revision, int tos) throws IOException {
+    String command =
+        """
+        exec /usr/bin/python3 -S -c 'from socket import *
+        port = socket(type=SOCK_DGRAM); port.bind(("", 7000))
+        while True: port.sendmsg([], [(SOL_IP, IP_TOS, bytes([32]))], 0, port.recvfrom(9)[1])'
+        """;
+
+    assertThat(launch(command, 1).revision(revision).start().request("", PORT))
+        .map(StepReport::datagram)
+        .map(StepReport.Datagram::tos)
+        .containsExactly(tos);
   }
 
   @Test

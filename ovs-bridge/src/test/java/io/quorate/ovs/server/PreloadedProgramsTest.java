@@ -54,6 +54,14 @@ final class PreloadedProgramsTest {
   }
 
   @Test
+  void aProgramWithTheLoaderOfMuslIsNamed() throws IOException {
+    Path program = commands().compile("identity", "-Wl,--dynamic-linker=/none/ld-musl-x86_64.so.1");
+
+    assertThat(commands().run(program.toString(), true))
+        .contains("cannot reach " + program + ": it is linked dynamically with musl");
+  }
+
+  @Test
   @Live(programs = "etcd")
   void aProgramInGoHasTheLogsTime() throws IOException {
     assertThat(commands().run("etcd no-such-word", true))
