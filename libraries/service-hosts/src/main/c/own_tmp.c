@@ -25,10 +25,11 @@ static struct {
   char path[ROOM]; /* as the server knows it, without links */
   enum layer layer;
   struct stat file;
-  const char *rest; /* the part of the wanted path that the walk has not reached */
-  size_t own_bytes; /* the length of the path's first folder that is the server's own, or 0 */
-  long error;       /* of a link that the walk must not follow */
-  bool has_met_own; /* the kernel would not find the same place by the wanted path */
+  const char *rest;  /* the part of the wanted path that the walk has not reached */
+  size_t own_bytes;  /* the length of the path's first folder that is the server's own, or 0 */
+  long error;        /* of a link that the walk must not follow */
+  bool has_met_own;  /* the kernel would not find the same place by the wanted path */
+  bool stays_in_own; /* the wanted path only leads down from a folder of the own layer */
 } place;
 
 /* The next call overwrites the text. */
@@ -149,6 +150,7 @@ static bool walk(int folder, const char *path, bool follows) {
   if (!path[0] || strlen(path) >= PATH_MAX || !walk_first(strcpy(text, path))) return false;
   if (path[0] != '/' && !(find_path_of(folder, text) && walk_first(strcat(text, "/"))))
     return false;
+  place.stays_in_own = path[0] != '/' && place.has_met_own && !strstr(path, "..");
   for (int links = 0; !is_last_name();) {
     take_name();
     place.layer = NOT_TMP;
@@ -158,6 +160,7 @@ static bool walk(int folder, const char *path, bool follows) {
     if (!S_ISLNK(place.file.st_mode) || (!follows && !place.rest[0])) break;
     place.error = ++links > LINKS_MAX ? -ELOOP : check_link();
     if (place.error) break;
+    place.stays_in_own = false;
     const char *link = place.layer == OWN ? in_own_layer(place.path) : real_path(place.path);
     long bytes = KERNEL(readlink, link, text, PATH_MAX);
     text[MAX(bytes, 0)] = '\0';
@@ -304,7 +307,7 @@ long redirect_tmp(int folder, const char **path, enum use use) {
   if (!walk(folder, *path, use & FOLLOWS)) return 0;
   if (place.error) return use & LINK_TARGET ? 0 : place.error;
   long result = prepare(use);
-  if (result) return result;
+  if (result || (place.stays_in_own && place.own_bytes)) return result;
   strcat(place.path, place.rest);
   if (place.layer == OWN || place.layer == MISSING) {
     *path = in_own_layer(use & LINK_TARGET ? *path : place.path);
@@ -333,9 +336,22 @@ long open_twin(const char *folder) {
   return KERNEL(open, in_own_layer(folder), O_RDONLY | O_DIRECTORY);
 }
 
+/* Python imports only what a listing shows. `path` has room for a further name. */
+static bool is_module_for_python(char *path) {
+  static char program[PATH_MAX];
+  long bytes = KERNEL(readlink, "/proc/self/exe", program, sizeof program);
+  if (!memmem(program, MAX(bytes, 0), "/python", strlen("/python"))) return false;
+  const char *ending = strrchr(path, '.');
+  return (ending && strcmp(ending, ".py") == 0) ||
+         KERNEL(access, strcat(path, "/__init__.py"), F_OK) == 0;
+}
+
 bool shows_shared_entry(const char *folder, const char *name) {
-  static char path[PATH_MAX + NAME_MAX + 1];
+  static char path[ROOM];
   struct stat own;
   format_text(path, sizeof path, "%s/%s", folder, name);
-  return !is_hidden(path) && (KERNEL(lstat, in_own_layer(path), &own) < 0 || is_twin(id_of(&own)));
+  if (is_hidden(path)) return false;
+  if (KERNEL(lstat, in_own_layer(path), &own) == 0) return is_twin(id_of(&own));
+  /* The names in /tmp itself change all the time, and Java seeds its SecureRandom from them. */
+  return strcmp(folder, TMP) != 0 || is_module_for_python(path);
 }

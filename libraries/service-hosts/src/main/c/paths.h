@@ -53,5 +53,5 @@ const char *shared_folder(int fd);
 /* Opens the folder that has the server's own entries of a shared folder; -ENOENT without any. */
 long open_twin(const char *folder);
 
-/* False if the server has removed this entry of a shared folder, or has its own of that name. */
+/* True if a listing of a shared folder has the machine's entry of this name. */
 bool shows_shared_entry(const char *folder, const char *name);

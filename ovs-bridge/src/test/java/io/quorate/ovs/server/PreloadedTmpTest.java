@@ -100,6 +100,26 @@ final class PreloadedTmpTest {
   }
 
   @Test
+  void aTreeMayBeDeeperThanTheLongestPath() throws IOException {
+    String command = "cd %s; mkdir -p %s && find long -type d | wc -l && rm -r long";
+
+    assertThat(
+            commands.run(
+                command.formatted(folder, ("long/" + "g".repeat(200) + "/").repeat(25)), true))
+        .isEqualTo("50\n");
+  }
+
+  @Test
+  @Live(programs = "python3")
+  void aListingOfTmpLeavesOutTheMachinesEntriesButPythonFindsItsModules() throws IOException {
+    Files.writeString(folder.resolve("__init__.py"), "print('imported')");
+    String command = "cd /tmp; touch %1$s-own; ls -A; /usr/bin/python3 -S -c 'import %1$s'";
+
+    assertThat(commands.run(command.formatted(folder.getFileName()), true).lines())
+        .containsExactly(folder.getFileName() + "-own", "imported");
+  }
+
+  @Test
   void theSecondRevisionSharesTheFolder() throws IOException {
     assertThat(commands.run("exec", "mkdir " + folder + "/made", Revision.SECOND)).isEmpty();
     assertThat(folder.resolve("made")).isDirectory();
