@@ -22,6 +22,9 @@ jobs:
           java-version: 25
           cache: maven
       - run: ./test
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends redis-server
+      - name: The README's simulated Redis, on the runner's kernel and C library
+        run: ./quorate run fabrics/wan-three.yaml --faults faults/hosts-fail.yaml --duration 3s --workload redis:think=20ms --server examples/servers/redis/serve
 
   lint:
     runs-on: ubuntu-latest
