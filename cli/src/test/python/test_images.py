@@ -137,8 +137,36 @@ class Images(unittest.TestCase):
         former = fabric.images("h1")[-1]
         fabric.until(lambda: ask() and not former.exists())
 
+    def assert_recipe_comes_back(self, name: str, filler: bytes) -> None:
+        """The filler is a long request that the server answers."""
+        recipe = fabric.ROOT / "examples/servers" / name
+
+        def client(*words: object) -> None:
+            fabric.run("ip", "netns", "exec", "q-redis-c1", "env", "SERVICE_PORT=6379", recipe / "client", *words)
+
+        def fill() -> bool:
+            with fabric.client_socket() as connection, connection.makefile("rb") as answers:
+                connection.sendall(filler)
+                connection.shutdown(socket.SHUT_WR)
+                return bool(answers.read())
+
+        fabric.up(*SMALL_LOG, server=recipe / "serve")
+        client("put", 1)
+        fabric.until(lambda: fill() and are_all_trimmed())
+        fabric.crash("h1")
+        client("put", 2)
+        client("get", 1)
+        client("get", 2)
+        self.assertNotRegex(fabric.switch_logs(), "cannot be (loaded|saved)")
+
+    def test_java(self) -> None:
+        self.assert_recipe_comes_back("java", b"POST / HTTP/1.0\r\nContent-Length: 50000\r\n\r\n" + bytes(50_000))
+
+    def test_go(self) -> None:
+        self.assert_recipe_comes_back("nats", b"PUB filler 50000\r\n" + bytes(50_000) + b"\r\n")
+
     def test_server_that_cannot_be_saved(self) -> None:
-        fabric.up(*SMALL_LOG, server=f"exec {fabric.RECIPE}/serve 9>outside-$HOST_NAME")
+        fabric.up(*SMALL_LOG, server=f"exec {fabric.RECIPE}/serve 9>/run/outside-$HOST_NAME")
         redis = Client()
         redis("SET", "colour", "blue")
         redis.fill_log_until(lambda: fabric.switch_logs().count("which is outside $SERVER_DIR") >= 3)

@@ -64,10 +64,20 @@ class Machine(unittest.TestCase):
     def test_failed_first_start(self) -> None:
         """A variable that was wrong can still be corrected."""
         server = f"sleep ${{PAUSE:-9999}}; {RECIPE}/serve"
-        self.assertRegex(complaints_of_up("--server", server, "--start-timeout", "2s"), "within 2 s.*--start-timeout")
+        self.assertRegex(complaints_of_up("--server", server, "--start-timeout", "2s"), " 2 s.*--start-timeout")
         with mock.patch.dict(os.environ, PAUSE="0"):
             fabric.up(server=server)
         self.assertEqual(Client()("PING"), "PONG")
+
+    def test_other_kernel(self) -> None:
+        """With the personality that setarch gives it, Linux reports the version 2.6."""
+        facts = []
+        for option in ("", "--uname-2.6"):
+            Path("option").write_text(option)
+            fabric.up(server=f"exec setarch x86_64 $(cat option) {RECIPE}/serve")
+            facts.append([line for line in Client()("INFO").splitlines() if line.startswith("os:")])
+            fabric.live("stop")
+        self.assertEqual(facts[0][0], facts[1][0])
 
     def test_old_kernel(self) -> None:
         with mock.patch.dict(os.environ, JAVA_TOOL_OPTIONS="-Dos.version=5.10.0"):

@@ -18,6 +18,7 @@ final class ImagesIT extends BesideMininet {
   void programs() throws IOException, InterruptedException {
     var _ = Programs.require("redis-server", "redis-server");
     var _ = Programs.require("pg_ctlcluster", "postgresql");
+    var _ = Programs.require("nats-server", "nats-server");
     var _ = criu();
   }
 
@@ -36,6 +37,8 @@ final class ImagesIT extends BesideMininet {
         "stop_and_start",
         "damaged_images",
         "upgraded_program",
+        "java",
+        "go",
         "files_and_address_of_another_host",
         "server_that_cannot_be_saved",
         "postgresql_goes_on_whether_or_not_it_can_be_saved"

@@ -99,8 +99,8 @@ final class QualifyVerbTest {
 
   @Tag("long")
   @Test
-  void aFileThatOutlivesItsServerIsFound() {
-    Path starts = temp.resolve("starts");
+  void aFileThatOutlivesItsServerIsFound(@TempDir(factory = OutsideTmp.class) Path shared) {
+    Path starts = shared.resolve("starts");
     String server =
         "echo >>%s; export N=$(wc -l <%s); ".formatted(starts, starts)
             + python("os.environb[b\"N\"]", "own");

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.qualify.Recording;
+import io.quorate.fixture.Programs;
 import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -133,5 +135,23 @@ final class RootlessQualifyTest {
                 CLI + "set a b; true",
                 "--tcp"))
         .contains("'-DENIED", "answered no request");
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({
+    "java, java, true",
+    "java, java, false",
+    "nats, nats-server, true",
+    "nats, nats-server, false"
+  })
+  void theRecipesForJavaAndGoAreFine(String name, String program, boolean hasNamespaces)
+      throws Exception {
+    var _ = Programs.require(program, program);
+    String recipe = "examples/servers/" + name;
+
+    assertThat(
+            qualify(hasNamespaces, ExitCode.FINE, recipe + "/serve", recipe + "/client", "--tcp"))
+        .contains("on plain Linux the client succeeded");
   }
 }

@@ -20,6 +20,7 @@ final class ServerMachineIT extends BesideMininet {
         "removed_folder",
         "letters_outside_ascii",
         "failed_first_start",
+        "other_kernel",
         "old_kernel"
       })
   void theServiceAnswers(String name) throws IOException, InterruptedException {

@@ -7,7 +7,9 @@ import io.quorate.fixture.Till;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,12 +19,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SimulatedRecipesTest {
   private static final long FIRST_SEED = 361_020_000;
 
+  @TempDir private Path classes;
+
   @ParameterizedTest
   @CsvSource({
     "redis, redis-server, redis-server, --workload redis",
     "memcached, memcached, memcached, --tcp --workload memcached",
     "mosquitto, mosquitto, mosquitto, --tcp",
     "node, node, nodejs, --tcp",
+    "java, java, default-jdk-headless, --tcp",
+    "nats, nats-server, nats-server, --tcp",
     "coap, coap-server-notls, libcoap3-bin, --deterministic"
   })
   void aCampaignIsClean(String recipe, String program, String debianPackage, String options) {
@@ -43,6 +49,19 @@ final class SimulatedRecipesTest {
                 "--requests",
                 folder.resolve("requests")));
     words.addAll(List.of(options.split(" ", -1)));
+    if (recipe.equals("java")) {
+      ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
+      assertThat(
+              javac.run(
+                  System.out,
+                  System.err,
+                  "--release=17",
+                  "-d",
+                  classes.toString(),
+                  folder + "/Uploads.java"))
+          .isZero();
+      words.add("--files=" + classes);
+    }
 
     Invocation soak = Invocation.of(words.toArray());
 

@@ -157,9 +157,10 @@ final class SimulatedServerTest {
   }
 
   @Test
-  void noVerbRunsTheCommandOfARunDirectory() throws IOException {
+  void noVerbRunsTheCommandOfARunDirectory(@TempDir(factory = OutsideTmp.class) Path shared)
+      throws IOException {
     Path run = folder.resolve("run");
-    Path trace = folder.resolve("trace");
+    Path trace = shared.resolve("trace");
     ending(ExitCode.VIOLATION, call("run", "tcp crash", "--out", run));
     Files.delete(till);
     assertThat(

@@ -2,7 +2,6 @@ package io.quorate.ovs.run;
 
 import static io.quorate.ovs.run.RecipeFabric.SEED;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.FabricFile;
@@ -89,7 +88,9 @@ final class RecipesLiveTest {
     "mariadb, mariadb-install-db, mariadb-server",
     "mosquitto, mosquitto, mosquitto",
     "nginx, nginx, nginx-light",
-    "node, node, nodejs"
+    "node, node, nodejs",
+    "java, java, default-jdk-headless",
+    "nats, nats-server, nats-server"
   })
   void noChangeByTcpIsLostUnderRandomFaults(String recipe, String program, String debian)
       throws IOException {
@@ -163,14 +164,5 @@ final class RecipesLiveTest {
       player.play(schedule, System.nanoTime(), FAULTS.toNanos(), _ -> false);
       return player.injected();
     }
-  }
-
-  @Tag("long")
-  @Test
-  void aServerWrittenInGoIsNamedAtTheStart() {
-    String etcd = Programs.require("etcd", "etcd-server");
-
-    assertThatThrownBy(() -> new RecipeFabric("memcached", etcd + " --version"))
-        .hasMessageContainingAll("cannot reach", "written in Go");
   }
 }
