@@ -112,6 +112,7 @@ final class RunPageTest {
     assertThat(page.count("outages")).isPositive();
     assertThat(page.count("nodes")).isEqualTo(16);
     assertThat(page.text("#members")).contains("S1down", "leader", "follower");
+    assertThat(page.text("#members")).containsPattern("trusts S[23]").doesNotContain("trusts node");
 
     page.press("p");
     page.press("p");

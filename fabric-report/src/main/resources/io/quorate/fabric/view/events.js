@@ -36,12 +36,25 @@ export const timeline = packed;
 export { time };
 export const count = time.length;
 
+/**
+ * Puts members' names in place of the node numbers in what a member says of the leader.
+ * @param {string} words @param {string} text the event's text, which ends with its group if there are several
+ */
+function withNames(words, text) {
+  const group = /\(group (\d+)\)$/.exec(text)?.[1];
+  return words.replace(/(?<=^|, )(trusts|hands over to) node (\d+)/g, (whole, verb, number) => {
+    const member = run.members.find((each) => each.number === Number(number) && (!group || each.group === Number(group)));
+    return member ? `${verb} ${member.node}` : whole;
+  });
+}
+
 /** The texts of an event. A frame goes from `source` to `target` over one link; `from` and `to` are its ends. */
 const shapes = timeline.shapes.map(([kind, node, peer, ballot, text, from, to, role, status]) => {
   const isFrame = kind === 'receive' || kind === 'drop';
   const [source, target] = kind === 'receive' ? [peer, node] : [node, isFrame ? peer : ''];
   const type = isFrame ? (/^[^\s,:([{]+/.exec(text)?.[0] ?? '') : '';
-  return { kind, node, ballot, text, from, to, role, status, isFrame, source, target, type };
+  const words = /^(state|note|election)$/.test(kind) ? withNames(text, text) : text;
+  return { kind, node, ballot, text: words, recorded: text, from, to, role, status: withNames(status, text), isFrame, source, target, type };
 });
 
 /** @typedef {(typeof shapes)[number]} Shape */

@@ -71,7 +71,7 @@ export function conditionOfLink({ name, a, b }, at) {
 
 /** The role that an election or a change of leader implies, in a run that records no roles. @param {number} event @param {number} [number] the member's */
 function impliedRole(event, number) {
-  const { kind, text } = shapeOf(event);
+  const { kind, recorded: text } = shapeOf(event);
   if (kind === 'election') return /^lead/.test(text) ? 'leader' : /^hands/.test(text) ? '' : 'candidate';
   const trusted = kind === 'note' ? /^(?:(?:trusts node|leader) (\d+)|trusts nobody|knows no leader)/.exec(text) : null;
   return trusted ? (Number(trusted[1]) === number ? 'leader' : 'follower') : '';
