@@ -1,6 +1,8 @@
 package io.quorate.fabric.switchprogram;
 
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -11,6 +13,24 @@ public final class ProgramCounters {
   /** A count with the meaning of its reason, which is always a plural. */
   public static String counted(long count, String meaning) {
     return count + (count == 1 ? " of the " : " ") + meaning;
+  }
+
+  /**
+   * Counts by their meanings, for scripts. One meaning had other words until release 0.5.0, and
+   * scripts may use either wording as a key. So that count appears under both.
+   */
+  public static Map<String, Long> withFormerKey(Map<String, Long> counts) {
+    List<String> keys =
+        List.of(
+            Reason.NO_RECIPIENT.meaning(),
+            "datagrams of servers' timers for an address that is no client's");
+    // The saved counts of an upgraded fabric may have a part under each key.
+    long total = keys.stream().mapToLong(key -> counts.getOrDefault(key, 0L)).sum();
+    Map<String, Long> all = new LinkedHashMap<>(counts);
+    if (total > 0) {
+      keys.forEach(key -> all.put(key, total));
+    }
+    return all;
   }
 
   public enum Reason {

@@ -12,6 +12,7 @@ import io.quorate.fabric.sim.ProtocolReaders;
 import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.SwitchNode;
 import io.quorate.fabric.switchprogram.Journal;
+import io.quorate.fabric.switchprogram.ProgramCounters;
 import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.paxos.Counters;
 import java.util.ArrayList;
@@ -242,6 +243,6 @@ final class RunEvaluator {
             "frames that reached a switch that was down", each.framesLostWhileDown(), Long::sum);
       }
     }
-    return drops;
+    return ProgramCounters.withFormerKey(drops);
   }
 }

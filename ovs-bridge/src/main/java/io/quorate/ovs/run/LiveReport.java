@@ -14,6 +14,7 @@ import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.scenario.ProgramVersion;
+import io.quorate.fabric.switchprogram.ProgramCounters;
 import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.ovs.replay.ReplayReport;
 import io.quorate.ovs.replay.ReplayedRun;
@@ -138,7 +139,7 @@ public final class LiveReport {
   /** Each key is a {@link Label}'s word, which the name of a group or a sampler may follow. */
   private static List<Line> labelled(Map<String, String> texts) {
     return texts.entrySet().stream()
-        .map(each -> new Line(each.getKey(), List.of(each.getValue()), Map.of()))
+        .map(each -> new Line(each.getKey(), List.of(each.getValue().split("\n", -1)), Map.of()))
         .toList();
   }
 
@@ -200,7 +201,7 @@ public final class LiveReport {
         "differing-replies",
         service.said().notes().differing(),
         "dropped",
-        service.said().notes().losses());
+        ProgramCounters.withFormerKey(service.said().notes().losses()));
   }
 
   private static Map<String, Object> json(HostStatus host) {
