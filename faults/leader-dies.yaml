@@ -1,5 +1,6 @@
-# For fabrics/wan-three.yaml: the leader's switch stops for a second, and later once more, together
-# with another member, so that for a moment there is no majority.
+# For fabrics/wan-three.yaml: S1, the first leader, stops for a second. Later S1 stops once more, together
+# with another member, so that for a moment there is no majority. The clients' only link leads to S1,
+# so they wait while S1 is down. fail-over.yaml shows a new leader that serves them.
 
 faults:
   - at: 1s

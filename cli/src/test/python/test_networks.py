@@ -1,5 +1,6 @@
 """`quorate attach --mininet` on networks of all shapes. The Attach*IT classes run each test by itself."""
 
+import json
 import os
 import re
 import shlex
@@ -373,6 +374,25 @@ class Faults(Network):
 
     def test_everything_live(self):
         self.play("everything-live", "24s")
+
+    def test_fail_over(self) -> None:
+        self.network(LinearTopo(3))
+        # The run ends as soon as all faults are over and all requests are answered.
+        said = self.verdict(f"--faults {FAULTS / 'fail-over.yaml'} --workload kv:requests=100,think=50ms", "5min")
+        # The elections in the timeline come from the members' own recordings.
+        leader, hit = "", []
+        for line in (Path(self.directory) / "timeline.jsonl").read_text().splitlines():
+            event = json.loads(line)
+            if event.get("kind") == "election" and event["text"] == "leads":
+                leader = event["node"]
+            elif event.get("kind") == "fault" and re.match("(begins: )?crash ", event["text"]):
+                hit.append(event["text"].split()[-1])
+                self.assertEqual(hit[-1], leader or "s1", said)
+        self.assertEqual(len(hit), 3, said)
+        self.assertEqual(re.findall(r"roles +leader at \S+ crash (s\d)", said), hit)
+        self.assertEqual(re.findall(r"crash: (\w+)", (Path(self.directory) / "faults.yaml").read_text()), hit)
+        if hit[0] == "s1":  # The client's own switch. On a busy machine, another member may lead by then.
+            self.assertRegex(said, r"long wait .*crash s")
 
     def test_hosts_fail(self):
         self.play("hosts-fail", "4s")

@@ -14,6 +14,7 @@ final class AttachFaultFilesIT extends BesideMininet {
       strings = {
         "clock_runs_away",
         "everything_live",
+        "fail_over",
         "hosts_fail",
         "leader_dies",
         "power_cut",

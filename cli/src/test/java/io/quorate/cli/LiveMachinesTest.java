@@ -176,6 +176,39 @@ final class LiveMachinesTest {
     }
   }
 
+  @Test
+  void aScheduleHitsTheLeaderAndThenItsSuccessor() throws Exception {
+    for (String each : TestMachines.NAMES) {
+      machines.boot(each, FILE, "--keys", "keys/" + each, "--links", "direct");
+    }
+    TestMachines.NAMES.forEach(each -> awaitLog(each, each + " runs S"));
+    // Commands run on the test's monotonic clock, which only m1 shares.
+    Files.writeString(
+        root.resolve("roles.yaml"),
+        "faults: [{at: 1s, crash: leader, for: 9s}, {at: 1s, pause: leader, for: 1s}]");
+    Invocation run =
+        machines.on(
+            "m1",
+            "live",
+            "run",
+            FILE,
+            "--faults",
+            "roles.yaml",
+            "--duration",
+            "5min",
+            "--workload",
+            "kv:think=100ms,requests=50",
+            "--out",
+            "run");
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    assertThat(LiveRunDirectory.scenario(root.resolve("run")).faults().faults())
+        .map(each -> each.fault().target())
+        .hasSize(2)
+        .doesNotHaveDuplicates()
+        .isSubsetOf("S1", "S2", "S3");
+    assertThat(run.out()).containsPattern("leader at 1s: pause S[123]").contains("long wait");
+  }
+
   private static void exchange(Socket redis, String command, String answer) throws IOException {
     redis.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.US_ASCII));
     assertThat(redis.getInputStream().readNBytes(answer.length() + 2))

@@ -52,6 +52,13 @@ final class RaftTest {
 
   @Tag("long")
   @Test
+  void aScheduleFindsEachOfRaftsLeaders() {
+    Path schedule = Path.of(System.getProperty("quorate.root", ".."), "faults/fail-over.yaml");
+    assertThat(trial(Raft::new).faults(schedule).runs(3).check().faults()).isEqualTo(9);
+  }
+
+  @Tag("long")
+  @Test
   void theRightRaftPassesWithAllFeatures() {
     Trial trial = trial(() -> new Raft(Set.of(Feature.values())));
 

@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.campaign.NodeScenarios;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.PlayedFaults;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.Outputs;
@@ -398,6 +401,29 @@ class NodeTrialTest {
   }
 
   @Test
+  @Tag("slow")
+  void aFaultHitsTheNodeThatLeadsAndTheSavedRunRepeatsThat() throws IOException {
+    Path file =
+        faults(
+            """
+    - {at: 1ms, hand-over: {to: S3}}
+    - {at: 300ms, crash: leader, for: 600ms}
+    - {at: 300ms, reboot: leader}
+    """);
+    OwnMachine stock =
+        new OwnMachine(Stock::new, _ -> new byte[] {'1'}, null, null, false, _ -> {});
+    Scenario scenario = new NodeScenarios(stock, 3, 100_000_000).following(file).apply(1);
+    RunResult result = Run.execute(scenario, Outputs.NONE, Progress.NONE, Budget.unlimitedTime());
+    FaultSchedule played = PlayedFaults.of(scenario.faults(), result.moments()).schedule();
+    assertThat(played.faults().get(1).fault()).isEqualTo(new Fault.Crash("S3"));
+    assertThat(played.faults().get(2).fault().target()).isIn("S1", "S2");
+    assertThat(
+            Run.execute(scenario.with(played), Outputs.NONE, Progress.NONE, Budget.unlimitedTime())
+                .digest())
+        .isEqualTo(result.digest());
+  }
+
+  @Test
   void aTrialWithoutAFaultIsInconclusive() throws IOException {
     Path never = faults("- {at: when slot 999999 is decided, crash: S1}");
 
@@ -407,7 +433,7 @@ class NodeTrialTest {
 
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(strings = {"leader-dies", "power-cut", "replace-a-switch"})
+  @ValueSource(strings = {"fail-over", "leader-dies", "power-cut", "replace-a-switch"})
   void shippedFaultFilesApply(String name) throws IOException {
     Path file = Path.of(System.getProperty("quorate.root", ".."), "faults", name + ".yaml");
     long faults = Files.readAllLines(file).stream().filter(line -> line.contains("at: ")).count();

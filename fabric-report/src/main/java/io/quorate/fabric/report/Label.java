@@ -33,6 +33,14 @@ public enum Label {
       "faults",
       "The faults that began. A live run also counts those that it only saw, such as a"
           + " machine's reboot; all are in `faults.yaml`."),
+  ROLES(
+      Part.EVERY_RUN,
+      "roles",
+      "Whom each fault that names [a role](../files/fault-file.md#roles) has hit."),
+  LONG_WAIT(
+      Part.EVERY_RUN,
+      "long wait",
+      "How long a client waited, from when, and [why](../test/runs.md#why-clients-waited). It is no part of the verdict."),
   LATENCY(Part.EVERY_RUN, "latency", "From a request's first sending to its first answer."),
   HEALING(Part.EVERY_RUN, "healing", "The time from the end of the faults to the last answer."),
   DROPPED(

@@ -37,12 +37,22 @@ public final class HealthyQuorum {
 
   private final Fabric fabric;
   private final Conditions now;
+  private final boolean acceptsLossyLinks;
   private final Routes routes;
   private final LinkPorts plugs;
   private final Participants participants;
 
   /** {@code fabric} is as one service sees it. */
   public HealthyQuorum(Fabric fabric, Conditions now) {
+    this(fabric, now, false);
+  }
+
+  /**
+   * With {@code acceptsLossyLinks}, a way may cross links that have a {@code loss} in the fabric
+   * file.
+   */
+  HealthyQuorum(Fabric fabric, Conditions now, boolean acceptsLossyLinks) {
+    this.acceptsLossyLinks = acceptsLossyLinks;
     this.fabric = fabric;
     this.now = now;
     this.routes = new Routes(fabric, link -> !now.linksDown().contains(link.name()));
@@ -158,10 +168,10 @@ public final class HealthyQuorum {
   }
 
   private boolean carries(Link link) {
-    return link.loss() == 0 && !any(fault -> harms(fault, link));
+    return (acceptsLossyLinks || link.loss() == 0) && !any(fault -> harms(fault, link));
   }
 
-  private static boolean harms(Fault fault, Link link) {
+  static boolean harms(Fault fault, Link link) {
     if (fault instanceof Fault.Partition partition) {
       return parts(partition, link.a(), link.b());
     }

@@ -2,6 +2,7 @@ package io.quorate.fabric.campaign;
 
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.Moment;
+import io.quorate.fabric.fault.PlayedFaults;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.fault.TimedMoment;
 import io.quorate.fabric.run.FailOvers;
@@ -72,7 +73,10 @@ record SeedReport(
   }
 
   private static List<Fault> begun(Scenario scenario, RunResult result) {
-    List<Fault> scheduled = scenario.faults().faults().stream().map(TimedFault::fault).toList();
+    List<Fault> scheduled =
+        PlayedFaults.of(scenario.faults(), result.moments()).played().stream()
+            .map(TimedFault::fault)
+            .toList();
     if (result.count(Figure.FAULTS) >= scheduled.size()) {
       return scheduled;
     }

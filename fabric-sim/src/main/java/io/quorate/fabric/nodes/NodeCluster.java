@@ -4,6 +4,7 @@ import io.quorate.check.model.Model;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.GroupRoles;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.SwitchFaults;
 import io.quorate.node.Group;
@@ -92,6 +93,17 @@ public final class NodeCluster {
       targets.putAll(context.program().faultTargets());
     }
     return targets;
+  }
+
+  /** The present roles, as the voters that are up report them. */
+  public GroupRoles roles() {
+    Map<Integer, Integer> trusted = new LinkedHashMap<>();
+    for (Computer each : computers) {
+      if (each.isUp() && each.status().voters().contains(each.id())) {
+        trusted.put(each.id(), each.status().leader());
+      }
+    }
+    return GroupRoles.reported(context.group(), trusted, computers.size() / 2 + 1);
   }
 
   /** In some runs, a machine throws soon after some of the faults have begun. */

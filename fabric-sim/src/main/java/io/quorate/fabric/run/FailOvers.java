@@ -2,12 +2,11 @@ package io.quorate.fabric.run;
 
 import io.quorate.check.history.History;
 import io.quorate.fabric.PaxosGroup;
-import java.util.ArrayList;
+import io.quorate.fabric.scenario.ClientWait;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.LongConsumer;
 
 /**
  * Fail-over times, as clients saw them: after each loss of a leader, the longest that a client
@@ -24,13 +23,6 @@ public record FailOvers(List<Long> timesNs) {
     timesNs = List.copyOf(timesNs);
   }
 
-  /** A client's wait for an answer. It includes the waits for the requests just given up. */
-  private record Wait(long fromNs, long toNs) {
-    long ns() {
-      return toNs - fromNs;
-    }
-  }
-
   /**
    * Of one run.
    *
@@ -41,10 +33,18 @@ public record FailOvers(List<Long> timesNs) {
     long electionNs = group.electionTicksMax() * group.tickNs();
     // By the time of each loss or fault, the shortest wait that counts after it.
     TreeMap<Long, Long> marks = new TreeMap<>();
-    List<Wait> waits = waits(history, faultNs -> marks.put(faultNs, electionNs));
+    List<ClientWait> waits =
+        ClientWait.in(
+            history,
+            0,
+            (timeNs, _, begins) -> {
+              if (begins) {
+                marks.put(timeNs, electionNs);
+              }
+            });
     lossesNs.forEach(lossNs -> marks.put(lossNs, 0L));
-    Map<Long, Wait> longest = new TreeMap<>();
-    for (Wait wait : waits) {
+    Map<Long, ClientWait> longest = new TreeMap<>();
+    for (ClientWait wait : waits) {
       long firstNs = Objects.requireNonNullElse(marks.floorKey(wait.fromNs()), wait.fromNs());
       for (Map.Entry<Long, Long> mark : marks.subMap(firstNs, wait.toNs()).entrySet()) {
         if (wait.ns() > mark.getValue()) {
@@ -52,30 +52,8 @@ public record FailOvers(List<Long> timesNs) {
         }
       }
     }
-    return new FailOvers(longest.values().stream().distinct().map(Wait::ns).sorted().toList());
-  }
-
-  private static List<Wait> waits(History history, LongConsumer faultBegan) {
-    List<Wait> waits = new ArrayList<>();
-    Map<Integer, Wait> open = new TreeMap<>();
-    history.forEachEvent(
-        event -> {
-          Wait before = open.remove(event.process());
-          long nowNs = event.timeNs();
-          Wait wait = before == null ? new Wait(nowNs, nowNs) : before;
-          switch (event.type()) {
-            case INVOKE -> open.put(event.process(), new Wait(nowNs - wait.ns(), nowNs));
-            case INFO -> open.put(event.process(), new Wait(wait.fromNs(), nowNs));
-            case OK, FAIL -> waits.add(new Wait(wait.fromNs(), nowNs));
-          }
-        },
-        fault -> {
-          if ("start".equals(fault.f())) {
-            faultBegan.accept(fault.timeNs());
-          }
-        });
-    waits.addAll(open.values());
-    return waits;
+    return new FailOvers(
+        longest.values().stream().distinct().map(ClientWait::ns).sorted().toList());
   }
 
   public int count() {

@@ -1,10 +1,17 @@
 package io.quorate.fabric.run;
 
+import io.quorate.fabric.fault.GroupRoles;
+import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.paxos.Ballot;
+import io.quorate.paxos.Configuration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 
@@ -19,6 +26,15 @@ final class LeaderWatch {
 
   /** The node that came to lead last, in the highest ballot; 0 once it has stopped. */
   private int leading;
+
+  /** The node that has led in the highest ballot. It may lead again after a pause. */
+  private int latest;
+
+  /** A user's protocol has no ballots, so this is the node that was last named as a new leader. */
+  private int lastNamed;
+
+  /** By node, the leader that the node has named last. */
+  private final Map<Integer, Integer> named = new TreeMap<>();
 
   private long leadingBallot = Ballot.NONE;
 
@@ -38,9 +54,11 @@ final class LeaderWatch {
    * @return true if it has been elected
    */
   boolean changed(int node, int leader, Ballot ballot) {
+    noteNaming(node, leader);
     if (leader == node && ballot.packed() > leadingBallot) {
       stopped(leading);
       leading = node;
+      latest = node;
       leadingBallot = ballot.packed();
       led.accept(node);
     } else if (leader != node) {
@@ -53,6 +71,17 @@ final class LeaderWatch {
     return elected;
   }
 
+  /**
+   * A deposed leader may repeat its claim, which does not count while its successor has a follower.
+   */
+  private void noteNaming(int node, int leader) {
+    boolean isRepeated = Objects.equals(named.put(node, leader), leader);
+    boolean isClaimed = Objects.equals(named.get(leader), leader);
+    if (isClaimed && !(isRepeated && Collections.frequency(named.values(), lastNamed) > 1)) {
+      lastNamed = leader;
+    }
+  }
+
   /** The node leads no more, if it was the one that did. */
   void stopped(int node) {
     if (node != 0 && node == leading) {
@@ -60,6 +89,21 @@ final class LeaderWatch {
       lost.run();
       lossesNs.add(nowNs.getAsLong());
     }
+  }
+
+  /** The present roles of the members. A deposed leader that still claims to lead has no role. */
+  GroupRoles roles(List<SimulatedInstance> members, Configuration configuration) {
+    String leader = null;
+    List<String> followers = new ArrayList<>();
+    for (SimulatedInstance each : members.stream().filter(SimulatedInstance::isUp).toList()) {
+      if (each.claimsToLead()) {
+        int newest = each.protocol() == null ? latest : lastNamed;
+        leader = each.node() == newest ? each.name() : leader;
+      } else if (configuration.acceptors().contains(each.node())) {
+        followers.add(each.name());
+      }
+    }
+    return new GroupRoles(leader, followers);
   }
 
   /** Leaders that came to lead by an election, the first leader not counted. */

@@ -9,6 +9,7 @@ import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.fault.Moment;
+import io.quorate.fabric.fault.RoleResolver;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.nodes.ClusterContext;
@@ -77,6 +78,8 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
             cluster.faultTargets(),
             cluster::reconfigure,
             this);
+    faults.resolveRolesBy(
+        new RoleResolver(scenario.fabric(), scenario.seed(), _ -> cluster.roles()));
   }
 
   /** Runs a scenario of nodes whose clients call a program beside the state machine. */

@@ -14,6 +14,8 @@ import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.GroupRoles;
+import io.quorate.fabric.fault.RoleResolver;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.invariant.RecoverySilence;
@@ -152,11 +154,21 @@ final class RunContext {
             fabric.switches(),
             fabric::reconfigure,
             recorded(outputs.capture()));
+    faults.resolveRolesBy(new RoleResolver(scenario.fabric(), scenario.seed(), this::roles));
     fabric.disturbFastPaths(() -> this.faults.begunCount() > 0);
     // Campaigns draw runs that are shorter than the usual round.
     long roundNs = Math.min(NetworkChecks.ROUND_NS, scenario.durationNs() / ROUNDS_MIN);
     this.networkChecks = network == null ? null : new NetworkChecks(network, faults, roundNs);
     populate(random);
+  }
+
+  private GroupRoles roles(PaxosGroup group) {
+    ServiceRun run =
+        serviceRuns.stream()
+            .filter(each -> each.serviceFabric.group().id() == group.id())
+            .findFirst()
+            .orElseThrow();
+    return run.watch.leaders().roles(run.members(), run.watch.changes().newest());
   }
 
   /** A run without faults is plain, and so is a user's protocol, which never runs live. */

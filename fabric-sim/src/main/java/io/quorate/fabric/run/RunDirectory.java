@@ -8,6 +8,7 @@ import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.cause.ViolationFile;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.fault.FaultFile;
+import io.quorate.fabric.fault.PlayedFaults;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.TextFile;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   scenario.yaml    version, seed, duration, workload, and the digest that came out
  *   fabric.yaml      the fabric as it was
- *   faults.yaml      the fault schedule, whether written or drawn
+ *   faults.yaml      the fault schedule, whether written or drawn, with members in place of roles
  *   server.yaml      a real server's command and version; requests.txt has the user's requests
  *   history.edn      the clients' requests and answers, as Jepsen's tools read it
  *   history.jsonl    the same, a JSON object a line; history-2.edn and so on of a further group
@@ -86,7 +87,6 @@ public final class RunDirectory implements AutoCloseable {
     this.draft = draft;
     this.scenario = scenario;
     draft.write(FABRIC, FabricFile.write(scenario.fabric()));
-    draft.write(FAULTS, FaultFile.write(scenario.faults()));
     this.capture =
         PcapngWriter.create(
             draft.file("trace.pcapng"),
@@ -174,6 +174,8 @@ public final class RunDirectory implements AutoCloseable {
   public void finish(RunResult result) {
     try {
       closeOutputs();
+      draft.write(
+          FAULTS, FaultFile.write(PlayedFaults.of(scenario.faults(), result.moments()).schedule()));
       draft.write(FlowsFile.NAME, FlowsFile.text(result.flows()));
       for (ServiceVerdict service : result.services()) {
         boolean first = service.group() == scenario.fabric().group().id();

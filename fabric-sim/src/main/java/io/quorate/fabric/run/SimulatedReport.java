@@ -9,6 +9,7 @@ import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.client.ClientProcesses;
+import io.quorate.fabric.fault.PlayedFaults;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.real.RealCopies;
 import io.quorate.fabric.report.Label;
@@ -17,6 +18,8 @@ import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.sampling.SamplerResult;
+import io.quorate.fabric.scenario.LongWaits;
+import io.quorate.fabric.scenario.WaitCauses;
 import io.quorate.fabric.switchprogram.ProgramCounters;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -132,11 +135,36 @@ public final class SimulatedReport {
             Line.each(
                 Label.REAL_SERVER,
                 result.troubles().stream().filter(SimulatedReport::isPrinted).toList()))
-        .plus(leftOut())
+        .plus(roles(), longWaits(), leftOut())
         .plus(samplers(), Line.of(Label.INVARIANTS, "all held").when(held()), violations())
         .plus(histories())
         .plus(line(Label.DIGEST, digest + " over {events} events").with("digest", digest))
         .plus(Line.field("drops", result.drops()));
+  }
+
+  private PlayedFaults played() {
+    return PlayedFaults.of(scenario.faults(), result.moments());
+  }
+
+  private Line roles() {
+    List<String> texts = played().describe(scenario.fabric());
+    return Line.each(Label.ROLES, texts).with("roles", texts).when(!texts.isEmpty());
+  }
+
+  private Line longWaits() {
+    List<String> texts = new ArrayList<>();
+    WaitCauses.Setting setting =
+        scenario.application() instanceof OwnMachine
+            ? WaitCauses.Setting.NODES
+            : WaitCauses.Setting.SIMULATED;
+    for (int index = 0; index < result.services().size(); index++) {
+      ServiceVerdict service = result.services().get(index);
+      String group = result.services().size() == 1 ? "" : "group " + service.group() + ": ";
+      new LongWaits(scenario.fabric().perService().get(index), scenario.workload(), setting)
+          .explain(played().schedule(), service.history())
+          .forEach(text -> texts.add(group + text));
+    }
+    return Line.each(Label.LONG_WAIT, texts).with("long-waits", texts).when(!texts.isEmpty());
   }
 
   /** A violation ends a run early, which needs no further line. */

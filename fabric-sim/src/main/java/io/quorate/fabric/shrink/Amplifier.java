@@ -29,7 +29,10 @@ final class Amplifier {
 
   Amplifier(Scenario scenario, RunResult result) {
     this.scenario = scenario;
-    this.moments = result.moments();
+    this.moments =
+        result.moments().stream()
+            .filter(each -> !(each.moment() instanceof Moment.Resolved))
+            .toList();
   }
 
   /** With links and disks that always take the same time. */
@@ -191,7 +194,7 @@ final class Amplifier {
           switch (each.moment()) {
             case Moment.Begins(String words, int _) -> words.equals(fault.describe());
             case Moment.Ends(String words, int _) -> words.equals(fault.describe());
-            case Moment.Leads _, Moment.Decided _ -> false;
+            case Moment.Leads _, Moment.Decided _, Moment.Resolved _ -> false;
           };
       if (each.timeNs() <= timeNs && !own) {
         last.remove(each.moment().getClass());

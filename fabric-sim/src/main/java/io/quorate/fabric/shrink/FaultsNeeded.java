@@ -31,6 +31,7 @@ public final class FaultsNeeded {
             result,
             RUNS_MAX,
             Budget.unlimitedTime());
+    FewerFaults.nameMembers(search);
     FewerFaults.removal(search).in(search, ShrinkSearch::acceptIfFailing);
     List<String> needed =
         search.best().faults().faults().stream().map(FaultsNeeded::describe).toList();

@@ -2,8 +2,11 @@ package io.quorate.fabric.shrink;
 
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.Moment;
+import io.quorate.fabric.fault.PlayedFaults;
+import io.quorate.fabric.fault.RoleChoices;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.fault.TimedMoment;
+import io.quorate.fabric.run.Scenario;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,20 @@ final class FewerFaults {
     return new DeltaDebugging<>(
         scenario -> scenario.faults().faults(),
         (scenario, kept) -> scenario.with(keeping(kept, search.result().moments())));
+  }
+
+  /**
+   * Replaces roles by the members that were hit, so that removing a fault does not redirect others.
+   */
+  static void nameMembers(ShrinkSearch search) {
+    Scenario written = search.best();
+    List<TimedFault> named =
+        PlayedFaults.of(written.faults(), search.result().moments()).schedule().faults().stream()
+            .filter(each -> new RoleChoices(written.fabric(), each.fault()).words().isEmpty())
+            .toList();
+    if (!named.equals(written.faults().faults())) {
+      search.acceptIfFailing(written.with(FaultSchedule.keeping(named)));
+    }
   }
 
   /** Replaces triggers by the times at which they fired: slots move when requests are removed. */

@@ -138,6 +138,7 @@ public final class Shrinker {
   }
 
   private void shrink() {
+    FewerFaults.nameMembers(search);
     if (search.best().workload().listed() == null) {
       SingleTactics.tryIn(search);
       dropFaultsAndTime();

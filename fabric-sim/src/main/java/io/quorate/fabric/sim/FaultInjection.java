@@ -5,6 +5,7 @@ import io.quorate.fabric.TopologyChange;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.Moment;
+import io.quorate.fabric.fault.RoleResolver;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.fault.TimedMoment;
 import io.quorate.fabric.link.Impairment;
@@ -35,16 +36,27 @@ public final class FaultInjection implements EventTarget {
 
   /** One fault of the schedule and how far it is. */
   private static final class Entry {
-    final TimedFault timed;
+    final int place;
+    final TimedFault written;
+
+    /**
+     * The written fault, postponed while it waits for a role, and without roles once it has begun.
+     */
+    TimedFault timed;
+
     Stage stage = Stage.AWAITED;
 
-    Entry(TimedFault timed) {
-      this.timed = timed;
+    Entry(int place, TimedFault written) {
+      this.place = place;
+      this.written = written;
+      this.timed = written;
     }
   }
 
   private static final long BEGIN = 0;
   private static final long END = 1;
+  private static final long ROLE_POLL_NS = 1_000_000;
+  private static final long ROLE_OFFSET_NS = 1_000;
   private static final Impairment BLOCK = new Impairment.Block();
 
   private final Simulator simulator;
@@ -55,6 +67,13 @@ public final class FaultInjection implements EventTarget {
   private final List<Entry> entries = new ArrayList<>();
   private final Moments moments;
   private final List<Fault> begun = new ArrayList<>();
+
+  /** Every entry that was ever scheduled, by its place. Healing clears only {@link #entries}. */
+  private final List<Entry> scheduled = new ArrayList<>();
+
+  /** Null in a plain network, which has no roles. */
+  private @Nullable RoleResolver roles;
+
   private Consumer<Fabric> reloader =
       changed -> {
         throw new IllegalArgumentException(changed.name() + " cannot be reloaded in this run");
@@ -96,6 +115,11 @@ public final class FaultInjection implements EventTarget {
     this.moments = new Moments(simulator::nowNs, this::reached);
     cables.forEach(cable -> this.cables.put(cable.link().name(), cable));
     switches.forEach((name, faults) -> this.switches.put(name, new SwitchCondition(faults)));
+  }
+
+  /** Enables faults that name roles; call it before {@link #schedule}. */
+  public void resolveRolesBy(RoleResolver resolver) {
+    roles = resolver;
   }
 
   /**
@@ -151,9 +175,11 @@ public final class FaultInjection implements EventTarget {
     schedule.faults().stream()
         .map(TimedFault::fault)
         .takeWhile(fault -> !(fault instanceof Fault.Reload))
+        .filter(fault -> roles == null || !roles.hasRoles(fault))
         .forEach(this::checkNames);
     for (TimedFault timed : schedule.faults()) {
-      Entry entry = new Entry(timed);
+      Entry entry = new Entry(scheduled.size(), timed);
+      scheduled.add(entry);
       entries.add(entry);
       if (timed.isTimed()) {
         simulator.at(timed.atNs(), this, BEGIN, entry);
@@ -190,12 +216,12 @@ public final class FaultInjection implements EventTarget {
     entries.sort(Comparator.comparingLong(entry -> entry.timed.atNs()));
   }
 
-  /** Starts and ends the faults that this moment triggers. */
-  private void reached(Moment moment) {
+  /** Starts and ends the faults that these moments trigger. */
+  private void reached(List<Moment> come) {
     for (Entry entry : entries) {
-      if (entry.stage == Stage.AWAITED && moment.equals(entry.timed.after())) {
+      if (entry.stage == Stage.AWAITED && come.contains(entry.timed.after())) {
         simulator.after(entry.timed.atNs(), this, BEGIN, entry);
-      } else if (entry.stage == Stage.ACTIVE && moment.equals(entry.timed.until())) {
+      } else if (entry.stage == Stage.ACTIVE && come.contains(entry.timed.until())) {
         simulator.after(entry.timed.durationNs(), this, END, entry);
       }
     }
@@ -219,9 +245,23 @@ public final class FaultInjection implements EventTarget {
     moments.decided(group, slot);
   }
 
-  /** The moments so far, up to a limit. */
+  /** The moments so far, up to a limit, and then what became of the faults with roles. */
   public List<TimedMoment> moments() {
-    return moments.log();
+    List<TimedMoment> all = new ArrayList<>(moments.log());
+    for (Entry entry : scheduled) {
+      TimedFault timed = entry.timed;
+      TimedFault played =
+          new TimedFault(
+              timed.atNs(),
+              timed.durationNs(),
+              timed.fault(),
+              moments.withoutRoles(timed.after()),
+              moments.withoutRoles(timed.until()));
+      if (!played.equals(entry.written)) {
+        all.add(new TimedMoment(simulator.nowNs(), new Moment.Resolved(entry.place, played)));
+      }
+    }
+    return all;
   }
 
   /** Ends every fault that acts now and calls off those yet to begin. */
@@ -278,7 +318,34 @@ public final class FaultInjection implements EventTarget {
     }
   }
 
+  /**
+   * Lets a fault try again in the next millisecond. The saved schedule will have that time from the
+   * start, and must give the same run. So the time is one at which nothing else is due, and at
+   * which no slice of the run ends. The entries are also put in the order of the saved schedule.
+   */
+  private void postpone(Entry entry) {
+    long nowNs = simulator.nowNs();
+    long nextNs = (nowNs / ROLE_POLL_NS + 1) * ROLE_POLL_NS + ROLE_OFFSET_NS;
+    while (simulator.pendingAt(nextNs) > 0) {
+      nextNs += ROLE_OFFSET_NS;
+    }
+    entry.timed = entry.timed.at(entry.timed.atNs() + nextNs - nowNs);
+    entries.sort(
+        Comparator.comparingLong(
+            each -> each.timed.isTimed() ? each.timed.atNs() : Long.MAX_VALUE));
+    simulator.discount();
+    simulator.at(nextNs, this, BEGIN, entry);
+  }
+
   private void begin(Entry entry) {
+    if (roles != null) {
+      Fault resolved = roles.begin(entry.place, entry.written.fault());
+      if (resolved == null) {
+        postpone(entry);
+        return;
+      }
+      entry.timed = entry.timed.with(resolved);
+    }
     TimedFault timed = entry.timed;
     if ((timed.fault() instanceof Fault.OfSwitch of && !switches.containsKey(of.node()))
         || (timed.fault() instanceof Fault.OfLink on && !cables.containsKey(on.link()))) {
@@ -290,7 +357,7 @@ public final class FaultInjection implements EventTarget {
     entry.stage = isInstant ? Stage.OVER : Stage.ACTIVE;
     apply(timed.fault(), true);
     watcher.began(timed);
-    moments.begun(timed.fault());
+    moments.begun(entry.written.fault(), timed.fault());
     long endNs = isInstant ? TimedFault.UNTIL_HEALED : endNs(timed);
     if (endNs != TimedFault.UNTIL_HEALED) {
       simulator.at(endNs, this, END, entry);
@@ -314,7 +381,10 @@ public final class FaultInjection implements EventTarget {
     entry.stage = Stage.OVER;
     apply(entry.timed.fault(), false);
     watcher.ended(entry.timed);
-    moments.ended(entry.timed.fault());
+    moments.ended(entry.written.fault(), entry.timed.fault());
+    if (roles != null) {
+      roles.end(entry.place);
+    }
   }
 
   /** Begins or ends a fault. An instant one only begins. */

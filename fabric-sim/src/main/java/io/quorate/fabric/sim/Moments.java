@@ -16,9 +16,9 @@ final class Moments {
   /** Beyond so many moments, only the beginnings of faults are logged. */
   private static final int LOGGED_MAX = 10_000;
 
-  /** Is told of a moment that was awaited, when it comes. */
+  /** Is told of the awaited moments that one event has brought. */
   interface Listener {
-    void reached(Moment moment);
+    void reached(List<Moment> moments);
   }
 
   private final LongSupplier nowNs;
@@ -31,10 +31,14 @@ final class Moments {
   /** Slots that are decided, by group. */
   private final Map<Integer, Long> decided = new LinkedHashMap<>();
 
-  /** The descriptions of the faults, each with a blank after it. */
-  private final List<String> begun = new ArrayList<>();
+  /** A fault's descriptions with its roles and with members, each with a blank after it. */
+  private record Described(String written, String played) {}
 
-  private final List<String> ended = new ArrayList<>();
+  /** For each awaited moment that faults with roles have brought, the same moment without roles. */
+  private final Map<Moment, Moment> renamed = new LinkedHashMap<>();
+
+  private final List<Described> begun = new ArrayList<>();
+  private final List<Described> ended = new ArrayList<>();
 
   /** Those that are awaited, and when they came. */
   private final Map<Moment, @Nullable Long> awaited = new LinkedHashMap<>();
@@ -48,7 +52,7 @@ final class Moments {
   void await(Moment moment) {
     if (!awaited.containsKey(moment)) {
       awaited.put(moment, null);
-      settle();
+      settle(moment);
     }
   }
 
@@ -69,15 +73,15 @@ final class Moments {
     }
   }
 
-  void begun(Fault fault) {
-    String words = fault.describe();
-    begun.add(words + " ");
+  void begun(Fault written, Fault played) {
+    String words = played.describe();
+    begun.add(new Described(written.describe() + " ", words + " "));
     happened(new Moment.Begins(words, count(begun, words)));
   }
 
-  void ended(Fault fault) {
-    String words = fault.describe();
-    ended.add(words + " ");
+  void ended(Fault written, Fault played) {
+    String words = played.describe();
+    ended.add(new Described(written.describe() + " ", words + " "));
     happened(new Moment.Ends(words, count(ended, words)));
   }
 
@@ -91,17 +95,45 @@ final class Moments {
       log.add(new TimedMoment(nowNs.getAsLong(), moment));
     }
     if (!awaited.isEmpty()) {
-      settle();
+      settle(moment);
     }
   }
 
-  private void settle() {
+  private void settle(Moment latest) {
+    List<Moment> reached = new ArrayList<>();
     for (Map.Entry<Moment, @Nullable Long> each : awaited.entrySet()) {
       if (each.getValue() == null && hasCome(each.getKey())) {
         each.setValue(nowNs.getAsLong());
-        listener.reached(each.getKey());
+        reached.add(each.getKey());
+        if (countsRoles(each.getKey())) {
+          renamed.put(each.getKey(), latest);
+        }
       }
     }
+    if (!reached.isEmpty()) {
+      listener.reached(reached);
+    }
+  }
+
+  /**
+   * The trigger that fires at the same instant in a schedule that names members instead of roles.
+   */
+  @Nullable Moment withoutRoles(@Nullable Moment trigger) {
+    return renamed.getOrDefault(trigger, trigger);
+  }
+
+  private boolean countsRoles(Moment moment) {
+    return switch (moment) {
+      case Moment.Begins(String words, int _) -> matchesARole(words);
+      case Moment.Ends(String words, int _) -> matchesARole(words);
+      case Moment.Leads _, Moment.Decided _, Moment.Resolved _ -> false;
+    };
+  }
+
+  private boolean matchesARole(String words) {
+    String start = words + " ";
+    return begun.stream()
+        .anyMatch(each -> each.written.startsWith(start) && !each.played.startsWith(start));
   }
 
   private boolean hasCome(Moment moment) {
@@ -111,11 +143,15 @@ final class Moments {
       case Moment.Decided(int group, long slot) -> decided.getOrDefault(group, 0L) > slot;
       case Moment.Begins(String words, int times) -> count(begun, words) >= times;
       case Moment.Ends(String words, int times) -> count(ended, words) >= times;
+      case Moment.Resolved _ -> false;
     };
   }
 
-  private static int count(List<String> faults, String words) {
+  private static int count(List<Described> faults, String words) {
     String start = words + " ";
-    return (int) faults.stream().filter(fault -> fault.startsWith(start)).count();
+    return (int)
+        faults.stream()
+            .filter(each -> each.written.startsWith(start) || each.played.startsWith(start))
+            .count();
   }
 }

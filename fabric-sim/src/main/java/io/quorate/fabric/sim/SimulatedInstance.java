@@ -173,6 +173,17 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     return at.isRunning();
   }
 
+  /** True if the switch runs, and its disk lets the member take part in this group. */
+  public boolean isUp() {
+    return isRunning() && !isForeign && !logic.isFull() && logic.damage().isEmpty();
+  }
+
+  /** True if the member takes itself for the leader, although it may have been deposed. */
+  public boolean claimsToLead() {
+    Replica replica = replica();
+    return replica == null ? leader == node() : replica.isLeader();
+  }
+
   /** True if the member has its state, its log and its ticks. */
   public boolean isWell() {
     return logic.isWell();

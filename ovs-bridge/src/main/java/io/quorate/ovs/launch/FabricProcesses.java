@@ -6,6 +6,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.RoleChoices;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.net.socket.ControlSocket;
@@ -77,7 +78,7 @@ public final class FabricProcesses implements SwitchProcesses {
     if (Runtime.getRuntime().availableProcessors() >= all.size()) {
       return new FabricProcesses(live, options);
     }
-    Set<String> struck = struckProcesses(faults);
+    Set<String> struck = struckProcesses(live.fabric(), faults);
     List<String> together = all.stream().filter(each -> !struck.contains(each)).toList();
     return new FabricProcesses(live, options, true, together);
   }
@@ -91,7 +92,7 @@ public final class FabricProcesses implements SwitchProcesses {
         new ArrayList<>(live.fabric().switches().stream().map(Switch::name).toList());
     boolean crowded = Runtime.getRuntime().availableProcessors() < together.size();
     together.removeAll(live.fabric().group().members());
-    together.removeAll(struckProcesses(faults));
+    together.removeAll(struckProcesses(live.fabric(), faults));
     return new FabricProcesses(live, options, crowded, together);
   }
 
@@ -293,16 +294,17 @@ public final class FabricProcesses implements SwitchProcesses {
         live.processes().stream()
             .filter(each -> each.name().startsWith(SWITCH))
             .collect(Collectors.toMap(RunningProcess::name, RunningProcess::pid));
-    return struckProcesses(faults).stream()
+    return struckProcesses(live.fabric(), faults).stream()
         .map(each -> pids.get(processName(each)))
         .anyMatch(pid -> Collections.frequency(pids.values(), pid) > 1);
   }
 
-  /** Switches whose processes these faults kill or stop. */
-  public static Set<String> struckProcesses(FaultSchedule schedule) {
+  /** Switches whose processes these faults may kill or stop. */
+  public static Set<String> struckProcesses(Fabric fabric, FaultSchedule schedule) {
     return schedule.faults().stream()
         .map(TimedFault::fault)
         .filter(FabricProcesses::strikesProcess)
+        .flatMap(each -> new RoleChoices(fabric, each).reach().stream())
         .map(Fault::target)
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -5,6 +5,7 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.PartitionReader;
+import io.quorate.fabric.fault.RoleChoices;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.ovs.link.ReflectingRelay;
 import io.quorate.ovs.port.NetworkNamespace;
@@ -49,15 +50,18 @@ final class AttachedLinkFaults implements AutoCloseable {
     this.relay = new ReflectingRelay(lanes, attached.fabric().mtuBytes(), seed);
   }
 
-  /** The links on which a fault acts. */
+  /** The links on which a fault acts, or may act if it names a role. */
   static List<Link> struck(Fabric fabric, Fault fault) {
+    List<Fault> reach = new RoleChoices(fabric, fault).reach();
     return fabric.links().stream()
-        .filter(
-            link ->
-                fault instanceof Fault.Partition partition
-                    ? PartitionReader.crosses(link, partition)
-                    : fault instanceof Fault.OfLink of && of.link().equals(link.name()))
+        .filter(link -> reach.stream().anyMatch(each -> actsOn(each, link)))
         .toList();
+  }
+
+  private static boolean actsOn(Fault fault, Link link) {
+    return fault instanceof Fault.Partition partition
+        ? PartitionReader.crosses(link, partition)
+        : fault instanceof Fault.OfLink of && of.link().equals(link.name());
   }
 
   private ReflectingRelay.Lanes prepare(Link link) {

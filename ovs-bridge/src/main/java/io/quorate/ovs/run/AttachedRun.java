@@ -7,6 +7,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Report;
+import io.quorate.fabric.scenario.WaitCauses;
 import io.quorate.ovs.host.PortRecorder;
 import io.quorate.ovs.launch.Attachment;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -82,7 +83,7 @@ public final class AttachedRun {
     this.observer = observer;
     this.directory = directory;
     this.ports = ports;
-    Set<String> struck = FabricProcesses.struckProcesses(plan.faults());
+    Set<String> struck = FabricProcesses.struckProcesses(attached.fabric(), plan.faults());
     this.outside =
         new OutsideFaults(attached, ports, () -> attachment.revive(struck), observer::tell);
     BiConsumer<Fault, Boolean> onLinks =
@@ -187,7 +188,7 @@ public final class AttachedRun {
   /** The user's faults, and those of the plan that were injected. */
   private FaultSchedule happened() {
     List<TimedFault> all = new ArrayList<>(outside.faults());
-    plan.faults().faults().stream().limit(faults.player().injected()).forEach(all::add);
+    all.addAll(faults.player().begunAsScheduled());
     return FaultSchedule.inOrder(all);
   }
 
@@ -277,12 +278,19 @@ public final class AttachedRun {
     figures.put(Label.SLOTS.word(), progress.positions());
     figures.put(
         Label.FAULTS.word(), Long.toString(faults.player().injected() + outside.faults().size()));
+    figures.putAll(faults.player().figures(attached.fabric()));
     List<MergedHistory.FaultMark> marks = new ArrayList<>(faults.player().marks());
     marks.addAll(outside.marks());
     marks.sort(Comparator.comparingLong(MergedHistory.FaultMark::timeNs));
     History history = observed.merged(marks, originNs);
     RunEnding ending =
-        new RunEnding(attached.fabric(), plan.workload(), happened(), progress, directory);
+        new RunEnding(
+            attached.fabric(),
+            plan.workload(),
+            happened(),
+            WaitCauses.Setting.ATTACHED,
+            progress,
+            directory);
     ending.addFigures(figures);
     ending.addService(new RunEnding.Seen(history, history, said, settled), observed::judge);
     problems.addAll(observed.problems());

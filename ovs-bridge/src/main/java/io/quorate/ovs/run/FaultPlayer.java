@@ -1,13 +1,18 @@
 package io.quorate.ovs.run;
 
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.PlayedFaults;
+import io.quorate.fabric.fault.RoleResolver;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.report.Label;
 import io.quorate.ovs.topology.Wait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -16,20 +21,30 @@ import java.util.function.Predicate;
 
 /**
  * Plays a fault schedule in real time. Injecting a fault takes time, so later ones may start late,
- * but none is skipped or shortened.
+ * but none is skipped or shortened. A fault that names a role waits until a member has that role,
+ * at most until the duration is over.
  */
 final class FaultPlayer {
   private static final long POLL_MS = 20;
+  private static final long MS = 1_000_000;
 
   /** Steps of the same time follow their {@code place} in the schedule. */
   private record Step(long atNs, int place, TimedFault timed, boolean begins) {}
 
+  private final RoleResolver roles;
   private final BiConsumer<Fault, Boolean> injector;
   private final Consumer<String> logger;
   private final List<MergedHistory.FaultMark> marks = new ArrayList<>();
   private final List<TimedFault> begun = new ArrayList<>();
 
-  FaultPlayer(BiConsumer<Fault, Boolean> injector, Consumer<String> logger) {
+  /** The faults that have begun, at the times of the schedule plus their waits for roles. */
+  private final List<TimedFault> begunAsScheduled = new ArrayList<>();
+
+  private FaultSchedule written = FaultSchedule.NONE;
+  private List<TimedFault> played = List.of();
+
+  FaultPlayer(RoleResolver roles, BiConsumer<Fault, Boolean> injector, Consumer<String> logger) {
+    this.roles = roles;
     this.injector = injector;
     this.logger = logger;
   }
@@ -50,6 +65,8 @@ final class FaultPlayer {
       long durationNs,
       Predicate<Boolean> poll,
       BooleanSupplier cancelled) {
+    written = schedule;
+    played = new ArrayList<>(schedule.faults());
     PriorityQueue<Step> steps =
         new PriorityQueue<>(Comparator.comparingLong(Step::atNs).thenComparingInt(Step::place));
     schedule.faults().stream()
@@ -66,8 +83,19 @@ final class FaultPlayer {
         if (!step.begins()) {
           end(timed.fault(), originNs);
           active.remove(timed);
+          roles.end(step.place());
           continue;
         }
+        Fault resolved = roles.begin(step.place(), timed.fault());
+        timed = resolved == null ? timed.at((at / MS + POLL_MS) * MS) : timed.with(resolved);
+        played.set(step.place(), timed);
+        if (resolved == null) {
+          if (timed.atNs() < durationNs) {
+            steps.add(new Step(timed.atNs(), step.place(), timed, true));
+          }
+          continue;
+        }
+        begunAsScheduled.add(timed);
         inject(timed.fault(), true, originNs);
         if (!timed.fault().isInstant()) {
           active.add(timed);
@@ -80,7 +108,7 @@ final class FaultPlayer {
       }
       done = poll.test(steps.isEmpty() && active.isEmpty());
       long dueNs = steps.isEmpty() ? Long.MAX_VALUE : steps.peek().atNs() - at;
-      Wait.sleep(Math.clamp(dueNs / 1_000_000, 1, POLL_MS));
+      Wait.sleep(Math.clamp(dueNs / MS, 1, POLL_MS));
     }
     active.forEach(each -> end(each.fault(), originNs));
   }
@@ -115,6 +143,21 @@ final class FaultPlayer {
   /** The faults so far, with their real times. */
   List<TimedFault> begun() {
     return begun;
+  }
+
+  List<TimedFault> begunAsScheduled() {
+    return begunAsScheduled;
+  }
+
+  /** The whole schedule, with the members that its roles have hit. */
+  PlayedFaults played() {
+    return new PlayedFaults(written, played);
+  }
+
+  /** The report's lines about roles, by their label; empty if no fault with a role was due. */
+  Map<String, String> figures(Fabric fabric) {
+    List<String> lines = played().describe(fabric);
+    return lines.isEmpty() ? Map.of() : Map.of(Label.ROLES.word(), String.join("\n", lines));
   }
 
   long injected() {

@@ -246,6 +246,7 @@ final class LiveLoad {
       figures.put(Label.CHANGES.word(), operators.summary());
     }
     figures.put(Label.FAULTS.word(), player.injected() + "");
+    figures.putAll(player.figures(scenario.fabric()));
     Line leftOut =
         RunLines.leftOut(
             RunLines.requests(scenario.workload(), scenario.fabric()),

@@ -3,6 +3,8 @@ package io.quorate.ovs.run;
 import io.quorate.check.history.History;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.GroupRoles;
+import io.quorate.fabric.fault.RoleResolver;
 import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
 import io.quorate.fabric.tally.SwitchTally;
@@ -100,7 +102,9 @@ public final class LiveNetwork {
       if (sampling != null) {
         sampling.start();
       }
-      FaultPlayer player = new FaultPlayer(injector::inject, logger);
+      FaultPlayer player =
+          new FaultPlayer(
+              new RoleResolver(live.fabric(), 0, _ -> GroupRoles.NONE), injector::inject, logger);
       long originNs = System.nanoTime();
       Probed probed =
           probeAround(

@@ -3,7 +3,9 @@ package io.quorate.ovs.run;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.GroupRoles;
 import io.quorate.fabric.operate.Operator;
 import io.quorate.fabric.operate.Rollout;
 import io.quorate.fabric.plan.Participants;
@@ -14,7 +16,9 @@ import io.quorate.paxos.Configuration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -69,12 +73,7 @@ final class LiveOperators {
     if (groups.stream().noneMatch(GroupOperator::isBusy)) {
       return;
     }
-    List<ProcessStatus> statuses =
-        fabric.switches().stream()
-            .map(
-                each -> switches.send(each.name(), new SwitchRequest.Status(), ProcessStatus.class))
-            .filter(Objects::nonNull)
-            .toList();
+    List<ProcessStatus> statuses = statuses(fabric.switches().stream().map(Switch::name).toList());
     for (int serviceIndex = 0; serviceIndex < groups.size(); serviceIndex++) {
       groups.get(serviceIndex).see(members(statuses, serviceIndex));
     }
@@ -84,6 +83,37 @@ final class LiveOperators {
       switches.publish(now);
     }
     groups.forEach(GroupOperator::ask);
+  }
+
+  private List<ProcessStatus> statuses(List<String> names) {
+    return names.stream()
+        .map(each -> switches.send(each, new SwitchRequest.Status(), ProcessStatus.class))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** Asks the members of a group who leads. A member that does not answer has no role. */
+  GroupRoles roles(PaxosGroup group) {
+    int serviceIndex = groups.stream().map(each -> each.group.id()).toList().indexOf(group.id());
+    List<InstanceStatus> running =
+        statuses(group.members()).stream()
+            .map(each -> each.instance(serviceIndex))
+            .filter(
+                each ->
+                    each.configuration() != null && each.refused().isEmpty() && !each.diskFull())
+            .toList();
+    Configuration inForce =
+        running.stream()
+            .map(InstanceStatus::inForce)
+            .max(Comparator.comparingLong(Configuration::version))
+            .orElse(group.initial());
+    Map<Integer, Integer> trusted = new TreeMap<>();
+    for (InstanceStatus each : running) {
+      if (inForce.acceptors().contains(each.node())) {
+        trusted.put(each.node(), each.trusts() == each.node() && !each.leads() ? 0 : each.trusts());
+      }
+    }
+    return GroupRoles.reported(group, trusted, inForce.quorums().phase2());
   }
 
   private List<MemberView> members(List<ProcessStatus> statuses, int serviceIndex) {

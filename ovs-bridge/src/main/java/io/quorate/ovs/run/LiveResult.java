@@ -2,6 +2,7 @@ package io.quorate.ovs.run;
 
 import io.quorate.check.history.History;
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.ovs.replay.ReplayedRun;
@@ -17,13 +18,15 @@ import java.util.stream.Stream;
  * @param problems unanswered requests, lagging replicas, dead processes
  * @param unchecked what the verdict does not cover, each with the reason
  * @param figures the texts of further lines by label, in display order
+ * @param faults what the run saves as its schedule, with members in place of roles
  */
 public record LiveResult(
     List<ServiceResult> services,
     ReplayedRun replayed,
     List<String> problems,
     List<String> unchecked,
-    Map<String, String> figures) {
+    Map<String, String> figures,
+    FaultSchedule faults) {
 
   /** The result of one service. {@code hosts} is empty if it runs inside the switches. */
   public record ServiceResult(int group, JudgedHistory judged, HostLogs hosts, HostVerdict said) {
@@ -58,7 +61,7 @@ public record LiveResult(
   LiveResult withFigure(String label, String text) {
     Map<String, String> more = new LinkedHashMap<>(figures);
     more.put(label, text);
-    return new LiveResult(services, replayed, problems, unchecked, more);
+    return new LiveResult(services, replayed, problems, unchecked, more, faults);
   }
 
   public RunOutcome outcome() {

@@ -5,6 +5,7 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Report;
+import io.quorate.fabric.scenario.WaitCauses;
 import io.quorate.fabric.tally.SwitchTally;
 import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -88,7 +89,7 @@ public final class LiveRun {
       processes.startAnew();
     }
     LiveResult result = execute(live, processes, scenario, directory.draft(), budget, logger);
-    return directory.finish(LiveRunDirectory.Heading.of(scenario), result);
+    return directory.finish(LiveRunDirectory.Heading.of(scenario).with(result.faults()), result);
   }
 
   /**
@@ -136,7 +137,12 @@ public final class LiveRun {
     Map<String, String> sampled = sampling == null ? Map.of() : sampling.finish(counted);
     RunEnding ending =
         new RunEnding(
-            live.fabric(), scenario.workload(), scenario.faults(), faults.progress(), directory);
+            live.fabric(),
+            scenario.workload(),
+            faults.player().played().schedule(),
+            WaitCauses.Setting.LIVE,
+            faults.progress(),
+            directory);
     List.of(load.figures(), probed, sampled).forEach(ending::addFigures);
     Recordings.copy(live, directory);
     for (int serviceIndex = 0; serviceIndex < live.fabric().services().size(); serviceIndex++) {

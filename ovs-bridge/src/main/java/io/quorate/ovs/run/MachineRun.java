@@ -12,12 +12,14 @@ import io.quorate.fabric.client.BrokenConnection;
 import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.RoleResolver;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.machines.RemoteClock;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Report;
+import io.quorate.fabric.scenario.WaitCauses;
 import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.machine.MachineRequest;
@@ -57,7 +59,6 @@ public final class MachineRun implements AutoCloseable {
   private final HeldMachines machines;
   private final LiveOperators operators;
   private final GroupProgress progress;
-  private final FaultPlayer player;
   private final List<String> unchecked = new ArrayList<>();
   private final List<TimedFault> outages = new ArrayList<>();
   private long originNs;
@@ -70,7 +71,6 @@ public final class MachineRun implements AutoCloseable {
     this.machines = new HeldMachines(joined, logger);
     this.operators = new LiveOperators(fabric, machines, logger);
     this.progress = new GroupProgress(joined, operators);
-    this.player = new FaultPlayer(this::inject, logger);
     List<String> problems = joined.survey().problems();
     if (!problems.isEmpty()) {
       throw new TopologyException(Printable.line(problems.getFirst()));
@@ -138,11 +138,12 @@ public final class MachineRun implements AutoCloseable {
         LEADER_TIMEOUT,
         "no leader has been elected, or a link stays down",
         () -> joined.isLed() && joined.survey().linksDown().isEmpty());
+    FaultPlayer player =
+        new FaultPlayer(
+            new RoleResolver(fabric, scenario.seed(), operators::roles), this::inject, logger);
     try {
-      LiveResult result = run(scenario, directory.draft(), budget, cancelled);
-      return directory.finish(
-          LiveRunDirectory.Heading.of(scenario).with(withOutages(scenario.faults().faults())),
-          result);
+      LiveResult result = run(scenario, player, directory.draft(), budget, cancelled);
+      return directory.finish(LiveRunDirectory.Heading.of(scenario).with(result.faults()), result);
     } catch (IOException e) {
       throw new TopologyException(
           "cannot write into " + directory.draft() + ": " + e.getMessage(), e);
@@ -158,7 +159,11 @@ public final class MachineRun implements AutoCloseable {
   }
 
   private LiveResult run(
-      LiveScenario scenario, Path directory, Budget budget, BooleanSupplier cancelled)
+      LiveScenario scenario,
+      FaultPlayer player,
+      Path directory,
+      Budget budget,
+      BooleanSupplier cancelled)
       throws IOException {
     LiveLoad load = new LiveLoad(scenario, player, operators, progress, () -> "");
     RunCounters counters =
@@ -177,8 +182,10 @@ public final class MachineRun implements AutoCloseable {
         machines.watches().stream().flatMap(each -> each.outages().stream()).toList();
     outages.addAll(
         Outage.asFaults(seen, fabric, new Part(joined.machines(), joined.self()), originNs));
-    FaultSchedule faults = withOutages(scenario.faults().faults());
-    RunEnding ending = new RunEnding(fabric, scenario.workload(), faults, progress, directory);
+    FaultSchedule faults = withOutages(player.played().played());
+    RunEnding ending =
+        new RunEnding(
+            fabric, scenario.workload(), faults, WaitCauses.Setting.LIVE, progress, directory);
     ending.addFigures(figures);
     ending.addFigures(
         Map.of(Label.FAULTS.word(), Long.toString(player.injected() + outages.size())));
@@ -187,13 +194,14 @@ public final class MachineRun implements AutoCloseable {
     for (int serviceIndex = 0; serviceIndex < fabric.services().size(); serviceIndex++) {
       List<WidenedHistory.Recorded> recorded = recorded(directory, serviceIndex, clocks);
       History estimate =
-          MergedHistory.ofEvents(WidenedHistory.estimated(recorded), marks(), originNs);
+          MergedHistory.ofEvents(WidenedHistory.estimated(recorded), marks(player), originNs);
       History history =
           widens
-              ? MergedHistory.ofEvents(WidenedHistory.widened(recorded, stride), marks(), originNs)
+              ? MergedHistory.ofEvents(
+                  WidenedHistory.widened(recorded, stride), marks(player), originNs)
               : estimate;
       ending.addService(
-          new RunEnding.Seen(history, estimate, hostVerdict(serviceIndex), true),
+          new RunEnding.Seen(history, estimate, hostVerdict(serviceIndex, player), true),
           merged -> JudgedHistory.of(merged, scenario.application(), budget));
       if (widens && serviceIndex == 0) {
         double errorMs = WidenedHistory.errorNs(recorded) / 1e6;
@@ -257,7 +265,7 @@ public final class MachineRun implements AutoCloseable {
     return all;
   }
 
-  private List<MergedHistory.FaultMark> marks() {
+  private List<MergedHistory.FaultMark> marks(FaultPlayer player) {
     return Stream.concat(
             player.marks().stream(),
             machines.watches().stream().flatMap(each -> each.marks().stream()))
@@ -269,7 +277,7 @@ public final class MachineRun implements AutoCloseable {
   /**
    * A note counts at its latest possible time, so none seems to precede the fault that caused it.
    */
-  private HostVerdict hostVerdict(int serviceIndex) {
+  private HostVerdict hostVerdict(int serviceIndex, FaultPlayer player) {
     HostNotes notes = HostNotes.NONE;
     for (MachineWatch machine : machines.watches()) {
       for (Switch each : new Part(joined.machines(), machine.machine().name()).switches(fabric)) {

@@ -11,6 +11,8 @@ import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.report.Label;
+import io.quorate.fabric.scenario.LongWaits;
+import io.quorate.fabric.scenario.WaitCauses;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.ovs.replay.ReplayedRun;
@@ -46,6 +48,7 @@ final class RunEnding {
   private final Fabric fabric;
   private final @Nullable Workload workload;
   private final FaultSchedule faults;
+  private final WaitCauses.Setting setting;
   private final GroupProgress progress;
   private final Path directory;
   private final Map<String, String> figures = new LinkedHashMap<>();
@@ -58,11 +61,13 @@ final class RunEnding {
       Fabric fabric,
       @Nullable Workload workload,
       FaultSchedule faults,
+      WaitCauses.Setting setting,
       GroupProgress progress,
       Path directory) {
     this.fabric = fabric;
     this.workload = workload;
     this.faults = faults;
+    this.setting = setting;
     this.progress = progress;
     this.directory = directory;
   }
@@ -81,6 +86,12 @@ final class RunEnding {
       figures.put(
           Label.LONGEST_WAIT.word() + (index == 0 ? "" : " " + group),
           ClientWaits.text(serviceFabric, workload, faults, seen.estimate()));
+      List<String> causes =
+          new LongWaits(serviceFabric, workload, setting).explain(faults, seen.estimate());
+      if (!causes.isEmpty()) {
+        figures.put(
+            Label.LONG_WAIT.word() + (index == 0 ? "" : " " + group), String.join("\n", causes));
+      }
     }
     HostLogs hosts = compareHosts(index, seen.said(), true);
     if (!seen.settled() && !hosts.differences().isEmpty()) {
@@ -148,7 +159,7 @@ final class RunEnding {
               log);
       ViolationFile.write(directory.resolve(ViolationFile.NAME), log, originNs);
       List<String> open = Stream.concat(unchecked.stream(), unsettled.stream()).toList();
-      return new LiveResult(services, replayed, problems, open, figures);
+      return new LiveResult(services, replayed, problems, open, figures, faults);
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

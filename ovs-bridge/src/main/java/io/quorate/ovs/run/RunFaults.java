@@ -1,6 +1,7 @@
 package io.quorate.ovs.run;
 
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.RoleResolver;
 import io.quorate.ovs.launch.ControllerProcess;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.server.ServerRequest;
@@ -32,7 +33,9 @@ final class RunFaults {
     this.controller = new ControllerProcess(live);
     this.links = links;
     this.operators = new LiveOperators(live.fabric(), switches, logger);
-    this.player = new FaultPlayer(this::inject, logger);
+    this.player =
+        new FaultPlayer(
+            new RoleResolver(live.fabric(), seed, operators::roles), this::inject, logger);
     this.progress = new GroupProgress(processes, operators);
     for (ServicePort each : ServicePort.here(live)) {
       var _ = new ServerRequest.BeginRun(each.host().name()).send(live.runDirectory());

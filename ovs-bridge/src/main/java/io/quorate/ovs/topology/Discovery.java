@@ -3,6 +3,7 @@ package io.quorate.ovs.topology;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.RoleChoices;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.topology.Mininet.Port;
@@ -81,6 +82,7 @@ record Discovery(
           faults.apply(fabric).faults().stream()
               .map(TimedFault::fault)
               .filter(each -> each instanceof Fault.Crash || each instanceof Fault.Reboot)
+              .flatMap(each -> new RoleChoices(fabric, each).reach().stream())
               .map(Fault::target)
               .filter(fabric.group().members()::contains)
               .distinct()

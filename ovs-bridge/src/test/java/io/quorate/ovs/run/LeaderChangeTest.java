@@ -2,7 +2,9 @@ package io.quorate.ovs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
@@ -47,6 +49,22 @@ final class LeaderChangeTest {
       LiveResult result = standing.run(Asked.MOST, FaultSchedule.NONE, Asked.SOME);
       assertThat(result.problems()).isEmpty();
       assertThat(result.outcome()).isEqualTo(RunOutcome.FINE);
+    }
+  }
+
+  @Test
+  void aSilentMemberIsFoundByItsRoleAndTheWaitIsExplained() throws IOException {
+    try (TestFabric standing = TestFabric.killable("wan-three.yaml", LinkMode.EMULATED)) {
+      String text =
+          "faults: [{at: 0s, clock-jump: {on: S2, ahead: 1 ticks}}, {at: 1s, isolate: previous, for: 3s}]";
+      LiveResult result =
+          standing.run(
+              Asked.MOST,
+              FaultFile.parse(new TextFile("roles", text), standing.live.fabric()),
+              Asked.forSeconds(5));
+      LiveRunTest.assertFine(result);
+      assertThat(result.figures().get("roles")).contains("previous at 1s: partition S2 |");
+      assertThat(result.figures().get("long wait")).contains("silent link", "bfd: 100ms");
     }
   }
 

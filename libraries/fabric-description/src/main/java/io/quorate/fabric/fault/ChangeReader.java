@@ -1,6 +1,5 @@
 package io.quorate.fabric.fault;
 
-import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Tenant;
 import io.quorate.fabric.file.Entry;
@@ -22,10 +21,12 @@ final class ChangeReader {
   private static final List<String> KEYS =
       List.of("group", "remove", "add", "learn", "acceptors", "learners", "phase1", "phase2");
 
+  private final FaultNames names;
   private final List<PaxosGroup> groups;
 
-  ChangeReader(Fabric fabric) {
-    this.groups = fabric.services().stream().map(Tenant::group).toList();
+  ChangeReader(FaultNames names) {
+    this.names = names;
+    this.groups = names.fabric().services().stream().map(Tenant::group).toList();
   }
 
   Fault read(Entry entry) {
@@ -63,7 +64,7 @@ final class ChangeReader {
     return keys.stream().map(fields::get).filter(Objects::nonNull).findFirst().orElse(null);
   }
 
-  private static Change steps(Fields fields, PaxosGroup group) {
+  private Change steps(Fields fields, PaxosGroup group) {
     Map<String, Entry> all = new LinkedHashMap<>();
     List<String> remove = members(fields.get("remove"), group, all);
     List<String> add = members(fields.get("add"), group, all);
@@ -75,7 +76,7 @@ final class ChangeReader {
     return new Change.Steps(remove, add, learn);
   }
 
-  private static Change whole(Fields fields, PaxosGroup group) {
+  private Change whole(Fields fields, PaxosGroup group) {
     Entry acceptors = fields.need("acceptors", "acceptors: [S1, S2, S3]");
     List<String> votes = members(acceptors, group, new LinkedHashMap<>());
     if (votes.isEmpty()) {
@@ -111,20 +112,19 @@ final class ChangeReader {
     return given == null ? Change.DEFAULT : (int) Units.count(given, "members", 1, acceptors);
   }
 
-  private static List<String> members(
-      @Nullable Entry given, PaxosGroup group, Map<String, Entry> taken) {
+  private List<String> members(@Nullable Entry given, PaxosGroup group, Map<String, Entry> taken) {
     if (given == null) {
       return List.of();
     }
     List<Entry> entries = given.oneOrMore("a list of members, like [S2, S4]");
     for (Entry entry : entries) {
       String name = entry.text("the name of a member");
-      if (!group.members().contains(name)) {
+      if (!group.members().contains(name) && !names.isRole(name)) {
         throw entry.bad(
             Entry.quoted(name) + " is not a member of Paxos group " + group.id(),
             Nearest.advice(name, group.members(), "its members are"));
       }
-      if (taken.putIfAbsent(name, entry) != null) {
+      if (taken.putIfAbsent(name, entry) != null && !names.mayRepeat(name)) {
         throw entry.bad(Entry.quoted(name) + " is listed twice", "remove one");
       }
     }

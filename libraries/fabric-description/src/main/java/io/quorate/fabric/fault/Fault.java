@@ -13,6 +13,10 @@ import java.util.stream.Collectors;
 /**
  * One thing that goes wrong. Names are the fabric's; link names are {@code Link.name()}.
  *
+ * <p>A role may stand for a member, also as one end of a link: {@code leader}, {@code follower} or
+ * {@code previous}. The run replaces the role when the fault begins; see {@code
+ * docs/files/fault-file.md}.
+ *
  * <p>A kind of fault is a record here, with its syntax in a fault file; a line in {@link
  * FaultKinds}, with its word; and what it does, to the simulator and to real switches.
  */
@@ -552,7 +556,7 @@ public sealed interface Fault {
    */
   record Reconfigure(int group, Change change) implements Fault, AtOnce {
     static Fault read(FaultNames names, Entry entry) {
-      return new ChangeReader(names.fabric()).read(entry);
+      return new ChangeReader(names).read(entry);
     }
 
     @Override

@@ -57,18 +57,39 @@ final class FaultNames {
   /** A switch whose replica has a disk: a member of a durable group. */
   String diskOf(Entry entry) {
     String name = switchName(entry);
-    boolean has =
-        fabric.perService().stream()
-            .map(Fabric::group)
-            .anyMatch(
-                group ->
-                    group.durability() == Durability.DURABLE && group.members().contains(name));
-    if (!has) {
+    Role role = Role.parse(name, fabric);
+    if (role == null ? !hasDisk(name) : !role.members().stream().allMatch(this::hasDisk)) {
       throw entry.bad(
           Entry.quoted(name) + " is not a member of a durable group, and has no disk",
           "name a member of a durable group");
     }
     return name;
+  }
+
+  private boolean hasDisk(String name) {
+    return fabric.perService().stream()
+        .map(Fabric::group)
+        .anyMatch(
+            group -> group.durability() == Durability.DURABLE && group.members().contains(name));
+  }
+
+  boolean isRole(String name) {
+    return Role.parse(name, fabric) != null;
+  }
+
+  /** True for {@code follower}, which means another member each time that a fault has the word. */
+  boolean mayRepeat(String name) {
+    Role role = Role.parse(name, fabric);
+    return role != null && role.kind() == Role.Kind.FOLLOWER;
+  }
+
+  /** The two ends of a link that {@link #linkName} has returned. */
+  List<String> ends(String link) {
+    return fabric.links().stream()
+        .filter(each -> each.name().equals(link))
+        .map(each -> List.of(each.a(), each.b()))
+        .findFirst()
+        .orElseGet(() -> new FaultTargets(fabric).endsWithRole(link));
   }
 
   /** A switch that is in one of the groups; in a run of the controller, any machine. */
@@ -79,7 +100,7 @@ final class FaultNames {
             .flatMap(serviceFabric -> serviceFabric.group().members().stream())
             .distinct()
             .toList();
-    if (!members.contains(name) && !runsController()) {
+    if (!members.contains(name) && !isRole(name) && !runsController()) {
       throw entry.bad(
           Entry.quoted(name) + " is not a member of the Paxos group",
           "name one of " + String.join(", ", members));
@@ -101,7 +122,7 @@ final class FaultNames {
 
   String switchName(Entry entry) {
     String name = nodeName(entry);
-    if (!switches.contains(name)) {
+    if (hosts.contains(name)) {
       throw entry.bad(
           Entry.quoted(name) + " is a host", "name a switch: " + String.join(", ", switches));
     }
@@ -132,14 +153,25 @@ final class FaultNames {
 
   String nodeName(Entry entry) {
     String name = entry.text("the name of a switch or host");
-    if (!switches.contains(name) && !hosts.contains(name)) {
-      List<String> known = new ArrayList<>(switches);
-      known.addAll(hosts);
+    if (!switches.contains(name) && !hosts.contains(name) && !isRole(name)) {
       throw entry.bad(
-          "fabric " + fabric.name() + " has no node " + Entry.quoted(name),
-          Nearest.advice(name, known, "its nodes are"));
+          "fabric " + fabric.name() + " has no node " + Entry.quoted(name), adviceOnNode(name));
     }
     return name;
+  }
+
+  private String adviceOnNode(String name) {
+    if (Role.isSpelled(name)) {
+      return fabric.hasPaxos()
+          ? "the groups are " + fabric.services().stream().map(each -> each.group().id()).toList()
+          : "a plain network has no roles, so name a switch";
+    } else if (fabric.hasPaxos()
+        && Nearest.of(name.replaceFirst("^(the|a) ", ""), Role.WORDS).isPresent()) {
+      return Nearest.advice(name, Role.WORDS, "the roles are");
+    }
+    List<String> known = new ArrayList<>(switches);
+    known.addAll(hosts);
+    return Nearest.advice(name, known, "its nodes are");
   }
 
   /** A link's name; {@code S2-S1} is as good as {@code S1-S2}. */
@@ -148,6 +180,8 @@ final class FaultNames {
     String found = links.get(name);
     if (found != null) {
       return found;
+    } else if (!ends(name).isEmpty()) {
+      return name;
     }
     throw entry.bad(
         "fabric " + fabric.name() + " has no link " + Entry.quoted(name),

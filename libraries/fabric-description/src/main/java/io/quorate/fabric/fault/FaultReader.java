@@ -15,7 +15,8 @@ final class FaultReader {
       FaultKinds.ALL.stream().map(FaultKinds.Kind::word).distinct().toList();
 
   /**
-   * An entry under {@code faults} has a time, one kind of fault, and perhaps an end.
+   * An entry under {@code faults} has a time, one kind of fault, and perhaps an end. In place of a
+   * member, a fault may name a role: {@code leader}, {@code follower} or {@code previous}.
    *
    * <dl>
    *   <dt>{@code at}
@@ -135,6 +136,7 @@ final class FaultReader {
     for (int i = 0; i < faults.size(); i++) {
       requireFault(faults.get(i).after(), written.get(i).get("at"), faults);
       requireFault(faults.get(i).until(), written.get(i).get("until"), faults);
+      requirePossibleRoles(faults.get(i).fault(), written.get(i).whole(), faults);
     }
     return FaultSchedule.inOrder(faults);
   }
@@ -202,6 +204,37 @@ final class FaultReader {
           "no fault in this file triggers " + Entry.quoted(moment.describe()),
           "name the fault as the timeline does, like crash S1, loss S1-S2");
     }
+  }
+
+  /** Refuses a fault whose roles could never be filled, or could not be replayed by names. */
+  private void requirePossibleRoles(Fault fault, Entry entry, List<TimedFault> faults) {
+    RoleChoices choices = new RoleChoices(names.fabric(), fault);
+    if (choices.words().isEmpty()) {
+      return;
+    }
+    if (choices.among(Role::members).isEmpty()) {
+      throw entry.bad(
+          "no members fit the roles in " + Entry.quoted(fault.describe()),
+          "check that the group has enough members, and that a link joins the two sides");
+    }
+    if (choices.has(Role.Kind.PREVIOUS) && faults.stream().noneMatch(this::choosesAMember)) {
+      throw entry.bad(
+          "no other fault hits a member, so there is no \"previous\"",
+          "write leader, follower or a member's name");
+    }
+    Fault badDisk = new Fault.Servers(ServerHabit.BAD_DISK);
+    if ((fault instanceof Fault.DiskLost || fault instanceof Fault.DiskSetBack)
+        && faults.stream().anyMatch(each -> each.fault().equals(badDisk))) {
+      throw entry.bad(
+          "the habit bad-disk must know before the run which disks are lost",
+          "write a member's name");
+    }
+  }
+
+  private boolean choosesAMember(TimedFault timed) {
+    RoleChoices choices = new RoleChoices(names.fabric(), timed.fault());
+    return !choices.has(Role.Kind.PREVIOUS)
+        && !(choices.words().isEmpty() && choices.namedMembers().isEmpty());
   }
 
   private static List<String> faultKeys() {

@@ -64,6 +64,7 @@ public record FaultSchedule(List<TimedFault> faults) {
   public static boolean isPossible(Moment moment, List<TimedFault> faults) {
     return switch (moment) {
       case Moment.Leads _, Moment.Decided _ -> true;
+      case Moment.Resolved _ -> false;
       case Moment.Begins(String words, int times) ->
           faults.stream().filter(each -> Moment.isOf(words, each.fault())).count() >= times;
       case Moment.Ends(String words, int times) ->

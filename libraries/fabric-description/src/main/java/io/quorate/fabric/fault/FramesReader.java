@@ -1,6 +1,5 @@
 package io.quorate.fabric.fault;
 
-import io.quorate.fabric.Link;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
 import java.util.List;
@@ -23,17 +22,13 @@ final class FramesReader {
   static Fault read(FaultNames names, Entry entry) {
     Fields fields = entry.fields("a fault of frames", KEYS);
     String name = names.link(fields);
-    Link link =
-        names.fabric().links().stream()
-            .filter(each -> each.name().equals(name))
-            .findFirst()
-            .orElseThrow();
-    String example = "drop: [" + link.a() + "/1]";
+    List<String> ends = names.ends(name);
+    String example = "drop: [" + ends.getFirst() + "/1]";
     String key = fields.exactlyOne(HARMS, example);
     FrameHarm harm = FrameHarm.valueOf(key.toUpperCase(Locale.ROOT));
     Entry listed = fields.need(key, example);
     List<NthFrame> frames =
-        listed.oneOrMore("a list of frames").stream().map(each -> frame(each, link)).toList();
+        listed.oneOrMore("a list of frames").stream().map(each -> frame(each, name, ends)).toList();
     if (frames.isEmpty()) {
       throw listed.bad("the list of frames is empty", "write, for example, " + example);
     }
@@ -45,14 +40,14 @@ final class FramesReader {
     return new Fault.Frames(name, harm, frames, delayNs);
   }
 
-  private static NthFrame frame(Entry entry, Link link) {
+  private static NthFrame frame(Entry entry, String link, List<String> ends) {
     String text = entry.text("a frame");
     Matcher found = FRAME.matcher(text);
-    if (!found.matches() || !List.of(link.a(), link.b()).contains(found.group(1))) {
+    if (!found.matches() || !ends.contains(found.group(1))) {
       throw entry.bad(
-          Entry.quoted(text) + " is not a frame of link " + link.name(),
+          Entry.quoted(text) + " is not a frame of link " + link,
           "write its sender and its number from 1, like %s/1 or %s/3"
-              .formatted(link.a(), link.b()));
+              .formatted(ends.getFirst(), ends.getLast()));
     }
     return new NthFrame(found.group(1), Integer.parseInt(found.group(2)));
   }

@@ -29,7 +29,7 @@ final class MessagesReader {
     Entry receivers = fields.need("to", "to: [S2, S3]");
     List<String> to = members(names, receivers);
     for (String member : to) {
-      if (from.contains(member)) {
+      if (from.contains(member) && !names.mayRepeat(member)) {
         throw receivers.bad(Entry.quoted(member) + " is on both sides", "remove it from one side");
       }
     }

@@ -83,6 +83,21 @@ public sealed interface Moment {
     }
   }
 
+  /**
+   * A run has played a fault otherwise than it was written, because of roles. No fault can wait for
+   * this moment.
+   *
+   * @param place the fault's index in the schedule
+   * @param played has members in place of roles, also in its triggers, and is later by the time
+   *     that it waited for them. It keeps its roles if it never began
+   */
+  record Resolved(int place, TimedFault played) implements Moment {
+    @Override
+    public String describe() {
+      return "fault " + (place + 1) + " becomes " + played.describe();
+    }
+  }
+
   /** True if the text is the fault's description, or its leading words. */
   static boolean isOf(String words, Fault fault) {
     return (fault.describe() + " ").startsWith(words + " ");

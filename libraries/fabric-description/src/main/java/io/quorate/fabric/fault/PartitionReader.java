@@ -3,9 +3,8 @@ package io.quorate.fabric.fault;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.SequencedSet;
 
 /** Reads {@code partition} and {@code isolate}. */
 public final class PartitionReader {
@@ -25,27 +24,28 @@ public final class PartitionReader {
 
   Fault read(Entry entry) {
     Fields fields = entry.fields("a partition", List.of("from", "to", "one-way"));
-    SequencedSet<String> from = side(fields.need("from", "from: [S1]"), new LinkedHashSet<>());
+    List<String> from = side(fields.need("from", "from: [S1]"), List.of());
     Entry to = fields.get("to");
     Entry oneWay = fields.get("one-way");
     List<String> others =
         to == null
             ? names.switches().stream().filter(node -> !from.contains(node)).toList()
-            : List.copyOf(side(to, from));
+            : side(to, from);
     boolean single = oneWay != null && oneWay.yesOrNo();
-    return effective(entry, new Fault.Partition(List.copyOf(from), others, single));
+    return effective(entry, new Fault.Partition(from, others, single));
   }
 
-  private SequencedSet<String> side(Entry list, SequencedSet<String> otherSide) {
-    SequencedSet<String> side = new LinkedHashSet<>();
+  private List<String> side(Entry list, List<String> otherSide) {
+    List<String> side = new ArrayList<>();
     for (Entry entry : list.oneOrMore("a list of nodes, like [S2, S3]")) {
       String node = names.nodeName(entry);
-      if (otherSide.contains(node)) {
+      if (otherSide.contains(node) && !names.mayRepeat(node)) {
         throw entry.bad(Entry.quoted(node) + " is on both sides", "remove it from one side");
       }
-      if (!side.add(node)) {
+      if (side.contains(node) && !names.mayRepeat(node)) {
         throw entry.bad(Entry.quoted(node) + " is listed twice", "remove one");
       }
+      side.add(node);
     }
     if (side.isEmpty()) {
       throw list.bad("one side of the partition is empty", "name at least one, like [S2, S3]");
@@ -55,7 +55,8 @@ public final class PartitionReader {
 
   /** A partition between nodes that no link joins would be silently without effect. */
   private Fault effective(Entry entry, Fault.Partition partition) {
-    if (names.fabric().links().stream().noneMatch(link -> crosses(link, partition))) {
+    if (new RoleChoices(names.fabric(), partition).words().isEmpty()
+        && names.fabric().links().stream().noneMatch(link -> crosses(link, partition))) {
       throw entry.bad(
           "no link joins " + partition.from() + " to " + partition.to() + ", so nothing is cut",
           "put the switches between them on one of the sides");

@@ -7,6 +7,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.RoleChoices;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.random.SeededRandom;
@@ -136,11 +137,11 @@ final class ControlFaults {
   }
 
   /** Throws {@link BadFile} if a fault cannot happen in such a run. */
-  static void requireSupported(FaultSchedule schedule, MachineRoles roles) {
+  static void requireSupported(Fabric fabric, FaultSchedule schedule, MachineRoles roles) {
     List<String> store = MachineRoles.names(roles.store());
     for (TimedFault timed : schedule.faults()) {
       boolean isSupported =
-          switch (timed.fault()) {
+          switch (new RoleChoices(fabric, timed.fault()).reach().getFirst()) {
             case Fault.Crash _, Fault.Reboot _, Fault.Pause _, Fault.ClockRate _ -> true;
             case Fault.FlowWipe _, Fault.ControllerCut _, Fault.Partition _ -> true;
             case Fault.HandOver(String to) -> store.contains(to);

@@ -43,7 +43,7 @@ public final class ControllerSimulation implements ProvidedController {
   public RunResult execute(
       Scenario scenario, Outputs outputs, Progress progress, Budget budget, long endNs) {
     MachineRoles roles = MachineRoles.of(scenario.fabric());
-    ControlFaults.requireSupported(scenario.faults(), roles);
+    ControlFaults.requireSupported(scenario.fabric(), scenario.faults(), roles);
     ControlDeployment deployment =
         new ControlDeployment(roles, scenario.faults(), scenario.durationNs());
     RunResult nodes =

@@ -4,6 +4,7 @@ import io.quorate.control.inventory.TunnelWatch;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.RoleChoices;
 import io.quorate.fabric.fault.TimedFault;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +42,10 @@ final class GatewayFaults {
             .toList();
     this.soundUntilNs =
         faults.stream()
-            .filter(each -> mayHarmTunnels(each.fault(), roles))
+            .filter(
+                each ->
+                    new RoleChoices(fabric, each.fault())
+                        .reach().stream().anyMatch(fault -> mayHarmTunnels(fault, roles)))
             .mapToLong(GatewayFaults::earliestNs)
             .min()
             .orElse(Long.MAX_VALUE);

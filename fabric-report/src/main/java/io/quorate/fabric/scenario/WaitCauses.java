@@ -1,0 +1,303 @@
+package io.quorate.fabric.scenario;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Link;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.paxos.Configuration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Says what keeps the clients of one service waiting while certain faults act. The answer follows
+ * from the faults and the topology alone: a fault is blamed only if the obstacle is gone without
+ * that fault, and {@code bfd} is advised only if routes around the silent links remove the
+ * obstacle.
+ */
+public final class WaitCauses {
+
+  /** Where the faults act. */
+  public enum Setting {
+    SIMULATED,
+    /** The bridge of a paused switch keeps forwarding. */
+    LIVE,
+    /** The bridge of a crashed switch keeps forwarding too, and no link has BFD. */
+    ATTACHED,
+    /** Clients call the members directly, so the paths of the flow tables do not matter. */
+    NODES
+  }
+
+  /**
+   * A time in which no fault begins or ends.
+   *
+   * @param active the faults that act, each with the time at which it began
+   * @param latest describes the fault that began or ended last; empty before the first
+   */
+  record Period(List<TimedFault> active, Configuration configuration, String latest) {}
+
+  /** {@code isCertain} is false if clients can also be served under these faults. */
+  record Cause(String text, boolean isCertain) {}
+
+  /** Something that every client needs, and the words for its absence. */
+  private record Need(String lack, BiPredicate<HealthyQuorum, Host> isMet) {}
+
+  private static final int BFD_INTERVALS = 3;
+
+  private final Fabric fabric;
+  private final Setting setting;
+  private final List<Host> clients;
+  private final List<Need> alwaysNeeded =
+      List.of(
+          new Need(
+              "its members could not reach each other",
+              (quorum, _) -> members().anyMatch(quorum::isInQuorum)),
+          new Need("a client had no path to it", HealthyQuorum::serves),
+          new Need("too few service hosts could answer", this::hasServers));
+
+  /** A history does not say who has led, so this need may not have mattered. */
+  private final Need anyLeader =
+      new Need(
+          "a client had no path to a member that may have stayed the leader",
+          this::reachesAnyLeader);
+
+  WaitCauses(Fabric fabric, Setting setting) {
+    this.fabric = fabric;
+    this.setting = setting;
+    this.clients = fabric.hosts().stream().filter(host -> host.role() == Host.Role.CLIENT).toList();
+  }
+
+  /** How long BFD takes to notice that the link is silent; 0 if the link has no BFD. */
+  static long detectionNs(Link link) {
+    return BFD_INTERVALS * link.bfdIntervalNs();
+  }
+
+  /** True for an instant fault after which a member cannot vote until an operator acts. */
+  boolean takesAVoteAway(Fault fault) {
+    return fault instanceof Fault.DiskLost && setting != Setting.NODES;
+  }
+
+  Cause of(Period period, long nowNs) {
+    Optional<Cause> found = lostQuorum(period);
+    if (setting != Setting.NODES) {
+      found =
+          found
+              .or(() -> stoppedEdge(period))
+              .or(() -> cutPath(period, nowNs, alwaysNeeded, true))
+              .or(() -> cutPath(period, nowNs, List.of(anyLeader), false));
+    }
+    return found.orElseGet(() -> slowness(period));
+  }
+
+  private Stream<String> members() {
+    return fabric.group().members().stream();
+  }
+
+  private Optional<Cause> lostQuorum(Period period) {
+    Configuration configuration = period.configuration();
+    List<String> voters = fabric.group().names(configuration.acceptors());
+    List<TimedFault> stops =
+        those(period.active(), fault -> stopsAMember(fault) && voters.contains(fault.target()));
+    long up = voters.size() - stops.stream().map(each -> each.fault().target()).distinct().count();
+    int needed = Math.max(configuration.quorums().phase1(), configuration.quorums().phase2());
+    return up >= needed
+        ? Optional.empty()
+        : Optional.of(
+            new Cause(
+                "no quorum was up: %s of %s voters, and %s are needed (%s)"
+                    .formatted(up, voters.size(), needed, listed(stops)),
+                true));
+  }
+
+  private Optional<Cause> stoppedEdge(Period period) {
+    List<TimedFault> stops =
+        those(
+            period.active(),
+            fault ->
+                (fault instanceof Fault.Crash || fault instanceof Fault.Pause)
+                    && clients.stream().anyMatch(host -> host.attachedTo().equals(fault.target())));
+    return stops.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Cause(
+                "a quorum was up, but a client's own switch was not (" + listed(stops) + ")",
+                true));
+  }
+
+  /** An obstacle that BFD cannot remove comes first, because advice on BFD would then mislead. */
+  private Optional<Cause> cutPath(Period period, long nowNs, List<Need> needs, boolean isCertain) {
+    List<TimedFault> cuts = those(period.active(), WaitCauses::isTotal);
+    BiPredicate<TimedFault, Link> always = (_, _) -> true;
+    BiPredicate<TimedFault, Link> eventually = (_, link) -> link.bfdIntervalNs() > 0;
+    BiPredicate<TimedFault, Link> byNow =
+        eventually.and((fault, link) -> nowNs >= fault.atNs() + detectionNs(link));
+    List<Need> unmet =
+        needs.stream()
+            .filter(
+                need -> !isMet(need, period, cuts, byNow) && isMet(need, period, List.of(), byNow))
+            .toList();
+    for (Need need : unmet) {
+      if (!isMet(need, period, cuts, always)) {
+        String blamed = blamed(cuts, some -> isMet(need, period, some, always));
+        return Optional.of(
+            new Cause("a quorum was up, but %s (%s)".formatted(need.lack(), blamed), isCertain));
+      }
+    }
+    if (unmet.isEmpty()) {
+      return Optional.empty();
+    }
+    String blamed = blamed(cuts, some -> isMet(unmet.getFirst(), period, some, byNow));
+    String advice =
+        adviceOnBfd(unmet.stream().allMatch(need -> isMet(need, period, cuts, eventually)));
+    return Optional.of(
+        new Cause(
+            "a quorum was up, but frames went into a silent link instead of another path (%s); %s"
+                .formatted(blamed, advice),
+            isCertain));
+  }
+
+  /** Lists faults that together make an obstacle, without those that the obstacle does not need. */
+  private static String blamed(List<TimedFault> faults, Predicate<List<TimedFault>> areHarmless) {
+    List<TimedFault> blamed = new ArrayList<>(faults);
+    for (int index = blamed.size() - 1; index >= 0; index--) {
+      TimedFault spared = blamed.remove(index);
+      if (areHarmless.test(blamed)) {
+        blamed.add(index, spared);
+      }
+    }
+    return listed(blamed);
+  }
+
+  private String adviceOnBfd(boolean hasBfd) {
+    if (hasBfd) {
+      return "bfd notices that only after three intervals";
+    }
+    return setting == Setting.ATTACHED
+        ? "attached links have no bfd that would notice"
+        : "add `bfd: 100ms` to the fabric file";
+  }
+
+  /** No path is cut, so the text can only name the suspects. */
+  private Cause slowness(Period period) {
+    List<String> lossy =
+        fabric.links().stream().filter(link -> link.loss() > 0).map(Link::name).toList();
+    String text;
+    if (!period.active().isEmpty()) {
+      text = "a quorum was up, but was slow to answer during " + listed(period.active());
+    } else if (hasRealProcesses() && period.latest().matches("(crash|reboot) .*")) {
+      text = "no fault acted, but a process had to start and catch up after " + period.latest();
+    } else if (!period.latest().isEmpty()) {
+      text =
+          "no injected fault acted, but members, hosts or the client's retries may have needed time after "
+              + period.latest();
+    } else {
+      text = "no fault had begun; the load may be too high, or a server too slow";
+    }
+    return new Cause(
+        text
+            + (lossy.isEmpty()
+                ? ""
+                : "; these links always lose frames: " + String.join(", ", lossy)),
+        false);
+  }
+
+  /** {@code noticed} tells whether the switches know that a fault has silenced a link. */
+  private boolean isMet(
+      Need need, Period period, List<TimedFault> faults, BiPredicate<TimedFault, Link> noticed) {
+    List<Fault> onPaths = new ArrayList<>();
+    Set<String> sick = new TreeSet<>();
+    Set<String> down = new TreeSet<>();
+    for (TimedFault timed : faults) {
+      Fault fault = timed.fault();
+      if (sparesTheBridge(fault)) {
+        sick.add(fault.target());
+        continue;
+      }
+      onPaths.add(fault);
+      boolean takesCarrier = fault instanceof Fault.LinkDown || fault instanceof Fault.Crash;
+      fabric.switchLinks().stream()
+          .filter(link -> stops(fault, link) && (takesCarrier || noticed.test(timed, link)))
+          .forEach(link -> down.add(link.name()));
+    }
+    HealthyQuorum quorum =
+        new HealthyQuorum(
+            fabric,
+            new HealthyQuorum.Conditions(onPaths, sick, down, period.configuration()),
+            true);
+    return clients.stream().allMatch(client -> need.isMet().test(quorum, client));
+  }
+
+  private boolean hasRealProcesses() {
+    return setting == Setting.LIVE || setting == Setting.ATTACHED;
+  }
+
+  private boolean sparesTheBridge(Fault fault) {
+    return (fault instanceof Fault.Pause && hasRealProcesses())
+        || (fault instanceof Fault.Crash && setting == Setting.ATTACHED);
+  }
+
+  private static boolean stops(Fault fault, Link link) {
+    return (fault instanceof Fault.Crash || fault instanceof Fault.Pause)
+        ? List.of(link.a(), link.b()).contains(fault.target())
+        : HealthyQuorum.harms(fault, link);
+  }
+
+  private boolean hasServers(HealthyQuorum quorum, Host client) {
+    return fabric.service().delivery() != Service.Delivery.PACKETS
+        || fabric.hosts().stream()
+                .filter(
+                    host ->
+                        fabric.serves(host)
+                            && quorum.canAnswer(host, client)
+                            && quorum.isInQuorum(host.attachedTo()))
+                .count()
+            >= Math.max(1, fabric.service().agree());
+  }
+
+  private boolean reachesAnyLeader(HealthyQuorum quorum, Host client) {
+    return fabric.group().acceptors().stream()
+        .allMatch(member -> !quorum.isInQuorum(member) || quorum.isInReach(client, member));
+  }
+
+  private static boolean stopsAMember(Fault fault) {
+    return switch (fault) {
+      case Fault.Crash _,
+          Fault.Pause _,
+          Fault.DiskFull _,
+          Fault.LogLost _,
+          Fault.DiskLost _,
+          Fault.DiskForeign _ ->
+          true;
+      default -> false;
+    };
+  }
+
+  /** True if the fault stops its target, and does not just slow the target down. */
+  private static boolean isTotal(Fault fault) {
+    return switch (fault) {
+      case Fault.Partition _, Fault.LinkDown _, Fault.OfHost _, Fault.DataPlaneDown _ -> true;
+      case Fault.Loss loss -> loss.probability() == 1;
+      case Fault.Messages messages -> messages.count() == Fault.Messages.EVERY;
+      default -> stopsAMember(fault);
+    };
+  }
+
+  private static List<TimedFault> those(List<TimedFault> faults, Predicate<Fault> test) {
+    return faults.stream().filter(each -> test.test(each.fault())).toList();
+  }
+
+  private static String listed(List<TimedFault> faults) {
+    return faults.stream()
+        .map(each -> each.fault().describe())
+        .distinct()
+        .collect(Collectors.joining(", "));
+  }
+}

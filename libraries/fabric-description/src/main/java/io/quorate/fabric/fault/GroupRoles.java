@@ -1,0 +1,43 @@
+package io.quorate.fabric.fault;
+
+import io.quorate.fabric.PaxosGroup;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who leads a group at one instant, and who follows.
+ *
+ * @param leader null during an election
+ * @param followers the running voters that do not take themselves for the leader
+ */
+public record GroupRoles(@Nullable String leader, List<String> followers) {
+
+  /** No member is running. */
+  public static final GroupRoles NONE = new GroupRoles(null, List.of());
+
+  /**
+   * Derives the roles from what the members report. A deposed leader that is cut off may still
+   * claim to lead. So a claim counts only if a quorum of phase 2, or most of the running voters,
+   * agree.
+   *
+   * @param trusted by the node id of each running voter, the node that it takes for the leader
+   * @param phase2 the number of votes that decide a slot
+   */
+  public static GroupRoles reported(PaxosGroup group, Map<Integer, Integer> trusted, int phase2) {
+    int needed = Math.min(phase2, trusted.size() / 2 + 1);
+    List<Integer> nodes = trusted.keySet().stream().sorted().toList();
+    String leader =
+        nodes.stream()
+            .filter(node -> node.equals(trusted.get(node)))
+            .filter(node -> Collections.frequency(trusted.values(), node) >= needed)
+            .max(Comparator.comparingInt(node -> Collections.frequency(trusted.values(), node)))
+            .map(node -> group.members().get(node - 1))
+            .orElse(null);
+    return new GroupRoles(
+        leader,
+        group.names(nodes.stream().filter(node -> !node.equals(trusted.get(node))).toList()));
+  }
+}

@@ -1,0 +1,66 @@
+package io.quorate.fabric.fault;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.Tenant;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A word that stands in a fault where a member's name could, such as {@code leader in group 2}.
+ *
+ * @param groups those whose members can have the role; several only for {@code previous}
+ */
+record Role(Kind kind, List<PaxosGroup> groups) {
+
+  enum Kind {
+    LEADER,
+    FOLLOWER,
+    PREVIOUS
+  }
+
+  static final List<String> WORDS = List.of("leader", "follower", "previous");
+
+  private static final Pattern SYNTAX =
+      Pattern.compile("(leader|follower)(?: in group (\\d{1,5}))?|previous");
+
+  /** Returns null if the text is no role in this fabric. A node's name is never a role. */
+  static @Nullable Role parse(String text, Fabric fabric) {
+    return fabric.hasPaxos() ? parse(text, fabric, fabric.group().id()) : null;
+  }
+
+  /** As above, for a fault that has its own default for the group. */
+  static @Nullable Role parse(String text, Fabric fabric, int defaultGroup) {
+    Matcher found = SYNTAX.matcher(text);
+    if (!found.matches() || isNode(text, fabric)) {
+      return null;
+    }
+    List<PaxosGroup> all = fabric.services().stream().map(Tenant::group).toList();
+    if (found.group(1) == null) {
+      return new Role(Kind.PREVIOUS, all);
+    }
+    int id = found.group(2) == null ? defaultGroup : Integer.parseInt(found.group(2));
+    List<PaxosGroup> named = all.stream().filter(each -> each.id() == id).toList();
+    return named.isEmpty()
+        ? null
+        : new Role(Kind.valueOf(found.group(1).toUpperCase(Locale.ROOT)), named);
+  }
+
+  /** True if the text has a role's form, whether or not a fabric has that group. */
+  static boolean isSpelled(String text) {
+    return SYNTAX.matcher(text).matches();
+  }
+
+  static boolean isNode(String name, Fabric fabric) {
+    return fabric.switches().stream().anyMatch(each -> each.name().equals(name))
+        || fabric.hosts().stream().anyMatch(each -> each.name().equals(name));
+  }
+
+  /** All who can have this role at some time. */
+  List<String> members() {
+    return groups.stream().flatMap(each -> each.members().stream()).distinct().toList();
+  }
+}

@@ -1,0 +1,128 @@
+package io.quorate.fabric.fault;
+
+import io.quorate.fabric.Fabric;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the faults that a fault with roles can turn into. */
+public final class RoleChoices {
+  /** Bounds the search where a fault names many followers of a large group. */
+  private static final int STEPS_MAX = 10_000;
+
+  /** A fault without roles, and the members that took the places of the roles. */
+  record Choice(Fault fault, List<String> holders) {}
+
+  private final Fabric fabric;
+  private final Fault fault;
+  private final FaultTargets targets;
+  private final List<String> written;
+
+  public RoleChoices(Fabric fabric, Fault fault) {
+    this.fabric = fabric;
+    this.fault = fault;
+    this.targets = new FaultTargets(fabric);
+    this.written = targets.of(fault);
+  }
+
+  /** The roles in the fault, as they are written. */
+  public List<String> words() {
+    return written.stream().filter(name -> role(name) != null).toList();
+  }
+
+  boolean has(Role.Kind kind) {
+    return written.stream()
+        .map(this::role)
+        .filter(Objects::nonNull)
+        .anyMatch(role -> role.kind() == kind);
+  }
+
+  /** The members that the fault calls by their names. */
+  List<String> namedMembers() {
+    return written.stream()
+        .filter(
+            name ->
+                fabric.services().stream().anyMatch(each -> each.group().members().contains(name)))
+        .toList();
+  }
+
+  private @Nullable Role role(String name) {
+    return fault instanceof Fault.Reconfigure change
+        ? Role.parse(name, fabric, change.group())
+        : Role.parse(name, fabric);
+  }
+
+  /**
+   * Faults that together act on every switch and link that this fault may hit, for a run that must
+   * prepare them. A fault without roles gives only itself.
+   */
+  public List<Fault> reach() {
+    if (words().isEmpty()) {
+      return List.of(fault);
+    } else if (fault instanceof Fault.Partition sides) {
+      return List.of(
+          new Fault.Partition(widened(sides.from()), widened(sides.to()), sides.oneWay()));
+    }
+    return among(Role::members).stream().map(Choice::fault).distinct().toList();
+  }
+
+  private List<String> widened(List<String> side) {
+    List<String> all = new ArrayList<>();
+    for (String name : side) {
+      Role role = role(name);
+      all.addAll(role == null ? List.of(name) : role.members());
+    }
+    return all;
+  }
+
+  /** The ways to fill the roles, in the order in which {@code holders} lists their members. */
+  List<Choice> among(Function<Role, List<String>> holders) {
+    Search search = new Search(holders);
+    search.extend();
+    return search.found;
+  }
+
+  /** Fills the fault's names from left to right, and backtracks. */
+  private final class Search {
+    final List<Choice> found = new ArrayList<>();
+    private final Function<Role, List<String>> holders;
+    private final List<String> names = new ArrayList<>();
+    private final List<String> chosen = new ArrayList<>();
+    private int steps;
+
+    Search(Function<Role, List<String>> holders) {
+      this.holders = holders;
+    }
+
+    void extend() {
+      if (names.size() == written.size()) {
+        targets
+            .replace(fault, names)
+            .ifPresent(each -> found.add(new Choice(each, List.copyOf(chosen))));
+        return;
+      }
+      String name = written.get(names.size());
+      Role role = role(name);
+      if (role == null) {
+        extendBy(name);
+        return;
+      }
+      for (String member : holders.apply(role)) {
+        boolean isTaken = role.kind() == Role.Kind.FOLLOWER && chosen.contains(member);
+        if (!isTaken && steps++ < STEPS_MAX) {
+          chosen.add(member);
+          extendBy(member);
+          chosen.removeLast();
+        }
+      }
+    }
+
+    private void extendBy(String name) {
+      names.add(name);
+      extend();
+      names.removeLast();
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.quorate.fabric.fault;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.PaxosGroup;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whom the faults of one run hit. The simulator and the live runs pass every fault through
+ * this class when the fault is due.
+ */
+public final class RoleResolver {
+  private final Fabric fabric;
+  private final long seed;
+  private final Function<PaxosGroup, GroupRoles> observer;
+
+  /** The places in the schedule of the faults that wait for a role, oldest first. */
+  private final SequencedSet<Integer> waiting = new LinkedHashSet<>();
+
+  /** By the place of each fault that acts now, the members that the fault has hit. */
+  private final Map<Integer, List<String>> suffering = new TreeMap<>();
+
+  private @Nullable String previous;
+
+  /**
+   * A resolver before the first fault.
+   *
+   * @param seed chooses among the followers
+   * @param observer tells a group's present roles; only called for a fault that names a role
+   */
+  public RoleResolver(Fabric fabric, long seed, Function<PaxosGroup, GroupRoles> observer) {
+    this.fabric = fabric;
+    this.seed = seed;
+    this.observer = observer;
+  }
+
+  /**
+   * Returns the fault with members in place of its roles, which the caller must inject now. Returns
+   * null if no member fits a role yet; the caller then asks again a little later.
+   *
+   * @param place the fault's index in its schedule
+   */
+  public @Nullable Fault begin(int place, Fault fault) {
+    RoleChoices choices = new RoleChoices(fabric, fault);
+    RoleChoices.Choice choice =
+        choices.words().isEmpty()
+            ? new RoleChoices.Choice(fault, choices.namedMembers().stream().limit(1).toList())
+            : choose(place, choices);
+    if (choice == null) {
+      return null;
+    }
+    waiting.remove(place);
+    if (!choice.holders().isEmpty()) {
+      previous = choice.holders().getFirst();
+    }
+    if (!fault.isInstant()) {
+      suffering.put(place, choice.holders());
+    }
+    return choice.fault();
+  }
+
+  public boolean hasRoles(Fault fault) {
+    return !new RoleChoices(fabric, fault).words().isEmpty();
+  }
+
+  /** The fault with this index in the schedule has ended. */
+  public void end(int place) {
+    suffering.remove(place);
+  }
+
+  private RoleChoices.@Nullable Choice choose(int place, RoleChoices choices) {
+    waiting.add(place);
+    if (choices.has(Role.Kind.PREVIOUS) && waiting.getFirst() != place) {
+      return null; // The previous fault has not found its member yet.
+    }
+    Map<Integer, GroupRoles> seen = new TreeMap<>();
+    Function<PaxosGroup, GroupRoles> once =
+        group -> seen.computeIfAbsent(group.id(), _ -> observer.apply(group));
+    List<String> named = new ArrayList<>(choices.namedMembers());
+    if (previous != null && choices.has(Role.Kind.PREVIOUS)) {
+      named.add(previous);
+    }
+    List<RoleChoices.Choice> found =
+        choices.among(
+            role ->
+                switch (role.kind()) {
+                  case LEADER ->
+                      Stream.ofNullable(once.apply(role.groups().getFirst()).leader()).toList();
+                  case FOLLOWER -> ranked(once.apply(role.groups().getFirst()).followers(), named);
+                  case PREVIOUS -> Stream.ofNullable(previous).toList();
+                });
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
+  /** Puts those followers last that the fault names anyway, or that another fault has hit. */
+  private List<String> ranked(List<String> followers, List<String> named) {
+    List<String> ranked = new ArrayList<>(followers);
+    Collections.rotate(ranked, Long.hashCode(seed));
+    ranked.sort(
+        Comparator.<String, Boolean>comparing(named::contains).thenComparing(this::suffers));
+    return ranked;
+  }
+
+  private boolean suffers(String member) {
+    return suffering.values().stream().anyMatch(members -> members.contains(member));
+  }
+}
