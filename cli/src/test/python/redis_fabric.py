@@ -127,7 +127,8 @@ class Client:
 
     def __call__(self, *words: object) -> str:
         texts = [str(each) for each in words]
-        self.link.write((f"*{len(texts)}\r\n" + "".join(f"${len(each.encode())}\r\n{each}\r\n" for each in texts)).encode())
+        body = "".join(f"${len(each.encode())}\r\n{each}\r\n" for each in texts)
+        self.link.write(f"*{len(texts)}\r\n{body}".encode())
         self.link.flush()
         return self.read()
 
