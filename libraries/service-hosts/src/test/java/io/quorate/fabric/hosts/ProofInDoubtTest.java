@@ -114,6 +114,41 @@ class ProofInDoubtTest {
   }
 
   @Test
+  void aReplyThatOneHostHasMissedDoesNotProveTwoWrites() {
+    rack.ask("quiet");
+    rack.server("h3").loses = "stored"::equals;
+    askAndExpire("put signed");
+    h1.restart();
+
+    assertH1IsKeptOut();
+  }
+
+  @Test
+  void trustEndsWithTheTrustedServer() {
+    askAndExpire("signed get");
+    h1.restart();
+    assertH1IsKeptOut();
+    h1.stall(true);
+    rack.node("S1").act(hosts -> hosts.trust("h1"));
+    h1.restart();
+    rack.run(100);
+    h1.stall(false);
+
+    assertH1IsKeptOut();
+  }
+
+  @Test
+  void aDatagramThatOnlyOneHostHasSentBindsNoReplay() {
+    rack.ask("put");
+    rack.server("h3").send(7_000, 4_000, "stored");
+    rack.run(333);
+    h1.restart();
+
+    assertH1ComesBack();
+    assertThat(rack.replies).containsExactly("stored");
+  }
+
+  @Test
   void aLostReplyHidesNoWrongOne() {
     askAndExpire("signed");
     h1.loses = text -> text.equals("expired") && h1.starts == 2;
@@ -142,7 +177,7 @@ class ProofInDoubtTest {
     rack.run(333);
     h1.loses = text -> text.equals("=2") && h1.starts == 2;
     h1.restart();
-    rack.run(1_000);
+    rack.runUntil(() -> h1.handled.size() == 4);
     assertThat(h1.waitedMax).isPositive();
 
     assertH1ComesBack();

@@ -34,6 +34,8 @@ public final class ProofRange {
   /** The request at which the last proof has failed; 0 once the host is back. */
   private long failedAt;
 
+  private int failures;
+
   /** True if proofs have failed at different places, so that the whole replay is slow. */
   private boolean isAllSlow;
 
@@ -49,14 +51,16 @@ public final class ProofRange {
     isWaived = on;
   }
 
-  /**
-   * Makes the next replay slow around this request. True if the last proof has failed there too.
-   */
-  public boolean failAt(long number) {
-    boolean isSame = number == failedAt;
+  /** Makes the next replay slow around this request. */
+  public void failAt(long number) {
     isAllSlow |= failedAt > 0 && !isSlowAt(number);
     failedAt = number;
-    return isSame;
+    failures++;
+  }
+
+  /** The proofs that have failed since the host last counted. */
+  public int failures() {
+    return failures;
   }
 
   /** True if a replay must send this request alone. */
@@ -68,6 +72,7 @@ public final class ProofRange {
   public void pass() {
     isWaived = false;
     failedAt = 0;
+    failures = 0;
     isAllSlow = false;
   }
 

@@ -17,8 +17,8 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a host which gets old requests sends every reply that clients got for them. Only
- * those requests overlap that overlapped the first time.
+ * Checks that a host which gets old requests sends every reply that clients got for them. Two
+ * requests are under way together only if they were so when the clients sent them.
  *
  * <p>In a replay, each reply that does not arrive is a {@link Failure}, whatever the cause. A host
  * that has merely fallen behind is checked too. But its link may lose a reply, as the link of any
@@ -70,7 +70,9 @@ final class Proof {
   /** Oldest first. */
   private final ArrayDeque<Expected> expected = new ArrayDeque<>();
 
-  /** True if no datagram has come since one was lost, so that the next need not be awaited. */
+  /**
+   * True from a lost datagram to the next arrival. Meanwhile a look judges missing replies at once.
+   */
   private boolean isLosing;
 
   Proof(Site site, ProofRange range, HostRegisters registers, LostDatagrams losses) {
@@ -116,7 +118,7 @@ final class Proof {
     long number = sent.request.number();
     assert expected.isEmpty() || expected.getLast().sent.request.number() < number
         : "a request is proved twice";
-    datagrams.sending(number);
+
     for (Expected each : expected) {
       each.causedNs = each.overlaps(number) ? sent.sentNs : each.causedNs;
     }
@@ -129,7 +131,7 @@ final class Proof {
     }
   }
 
-  /** Takes a datagram that {@code sent} has counted. */
+  /** Takes a datagram that the {@link ReplyMatcher} has matched with this request. */
   void replied(SentRequest sent, byte[] datagram) {
     isLosing = false;
     int hash = ReplyDigest.hash(datagram);
@@ -233,13 +235,15 @@ final class Proof {
     return reply.digest.isBinding() && !reply.sent.isUnsure && !reply.isShort() && !mayLackPart;
   }
 
+  /** How long a missing reply is awaited. Each repetition of the proof is more patient. */
   private long waitNs(Expected reply) {
-    boolean mayBeSlow =
-        reply.digest.isLate()
-            && reply.isShort()
-            && losses.recent() == 0
-            && range.isSlowAt(reply.sent.request.number());
-    return mayBeSlow ? SLOW_WAITS * site.lateNs : site.lateNs;
+    boolean isRepeated = range.isSlowAt(reply.sent.request.number());
+    boolean isAnswered = !reply.isShort() && !reply.sent.followsSilence();
+    long longestNs =
+        site.lateNs * (isRepeated && reply.digest.isLate() && reply.isShort() ? SLOW_WAITS : 1);
+    return losses.recent() > 0 || (isAnswered && !isRepeated)
+        ? Math.min(longestNs, (2L + range.failures()) * site.patienceNs)
+        : longestNs;
   }
 
   private Failure.Kind kindOfMissing(Expected reply) {

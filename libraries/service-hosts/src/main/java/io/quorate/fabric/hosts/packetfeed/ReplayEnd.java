@@ -24,7 +24,7 @@ record ReplayEnd(
     return !registers.isReplaying();
   }
 
-  /** When the replay ends; the longest if a reply or a look must come first. */
+  /** When the replay ends; {@code Long.MAX_VALUE} while a request is unread or unproved. */
   long dueNs() {
     if (!unread.isEmpty() || proof.isOpenAt(Long.MAX_VALUE)) {
       return Long.MAX_VALUE;

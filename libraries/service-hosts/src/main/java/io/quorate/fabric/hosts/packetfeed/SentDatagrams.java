@@ -2,7 +2,6 @@ package io.quorate.fabric.hosts.packetfeed;
 
 import io.quorate.fabric.hosts.feed.ProofRange;
 import io.quorate.fabric.hosts.log.ReplyDigest;
-import io.quorate.fabric.hosts.site.DigestFetch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +12,9 @@ import java.util.List;
  *
  * <p>A reply uses its datagrams up, so one {@code stored} cannot prove two writes. The exception is
  * a reply that some host has {@linkplain ReplyDigest#isMissed missed}. That host may have recorded
- * the same datagram for a later request.
+ * the same datagram for a later request, and the edge gives no client that copy. After a silent
+ * request the record may just as well be a second reply, so a single datagram then counts only
+ * once.
  */
 final class SentDatagrams {
   private static final int SOCKETS_MAX = 1 << 12;
@@ -30,7 +31,7 @@ final class SentDatagrams {
     /** The last request that the server had been sent when the datagram came. */
     final long after;
 
-    /** False if the datagram has continued a reply, which a pause may split between requests. */
+    /** True for the first datagram of a reply. A later one may be recorded for the next request. */
     boolean beginsReply = true;
 
     /** The request for which the datagram has already counted, or 0. */
@@ -47,12 +48,6 @@ final class SentDatagrams {
   /** By client socket, oldest first. */
   private final LinkedHashMap<Long, List<Datagram>> bySocket = new LinkedHashMap<>();
 
-  /** The missed replies from just before {@link #first}, which only their digests still show. */
-  private final List<Datagram> inherited = new ArrayList<>();
-
-  /** The first request that this process has sent to the server, or 0. */
-  private long first;
-
   private int combinationsLeft;
 
   SentDatagrams(ProofRange range) {
@@ -61,27 +56,10 @@ final class SentDatagrams {
 
   void clear() {
     bySocket.clear();
-    inherited.clear();
-    first = 0;
-  }
-
-  /** Call for each request, once its digest is known. */
-  void sending(long number) {
-    if (first == 0) {
-      first = number;
-      for (long each = Math.max(1, first - DigestFetch.EARLIER); each < first; each++) {
-        ReplyDigest digest = range.agreed(each);
-        if (digest.isMissed() && digest.hasReply()) {
-          inherited.add(new Datagram(digest.first(), each));
-        }
-      }
-    } else if (number - first > DigestFetch.EARLIER) {
-      inherited.clear();
-    }
   }
 
   /**
-   * Takes a datagram that {@code sent} has counted. The proof awaits no request before {@code
+   * Takes a datagram that was matched with {@code sent}. The proof awaits no request before {@code
    * oldestOpen}.
    */
   void add(SentRequest sent, int hash, long lastSent, long oldestOpen) {
@@ -103,20 +81,21 @@ final class SentDatagrams {
   boolean take(SentRequest sent, ReplyDigest digest, long oldestOpen) {
     long number = sent.request.number();
     List<Datagram> all = bySocket.getOrDefault(sent.request.socket(), new ArrayList<>());
-    List<Datagram> usable = new ArrayList<>(digest.isBinding() ? List.of() : inherited);
-    if (usable.size() + all.size() < digest.datagrams()) {
+    List<Datagram> usable = new ArrayList<>();
+    if (all.size() < digest.datagrams()) {
       return false;
     }
+    boolean mayShare = digest.datagrams() > 1 || !sent.followsSilence();
     for (Datagram each : all) {
       boolean isInPlace =
           each.after >= number || !digest.isBinding() || (!each.beginsReply && sent.datagrams > 0);
-      if (isInPlace && isFree(each, number)) {
+      if (isInPlace && isFree(each, number, mayShare)) {
         usable.add(each);
       }
     }
     List<Datagram> reply = find(usable, sent, digest);
     reply.forEach(each -> each.usedBy = number);
-    inherited.removeIf(each -> each.usedBy == number && !digest.isMissed());
+
     if (!reply.isEmpty() && !digest.isMissed()) {
       // A sure match shows that no earlier reply to this socket was still due.
       all.removeIf(
@@ -125,12 +104,12 @@ final class SentDatagrams {
     return !reply.isEmpty();
   }
 
-  private boolean isFree(Datagram datagram, long number) {
+  private boolean isFree(Datagram datagram, long number, boolean mayShare) {
     if (datagram.usedBy == 0) {
       return true;
     }
     ReplyDigest user = range.agreed(datagram.usedBy);
-    return datagram.usedBy < number && (user.isMissed() || !user.hasReply());
+    return datagram.usedBy < number && ((mayShare && user.isMissed()) || !user.hasReply());
   }
 
   /** The datagrams whose hashes add up to the digest; none if there are no such datagrams. */

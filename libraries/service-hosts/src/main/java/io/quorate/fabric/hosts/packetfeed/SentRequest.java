@@ -25,9 +25,10 @@ final class SentRequest {
   /** True if one of its datagrams may belong to another request. */
   boolean isUnsure;
 
-  /** True while the {@link Proof} knows that a reply is to come, and once all of it has come. */
+  /** True while the {@link Proof} holds later requests back for its reply. */
   boolean isAwaited;
 
+  /** True once the {@link Proof} has found its whole reply. */
   boolean isComplete;
 
   /** True if the request is in the range of the {@link Proof}. */
@@ -51,6 +52,11 @@ final class SentRequest {
     this.request = request;
     this.sentNs = sentNs;
     this.activeNs = sentNs;
+  }
+
+  /** True if an earlier request could still get its reply when this one was sent. */
+  boolean followsSilence() {
+    return sentNs < doubtfulNs;
   }
 
   /** Counts a datagram of the reply; the log has so many requests by now. */

@@ -46,6 +46,8 @@ public final class Retention {
   }
 
   /**
+   * Trims the log, and warns if room is short.
+   *
    * @param isHalted true while the servers wait before a fatal request, or for a late reply.
    *     Clients' retries then fill the log
    */

@@ -3,8 +3,8 @@
  * has caused.
  *
  * <p>Start in {@code StepFeed}. {@code StepVotes} makes votes of the reports, and {@code StepProof}
- * compares a replay with the replies that clients have got. The {@code Ticker} moves the log's
- * clock.
+ * compares a replay with the replies that clients have got. A server's time comes from the log, so
+ * the {@code Ticker} has a tick ordered whenever a timer is due and no request comes.
  *
  * <p>Internal: may change in any version.
  */

@@ -178,6 +178,7 @@ final class HostLife {
 
   private void endEpoch() {
     take(Transition.DISCARD);
+    feed.range.waive(false); // The operator has trusted only that server.
     nextEpoch();
     feed.forget();
   }

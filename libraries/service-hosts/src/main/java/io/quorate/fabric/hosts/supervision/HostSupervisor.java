@@ -31,6 +31,9 @@ public final class HostSupervisor {
   private static final String REMEDY =
       "; use --deterministic or --request-id, or accept the host with `quorate live trust`";
 
+  /** After so many replays with lost replies, the pauses between restarts grow. */
+  private static final int QUICK_REPEATS = 20;
+
   public final Host host;
   public final Feed feed;
   public final FatalStepSearch fatalSearch;
@@ -190,17 +193,17 @@ public final class HostSupervisor {
   /**
    * A lost reply says nothing about the server, so the replay is repeated without using up a try.
    */
-  private void repeatReplay(Feed.Failure failure, boolean isSamePlace) {
+  private void repeatReplay(Feed.Failure failure) {
     life.spoilOrKeep(Kind.MISSED, failure.describe(), !feed.voter().isOriginal());
-    if (isSamePlace) {
+    if (feed.range.failures() > QUICK_REPEATS) {
       calls.backoff.extend();
     }
   }
 
   private void failed(Feed.Failure failure) {
-    boolean isSamePlace = feed.range.failAt(failure.request().number());
+    feed.range.failAt(failure.request().number());
     if (failure.kind() == Feed.Failure.Kind.LOST) {
-      repeatReplay(failure, isSamePlace);
+      repeatReplay(failure);
       return;
     }
     Note.Voter voter = feed.voter();

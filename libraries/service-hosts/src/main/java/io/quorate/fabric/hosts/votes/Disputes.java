@@ -149,15 +149,28 @@ final class Disputes {
    * True if the reply was agreed among a minority of all hosts, because the others were silent.
    * Their members may be away when the others need its digest.
    */
-  boolean isKnownToFew(Poll poll) {
+  private boolean isKnownToFew(Poll poll) {
     Option agreed = poll.rounds.getFirst().agreed;
     return agreed != null
         && 2 * agreed.senders.cardinality() <= site.hosts.size()
         && site.fabric.service().agree() == Service.MAJORITY;
   }
 
+  /** True if the members' own digests may not show what the client has got. */
+  boolean isWorthTelling(Poll poll) {
+    return poll.hasDissent() || isKnownToFew(poll) || hasSurplus(poll);
+  }
+
+  private boolean hasSurplus(Poll poll) {
+    return poll.hadSurplus
+        || (!site.isStepped && poll.isOpen() && site.fabric.service().agree() == Service.MAJORITY);
+  }
+
   private void judge(Poll poll) {
-    boolean isWorthTelling = poll.hasDissent() || isKnownToFew(poll);
+    if (!isWorthTelling(poll)) {
+      return;
+    }
+    poll.hadSurplus = hasSurplus(poll);
     for (int index = 0; !poll.differs && index < poll.agreed; index++) {
       Round round = poll.rounds.get(index);
       Option agreed = round.agreed;
@@ -165,10 +178,13 @@ final class Disputes {
         accuse(poll, round, agreed, _ -> true);
       }
     }
-    if (isWorthTelling && !poll.differs && !witnessesOf(poll).isEmpty()) {
+    if (!poll.differs && !witnessesOf(poll).isEmpty()) {
       settle(poll);
-    } else if (isWorthTelling && witnessesOf(poll).isEmpty() && !site.isStepped) {
-      settleUnsure(poll, poll.hasDissent() ? Source.UNSURE_EDGE : Source.UNSURE_HOST, poll.passed);
+    } else if (witnessesOf(poll).isEmpty() && !site.isStepped) {
+      settleUnsure(
+          poll,
+          poll.hasDissent() || poll.hadSurplus ? Source.UNSURE_EDGE : Source.UNSURE_HOST,
+          poll.passed);
     }
   }
 

@@ -100,6 +100,9 @@ final class Poll {
   /** True once a round has had no majority, and cannot get one. */
   boolean differs;
 
+  /** True once some hosts were found to have sent more datagrams than the client has got. */
+  boolean hadSurplus;
+
   /** When it was opened, or the members were last asked for their votes. */
   long askedNs;
 

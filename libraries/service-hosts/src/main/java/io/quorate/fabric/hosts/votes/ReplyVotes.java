@@ -218,7 +218,7 @@ public final class ReplyVotes {
     }
     assert Math.max(poll.agreed, poll.passed) <= poll.rounds.size()
         : "a round without a vote is decided";
-    if (!poll.differs && poll.agreed > 0 && (poll.hasDissent() || disputes.isKnownToFew(poll))) {
+    if (!poll.differs && poll.agreed > 0 && disputes.isWorthTelling(poll)) {
       disputes.contest(poll);
     }
     if (!poll.isOpen() && !poll.hasDissent()) {
