@@ -25,7 +25,7 @@ final class ServerStartTest {
       """
     import ctypes, itertools, os, socket, struct, time
     port = socket.socket(type=socket.SOCK_DGRAM)
-    %s
+    BEGINNING
     port.bind(("", int(os.environ["SERVICE_PORT"])))
     while True:
         port.sendto(*port.recvfrom(100))
@@ -53,7 +53,8 @@ final class ServerStartTest {
 
   private void beginWith(String python) throws IOException {
     server =
-        "exec python3 " + Files.writeString(folder.resolve("server.py"), ECHO.formatted(python));
+        "exec python3 "
+            + Files.writeString(folder.resolve("server.py"), ECHO.replace("BEGINNING", python));
   }
 
   private Object[] run(String... more) {

@@ -14,42 +14,36 @@ import io.quorate.fabric.client.KeyValueReplies;
 import io.quorate.fabric.script.ScriptLine;
 import io.quorate.fabric.server.RequestModel;
 import io.quorate.fabric.traffic.UnknownStart;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Translates between the models of runs and the names in their histories' {@link Declaration}s. */
 public final class DeclaredModels {
 
-  private static final Map<String, Supplier<Model<?>>> BUILT_IN =
-      new TreeMap<>(
-          Map.<String, Supplier<Model<?>>>of(
-              "kv",
-              Protocol.KEY_VALUE::model,
-              "dns",
-              Protocol.DNS::model,
-              "store",
-              () -> ProvidedStore.load("the history").model(),
-              UnknownStart.NAME,
-              UnknownStart::new));
-
   private DeclaredModels() {}
+
+  private static @Nullable Supplier<Model<?>> builtIn(@Nullable String name) {
+    return switch (name) {
+      case "kv" -> Protocol.KEY_VALUE::model;
+      case "dns" -> Protocol.DNS::model;
+      case "store" -> () -> ProvidedStore.load("the history").model();
+      case UnknownStart.NAME -> UnknownStart::new;
+      case null, default -> null;
+    };
+  }
 
   /** Returns a copy of the history that names this model, or no model if it is null. */
   public static History declare(History history, @Nullable Model<?> model) {
     if (model == null) {
       return Declaration.with(Declaration.NO_MODEL, history);
     }
-    boolean isOwn = model instanceof RequestModel || !BUILT_IN.containsKey(model.name());
+    boolean isOwn = model instanceof RequestModel || builtIn(model.name()) == null;
     return Declaration.with(isOwn ? Declaration.OWN_MODEL : model.name(), history);
   }
 
   /** The built-in model that the history declares; null if it declares no such model. */
   public static @Nullable Model<?> of(History history) {
-    Supplier<Model<?>> model =
-        BUILT_IN.get(Objects.requireNonNullElse(Declaration.modelOf(history), ""));
+    Supplier<Model<?>> model = builtIn(Declaration.modelOf(history));
     if (model == null) {
       return null;
     }

@@ -82,9 +82,10 @@ final class PreloadedTmpTest {
   void aFolderOfTheMachineIsMovedAndRemovedOnlyForTheServer() throws IOException {
     var _ = shell("cd %s; mkdir -p old/deep; echo kept >old/deep/file".formatted(folder));
     String command =
-        "cd %s; touch old/deep/own; mv old new; mkdir old; find old new -type f | sort";
+        "cd %s; touch old/deep/own; mv old new; mkdir old; find old new -type f | sort"
+            .formatted(folder);
 
-    assertThat(commands.run(command.formatted(folder), true).lines())
+    assertThat(commands.run(command, true).lines())
         .containsExactly("new/deep/file", "new/deep/own");
     assertThat(folder.resolve("old/deep/file")).hasContent("kept");
   }
@@ -94,28 +95,30 @@ final class PreloadedTmpTest {
   void thePermissionsOfTheMachinesFilesHold() throws IOException {
     var _ = shell("cd %s; echo kept >file; chmod 755 . file".formatted(folder));
     String command =
-        "cd %s; setpriv --reuid 65534 sh -c 'rm -f file; echo >file; mkdir new' 2>&1 | wc -l; cat file";
+        "cd %s; setpriv --reuid 65534 sh -c 'rm -f file; echo >file; mkdir new' 2>&1 | wc -l; cat file"
+            .formatted(folder);
 
-    assertThat(commands.run(command.formatted(folder), true).lines()).containsExactly("3", "kept");
+    assertThat(commands.run(command, true).lines()).containsExactly("3", "kept");
   }
 
   @Test
   void aTreeMayBeDeeperThanTheLongestPath() throws IOException {
-    String command = "cd %s; mkdir -p %s && find long -type d | wc -l && rm -r long";
+    String command =
+        "cd %s; mkdir -p %s && find long -type d | wc -l && rm -r long"
+            .formatted(folder, ("long/" + "g".repeat(200) + "/").repeat(25));
 
-    assertThat(
-            commands.run(
-                command.formatted(folder, ("long/" + "g".repeat(200) + "/").repeat(25)), true))
-        .isEqualTo("50\n");
+    assertThat(commands.run(command, true)).isEqualTo("50\n");
   }
 
   @Test
   @Live(programs = "python3")
   void aListingOfTmpLeavesOutTheMachinesEntriesButPythonFindsItsModules() throws IOException {
     Files.writeString(folder.resolve("__init__.py"), "print('imported')");
-    String command = "cd /tmp; touch %1$s-own; ls -A; /usr/bin/python3 -S -c 'import %1$s'";
+    String command =
+        "cd /tmp; touch %1$s-own; ls -A; /usr/bin/python3 -S -c 'import %1$s'"
+            .formatted(folder.getFileName());
 
-    assertThat(commands.run(command.formatted(folder.getFileName()), true).lines())
+    assertThat(commands.run(command, true).lines())
         .containsExactly(folder.getFileName() + "-own", "imported");
   }
 
