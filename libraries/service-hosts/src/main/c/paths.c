@@ -142,10 +142,20 @@ static long answer_with_name(struct call *call, const long *with) {
 
 /* ------------------------------------------------------------------------------------ arguments */
 
+/* `mkdir -p` enters WORLD from /run, and real_path knows only whole paths. */
+static const char *completed(int folder, const char *path) {
+  static char whole[sizeof WORLD + PATH_MAX];
+  const char *rest = below(&WORLD[strlen("/run/")], path);
+  if (!rest || !find_path_of(folder, whole) || strcmp(whole, "/run") != 0) return path;
+  format_text(whole, sizeof whole, WORLD "%s", rest);
+  return whole;
+}
+
 /* As redirect_tmp, for all three kinds of paths. */
 static long reveal(int folder, const char **path, enum use use) {
   long result = has(OWN_TMP) ? redirect_tmp(folder, path, use) : 0;
   if (result) return result;
+  if (server->is_translated && has(WORLD_FROM_RUN)) *path = completed(folder, *path);
   *path = real_path(*path);
   const char *program = use & FOLLOWS ? static_program_at(*path) : NULL;
   if (program) *path = program;

@@ -161,8 +161,7 @@ final class PreloadedLibraryTest extends PreloadedSteps {
         """;
 
     assertThat(launch(command, 1).revision(revision).start().request("", PORT))
-        .map(StepReport::datagram)
-        .map(StepReport.Datagram::tos)
+        .extracting("datagram.tos")
         .containsExactly(tos);
   }
 

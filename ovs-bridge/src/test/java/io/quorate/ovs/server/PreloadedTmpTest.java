@@ -123,6 +123,11 @@ final class PreloadedTmpTest {
   }
 
   @Test
+  void withoutNamespacesMkdirMakesItsParentsInTheServersOwnFolder() throws IOException {
+    assertThat(commands.run("mkdir -p $TMPDIR/one/two; ls $TMPDIR/one", false)).isEqualTo("two\n");
+  }
+
+  @Test
   void theSecondRevisionSharesTheFolder() throws IOException {
     assertThat(commands.run("exec", "mkdir " + folder + "/made", Revision.SECOND)).isEmpty();
     assertThat(folder.resolve("made")).isDirectory();
