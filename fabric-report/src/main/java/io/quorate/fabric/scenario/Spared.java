@@ -53,9 +53,6 @@ public enum Spared {
       "with `clock`: the expiry of a request if no client has got any reply between that request's first run and the server's restart",
       "To a user, this request seems to have arrived too late. A single server would refuse a late request too."),
 
-  WRONG_REPLAY_OF_A_RANDOM_REPLY(
-      "with `random`: a wrong replay of the very request whose reply has a random bit",
-      "Such a server is not deterministic. The hosts may have agreed on no whole reply, so [a proof has nothing to compare](../guarantees/replication.md#what-a-proof-cannot-see)."),
   ENDLESS_OVERLOAD(
       "`slow-looks` after the fourth second, for a server that is `connected` and also `quiet` or `late`",
       "Such a server gets a request only after a check has shown that it has read the last one. With only eight checks a second, every workload overloads the server. Quorate promises no response time during an overload."),

@@ -125,10 +125,7 @@ final class HabitsOfHosts implements Observer {
       public List<byte[]> datagrams(byte[] reply) {
         List<byte[]> datagrams = new ArrayList<>(service.datagrams(reply));
         if (habits.contains(ServerHabit.RANDOM)) {
-          if (!isLoading && isOneIn(RANDOM_ONE_IN, reply)) {
-            hasDeviated = true;
-            replays.drewRandomBit(number.getAsLong());
-          }
+          hasDeviated |= isOneIn(RANDOM_ONE_IN, reply);
           datagrams.add(
               bytes(RightAnswers.NONCE + (isOneIn(RANDOM_ONE_IN, reply) ? random.nextInt(2) : 0)));
         }

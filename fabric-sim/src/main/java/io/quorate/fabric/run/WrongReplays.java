@@ -9,7 +9,6 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Reassembly;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.random.SeededRandom;
-import io.quorate.fabric.scenario.Spared;
 import io.quorate.fabric.sim.Simulator;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -43,9 +42,6 @@ final class WrongReplays implements Observer {
   /** By host, its present server. */
   private final Map<String, Replay> replays = new TreeMap<>();
 
-  /** The numbers of the requests whose replies have a random bit. */
-  private final Set<Long> randomReplies = new TreeSet<>();
-
   private boolean hasSpoiled;
 
   WrongReplays(Simulator simulator, boolean spoils, SeededRandom random, ViolationSink report) {
@@ -66,10 +62,6 @@ final class WrongReplays implements Observer {
     if (whole != null && udp >= 0 && Udp.isIntact(whole, ip, udp)) {
       gotNs.putIfAbsent(text(Udp.payload(whole, udp)), simulator.nowNs());
     }
-  }
-
-  void drewRandomBit(long number) {
-    randomReplies.add(number);
   }
 
   boolean hasSpoiled() {
@@ -136,15 +128,12 @@ final class WrongReplays implements Observer {
      */
     byte @Nullable [] answer(
         long number, byte[] request, byte @Nullable [] own, boolean isLoading) {
-      boolean isProved =
-          !isOver
-              && !isLoading
-              && !Spared.WRONG_REPLAY_OF_A_RANDOM_REPLY.when(randomReplies.contains(number));
       List<String> due =
           firstReplies.computeIfAbsent(text(request), _ -> datagrams(own)).stream()
               .filter(
                   each ->
-                      isProved
+                      !isOver
+                          && !isLoading
                           && !given.contains(each)
                           && gotNs.getOrDefault(each, startNs) < startNs)
               .toList();
