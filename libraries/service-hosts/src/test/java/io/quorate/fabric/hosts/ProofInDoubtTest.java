@@ -149,6 +149,18 @@ class ProofInDoubtTest {
   }
 
   @Test
+  void aReplayWaitsForAllDatagramsOfAnUnsureReply() {
+    all.forEach(each -> each.stepNs = Rack.MS);
+    List.of("quiet", "parts 3").forEach(rack::ask);
+    rack.send(4_001, "get");
+    rack.run(333);
+    h1.restart();
+
+    assertH1ComesBack();
+    assertThat(h1.waitedMax).isZero();
+  }
+
+  @Test
   void aLostReplyHidesNoWrongOne() {
     askAndExpire("signed");
     h1.loses = text -> text.equals("expired") && h1.starts == 2;

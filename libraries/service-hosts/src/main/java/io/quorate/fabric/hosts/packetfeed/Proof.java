@@ -144,12 +144,6 @@ final class Proof {
         all.remove();
       } else if (each.sent == sent) {
         each.suspect = hash == each.digest.first() ? each.suspect : datagram;
-        // The rest of an unsure reply may be the late reply to an earlier request.
-        sent.isAwaited =
-            !each.isLost
-                && (each.digest.isBinding()
-                    || !each.isShort()
-                    || range.isSlowAt(sent.request.number()));
       }
     }
   }
@@ -202,6 +196,10 @@ final class Proof {
       if (tryToFind(reply)) {
         all.remove();
         continue;
+      }
+      if (sent.datagrams > 0 && reply.isShort() && !reply.digest.isBinding()) {
+        // The rest of an unsure reply may be the late reply to an earlier request.
+        sent.isAwaited &= range.isSlowAt(sent.request.number());
       }
       boolean isWrong = isChecked(reply) && isContradicted(reply);
       boolean isReplayed = sent.request.offset() < registers.get(COUNTS_FROM);
