@@ -54,7 +54,9 @@ public final class OneVerdict {
       directory.finish(Run.execute(scenario, directory.outputs(), Progress.NONE, BUDGET));
     }
     RunDirectory.Recorded recorded = RunDirectory.read(place);
-    RunResult replayed = Run.execute(recorded.scenario(), Outputs.NONE, Progress.NONE, BUDGET);
+    // A saved run would load the store without its planted bug.
+    Scenario again = recorded.scenario().with(scenario.application());
+    RunResult replayed = Run.execute(again, Outputs.NONE, Progress.NONE, BUDGET);
     SavedRun saved = SavedRun.open(place);
     SavedRun.CheckedHistory wrong =
         saved.histories().stream()
