@@ -56,7 +56,7 @@ public abstract class Feed {
    * A host has not repeated a reply; {@code sent} is its wrong datagram, or null if it has none.
    */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  public record Failure(Kind kind, Request request, byte @Nullable [] sent) {
+  public record Failure(Failure.Kind kind, Request request, byte @Nullable [] sent) {
     public enum Kind {
       /** The server has given another reply, or none. */
       WRONG,
@@ -72,7 +72,7 @@ public abstract class Feed {
     }
 
     public String describe() {
-      if (kind == Kind.LOST) {
+      if (kind == Failure.Kind.LOST) {
         return "must replay the log again, because its reply to %s was lost"
             .formatted(request.describe());
       }
@@ -82,7 +82,7 @@ public abstract class Feed {
   }
 
   /** What is wrong with the host; {@code why} follows its name in a sentence. */
-  public record Finding(Kind kind, String why) {
+  public record Finding(Finding.Kind kind, String why) {
     public enum Kind {
       /** It may come back by itself. */
       SILENT,
