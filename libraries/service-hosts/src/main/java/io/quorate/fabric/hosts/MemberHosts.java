@@ -12,6 +12,7 @@ import io.quorate.fabric.hosts.log.OrderedPackets;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.SnapshotGate;
+import io.quorate.fabric.hosts.log.Testimony;
 import io.quorate.fabric.hosts.packetfeed.PacketFeed;
 import io.quorate.fabric.hosts.site.Barrier;
 import io.quorate.fabric.hosts.site.LogRepair;
@@ -158,8 +159,8 @@ final class MemberHosts {
     if (!usesStates()) {
       shelf.states().deleteUnused();
     }
-    digests.keep(); // In the same turn as the votes, so that a crash loses no reply that a client
-    // gets.
+    // The digests are written in the same turn as the votes leave, so a crash loses none.
+    digests.keep();
     retention.pump(!local.isEmpty(), isHeldUp());
     dueNs = Math.min(dueNs, Math.min(copyStates(), votes.pump()));
     return packets.sync.hasWork() ? site.nowNs() : dueNs;
@@ -280,7 +281,7 @@ final class MemberHosts {
         }
         host.outvoted(outvoted, describe(outvoted.request()));
       }
-      case Note.Settled settled -> digests.add(settled.number(), settled.digest());
+      case Note.Settled settled -> digests.add(settled.number(), Testimony.of(settled.digest()));
       case Note.VotesWanted wanted -> voteAgain(wanted);
       case Note.EndWanted wanted -> {
         return nameEnd(wanted);

@@ -9,6 +9,7 @@ import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.RequestPiece;
 import io.quorate.fabric.hosts.log.Ruling;
 import io.quorate.fabric.hosts.log.Stamps;
+import io.quorate.fabric.hosts.log.Testimony;
 import io.quorate.fabric.hosts.site.Difference;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Payloads;
@@ -68,8 +69,9 @@ class HostileNotesProperties {
           new Note.RefeedFails().encode(),
           new Note.KeepsFiles().encode(),
           new Note.Settled(1, new ReplyDigest(ReplyDigest.Source.EDGE, 1, 2, 3, 4, true)).encode(),
-          new Note.DigestsWanted(1, 9).encode(),
-          new Note.DigestsPart(1, new byte[2 * ReplyDigest.BYTES]).encode(),
+          new Note.DigestsWanted(1, 9, true).encode(),
+          new Note.DigestsPart(1, true, new byte[2 * Testimony.BYTES]).encode(),
+          new Note.DigestsPart(1, false, new byte[2 * ReplyDigest.BYTES]).encode(),
           new Note.LogWanted(0).encode(),
           new Note.LogPart(0, true, true, ENTRY).encode(),
           new Note.StateWanted(0, 0, 0, 0, false).encode(),

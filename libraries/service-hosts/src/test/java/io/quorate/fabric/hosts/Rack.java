@@ -15,6 +15,7 @@ import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.driver.Upkeep;
 import io.quorate.fabric.hosts.log.RequestPiece;
 import io.quorate.fabric.hosts.log.Stamps;
+import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.supervision.HostStatus;
@@ -106,6 +107,7 @@ final class Rack {
   IntSupplier noteCopies = () -> 1;
 
   LongSupplier noteDelayNs = () -> 0;
+  Predicate<Note> losesNote = _ -> false;
   long lookDelayNs;
 
   /** The time from taking a look to its answer. */
@@ -412,6 +414,9 @@ final class Rack {
         throw new AssertionError("a note of " + note.length + " bytes fits no frame");
       }
       notes++;
+      if (losesNote.test(Note.decode(note, servers.size()))) {
+        return;
+      }
       int from = fabric.group().node(name);
       for (int left = noteCopies.getAsInt(); left > 0; left--) {
         after(

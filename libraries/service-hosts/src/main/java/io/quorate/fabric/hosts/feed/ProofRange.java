@@ -119,12 +119,21 @@ public final class ProofRange {
 
   /** Returns the present time if the request awaits no digest, and otherwise when to ask again. */
   public long knownNs(long number, boolean isWithheld) {
-    return number <= last ? fetch.knownNs(number, last, isWithheld && !isWaived) : site.nowNs();
+    if (!covers(number)) {
+      return site.nowNs();
+    }
+    int dissenters = digests.testimony(number).dissenters(site.hosts.size());
+    return fetch.knownNs(number, last, isWithheld && !isWaived, dissenters);
   }
 
   /** The digest of a request's reply; {@link ReplyDigest#NONE} outside the range. */
   public ReplyDigest agreed(long number) {
     return number <= last ? digests.of(number) : ReplyDigest.NONE;
+  }
+
+  /** A reply that as many hosts have given as the agreed one, and that passes the proof too. */
+  public ReplyDigest tied(long number) {
+    return digests.testimony(number).tied();
   }
 
   /** False if the operator has accepted any reply to this request. */

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
- * The files of a member's {@link ReplyDigest}s, with a place for each request's number.
+ * The files of a member's {@link Testimony}, with a place for each request's number.
  *
  * <p>Each place has a checksum. A damaged digest would fail the proof of every host, because
  * members share their digests. No place lies in two sectors, so a power cut tears none.
@@ -19,12 +19,12 @@ public final class DigestFiles {
   public static final int PER_FILE = 1 << 16;
 
   /**
-   * Format 1 has no checksums, and format 2 lacks {@link ReplyDigest#isMissed}. The files of an
-   * older format are read where those of a newer format have nothing.
+   * Formats 1 and 2 hold a single {@link ReplyDigest}, and format 1 has no checksums. The files of
+   * an older format are read where those of a newer format have nothing.
    */
   private static final int FORMAT = 3;
 
-  private static final int PLACE_BYTES = ReplyDigest.BYTES + Integer.BYTES;
+  private static final int PLACE_BYTES = Testimony.BYTES + Integer.BYTES;
   private static final int PER_PAGE = 1 << 8;
 
   private final HostFiles files;
@@ -36,7 +36,7 @@ public final class DigestFiles {
   private final Consumer<Count> counts;
 
   /** The digests from the request {@link #pageFrom} on, and the range of the unwritten ones. */
-  private final ReplyDigest[] page = new ReplyDigest[PER_PAGE];
+  private final Testimony[] page = new Testimony[PER_PAGE];
 
   private long pageFrom = -1;
   private int dirtyFrom = PER_PAGE;
@@ -57,7 +57,11 @@ public final class DigestFiles {
   }
 
   private static int placeBytes(int format) {
-    return format == 1 ? ReplyDigest.BYTES : PLACE_BYTES;
+    return switch (format) {
+      case 1 -> ReplyDigest.BYTES;
+      case 2 -> ReplyDigest.BYTES + Integer.BYTES;
+      default -> PLACE_BYTES;
+    };
   }
 
   /** Deletes the digests of the requests after this one. */
@@ -81,13 +85,13 @@ public final class DigestFiles {
     }
   }
 
-  public ReplyDigest get(long number) {
+  public Testimony get(long number) {
     return page[turnTo(number)];
   }
 
-  public void put(long number, ReplyDigest digest) {
+  public void put(long number, Testimony testimony) {
     int index = turnTo(number);
-    page[index] = digest;
+    page[index] = testimony;
     dirtyFrom = Math.min(dirtyFrom, index);
     dirtyTo = Math.max(dirtyTo, index + 1);
   }
@@ -104,14 +108,14 @@ public final class DigestFiles {
   }
 
   private void readPage() {
-    Arrays.fill(page, ReplyDigest.NONE);
+    Arrays.fill(page, Testimony.NONE);
     for (int format : formats) {
       ByteBuffer in = read(parts(files, format), placeBytes(format));
       for (int index = 0; in.remaining() >= placeBytes(format); index++) {
-        ReplyDigest digest = ReplyDigest.get(in);
-        if (format == 1 || checksumOfLastDigest(in) == in.getInt()) {
-          page[index] = digest;
-        } else if (!digest.equals(ReplyDigest.NONE)) {
+        Testimony stored = format == FORMAT ? Testimony.get(in) : Testimony.of(ReplyDigest.get(in));
+        if (format == 1 || checksumOfPlace(in, format) == in.getInt()) {
+          page[index] = stored;
+        } else if (!stored.equals(Testimony.NONE)) {
           counts.accept(Count.DIGEST_DAMAGED);
         }
       }
@@ -127,9 +131,11 @@ public final class DigestFiles {
     return among.name(pageFrom - pageFrom % PER_FILE);
   }
 
-  private static int checksumOfLastDigest(ByteBuffer buffer) {
+  /** The checksum that belongs at the buffer's position. */
+  private static int checksumOfPlace(ByteBuffer buffer, int format) {
+    int bytes = placeBytes(format) - Integer.BYTES;
     CRC32C crc = new CRC32C();
-    crc.update(buffer.slice(buffer.position() - ReplyDigest.BYTES, ReplyDigest.BYTES));
+    crc.update(buffer.slice(buffer.position() - bytes, bytes));
     return (int) crc.getValue();
   }
 
@@ -139,7 +145,7 @@ public final class DigestFiles {
     }
     ByteBuffer out = ByteBuffer.allocate((dirtyTo - dirtyFrom) * PLACE_BYTES);
     for (int index = dirtyFrom; index < dirtyTo; index++) {
-      page[index].put(out).putInt(checksumOfLastDigest(out));
+      page[index].put(out).putInt(checksumOfPlace(out, FORMAT));
     }
     long at = (pageFrom % PER_FILE + dirtyFrom) * PLACE_BYTES;
     if (!files.write(fileOfPage(parts), at, out.array())) {

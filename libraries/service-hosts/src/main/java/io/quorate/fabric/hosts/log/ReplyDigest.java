@@ -34,7 +34,7 @@ public record ReplyDigest(
     UNSURE_HOST,
     /** A host that counted. */
     HOST,
-    /** Such hosts, with different replies. */
+    /** Such hosts, with different replies of which none has a majority. */
     SEVERAL_HOSTS,
     /** The client's edge, which has passed this reply on although a host differed. */
     EDGE,
@@ -98,14 +98,36 @@ public record ReplyDigest(
     return new ReplyDigest(Source.UNSURE_HOST, first, sum, datagrams, OVERLAP_UNKNOWN, false);
   }
 
+  public boolean isDraft() {
+    return source == Source.UNSURE_HOST && overlap == OVERLAP_UNKNOWN;
+  }
+
   private boolean isDraftOf(ReplyDigest longer) {
-    return source == Source.UNSURE_HOST
-        && datagrams < longer.datagrams
-        && overlap == OVERLAP_UNKNOWN;
+    return isDraft() && datagrams < longer.datagrams;
+  }
+
+  boolean overrulesHosts() {
+    return source.compareTo(Source.HOST) > 0;
+  }
+
+  /**
+   * True if two sure hosts have given different replies. Unless both {@code areWhole}, one may be a
+   * part of the other.
+   */
+  boolean contradicts(ReplyDigest other, boolean areWhole) {
+    return source == Source.HOST
+        && other.source == Source.HOST
+        && (first != other.first
+            || (sum != other.sum && (areWhole || datagrams == other.datagrams)));
+  }
+
+  /** This reply under another source, given that some host has sent a different reply. */
+  ReplyDigest disputed(Source verdict) {
+    return new ReplyDigest(verdict, first, sum, datagrams, overlap, isLate, isGapless, true);
   }
 
   /** What the two say together. Hosts may have seen more or less of the same reply. */
-  public ReplyDigest merged(ReplyDigest other) {
+  ReplyDigest merged(ReplyDigest other) {
     if (source == Source.NOBODY || other.source == Source.NOBODY) {
       return source == Source.NOBODY ? other : this;
     }
@@ -113,12 +135,9 @@ public record ReplyDigest(
         source == other.source ? datagrams - other.datagrams : source.compareTo(other.source);
     ReplyDigest better = order >= 0 ? this : other;
     boolean isBeginning = first == other.first && (isDraftOf(other) || other.isDraftOf(this));
-    boolean conflict =
-        source == Source.HOST
-            && other.source == Source.HOST
-            && (first != other.first || (order == 0 && sum != other.sum));
+
     return new ReplyDigest(
-        conflict ? Source.SEVERAL_HOSTS : better.source,
+        better.source,
         better.first,
         better.sum,
         better.datagrams,

@@ -11,6 +11,7 @@ import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.log.Testimony;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
@@ -38,6 +39,7 @@ final class HeldReplies {
   private record Retry(long offset, LogEntry entry, long serial) {}
 
   private final Site site;
+  private final int host;
   private final HostRegisters registers;
   private final Proof proof;
   private final LostDatagrams losses;
@@ -56,6 +58,7 @@ final class HeldReplies {
 
   HeldReplies(Feed.Parts parts, Proof proof, LostDatagrams losses) {
     this.site = parts.site();
+    this.host = parts.index();
     this.registers = parts.registers();
     this.proof = proof;
     this.losses = losses;
@@ -138,7 +141,7 @@ final class HeldReplies {
       site.output.count(Count.WITHHELD_REPLY);
     } else {
       assert !registers.isReplaying() : "a host votes before the end of its replay";
-      digests.add(reply.request().number(), each.draft());
+      digests.add(reply.request().number(), Testimony.of(each.draft(), host));
       votes.add(voter, reply);
       voted.add(each);
     }
@@ -176,9 +179,9 @@ final class HeldReplies {
         && voted.element().sent().activeNs <= askedNs - ReplyMatcher.LINGER_NS) {
       Held each = voted.remove();
       SentRequest sent = each.sent();
-      digests.add(
-          sent.request.number(),
-          sent.digest(each.reply().mayDiffer(), losses.isLosslessSince(sent.sentNs)));
+      ReplyDigest whole =
+          sent.digest(each.reply().mayDiffer(), losses.isLosslessSince(sent.sentNs));
+      digests.add(sent.request.number(), Testimony.of(whole, host));
     }
   }
 

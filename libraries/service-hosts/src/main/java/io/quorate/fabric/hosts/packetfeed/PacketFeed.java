@@ -16,6 +16,7 @@ import io.quorate.fabric.hosts.feed.HostPort;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.log.Testimony;
 import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
@@ -308,7 +309,7 @@ public final class PacketFeed extends Feed {
     sent.isInherited = isInherited;
     SentRequest rival = matcher.rival(request);
     if (rival != null && rival.datagrams == 0) {
-      digests.add(rival.request.number(), ReplyDigest.MISSED);
+      digests.add(rival.request.number(), Testimony.of(ReplyDigest.MISSED));
     }
     unread.add(sent);
     matcher.add(sent);

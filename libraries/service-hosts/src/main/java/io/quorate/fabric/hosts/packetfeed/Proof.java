@@ -153,9 +153,11 @@ final class Proof {
   }
 
   private boolean tryToFind(Expected reply) {
+    ReplyDigest tied = range.tied(reply.sent.request.number());
     boolean isFound =
         isChecked(reply)
             ? datagrams.take(reply.sent, reply.digest, oldestOpen())
+                || (tied.hasReply() && datagrams.take(reply.sent, tied, oldestOpen()))
             : !reply.isShort();
     reply.sent.isAwaited &= !isFound;
     reply.sent.isComplete = isFound && reply.digest.isBinding();

@@ -13,7 +13,7 @@ public final class DigestFetch {
   /** So many digests before a proof are fetched too, since their replies may have come late. */
   public static final int EARLIER = 256;
 
-  private static final int NOTES_AHEAD = 8;
+  private static final int NOTES_AHEAD = 16;
 
   private static final class Peer {
     final int node;
@@ -54,13 +54,14 @@ public final class DigestFetch {
    * @param insists true to wait a patience for each member, and without end until one member has
    *     answered and the digests of half of the hosts are known. Those hosts include one of every
    *     majority
+   * @param dissenters so many hosts have given another reply, and are not counted for that half
    */
-  public long knownNs(long number, long last, boolean insists) {
+  public long knownNs(long number, long last, boolean insists, int dissenters) {
     long nowNs = site.nowNs();
     long limitNs = insists ? site.patienceNs : Math.min(site.patienceNs, retryNs);
     boolean isAwaited = false;
     boolean hasAny = peers.isEmpty() || !insists;
-    int hostsHeard = site.hostsAt(site.node);
+    int hostsHeard = site.hostsAt(site.node) - dissenters;
     long againNs = Long.MAX_VALUE;
     for (Peer peer : peers) {
       ask(peer, number, last);
@@ -84,7 +85,7 @@ public final class DigestFetch {
       peer.askedBelow = Math.min(last + 1, peer.sentBelow + ahead);
       peer.againNs = site.nowNs() + retryNs;
       peer.silentNs = Math.min(peer.silentNs, site.nowNs());
-      Note wanted = new Note.DigestsWanted(peer.sentBelow, peer.askedBelow);
+      Note wanted = new Note.DigestsWanted(peer.sentBelow, peer.askedBelow, true);
       site.output.toMember(peer.node, wanted.encode());
     }
   }

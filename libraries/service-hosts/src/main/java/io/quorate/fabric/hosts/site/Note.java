@@ -1,6 +1,7 @@
 package io.quorate.fabric.hosts.site;
 
 import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.log.Testimony;
 import io.quorate.fabric.hosts.step.JoinedDatagrams;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
@@ -99,13 +100,17 @@ public sealed interface Note {
    */
   record Settled(long number, ReplyDigest digest) implements Note {}
 
-  /** To a member: send your digests of the replies to the requests with these numbers. */
-  record DigestsWanted(long from, long below) implements Note {}
+  /**
+   * To a member: send your digests of the replies to the requests with these numbers.
+   *
+   * @param hasHosts true to get each digest as a {@link Testimony}, which release 0.6.0 cannot read
+   */
+  record DigestsWanted(long from, long below, boolean hasHosts) implements Note {}
 
-  /** Encoded {@link ReplyDigest}s, from the request with this number on. */
-  record DigestsPart(long from, byte[] bytes) implements Note {
+  /** The answer to {@link DigestsWanted}, from the request with this number on. */
+  record DigestsPart(long from, boolean hasHosts, byte[] bytes) implements Note {
     int count() {
-      return bytes.length / ReplyDigest.BYTES;
+      return bytes.length / (hasHosts ? Testimony.BYTES : ReplyDigest.BYTES);
     }
   }
 
@@ -191,9 +196,10 @@ public sealed interface Note {
               put(begin(9, bytes.length), voter).putLong(request).put(bytes);
           case RefeedFails _ -> begin(10, 0);
           case Settled(long number, ReplyDigest digest) -> digest.put(begin(11, 0).putLong(number));
-          case DigestsWanted(long from, long below) -> begin(12, 0).putLong(from).putLong(below);
-          case DigestsPart(long from, byte[] bytes) ->
-              begin(13, bytes.length).putLong(from).put(bytes);
+          case DigestsWanted(long from, long below, boolean hasHosts) ->
+              begin(12, 0).putLong(from).putLong(below).put(flag(hasHosts));
+          case DigestsPart(long from, boolean hasHosts, byte[] bytes) ->
+              begin(hasHosts ? 26 : 13, bytes.length).putLong(from).put(bytes);
           case VotesWanted(long request, long socket) ->
               begin(15, 0).putLong(request).putLong(socket);
           case TurnWanted(long round, long newest) -> begin(16, 0).putLong(round).putLong(newest);
@@ -291,8 +297,8 @@ public sealed interface Note {
         case 9 -> new Unproven(voter(in, hosts), offset(in), rest(in));
         case 10 -> new RefeedFails();
         case 11 -> new Settled(offset(in), ReplyDigest.get(in));
-        case 12 -> new DigestsWanted(offset(in), offset(in));
-        case 13 -> new DigestsPart(offset(in), rest(in));
+        case 12 -> new DigestsWanted(offset(in), offset(in), in.hasRemaining() && in.get() != 0);
+        case 13 -> new DigestsPart(offset(in), false, rest(in));
         case 14 -> vote(in, hosts, true);
         case 15 -> new VotesWanted(offset(in), offset(in));
         case 16 -> new TurnWanted(in.getLong(), offset(in));
@@ -313,6 +319,7 @@ public sealed interface Note {
         case 23 -> new MayJoin();
         case 24 -> split(in);
         case 25 -> new KeepsFiles();
+        case 26 -> new DigestsPart(offset(in), true, rest(in));
         default -> null;
       };
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {

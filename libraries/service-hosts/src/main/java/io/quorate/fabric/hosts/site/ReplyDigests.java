@@ -4,6 +4,7 @@ import io.quorate.fabric.hosts.log.DigestFiles;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.log.Testimony;
 import java.nio.ByteBuffer;
 
 /**
@@ -27,17 +28,22 @@ public final class ReplyDigests {
     this.log = log;
   }
 
+  /** The reply that a replay of this request must give. */
   public ReplyDigest of(long number) {
+    return testimony(number).agreed(site.hosts.size());
+  }
+
+  public Testimony testimony(long number) {
     return files.get(number);
   }
 
   /** Adds to what is known of a request, unless that is far from the log. */
-  public void add(long number, ReplyDigest digest) {
+  public void add(long number, Testimony news) {
     if (number < oldest || number > log.requests() + DigestFiles.PER_FILE) {
       return;
     }
-    ReplyDigest before = of(number);
-    ReplyDigest after = before.merged(digest);
+    Testimony before = testimony(number);
+    Testimony after = before.merged(news, site.isStepped);
     if (!after.equals(before)) {
       files.put(number, after);
     }
@@ -46,7 +52,9 @@ public final class ReplyDigests {
   public void add(Note.DigestsPart part) {
     ByteBuffer in = ByteBuffer.wrap(part.bytes());
     for (int index = 0; index < part.count(); index++) {
-      add(part.from() + index, ReplyDigest.get(in));
+      add(
+          part.from() + index,
+          part.hasHosts() ? Testimony.get(in) : Testimony.of(ReplyDigest.get(in)));
     }
   }
 
@@ -54,7 +62,7 @@ public final class ReplyDigests {
   public void markUnknownAsMissed(long last) {
     for (long number = Math.max(1, last - DigestFetch.EARLIER); number <= last; number++) {
       if (of(number).source() == ReplyDigest.Source.NOBODY) {
-        add(number, ReplyDigest.MISSED);
+        add(number, Testimony.of(ReplyDigest.MISSED));
       }
     }
   }
@@ -72,18 +80,24 @@ public final class ReplyDigests {
 
   /** How many digests fit a note. */
   static int perNote(Site site) {
-    return (site.noteBytesMax - Note.HEADER_BYTES) / ReplyDigest.BYTES;
+    return (site.noteBytesMax - Note.HEADER_BYTES) / Testimony.BYTES;
   }
 
   public void serve(int node, Note.DigestsWanted wanted) {
     long end = Math.min(wanted.below(), wanted.from() + (long) Peers.BURST * perNote(site));
     for (long from = wanted.from(); from < end; from += perNote(site)) {
       long below = Math.min(end, from + perNote(site));
-      ByteBuffer out = ByteBuffer.allocate((int) (below - from) * ReplyDigest.BYTES);
+      int bytes = wanted.hasHosts() ? Testimony.BYTES : ReplyDigest.BYTES;
+      ByteBuffer out = ByteBuffer.allocate((int) (below - from) * bytes);
       for (long number = from; number < below; number++) {
-        of(number).put(out);
+        if (wanted.hasHosts()) {
+          testimony(number).put(out);
+        } else {
+          of(number).put(out);
+        }
       }
-      site.output.toMember(node, new Note.DigestsPart(from, out.array()).encode());
+      site.output.toMember(
+          node, new Note.DigestsPart(from, wanted.hasHosts(), out.array()).encode());
     }
   }
 }

@@ -36,9 +36,7 @@ final class StepProof {
   Feed.@Nullable Failure check(StepVotes.Outcome outcome, boolean isReplayed) {
     Request step = outcome.request();
     ReplyDigest agreed = range.agreed(step.number());
-    // Hosts have sent different numbers of datagrams, and no edge has said which were right.
-    boolean isOpen = agreed.source() == ReplyDigest.Source.HOST && agreed.isLate();
-    if (isOpen || !agreed.isBinding() || !range.checks(step)) {
+    if (!demandsReply(agreed) || !range.checks(step)) {
       return null;
     }
     boolean hadDatagram = agreed.sum() != ReplyDigest.hash(Outgoing.NOTHING);
@@ -49,13 +47,30 @@ final class StepProof {
       site.output.count(Count.UNCHECKED_REPLY);
       return null;
     }
-    ReplyDigest own = outcome.digest();
-    if (own.first() == agreed.first() && own.sum() == agreed.sum()) {
+    if (gives(outcome, agreed) || gives(outcome, range.tied(step.number()))) {
       return null;
     }
     return new Feed.Failure(
         Feed.Failure.Kind.WRONG,
         step,
         outcome.hasDatagram() ? outcome.replies().getFirst().payload() : null);
+  }
+
+  private static boolean demandsReply(ReplyDigest digest) {
+    return switch (digest.source()) {
+      // Release 0.6.0 has marked a step as late if its hosts sent different numbers of datagrams.
+      case HOST -> !digest.isLate();
+      // A host is unsure of a whole step only if the user lets the reply differ.
+      case UNSURE_HOST -> digest.isDraft();
+      default -> digest.hasReply();
+    };
+  }
+
+  /** A digest that is not binding covers only the first datagrams of its step. */
+  private static boolean gives(StepVotes.Outcome outcome, ReplyDigest digest) {
+    int datagrams = digest.isBinding() ? outcome.replies().size() : digest.datagrams();
+    return digest.hasReply()
+        && outcome.sum(1) == digest.first()
+        && outcome.sum(datagrams) == digest.sum();
   }
 }

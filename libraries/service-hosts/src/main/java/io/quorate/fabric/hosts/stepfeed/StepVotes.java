@@ -6,6 +6,7 @@ import io.quorate.fabric.hosts.feed.FirstReplies;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.log.Testimony;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
@@ -58,16 +59,35 @@ public final class StepVotes {
               .anyMatch(sent -> sent != null && sent.content().length > 0);
     }
 
-    /** Only for a whole one. */
+    /** How many of the step's first datagrams have come without a gap. */
+    int unbroken() {
+      int count = 0;
+      while (count < replies.size() && replies.get(count).datagram() == count) {
+        count++;
+      }
+      return count;
+    }
+
+    /** The sum of the hashes of the first datagrams. */
+    int sum(int datagrams) {
+      int sum = 0;
+      for (Reply each : replies.subList(0, Math.min(datagrams, replies.size()))) {
+        sum += ReplyDigest.hash(each.payload());
+      }
+      return sum;
+    }
+
+    /** Covers the datagrams before the first lost one, because clients may get those. */
     ReplyDigest digest() {
-      int first = ReplyDigest.hash(replies.getFirst().payload());
-      int sum = first;
-      for (int index = 1; index < replies.size(); index++) {
-        sum += ReplyDigest.hash(replies.get(index).payload());
+      int count = unbroken();
+      int first = sum(1);
+      int sum = count == 1 ? first : sum(count);
+      if (!isWhole) {
+        return count == 0 ? ReplyDigest.NONE : ReplyDigest.draft(first, sum, count);
       }
       ReplyDigest.Source source =
           replies.getFirst().mayDiffer() ? ReplyDigest.Source.UNSURE_HOST : ReplyDigest.Source.HOST;
-      return new ReplyDigest(source, first, sum, replies.size(), 0, false);
+      return new ReplyDigest(source, first, sum, count, 0, false);
     }
   }
 
@@ -202,9 +222,8 @@ public final class StepVotes {
       return;
     }
     meanings.count(outcome.signs());
-    if (outcome.isWhole()) {
-      digests.add(request.number(), outcome.digest());
-    } else {
+    digests.add(request.number(), Testimony.of(outcome.digest(), voter.host()));
+    if (!outcome.isWhole()) {
       site.output.count(Count.LOST_REPORT);
     }
     if (outcome.replies().isEmpty() && !request.isTick()) {

@@ -166,6 +166,11 @@ final class Disputes {
         || (!site.isStepped && poll.isOpen() && site.fabric.service().agree() == Service.MAJORITY);
   }
 
+  /** The client has got datagrams of one of two equal parties, which a replay must give too. */
+  void settleTie(Poll poll) {
+    settleUnsure(poll, Source.UNSURE_EDGE, poll.passed);
+  }
+
   private void judge(Poll poll) {
     if (!isWorthTelling(poll)) {
       return;
@@ -197,6 +202,9 @@ final class Disputes {
         poll.rounds.subList(0, site.fabric.service().agree() == Service.MAJORITY ? rounds : 0)) {
       // Three different datagrams without a majority suggest a reply that differs by its nature.
       Option got = round.agreed != null || round.options.size() > 2 ? round.agreed : round.passed;
+      if (got == null && site.isStepped) {
+        break; // The proof of a step compares its first datagrams, without gaps.
+      }
       if (got != null && !round.isRepeated) {
         hashes.add(ReplyDigest.hash(got.payload));
       }
@@ -331,7 +339,14 @@ final class Disputes {
       contest(poll);
       return;
     }
-    settle(poll);
+    // A TCP client gets nothing from a tie.
+    poll.isTied =
+        round.options.size() == 2
+            && !site.hasStreams
+            && site.fabric.service().agree() == Service.MAJORITY;
+    if (!poll.isTied) {
+      settle(poll);
+    }
     site.output.count(Count.DIFFERING_REPLIES);
     undecided |= Long.lowestOneBit(~undecided);
     boolean isVaried = sure.size() > 2;

@@ -100,6 +100,9 @@ final class Poll {
   /** True once a round has had no majority, and cannot get one. */
   boolean differs;
 
+  /** True if that round had only two different datagrams of sure hosts. */
+  boolean isTied;
+
   /** True once some hosts were found to have sent more datagrams than the client has got. */
   boolean hadSurplus;
 

@@ -213,8 +213,12 @@ public final class ReplyVotes {
         && agrees(poll, poll.rounds.get(poll.agreed))) {
       poll.agreed++;
     }
+    int passedBefore = poll.passed;
     for (Option next = choice(poll); next != null; next = choice(poll)) {
       pass(poll, next);
+    }
+    if (poll.isTied && poll.passed > passedBefore) {
+      disputes.settleTie(poll);
     }
     assert Math.max(poll.agreed, poll.passed) <= poll.rounds.size()
         : "a round without a vote is decided";

@@ -13,8 +13,10 @@ import org.junit.jupiter.api.Test;
 class DigestFilesTest {
 
   private static final String FILE = "replies3-0000000000000000";
-  private static final ReplyDigest OF_HOST = new ReplyDigest(Source.HOST, 7, 7, 1, 3, false);
-  private static final ReplyDigest OF_EDGE = new ReplyDigest(Source.EDGE, 8, 9, 2, 0, true);
+  private static final Testimony OF_HOST =
+      Testimony.of(new ReplyDigest(Source.HOST, 7, 7, 1, 3, false));
+  private static final Testimony OF_EDGE =
+      Testimony.of(new ReplyDigest(Source.EDGE, 8, 9, 2, 0, true));
 
   private final MemoryFiles disk = new MemoryFiles();
   private final List<Count> counts = new ArrayList<>();
@@ -23,7 +25,7 @@ class DigestFilesTest {
     return new DigestFiles(disk, counts::add);
   }
 
-  private void store(long number, ReplyDigest digest) {
+  private void store(long number, Testimony digest) {
     DigestFiles files = open();
     files.put(number, digest);
     files.flush();
@@ -32,14 +34,14 @@ class DigestFilesTest {
   @Test
   void aDigestWithAnyDamagedByteIsCountedAndForgotten() {
     store(2, OF_EDGE);
-    for (int at = 16; at < 32; at++) {
+    for (int at = 32; at < 64; at++) {
       store(1, OF_HOST);
       disk.write(FILE, at, new byte[] {(byte) ~disk.read(FILE, at, 1)[0]});
       counts.clear();
 
       DigestFiles files = open();
 
-      assertThat(files.get(1)).isEqualTo(ReplyDigest.NONE);
+      assertThat(files.get(1)).isEqualTo(Testimony.NONE);
       assertThat(files.get(2)).isEqualTo(OF_EDGE);
       assertThat(counts).containsExactly(Count.DIGEST_DAMAGED);
     }
@@ -55,7 +57,7 @@ class DigestFilesTest {
 
     assertThat(List.of(0, 1, 2, 3))
         .map(number -> open().get(number))
-        .containsExactly(OF_HOST, OF_EDGE, OF_HOST, ReplyDigest.NONE);
+        .containsExactly(OF_HOST, OF_EDGE, OF_HOST, Testimony.NONE);
     open().dropBefore(DigestFiles.PER_FILE);
     assertThat(disk.names()).isEmpty();
   }
@@ -66,7 +68,7 @@ class DigestFilesTest {
     disk.append(
         "replies2-0000000000000000", HexFormat.of().parseHex("400600000c2ad43c3e847e62f11af77f"));
 
-    assertThat(open().get(0))
+    assertThat(open().get(0).agreed(3))
         .isEqualTo(new ReplyDigest(Source.HOST, 0x0c2ad43c, 0x3e847e62, 6, 0, false));
   }
 }

@@ -1,0 +1,130 @@
+package io.quorate.fabric.hosts.log;
+
+import java.nio.ByteBuffer;
+
+/**
+ * What a member knows of the replies to one request, and which hosts have given them.
+ *
+ * <p>If hosts differ, the client's edge says which reply the client has got. That note may be lost.
+ * So the members also count the hosts behind each reply, which repeats the edge's vote.
+ *
+ * @param leading the edge's word, or else the reply of the most hosts
+ * @param rival the strongest reply that contradicts the leading one, if the edge has said nothing
+ * @param isVaried true if hosts have given at least three different replies
+ */
+public record Testimony(Claim leading, Claim rival, boolean isVaried) {
+  public static final int BYTES = 2 * (ReplyDigest.BYTES + Short.BYTES);
+  public static final Testimony NONE = of(ReplyDigest.NONE);
+
+  /** Hosts whose indexes differ by a multiple of this number share a bit, and count as one. */
+  private static final int HOST_BITS = 15;
+
+  private static final int VARIED = 1 << HOST_BITS;
+
+  /** A reply, and a bit for each host that is known to have given the reply. */
+  public record Claim(ReplyDigest digest, int hosts) {
+    private static final Claim NONE = new Claim(ReplyDigest.NONE, 0);
+
+    private int weight() {
+      return digest.hasReply() ? Math.max(1, Integer.bitCount(hosts)) : 0;
+    }
+
+    private Claim merged(Claim other) {
+      ReplyDigest both = digest.merged(other.digest);
+      return new Claim(both, hostsBehind(both) | other.hostsBehind(both));
+    }
+
+    private int hostsBehind(ReplyDigest reply) {
+      return digest.sum() == reply.sum() ? hosts : 0;
+    }
+  }
+
+  /** A digest that names no host. */
+  public static Testimony of(ReplyDigest digest) {
+    return new Testimony(new Claim(digest, 0), Claim.NONE, false);
+  }
+
+  /** The reply of the service host with this index. */
+  public static Testimony of(ReplyDigest digest, int host) {
+    return new Testimony(new Claim(digest, 1 << (host % HOST_BITS)), Claim.NONE, false);
+  }
+
+  /**
+   * What the two say together.
+   *
+   * @param areWhole true if a host's digest always covers its whole reply, as in deterministic mode
+   */
+  public Testimony merged(Testimony other, boolean areWhole) {
+    Testimony both = with(other.leading, areWhole);
+    if (!other.isDisputed()) {
+      return both;
+    }
+    both = both.with(other.rival, areWhole);
+    return ranked(both.leading, both.rival, both.isVaried || other.isVaried);
+  }
+
+  private Testimony with(Claim claim, boolean areWhole) {
+    boolean backsRival =
+        isDisputed() && claim.digest.sum() == rival.digest.sum() && !claim.digest.overrulesHosts();
+    if (!backsRival && !leading.digest.contradicts(claim.digest, areWhole)) {
+      return ranked(leading.merged(claim), rival, isVaried);
+    }
+    if (!rival.digest.contradicts(claim.digest, areWhole)) {
+      return ranked(leading, rival.merged(claim), isVaried);
+    }
+    return ranked(leading, claim.weight() >= rival.weight() ? claim : rival, true);
+  }
+
+  private static Testimony ranked(Claim one, Claim other, boolean isVaried) {
+    if (one.digest.overrulesHosts()) {
+      return new Testimony(one, Claim.NONE, false);
+    }
+    return one.weight() >= other.weight()
+        ? new Testimony(one, other, isVaried)
+        : new Testimony(other, one, isVaried);
+  }
+
+  private boolean isDisputed() {
+    return rival.digest.hasReply();
+  }
+
+  private boolean hasMajority(int allHosts) {
+    return 2 * leading.weight() > Math.min(allHosts, HOST_BITS);
+  }
+
+  /**
+   * The reply that a replay must give. Three different replies without a majority demand nothing,
+   * because such a reply differs by its nature, as statistics do.
+   */
+  public ReplyDigest agreed(int allHosts) {
+    if (!isDisputed()) {
+      return leading.digest;
+    }
+    return leading.digest.disputed(
+        isVaried && !hasMajority(allHosts)
+            ? ReplyDigest.Source.SEVERAL_HOSTS
+            : ReplyDigest.Source.HOST);
+  }
+
+  /** A second reply with as many hosts as the agreed reply, or else {@link ReplyDigest#NONE}. */
+  public ReplyDigest tied() {
+    return rival.weight() == leading.weight() ? rival.digest : ReplyDigest.NONE;
+  }
+
+  /** The number of hosts behind the rival; 0 once the leading reply has a majority. */
+  public int dissenters(int allHosts) {
+    return hasMajority(allHosts) ? 0 : Math.min(rival.weight(), allHosts / 2);
+  }
+
+  public ByteBuffer put(ByteBuffer out) {
+    leading.digest.put(out).putChar((char) leading.hosts);
+    return rival.digest.put(out).putChar((char) (rival.hosts | (isVaried ? VARIED : 0)));
+  }
+
+  public static Testimony get(ByteBuffer in) {
+    Claim leading = new Claim(ReplyDigest.get(in), in.getChar() & ~VARIED);
+    ReplyDigest rival = ReplyDigest.get(in);
+    int hosts = in.getChar();
+    return new Testimony(leading, new Claim(rival, hosts & ~VARIED), hosts >= VARIED);
+  }
+}
