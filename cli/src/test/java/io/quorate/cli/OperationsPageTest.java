@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Carries out the tasks of docs/built-on/operations.md on real nodes, with the page's own commands.
  */
 @Tag("real")
+@Tag("long")
 final class OperationsPageTest {
 
   @TempDir private Path folder;

@@ -33,6 +33,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 @ParameterizedClass
 @ValueSource(strings = {"8906a56", "e45452b7", "32a25b8c", "e70acd71", "f965e84e", "d1913ee9"})
 @Tag("real")
+@Tag("long")
 final class ReleasedExamplesTest {
 
   private static final Pattern COMMAND =
@@ -81,7 +82,6 @@ final class ReleasedExamplesTest {
                     .doesNotThrowAnyException());
   }
 
-  @Tag("long")
   @Test
   void theSimulatedRunsOfItsReadmeEndAsTheyDid() throws IOException, InterruptedException {
     List<String> lines =
@@ -118,7 +118,6 @@ final class ReleasedExamplesTest {
     return isLong ? line + " --duration 300ms" : line.replace("0..200", "0..1");
   }
 
-  @Tag("long")
   @Test
   void itsFabricsRunAndItsHistoriesAreRead() throws IOException {
     for (Path fabric : files("fabrics/.*\\.yaml")) {
@@ -149,7 +148,6 @@ final class ReleasedExamplesTest {
     return classes;
   }
 
-  @Tag("long")
   @Test
   void theTestsOfItsProgramsPass() throws IOException, ClassNotFoundException {
     Path classes = compilePrograms();

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests the judges. If all servers falsify one field alike, no vote notices that, and only the
  * clients' checks can fail the run. In a replacement, {@code ~} stands for CRLF.
  */
-@Tag("slow")
+@Tag("long")
 final class FalsifiedRepliesTest {
 
   private static final BiFunction<List<String>, Long, List<String>> TRIAL =

@@ -13,12 +13,14 @@ import io.quorate.ovs.port.Ways.Kept;
 import io.quorate.ovs.port.Ways.Way;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Ports that wait, whose links go, or that nobody reads, by every implementation. */
 @Live
+@Tag("long")
 final class PortConditionTest {
 
   @ParameterizedTest

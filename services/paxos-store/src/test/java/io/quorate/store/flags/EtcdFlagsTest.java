@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Members in this JVM that are started as etcd is. */
 @Timeout(600)
 @Tag("real")
+@Tag("long")
 final class EtcdFlagsTest {
 
   private static final String ANY = "http://127.0.0.1:0";
