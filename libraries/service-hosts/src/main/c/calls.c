@@ -249,7 +249,7 @@ long answer_call(struct call *call) {
   }
   ME->call_number = call->number;
   if (server->bypass.unread) call_init();
-  long result = dispatch_with_paths(call);
+  long result = server->is_piped ? dispatch_with_paths(call) : dispatch_on_sound_disk(call);
   if (result == -EMFILE) check_descriptor_limit();
   ME->call_number = -1;
   if (call->is_interrupted && call->mask != own_mask) run_handlers(call->mask);

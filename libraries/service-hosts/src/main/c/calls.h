@@ -32,6 +32,9 @@
 #define WORLD_OWN WORLD "/own"    /* what the server has written below /tmp */
 #define WORLD_LIBRARY WORLD "/libquorate-inside.so"
 
+/* The copies of outside.c. An image holds only those that the server has open. */
+#define OUTSIDE_COPIES "/run/quorate-outside"
+
 /* Servers look their own name up, and this one needs no name server. */
 #define WORLD_HOST "localhost"
 
@@ -41,6 +44,8 @@
 /* Quorate's options for the library, which the server does not see. */
 #define TIMEOUT_VARIABLE "QUORATE_START_TIMEOUT"
 #define SECCOMP_VARIABLE "QUORATE_SECCOMP"
+#define OUTSIDE_VARIABLE "QUORATE_OUTSIDE" /* the real folder of OUTSIDE_COPIES */
+#define TMP_VARIABLE "QUORATE_SHARED_TMP"
 
 /* ------------------------------------------------------------------------------------ calls.c */
 
@@ -299,6 +304,9 @@ long on_ioctl(int fd, unsigned command, void *argument);
 
 size_t bytes_in(const struct msghdr *message);
 
+/* Finds the rest of the part in which so many bytes of the message end; false if none are left. */
+bool find_rest(const struct msghdr *message, size_t done, struct iovec *rest);
+
 /* Call after the calling thread has moved some bytes. */
 void note_progress(void);
 
@@ -355,6 +363,12 @@ uint64_t shown_number(struct file_id file);
 void note_created_outside(struct file_id file);
 
 bool was_created(struct file_id file);
+
+/* True if the server has created or changed the file. */
+bool was_changed(struct file_id file);
+
+/* True for the devices of /proc and /sys. */
+bool is_of_kernel(dev_t device);
 
 /* A twin holds the server's own entries of a folder in the machine's /tmp. */
 void note_twin(struct file_id folder);

@@ -10,6 +10,7 @@
 
 #include "bypass.h"
 #include "calls.h"
+#include "paths.h"
 #include "piped.h"
 #include "scheduler.h"
 
@@ -244,6 +245,7 @@ static void finish_step(void) {
     server->changes++;
     run_server();
   }
+  keep_outside_files();
   ns edges_due = report_connections();
   ns resumption = next_resumption();
   if (resumption != NEVER) server->signs |= BUSY;

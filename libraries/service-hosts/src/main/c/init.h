@@ -141,6 +141,9 @@ int exit_status_of(int status);
 /* `folder` is the real $SERVER_DIR, or null. */
 void build_world(const char *library, const char *folder);
 
+/* Shows the entries of a folder that a mount has covered, and closes the folder's descriptor. */
+void uncover(long former, const char *folder);
+
 /* Makes a folder in which every user may write, as in /tmp. */
 void make_open_folder(const char *path);
 

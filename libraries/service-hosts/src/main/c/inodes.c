@@ -74,6 +74,10 @@ bool was_created(struct file_id file) {
   return server->inodes[*link_to(file)].is_created;
 }
 
+bool was_changed(struct file_id file) {
+  return server->inodes[*link_to(file)].changed != 0;
+}
+
 void note_twin(struct file_id folder) {
   note_created(folder);
   entry_of(folder)->is_twin = true;
@@ -144,7 +148,7 @@ static struct timespec shown_time(ns time, struct timespec otherwise) {
 }
 
 /* The kernel's own files come and go without a call that would remove their entries. */
-static bool is_of_kernel(dev_t device) {
+bool is_of_kernel(dev_t device) {
   return device == server->proc_device || device == server->sys_device;
 }
 

@@ -73,6 +73,8 @@ static void read_options(void) {
   if (seconds <= 0) give_up("$" TIMEOUT_VARIABLE " is no positive number of seconds");
   server->start_timeout = seconds * SECOND;
   server->ignores_seccomp = seccomp && strcmp(seccomp, "ignore") == 0;
+  server->shares_tmp = variable(program.environment, TMP_VARIABLE);
+  server->outside.is_kept = !piped.folder && variable(program.environment, OUTSIDE_VARIABLE);
 }
 
 static void check_revision(int revision) {
@@ -175,6 +177,7 @@ static _Noreturn void run_first_process(struct thread *thread) {
   await_first_turn(thread);
   fix_addresses();
   if (has(FIXED_LIMITS)) fix_limits();
+  if (has(FIXED_ENVIRONMENT)) KERNEL(umask, S_IWGRP | S_IWOTH);
   if (has(FIXED_ENVIRONMENT)) reset_signals();
   thread->process->is_loading = true;
   thread->process->mask_after_loading = program.mask;
@@ -257,6 +260,8 @@ static _Noreturn void become_warden(void) {
   must(KERNEL(prctl, PR_SET_PDEATHSIG, SIGKILL), "tie the server to its first process");
   must(KERNEL(prctl, PR_SET_NAME, "quorate-warden"), "name a process");
   build_world(program.library, variable(program.environment, "SERVER_DIR"));
+  const char *copies = variable(program.environment, OUTSIDE_VARIABLE);
+  if (copies) mount_outside_files(copies);
   if (must(KERNEL(fork), "start init") == 0) run_program_as_init();
   while (true) {
     int status = stand_in_for(INIT_PROCESS);
@@ -307,6 +312,7 @@ static void enter_server(char *padding) {
   attach_state(must(state > 0 ? state - 1 : state_of_namespace(0), "find the shared state"));
   rejoin_order();
   if (!server) return;
+  note_loaded_files();
   show_path((char *)variable(program.environment, "LD_PRELOAD"));
   if (ME->process->loads_static) run_static_program(program.arguments, program.environment);
 }

@@ -41,12 +41,6 @@ static const char *in_own_layer(const char *path) {
 
 /* ------------------------------------------------------------------------------- hidden names */
 
-static uint64_t hash_of(const char *path) {
-  uint64_t hash = 0;
-  for (; *path; path++) hash = ((hash ^ hash >> 32) + (uint8_t)*path) * 0x9e3779b97f4a7c15;
-  return hash | 1;
-}
-
 /* The slot that has this hash, or else a free one. */
 static uint64_t *slot_of(uint64_t hash) {
   for (size_t at = hash >> 32;; at++) {
@@ -57,7 +51,7 @@ static uint64_t *slot_of(uint64_t hash) {
 
 static bool is_hidden(const char *path) {
   return strncmp(path, JAVA_COUNTERS, strlen(JAVA_COUNTERS)) == 0 ||
-         (server->hidden_count && *slot_of(hash_of(path)));
+         (server->hidden_count && *slot_of(hash_of_path(path)));
 }
 
 static long hide(const char *path) {
@@ -65,7 +59,7 @@ static long hide(const char *path) {
     return refuse("a further change of the machine's /tmp", ENOSPC);
   }
   server->hidden_count++;
-  *slot_of(hash_of(path)) = hash_of(path);
+  *slot_of(hash_of_path(path)) = hash_of_path(path);
   return 0;
 }
 
@@ -302,7 +296,7 @@ static bool ends_with_dots(const char *path) {
 }
 
 long redirect_tmp(int folder, const char **path, enum use use) {
-  if (use & LINK_TARGET && !below(TMP, *path)) return 0;
+  if (server->shares_tmp || (use & LINK_TARGET && !below(TMP, *path))) return 0;
   if (use & (MOVES | REMOVES_FOLDER) && ends_with_dots(*path)) return 0;
   if (!walk(folder, *path, use & FOLLOWS)) return 0;
   if (place.error) return use & LINK_TARGET ? 0 : place.error;
@@ -328,7 +322,8 @@ void make_own_tmp(void) {
 
 const char *shared_folder(int fd) {
   static char path[PATH_MAX];
-  if (!has(OWN_TMP) || !find_path_of(fd, path) || below(real_path(WORLD), path)) return NULL;
+  if (!has(OWN_TMP) || server->shares_tmp) return NULL;
+  if (!find_path_of(fd, path) || below(real_path(WORLD), path)) return NULL;
   return below(TMP, path) ? path : NULL;
 }
 
@@ -336,11 +331,16 @@ long open_twin(const char *folder) {
   return KERNEL(open, in_own_layer(folder), O_RDONLY | O_DIRECTORY);
 }
 
-/* Python imports only what a listing shows. `path` has room for a further name. */
-static bool is_module_for_python(char *path) {
+/*
+ * A shell expands patterns by a listing, and Python imports only what a listing shows. `path` has
+ * room for a further name.
+ */
+static bool is_needed_in_listing(char *path) {
   static char program[PATH_MAX];
-  long bytes = KERNEL(readlink, "/proc/self/exe", program, sizeof program);
-  if (!memmem(program, MAX(bytes, 0), "/python", strlen("/python"))) return false;
+  long bytes = KERNEL(readlink, "/proc/self/exe", program, sizeof program - 1);
+  program[MAX(bytes, 0)] = '\0';
+  if (strstr(program, "/dash") || strstr(program, "/bash")) return true;
+  if (!strstr(program, "/python")) return false;
   const char *ending = strrchr(path, '.');
   return (ending && strcmp(ending, ".py") == 0) ||
          KERNEL(access, strcat(path, "/__init__.py"), F_OK) == 0;
@@ -353,5 +353,5 @@ bool shows_shared_entry(const char *folder, const char *name) {
   if (is_hidden(path)) return false;
   if (KERNEL(lstat, in_own_layer(path), &own) == 0) return is_twin(id_of(&own));
   /* The names in /tmp itself change all the time, and Java seeds its SecureRandom from them. */
-  return strcmp(folder, TMP) != 0 || is_module_for_python(path);
+  return strcmp(folder, TMP) != 0 || is_needed_in_listing(path);
 }

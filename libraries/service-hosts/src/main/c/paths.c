@@ -1,7 +1,8 @@
 /*
  * Changes the paths in the arguments and results of system calls. A path leads elsewhere if it is
  * in the server's own /tmp (own_tmp.c), if the server has no mounts of its own
- * (translated_paths.c), or if it is /proc/self/exe of a static program (loader.c).
+ * (translated_paths.c), if it is /proc/self/exe of a static program (loader.c), or if its file has
+ * changed since the server first read it (outside.c).
  */
 #include "paths.h"
 
@@ -14,13 +15,13 @@ enum { ARGUMENTS = 5, NAME_OFFSET = offsetof(struct sockaddr_un, sun_path) };
 
 /* The enum use of each argument, for all calls that take a path. */
 static const uint16_t USES[][ARGUMENTS] = {
-    [SYS_open] = {PATH | FOLLOWS, OPEN_FLAGS},
-    [SYS_openat] = {FOLDER_FD, PATH | FOLLOWS, OPEN_FLAGS},
+    [SYS_open] = {PATH | FOLLOWS | OPENS, OPEN_FLAGS},
+    [SYS_openat] = {FOLDER_FD, PATH | FOLLOWS | OPENS, OPEN_FLAGS},
     [SYS_creat] = {PATH | FOLLOWS | CREATES | CHANGES},
     [SYS_stat] = {PATH | FOLLOWS},
     [SYS_statfs] = {PATH | FOLLOWS},
     [SYS_access] = {PATH | FOLLOWS},
-    [SYS_execve] = {PATH | FOLLOWS},
+    [SYS_execve] = {PATH | FOLLOWS | RUNS},
     [SYS_chdir] = {PATH | FOLLOWS},
     [SYS_chroot] = {PATH | FOLLOWS},
     [SYS_getxattr] = {PATH | FOLLOWS},
@@ -56,7 +57,7 @@ static const uint16_t USES[][ARGUMENTS] = {
     [SYS_faccessat2] = {FOLDER_FD, PATH | FOLLOWS, 0, PATH_FLAGS},
     [SYS_faccessat] = {FOLDER_FD, PATH | FOLLOWS},
     [SYS_readlinkat] = {FOLDER_FD, PATH},
-    [SYS_execveat] = {FOLDER_FD, PATH | FOLLOWS, 0, 0, PATH_FLAGS},
+    [SYS_execveat] = {FOLDER_FD, PATH | FOLLOWS | RUNS, 0, 0, PATH_FLAGS},
     [SYS_statx] = {FOLDER_FD, PATH | FOLLOWS, PATH_FLAGS},
     [SYS_inotify_add_watch] = {0, PATH | FOLLOWS | FOR_NEW_FILES},
     [SYS_name_to_handle_at] = {FOLDER_FD, PATH, 0, 0, PATH_FLAGS},
@@ -73,6 +74,16 @@ const char *below(const char *folder, const char *path) {
   size_t length = strlen(folder);
   if (strncmp(path, folder, length) != 0) return NULL;
   return path[length] == '/' || !path[length] ? path + length : NULL;
+}
+
+uint64_t hash_of_path(const char *path) {
+  uint64_t hash = 0;
+  for (; *path; path++) hash = ((hash ^ hash >> 32) + (uint8_t)*path) * 0x9e3779b97f4a7c15;
+  return hash | 1;
+}
+
+bool takes_path(long number) {
+  return (size_t)number < COUNT(USES) && (USES[number][0] || USES[number][1]);
 }
 
 bool find_path_of(int fd, char path[PATH_MAX]) {
@@ -151,14 +162,14 @@ static const char *completed(int folder, const char *path) {
   return whole;
 }
 
-/* As redirect_tmp, for all three kinds of paths. */
+/* As redirect_tmp, for all kinds of paths. */
 static long reveal(int folder, const char **path, enum use use) {
   long result = has(OWN_TMP) ? redirect_tmp(folder, path, use) : 0;
   if (result) return result;
   if (server->is_translated && has(WORLD_FROM_RUN)) *path = completed(folder, *path);
   *path = real_path(*path);
   const char *program = use & FOLLOWS ? static_program_at(*path) : NULL;
-  if (program) *path = program;
+  *path = outside_file(folder, program ? program : *path, use);
   return 0;
 }
 
@@ -256,7 +267,8 @@ static enum use use_of(const struct call *call, int argument) {
 /* The real paths lie on the stack, since other threads run while this call waits. */
 long dispatch_with_paths(struct call *call) {
   long *with = call->arguments;
-  if (!server->is_translated && !has(OWN_TMP)) return dispatch(call);
+  bool shows_real_paths = !server->is_translated && !has(OWN_TMP);
+  if (shows_real_paths && !server->outside.is_kept) return dispatch(call);
   for (int i = 0; (size_t)call->number < COUNT(USES) && i < ARGUMENTS; i++) {
     const char *path = (char *)with[i];
     if (!(USES[call->number][i] & PATH) || !path) continue;
@@ -265,5 +277,5 @@ long dispatch_with_paths(struct call *call) {
     if (result) return result == ANSWERED ? 0 : result;
     if (path != (char *)with[i]) with[i] = (long)strcpy(alloca(strlen(path) + 1), path);
   }
-  return answer_with_real_paths(call);
+  return shows_real_paths ? dispatch(call) : answer_with_real_paths(call);
 }

@@ -17,10 +17,18 @@ enum use {
   FOLDER_FD = 1 << 9,     /* the next argument is relative to this descriptor */
   OPEN_FLAGS = 1 << 10,
   PATH_FLAGS = 1 << 11,
+  OPENS = 1 << 12,
+  RUNS = 1 << 13,
 };
 
 /* The rest of a path that leads to the folder or below it; null for another path. */
 const char *below(const char *folder, const char *path);
+
+/* Never 0. */
+uint64_t hash_of_path(const char *path);
+
+/* True if the system call with this number has a path among its arguments. */
+bool takes_path(long number);
 
 /* Turns a real path into the path that the server knows, which is never longer. */
 void show_path(char *path);
@@ -33,6 +41,28 @@ long send_to_real_address(int fd, const struct msghdr *message, int flags);
 
 /* Answers any call, with real paths in its arguments and shown paths in its results. */
 long dispatch_with_paths(struct call *call);
+
+/* ------------------------------------------------------------------------------------- disk.c */
+
+/* As dispatch_with_paths, but the server never sees a full or failing disk. */
+long dispatch_on_sound_disk(struct call *call);
+
+/* True, after a pause, if the result says that a disk is full. */
+bool await_room(long result);
+
+/* ---------------------------------------------------------------------------------- outside.c */
+
+/* Notes a use of a file. Returns the path, or that of the file's copy if the file has changed. */
+const char *outside_file(int folder, const char *path, enum use use);
+
+/* Notes the files that the kernel and the loader have read for a new program. */
+void note_loaded_files(void);
+
+/* For init, before the end of each step. */
+void keep_outside_files(void);
+
+/* For the warden. `copies` is the real folder of the copies. */
+void mount_outside_files(const char *copies);
 
 /* ---------------------------------------------------------------------------------- own_tmp.c */
 

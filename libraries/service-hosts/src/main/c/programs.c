@@ -180,6 +180,9 @@ long on_execveat(int folder, const char *path, char *const arguments[], char *co
   format_text(link, sizeof link, "/proc/self/fd/%d", folder);
   const char *name = !*path && flags & AT_EMPTY_PATH ? link : path;
   const char *why = obstacle(folder, name);
+  for (int i = 0; i < interpreter_count; i++) {
+    outside_file(AT_FDCWD, interpreters[i].path, FOLLOWS | RUNS);
+  }
   bool needs_loader = why == IS_STATIC && has(STATIC_AND_GO);
   if ((!why || needs_loader) && KERNEL(access, real_path(WORLD_LIBRARY), R_OK) < 0) {
     why = "runs in another root folder";

@@ -12,7 +12,7 @@ enum { OLDEST_REVISION = 2, NEWEST_REVISION = 3 };
 enum change {
   FIXED_MACHINE = 3,     /* one kernel version and memory size, and no control groups */
   FIXED_LIMITS = 3,      /* resource limits do not come from the caller */
-  FIXED_ENVIRONMENT = 3, /* variables are sorted; the caller's session and signals do not show */
+  FIXED_ENVIRONMENT = 3, /* sorted variables; no session, signals or umask of the caller */
   FIXED_ADDRESSES = 3,  /* neither personality(2) nor the size of the environment moves the stack */
   OWN_TMP = 3,          /* what the server writes below /tmp is its own */
   WORLD_FROM_RUN = 3,   /* without namespaces, a path relative to /run finds $SERVER_DIR */

@@ -218,6 +218,7 @@ struct server {
   unsigned revision;
   ns start_timeout;     /* --start-timeout */
   bool ignores_seccomp; /* --ignore-seccomp */
+  bool shares_tmp;      /* the commands of --save and --load may need the server's files there */
   bool has_failed;      /* the library has failed in some process, and has named the cause */
 
   ns now, started;
@@ -309,6 +310,13 @@ struct server {
   /* A hash set of the paths in the machine's /tmp that the server has removed or copied. */
   unsigned hidden_count;
   uint64_t hidden[1 << 17];
+
+  /* What init must copy or drop at the end of the step; see outside.c. */
+  struct {
+    bool is_kept;
+    size_t bytes;
+    char notes[4 << 20];
+  } outside;
 
   /* Only a piped server uses the rest; see piped.h. */
   bool is_piped, is_translated;

@@ -16,8 +16,7 @@ size_t bytes_in(const struct msghdr *message) {
   return bytes;
 }
 
-/* Finds the rest of the part in which so many bytes of the message end; false if none are left. */
-static bool find_rest(const struct msghdr *message, size_t done, struct iovec *rest) {
+bool find_rest(const struct msghdr *message, size_t done, struct iovec *rest) {
   for (const struct iovec *part = message->msg_iov; part < message->msg_iov + message->msg_iovlen;
        part++) {
     if (done < part->iov_len) {

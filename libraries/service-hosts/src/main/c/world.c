@@ -20,13 +20,12 @@ void make_open_folder(const char *path) {
   must(KERNEL(chmod, path, S_ISVTX | ACCESSPERMS), "open a folder in " WORLD);
 }
 
-/* Shows the entries of a folder that a mount has covered, and closes the folder's descriptor. */
-static void uncover(long former, const char *folder) {
+void uncover(long former, const char *folder) {
   _Alignas(struct dirent64) char entries[4096];
   for (long bytes; (bytes = KERNEL(getdents64, former, entries, sizeof entries)) > 0;) {
     for (long at = 0; at < bytes; at += ((struct dirent64 *)(entries + at))->d_reclen) {
       const struct dirent64 *entry = (struct dirent64 *)(entries + at);
-      char source[NAME_MAX + 40], target[NAME_MAX + 40], link[PATH_MAX] = "";
+      char source[NAME_MAX + 40], target[PATH_MAX], link[PATH_MAX] = "";
       if (!strcmp(entry->d_name, ".") || !strcmp(entry->d_name, "..")) continue;
       format_text(source, sizeof source, "/proc/self/fd/%ld/%s", former, entry->d_name);
       format_text(target, sizeof target, "%s/%s", folder, entry->d_name);

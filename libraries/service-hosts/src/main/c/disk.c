@@ -1,0 +1,104 @@
+/*
+ * Keeps the faults of one host's disk out of the server's history, because no replay would meet
+ * them again. On a full disk a call waits for room. On a failing disk the server ends.
+ */
+#include <sys/resource.h>
+
+#include "paths.h"
+
+#define ROOM_PAUSE (100 * MS)
+
+/* Linux moves at most so many bytes in one call. */
+enum { CALL_BYTES_MAX = 0x7ffff000 };
+
+static bool is_lack_of_room(long result) {
+  return result == -ENOSPC || result == -EDQUOT;
+}
+
+bool await_room(long result) {
+  if (!is_lack_of_room(result)) return false;
+  say_once("the disk is full, so the server waits for room");
+  real_poll(NULL, 0, ROOM_PAUSE);
+  return true;
+}
+
+static bool is_on_disk(int fd) {
+  struct stat file;
+  return KERNEL(fstat, fd, &file) == 0 && (S_ISREG(file.st_mode) || S_ISDIR(file.st_mode)) &&
+         !is_of_kernel(file.st_dev);
+}
+
+static bool is_sync(long number) {
+  return number == SYS_fsync || number == SYS_fdatasync || number == SYS_sync_file_range ||
+         number == SYS_syncfs || number == SYS_msync;
+}
+
+static bool is_write(long number) {
+  return number == SYS_write || number == SYS_writev || number == SYS_pwrite64 ||
+         number == SYS_pwritev || number == SYS_pwritev2;
+}
+
+/* Other calls have other reasons for the same errors, such as a full table or a closed terminal. */
+static bool uses_disk(const struct call *call) {
+  switch (call->number) {
+    case SYS_read:
+    case SYS_readv:
+    case SYS_pread64:
+    case SYS_preadv:
+    case SYS_preadv2:
+    case SYS_getdents64:
+    case SYS_fallocate:
+    case SYS_ftruncate:
+    case SYS_sendfile:
+    case SYS_copy_file_range:
+      return is_on_disk(call->arguments[0]);
+    case SYS_inotify_add_watch:
+    case SYS_setxattr:
+    case SYS_lsetxattr:
+    case SYS_mount:
+      return false;
+    default:
+      if (is_write(call->number)) return is_on_disk(call->arguments[0]);
+      return is_sync(call->number) || takes_path(call->number);
+  }
+}
+
+/* A limit on the size of files cuts a write short on all hosts alike. */
+static bool has_size_limit(void) {
+  struct rlimit limit = {0};
+  KERNEL(getrlimit, RLIMIT_FSIZE, &limit);
+  return limit.rlim_cur != RLIM_INFINITY;
+}
+
+/* A disk that fills up takes only the beginning of a write. */
+static long finish_write(const struct call *call, long done) {
+  const long *with = call->arguments;
+  bool is_single = call->number == SYS_write || call->number == SYS_pwrite64;
+  struct iovec single = {(void *)with[1], with[2]}, rest;
+  struct msghdr all = {.msg_iov = is_single ? &single : (struct iovec *)with[1],
+                       .msg_iovlen = is_single ? 1 : with[2]};
+  off_t at = call->number == SYS_write || call->number == SYS_writev ? -1 : with[3];
+  int flags = call->number == SYS_pwritev2 ? with[5] : 0;
+  while (done < CALL_BYTES_MAX && find_rest(&all, done, &rest) && is_on_disk(with[0]) &&
+         !has_size_limit()) {
+    long more = KERNEL(pwritev2, with[0], &rest, 1, at < 0 ? at : at + done, 0, flags);
+    if (more <= 0 && !await_room(more)) return more == -EIO ? more : done;
+    done += MAX(more, 0);
+  }
+  return done;
+}
+
+long dispatch_on_sound_disk(struct call *call) {
+  long given[COUNT(call->arguments)], result;
+  memcpy(given, call->arguments, sizeof given);
+  do {
+    result = dispatch_with_paths(call);
+    if (result > 0 && is_write(call->number)) result = finish_write(call, result);
+    bool is_fault = is_lack_of_room(result) || result == -EIO ||
+                    (result == -EROFS && !takes_path(call->number));
+    if (!is_fault || server->last_refusal.calls == server->calls || !uses_disk(call)) return result;
+    memcpy(call->arguments, given, sizeof given);
+  } while (!is_sync(call->number) && await_room(result));
+  server->has_failed = true;
+  give_up("its disk has failed: %s", strerrordesc_np(-result));
+}
