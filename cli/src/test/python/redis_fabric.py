@@ -49,8 +49,12 @@ def prepare_machine() -> None:
     os.environ["PATH"] = f"{Path(run(ROOT / 'build/criu', '--check').strip()).parent}:{os.environ['PATH']}"
 
 
+def start(*options: object, server: object = RECIPE / "serve", file: Path = RECIPE / "fabric.yaml") -> None:
+    live("up", file, "--links", "direct", "--tcp", "--server", server, "--data", DATA, *options)
+
+
 def up(*options: object, server: object = RECIPE / "serve") -> None:
-    live("up", RECIPE / "fabric.yaml", "--links", "direct", "--tcp", "--server", server, "--data", DATA, *options)
+    start(*options, server=server)
     until(are_all_in_step)
 
 

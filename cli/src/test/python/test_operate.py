@@ -25,9 +25,9 @@ rm /run/former/*.conf # As on Debian, which keeps them elsewhere.
 
 
 def typed(lines: str) -> str:
-    """Has the page's shell functions, and installs nothing."""
-    functions = [block(PAGE, each).splitlines()[0] for each in ("redis()", "client()")]
-    return fabric.run(*bash("\n".join([*functions, "apt-get() { :; }", lines])))
+    """Has the page's shell functions."""
+    functions = [line for each in ("redis()", "client()") for line in block(PAGE, each).splitlines() if each in line]
+    return fabric.run(*bash("\n".join([*functions, lines])))
 
 
 def follow(*steps: str) -> str:
@@ -42,21 +42,21 @@ class Operate(unittest.TestCase):
 
     def test_redis(self) -> None:
         typed(FORMER_REDIS)
-        follow("--rdb", "redis()", "set colour")
-        for step in ("--data redis-data\n", "redis-restored", "redis-upgraded"):
+        follow("--rdb", "redis()")
+        for step in ("redis-restored", "live restart"):
             follow(step)
             self.assertEqual(typed("redis mget former colour"), "kept\nblue\n")
 
     def test_postgresql(self) -> None:
         typed(FORMER_POSTGRESQL)
-        follow("pg_basebackup", "client()")
-        for step in ("pg-restored", "pg-upgraded"):
-            follow(step)
+        follow("pg_basebackup")
+        restore = block(PAGE, "redis-restored").replace("/redis/", "/postgresql/").replace("redis-", "pg-")
+        for step in (restore, block(PAGE, "live restart")):
+            typed(step)
             self.assertEqual(typed("client psql -XAtc 'select * from former, colours'"), "kept|blue\n")
 
     def test_halted_service(self) -> None:
         fabric.up("--no-skip")
-        follow("redis()")
         redis = fabric.Client()
         redis("SET", "colour", "blue")
         with fabric.client_socket() as culprit:

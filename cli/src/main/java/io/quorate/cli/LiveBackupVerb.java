@@ -6,7 +6,6 @@ import io.quorate.ovs.run.LiveBackup;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -18,8 +17,8 @@ import picocli.CommandLine.Parameters;
     header = "Copies the files of a running service.",
     description = {
       "Pauses one server of this machine between two requests, and copies its"
-          + " $SERVER_DIR. That server has received all acknowledged requests. The copy lacks"
-          + " data that the server keeps only in memory. `live up --files` restores the copy."
+          + " $SERVER_DIR. That server has received all acknowledged requests. The fabric's"
+          + " --flush runs first. `live up --files` restores the copy."
           + " Needs deterministic mode (docs/run/operate.md)."
     },
     footer = {
@@ -52,7 +51,8 @@ final class LiveBackupVerb implements Callable<Integer> {
     if (!Files.isDirectory(place.resolveSibling("."))) {
       throw BadFile.whole(out.toString(), "its directory does not exist", "create it first");
     }
-    HostStatus source = LiveVerb.told(console, () -> LiveBackup.of(fabric).write(place));
+    LiveBackup backup = LiveVerb.told(console, () -> LiveBackup.of(fabric));
+    HostStatus source = LiveVerb.told(console, () -> backup.write(place));
     console
         .out()
         .print(
@@ -62,9 +62,9 @@ final class LiveBackupVerb implements Callable<Integer> {
                     source.name(),
                     source.packets(),
                     source.halted() ? ", the last before the server fails" : " or a later one"));
-    if (Arrays.equals(place.toFile().list(), new String[0])) {
+    if (!backup.isKnownToBeComplete()) {
       console.complain(
-          "warning: the backup is empty; let the server write its data to $SERVER_DIR first");
+          "warning: the backup lacks any data that the server has only in memory; start the fabric with --flush, or with --data-in-files if there is no such data");
     }
     return ExitCode.FINE;
   }

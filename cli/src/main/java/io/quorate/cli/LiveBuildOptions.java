@@ -37,6 +37,9 @@ final class LiveBuildOptions {
           "--server",
           "--files",
           "--criu",
+          "--data-in-files",
+          "--flush",
+          "--shut-down",
           "--start-timeout",
           "--ignore-seccomp",
           "--capture");
@@ -183,7 +186,7 @@ final class LiveBuildOptions {
     return new LaunchOptions(rawPort.kind(), seed, records, key, LogOptions.DEFAULT)
         .withFastPath(!noFastPath)
         .withServers(server, "")
-        .withHosts(serverData.complete(hosts.read(false, isOnDisk), server != null));
+        .withHosts(serverData.complete(hosts.read(false, isOnDisk), server));
   }
 
   private static BadFile wrong(String what, String remedy) {
@@ -202,7 +205,9 @@ final class LiveBuildOptions {
         throw BadFile.whole(
             option,
             "the fabric is already running",
-            "remove it first:  " + ShellText.word(console.command()) + " live down");
+            "leave the option out, or delete the fabric and its data:  "
+                + ShellText.word(console.command())
+                + " live down");
       }
     }
   }

@@ -2,7 +2,12 @@ package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.machine.JoinedFabric;
+import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.run.MachineReplacement;
+import io.quorate.ovs.run.MemberRepair;
+import io.quorate.ovs.topology.DataFolder;
+import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.UpOptions;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +22,8 @@ import picocli.CommandLine.Parameters;
       "Start `live join` on the new machine, with the dead machine's address and keys."
           + " Then run this command on any other machine. The dead machine's disk must never"
           + " be used again. If the command is interrupted, run it again"
-          + " (docs/run/machines.md)."
+          + " (docs/run/machines.md).",
+      "On one machine with --data, name a member whose log is lost or damaged."
     },
     footer = {"  sudo ./quorate live replace m3"})
 final class LiveReplaceVerb implements Callable<Integer> {
@@ -27,14 +33,13 @@ final class LiveReplaceVerb implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "MACHINE",
-      description = "The dead machine's name in the fabric file.")
+      description = "The name of the dead machine, or of the member, in the fabric file.")
   private String machine = "";
 
   @Option(
       names = "--fabric",
       paramLabel = "NAME",
-      description =
-          "Name of a fabric that this machine has joined. Default: the only one with that machine.")
+      description = "Name of a running fabric. Default: the only one with that machine or member.")
   private @Nullable String fabric;
 
   LiveReplaceVerb(Console console) {
@@ -43,9 +48,7 @@ final class LiveReplaceVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    boolean isChanged =
-        LiveVerb.told(
-            console, () -> new MachineReplacement(joined(), machine, console::complain).execute());
+    boolean isChanged = LiveVerb.told(console, this::replace);
     String outcome =
         isChanged
             ? "takes part; "
@@ -54,6 +57,25 @@ final class LiveReplaceVerb implements Callable<Integer> {
             : "has its files and its votes; nothing was changed";
     console.out().print("live: %s %s%n".formatted(machine, outcome));
     return ExitCode.FINE;
+  }
+
+  private boolean replace() {
+    List<LiveFabric> local =
+        LiveFabrics.running().stream()
+            .filter(name -> fabric == null || name.equals(fabric))
+            .filter(name -> DataFolder.of(UpOptions.defaults().runDirectory(name)).isPresent())
+            .map(LiveFabrics::open)
+            .filter(
+                live ->
+                    live.fabric().services().stream()
+                        .anyMatch(each -> each.group().node(machine) > 0))
+            .toList();
+    if (local.size() > 1) {
+      throw BadFile.whole(machine, "is a member of several fabrics", "name one with --fabric");
+    }
+    return local.isEmpty()
+        ? new MachineReplacement(joined(), machine, console::complain).execute()
+        : new MemberRepair(local.getFirst(), machine, console::complain).execute();
   }
 
   private JoinedFabric joined() {

@@ -19,7 +19,8 @@ import picocli.CommandLine.Mixin;
     header = "Stops live fabrics, and keeps their data.",
     description = {
       "Removes the processes and namespaces of a fabric that was started with --data. The same"
-          + " `live up` starts the fabric again. Refuses if data would be lost (docs/run/live.md)."
+          + " `live up` starts the fabric again. With --data-in-files, its servers then start"
+          + " from their files. Refuses if data would be lost (docs/run/live.md)."
     },
     footer = {"  sudo ./quorate live stop", "  sudo ./quorate live stop --data /srv/redis"})
 final class LiveStopVerb implements Callable<Integer> {
@@ -54,7 +55,7 @@ final class LiveStopVerb implements Callable<Integer> {
 
   private void stop(Path directory, DataFolder folder) {
     try (LiveFabric.RunLock _ = folder.lock()) {
-      new LastingFabric(folder).stop(directory);
+      new LastingFabric(folder).stop(directory, console::complain);
     }
     console
         .out()

@@ -26,6 +26,12 @@ final class LiveTrustVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return host.tell(console, LiveFabrics::trust, "trusted");
+    return host.tell(
+        console,
+        (name, fabric) -> {
+          LiveFabrics.describeTrust(name, fabric).forEach(console::complain);
+          return LiveFabrics.trust(name, fabric);
+        },
+        "trusted");
   }
 }

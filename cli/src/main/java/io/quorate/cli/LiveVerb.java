@@ -46,6 +46,7 @@ final class LiveVerb implements Runnable {
     line.addSubcommand(new LiveResyncVerb(console));
     line.addSubcommand(new LiveTrustVerb(console));
     line.addSubcommand(new LiveSkipVerb(console));
+    line.addSubcommand(new LiveRestartVerb(console));
     line.addSubcommand(new LiveRebuildVerb(console));
     line.addSubcommand(new LiveStopVerb(console));
     line.addSubcommand(new LiveDownVerb(console));

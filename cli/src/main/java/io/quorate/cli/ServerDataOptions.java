@@ -1,8 +1,10 @@
 package io.quorate.cli;
 
+import io.quorate.base.text.Printable;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.ImageScript;
+import io.quorate.ovs.server.OwnFiles;
 import io.quorate.ovs.topology.SystemPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +36,29 @@ final class ServerDataOptions {
               + " trimmed. Default: criu on the PATH, if it works and there is no --save.")
   private @Nullable String criu;
 
+  @Option(
+      names = "--data-in-files",
+      description =
+          "A new server can start from the files in $SERVER_DIR, without loss. `live restart` and"
+              + " `live stop` then replace the log by those files (docs/run/operate.md).")
+  private boolean isDataInFiles;
+
+  @Option(
+      names = "--flush",
+      paramLabel = "COMMAND",
+      description =
+          "Shell command that makes a server write its data to $SERVER_DIR, before a backup or a"
+              + " restart. Default: the script flush of a shipped recipe.")
+  private @Nullable String flush;
+
+  @Option(
+      names = "--shut-down",
+      paramLabel = "COMMAND",
+      description =
+          "Shell command that ends a server in order, before a restart. Default: the script"
+              + " shut-down of a shipped recipe.")
+  private @Nullable String shutDown;
+
   @Mixin private final ServerStartOptions start = new ServerStartOptions();
 
   private boolean isTried;
@@ -42,10 +67,14 @@ final class ServerDataOptions {
   /** Machines without a shared key cannot tell each other's images from forged ones. */
   void withoutSharedKey() {
     refuseCriu("needs --keys");
+    if (isDataInFiles) {
+      throw BadFile.whole("--data-in-files", "needs --keys", "see docs/run/machines.md");
+    }
     criu = NONE;
   }
 
-  HostOptions complete(HostOptions hosts, boolean hasServer) {
+  HostOptions complete(HostOptions hosts, @Nullable String server) {
+    boolean hasServer = server != null;
     if (files != null && !hasServer) {
       throw BadFile.whole("--files", "needs --server", "name the server that reads the files");
     }
@@ -65,7 +94,30 @@ final class ServerDataOptions {
       isTried = true;
     }
     return hosts.with(
-        working, files == null ? null : files.toAbsolutePath().normalize(), start.read());
+        working,
+        files == null ? null : files.toAbsolutePath().normalize(),
+        start.read(),
+        ownFiles(hosts, server));
+  }
+
+  private OwnFiles ownFiles(HostOptions hosts, @Nullable String server) {
+    if (server != null && hosts.isDeterministic()) {
+      String recipeFlush = ShippedRecipes.beside(server, "flush");
+      String recipeShutDown = ShippedRecipes.beside(server, "shut-down");
+      boolean isKnownRecipe = recipeFlush != null || recipeShutDown != null;
+      return new OwnFiles(
+          isDataInFiles,
+          isKnownRecipe || flush != null || (isDataInFiles && shutDown == null),
+          flush == null ? recipeFlush : flush,
+          shutDown == null ? recipeShutDown : shutDown);
+    }
+    if (isDataInFiles || flush != null || shutDown != null) {
+      throw BadFile.whole(
+          isDataInFiles ? "--data-in-files" : flush != null ? "--flush" : "--shut-down",
+          "needs --server, and --deterministic or --tcp",
+          "see docs/run/operate.md");
+    }
+    return OwnFiles.UNKNOWN;
   }
 
   private void refuseCriu(String why) {
@@ -78,8 +130,18 @@ final class ServerDataOptions {
     return SystemPrograms.ofThisProcess()
         .find("criu")
         .map(Path::toAbsolutePath)
-        .filter(each -> ImageScript.check(each).isEmpty())
+        .filter(ServerDataOptions::passesTrial)
         .orElse(null);
+  }
+
+  private static boolean passesTrial(Path program) {
+    String failure = ImageScript.check(program);
+    if (!failure.isEmpty()) {
+      System.err.println(
+          "warning: there will be no images, because %s fails its trial: %s"
+              .formatted(program, Printable.line(failure)));
+    }
+    return failure.isEmpty();
   }
 
   private static Path named(String name) {

@@ -7,6 +7,7 @@ import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.driver.Upkeep;
 import io.quorate.fabric.process.StartOptions;
 import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.OwnFiles;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
@@ -124,7 +125,8 @@ final class ServiceHostOptions {
         upkeep(isOnDisk),
         null,
         null,
-        StartOptions.DEFAULT);
+        StartOptions.DEFAULT,
+        OwnFiles.UNKNOWN);
   }
 
   private Upkeep upkeep(boolean isOnDisk) {

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 
 /**
@@ -13,7 +14,23 @@ import picocli.CommandLine.ITypeConverter;
 final class ShippedRecipes {
   private static final Pattern FIRST_WORD = Pattern.compile("examples/servers/[\\w./-]+(?=\\s|$)");
 
+  private static final Pattern RECIPE = Pattern.compile("(examples/servers/[\\w-]+/)serve\\b");
+
   private ShippedRecipes() {}
+
+  /**
+   * The command of a further script of the recipe that a server's command runs; null if there is
+   * none.
+   */
+  static @Nullable String beside(String server, String script) {
+    Matcher recipe = RECIPE.matcher(server);
+    Path file =
+        recipe.find()
+            ? Path.of(System.getProperty("quorate.home", ""), recipe.group(1), script)
+                .toAbsolutePath()
+            : null;
+    return file != null && Files.exists(file) ? ShellText.word(file.toString()) : null;
+  }
 
   private static Path find(Path given) {
     Path shipped = Path.of(System.getProperty("quorate.home", "")).resolve(given);

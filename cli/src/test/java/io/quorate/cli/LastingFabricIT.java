@@ -189,7 +189,7 @@ final class LastingFabricIT {
       assertThat(fabric.refused(up)).contains("is full, but no data is lost");
       disk.makeRoom();
       disk.fill(8 << 20);
-      fabric.live(up);
+      assertThat(fabric.refused(up)).contains("disk full", "no host can answer");
       fabric.awaitStatus("disk full");
       disk.makeRoom();
       writers.assertNothingIsLost();

@@ -4,12 +4,17 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.port.NetworkNamespace;
+import io.quorate.ovs.run.RunningService;
+import io.quorate.ovs.run.ServiceRestart;
 import io.quorate.ovs.server.DatagramLog;
+import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.SwitchFiles;
+import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Wait;
 import java.io.BufferedReader;
@@ -79,6 +84,30 @@ final class MachineImagesTest {
     assertThat(
             RunFile.HOSTS.in(machines.runDirectory("m3", NAME)).resolve("h3" + DatagramLog.LOADED))
         .exists();
+  }
+
+  @Test
+  void allMachinesRestartFromTheFilesOfOne() throws Exception {
+    String[] options = {"--criu", "none", "--data-in-files"};
+    for (String machine : List.of("m1", "m2", "m3")) {
+      boot(machine, options);
+    }
+    awaitAllInStep();
+    assertThat(ask("INCRBY counter 41")).isEqualTo(":41");
+    machines.stop("m3");
+    Path here = machines.runDirectory("m1", NAME);
+    Deployment part = Deployment.open(here);
+
+    new ServiceRestart(new RunningService(part, new JoinedFabric(here), LaunchOptions.of(part)))
+        .order(RestartOrder.NOW);
+
+    boot("m3", options);
+    awaitAllInStep();
+    machines.stop("m2");
+    assertThat(ask("INCR counter")).isEqualTo(":42");
+    assertThat(RunFile.KEPT.in(machines.runDirectory("m3", NAME)).resolve("environment1.json"))
+        .hasSameTextualContentAs(RunFile.KEPT.in(here).resolve("environment1.json"));
+    assertThat(status()).noneMatch(line -> line.matches(".*(answered|otherwise than).*"));
   }
 
   private void boot(String machine, String... more) throws IOException {

@@ -2,10 +2,14 @@ package io.quorate.fabric.observe;
 
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.RequestPiece;
+import io.quorate.fabric.hosts.log.Restart;
+import io.quorate.fabric.hosts.log.RestartMark;
 import io.quorate.fabric.hosts.log.Ruling;
 import io.quorate.fabric.hosts.log.Stamps;
 import io.quorate.fabric.hosts.site.Payloads;
+import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Effect;
@@ -43,6 +47,9 @@ public final class HostAgreement implements Observer {
 
     default void ruled(Ruling ruling) {}
 
+    /** A restart from files has begun, or has ended well. Its servers have this seed. */
+    default void restart(Step.Seed seed, boolean hasEnded) {}
+
     /** True if requests count only from the first tick on, which gives the log its seed. */
     default boolean needsSeed() {
       return false;
@@ -65,6 +72,9 @@ public final class HostAgreement implements Observer {
   private long datagrams;
   private boolean hasSeed;
 
+  /** Follows the restarts from files. Slots stand in for the offsets, and the time is unused. */
+  private LogEntry.Clock clock = new LogEntry.Clock(0, new Step.Seed(0, 0), 0);
+
   /** {@code requestId} is null if a retry is a request like any other. */
   public HostAgreement(@Nullable RequestId requestId, Listener listener, ViolationSink report) {
     this.requestId = requestId;
@@ -79,7 +89,14 @@ public final class HostAgreement implements Observer {
     }
     if (Stamps.isTick(delivery.value().bytes())) {
       hasSeed = true;
-      listener.tick();
+      if (!isRestarting()) {
+        listener.tick();
+      }
+      return;
+    }
+    RestartMark mark = RestartMark.decode(delivery.value().bytes());
+    if (mark != null) {
+      follow(mark, delivery.slot());
       return;
     }
     Ruling ruling = Ruling.decode(delivery.value().bytes());
@@ -88,7 +105,7 @@ public final class HostAgreement implements Observer {
       return;
     }
     byte[] packet = whole(delivery.value().bytes());
-    if (packet == null || (listener.needsSeed() && !hasSeed)) {
+    if (packet == null || isRestarting() || (listener.needsSeed() && !hasSeed)) {
       return;
     }
     long session = SessionId.ofSender(delivery.value().session(), packet);
@@ -101,6 +118,21 @@ public final class HostAgreement implements Observer {
     } else {
       listener.retry(session, original);
     }
+  }
+
+  private void follow(RestartMark mark, long slot) {
+    long baseBefore = clock.base();
+    clock = hasSeed ? Restart.apply(clock, mark, slot + 1, slot) : clock;
+    if (mark instanceof RestartMark.Plan plan) {
+      listener.restart(plan.seed(), false);
+    } else if (clock.base() != baseBefore) {
+      listener.restart(clock.seed(), true);
+    }
+  }
+
+  /** True while the log takes no step, because the servers restart from their files. */
+  public boolean isRestarting() {
+    return clock.restart() != null;
   }
 
   private byte @Nullable [] whole(byte[] value) {

@@ -8,6 +8,7 @@ import io.quorate.fabric.fastpath.LoadedProgram;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
@@ -441,6 +442,11 @@ public final class SwitchInstance {
   /** Lets the request be skipped at which the servers fail; false if this switch knows of none. */
   public boolean skip() {
     return programs.skip();
+  }
+
+  /** Passes on the operator's command to restart the servers from their files. */
+  public void restartServers(RestartOrder order) {
+    programs.restartServers(order);
   }
 
   // ---------------------------------------------------------------- ticks

@@ -2,6 +2,7 @@ package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.LogStatus;
+import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.stream.StreamEdge;
@@ -118,4 +119,6 @@ public interface HostSide {
   default boolean skip() {
     return false;
   }
+
+  default void restartServers(RestartOrder order) {}
 }

@@ -8,6 +8,7 @@ import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.HostOutput;
 import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Addressing;
@@ -227,6 +228,11 @@ final class LoggedHostSide implements HostSide, HostOutput {
     return hosts.skip();
   }
 
+  @Override
+  public void restartServers(RestartOrder order) {
+    hosts.restartServers(order);
+  }
+
   // ---------------------------------------------------------------- what the hosts' logic asks for
 
   @Override
@@ -335,6 +341,7 @@ final class LoggedHostSide implements HostSide, HostOutput {
           case CONNECTION_DISPUTED -> Reason.CONNECTION_DISPUTED;
           case SEGMENT_REPEATED -> Reason.SEGMENT_REPEATED;
           case SKIPPED_NEIGHBOUR -> Reason.SKIPPED_NEIGHBOUR;
+          case REQUEST_IN_RESTART -> Reason.REQUEST_IN_RESTART;
         });
   }
 

@@ -87,7 +87,8 @@ public final class ProgramCounters {
     EARLY_SNAPSHOT("pieces of snapshots that came before the packet log had synced their slots"),
     DIGEST_DAMAGED("stored digests of answers that were damaged"),
     SKIPPED_NEIGHBOUR(
-        "datagrams lost because they shared a log entry with a fatal one, and their edge restarted");
+        "datagrams lost because they shared a log entry with a fatal one, and their edge restarted"),
+    REQUEST_IN_RESTART("requests that came while the servers restarted from their files");
 
     private final String meaning;
 

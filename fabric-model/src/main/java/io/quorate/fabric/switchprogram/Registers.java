@@ -58,6 +58,11 @@ public interface Registers {
     return own != 0 && own != clusterId;
   }
 
+  /** The id that {@link #joinCluster} has set, or 0. */
+  static int clusterOf(Registers registers) {
+    return (int) registers.get(Places.CLUSTER);
+  }
+
   /** Sets the cluster whose packets the local service hosts get from now on. */
   static void joinCluster(Registers registers, int clusterId) {
     registers.set(Places.CLUSTER, clusterId);

@@ -6,6 +6,7 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.Verdict;
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
@@ -214,6 +215,11 @@ public final class SwitchPrograms {
   /** Lets the request be skipped at which the servers fail; false if this switch knows of none. */
   public boolean skip() {
     return hosts.skip();
+  }
+
+  /** Passes on the operator's command to restart the servers from their files. */
+  public void restartServers(RestartOrder order) {
+    hosts.restartServers(order);
   }
 
   /** The ordering program; null if the switch is not a member of the group. */

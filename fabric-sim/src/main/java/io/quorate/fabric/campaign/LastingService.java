@@ -23,8 +23,8 @@ import java.util.Set;
 
 /**
  * A scenario of what a service on disks meets in a year: power cuts of all machines, trimmed logs,
- * lost disks, damaged files and fatal requests. Half of these scenarios have the usual random
- * faults as well.
+ * lost disks, damaged files, failed syncs, fatal requests and restarts from files. Half of these
+ * scenarios have the usual random faults as well.
  */
 final class LastingService {
 
@@ -107,6 +107,12 @@ final class LastingService {
     }
     if (random.nextInt(3) == 0 && !DiskTolerance.dispensable(calm.fabric(), faults).isEmpty()) {
       habits.add(ServerHabit.BAD_DISK);
+    }
+    if (random.nextInt(3) > 0 && calm.application() instanceof Protocol) {
+      habits.add(ServerHabit.RESTARTS);
+    }
+    if (random.nextInt(3) == 0) {
+      habits.add(ServerHabit.FAILED_SYNCS);
     }
     return habits;
   }

@@ -60,7 +60,8 @@ public enum Probe {
   HOST_BACK("a service host came back in step"),
   RETRY_ANSWERED("a retry got its first answer again"),
   REQUEST_SKIPPED("a fatal request was skipped"),
-  IMAGE_REFUSED("a damaged image failed to load");
+  IMAGE_REFUSED("a damaged image failed to load"),
+  RESTART_FROM_FILES("all servers restarted from the files of one host");
 
   private final String meaning;
 
@@ -128,6 +129,7 @@ public enum Probe {
       case HOST_SAVED -> run.figure(Figure.HOSTS_SAVED);
       case REQUEST_SKIPPED -> run.figure(Figure.REQUESTS_SKIPPED);
       case IMAGE_REFUSED -> run.figure(Figure.IMAGES_REFUSED);
+      case RESTART_FROM_FILES -> run.figure(Figure.RESTARTS_FROM_FILES);
       case HOST_BACK -> run.figure(Figure.HOSTS_BACK);
       case RETRY_ANSWERED -> dropped(run, Reason.RETRY_ANSWERED);
     };

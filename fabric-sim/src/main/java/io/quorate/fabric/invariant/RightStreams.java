@@ -76,6 +76,11 @@ public final class RightStreams {
     }
   }
 
+  /** The single copy is about to start anew, and to drop all its connections. */
+  public void starts() {
+    isCut = true;
+  }
+
   /** How often the log has reset all connections for a save. */
   public long cuts() {
     return cuts;

@@ -60,6 +60,10 @@ public final class SameSteps implements HostAgreement.Listener {
   /** By step, the first ruling. */
   private final Map<Long, Ruling> rulings = new TreeMap<>();
 
+  /** The seeds of all restarts from files, and the number of those that have ended well. */
+  private final List<Step.Seed> restartSeeds = new ArrayList<>();
+
+  private long restarts;
   private LongConsumer skips = _ -> {};
   private long ordered;
   private long idleTicks;
@@ -110,6 +114,34 @@ public final class SameSteps implements HostAgreement.Listener {
         .forEach(each -> skips.accept(each.session()));
   }
 
+  @Override
+  public void restart(Step.Seed seed, boolean hasEnded) {
+    restartSeeds.add(seed);
+    if (!hasEnded) {
+      return;
+    }
+    restarts++;
+    if (!waiting.isEmpty()) {
+      report.violation(
+          Invariant.NOTHING_LOST.broken(
+              "the servers restart from files that lack step " + waiting.element().number()));
+    }
+    Step start = steps.getFirst().step();
+    var _ =
+        reference.apply(
+            Step.start(
+                start.host(),
+                count(),
+                steps.getLast().step().timeNs(),
+                seed,
+                start.port(),
+                start.revision()));
+  }
+
+  public long restarts() {
+    return restarts;
+  }
+
   /** True if the log has found this very step fatal. */
   public boolean isRuledOut(long step) {
     Ruling ruling = rulings.get(step);
@@ -148,7 +180,8 @@ public final class SameSteps implements HostAgreement.Listener {
     First first = steps.get((int) number);
     boolean isSame =
         step.timeNs() == first.step().timeNs()
-            && step.seed().equals(first.step().seed())
+            && (step.seed().equals(first.step().seed())
+                || (isStart && restartSeeds.contains(step.seed())))
             && (isStart || isSameRequest(step, first.step()));
     if (!isSame) {
       return wrong(

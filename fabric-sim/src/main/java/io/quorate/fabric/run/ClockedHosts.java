@@ -27,6 +27,7 @@ import io.quorate.fabric.real.RepeatingHost;
 import io.quorate.fabric.server.AnsweringProgram;
 import io.quorate.fabric.sim.ClockedServer;
 import io.quorate.fabric.sim.HostNode;
+import io.quorate.fabric.sim.RestartingTaker;
 import io.quorate.fabric.sim.SimulatedServer;
 import io.quorate.fabric.sim.WallClocks;
 import io.quorate.fabric.switchprogram.BrokenRule;
@@ -112,6 +113,7 @@ final class ClockedHosts {
         habits.contains(ServerHabit.FATAL_REQUESTS)
             ? new FatalRequests(context, serviceIndex)
             : null;
+    Maintenance.plan(context, fabric, serviceIndex);
     if (streams != null) {
       steps.onSkip(streams.checks::skipped);
     }
@@ -128,7 +130,13 @@ final class ClockedHosts {
             ? program(service -> service, () -> false)
             : AnsweringProgram.of(
                 streams.checks.watching(streams.server(() -> false)), fabric.service().udpPort());
-    return new SteppedServer(program)::take;
+    RestartingTaker copy = new RestartingTaker(takers(program));
+    return step -> {
+      if (streams != null && step.kind() == Step.Kind.START) {
+        streams.checks.starts();
+      }
+      return copy.take(step);
+    };
   }
 
   private Function<Step, List<StepReport>> realCopy(RealCopies copies) {

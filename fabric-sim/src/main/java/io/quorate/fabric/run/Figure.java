@@ -149,6 +149,7 @@ public enum Figure {
   /** The next figures are counted only with the habits of servers that cause them. */
   REQUESTS_SKIPPED("fatal requests that were skipped"),
   IMAGES_REFUSED("times that a host was refused a damaged image"),
+  RESTARTS_FROM_FILES("restarts of all servers from the files of one host"),
   HOSTS_KEPT_OUT("service hosts kept out after a server had broken the conditions"),
   HEALTHY_HOSTS_KEPT_OUT("healthy service hosts kept out because their proofs stayed in doubt"),
   /** The next figures are counted only with a real server. */

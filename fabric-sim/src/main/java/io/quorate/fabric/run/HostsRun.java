@@ -287,7 +287,8 @@ final class HostsRun {
 
   /** True if every awaited host has handled all requests, and counts. */
   boolean haveAll() {
-    return areLost() || (awaited().allMatch(this::hasAll) && !hasTimer());
+    return areLost()
+        || (awaited().allMatch(this::hasAll) && !hasTimer() && !agreement.isRestarting());
   }
 
   private boolean hasAll(ServedPort server) {
@@ -395,6 +396,9 @@ final class HostsRun {
     figures.merge(Figure.HOSTS_SAVED, count(HostEvent.Kind.SAVED), Long::sum);
     if (clocked != null) {
       figures.merge(Figure.JOINED_STEPS, clocked.steps.joinedSteps(), Long::sum);
+    }
+    if (clocked != null && habits.contains(ServerHabit.RESTARTS)) {
+      figures.merge(Figure.RESTARTS_FROM_FILES, clocked.steps.restarts(), Long::sum);
     }
     if (clocked != null && habits.contains(ServerHabit.FATAL_REQUESTS)) {
       figures.merge(Figure.REQUESTS_SKIPPED, clocked.steps.skipped(), Long::sum);

@@ -8,7 +8,9 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.hosts.supervision.RestartStatus;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.real.RealCopies;
@@ -84,7 +86,10 @@ final class ServedClients {
     Seen now =
         new Seen(conditions(), hostsInStep(), context.faults.begunCount(), context.overflows());
     boolean isOverloaded = isOverloaded() || SimulatedKeeper.isOverloaded(context.habits(), nowNs);
-    if (!now.equals(seen) || isOverloaded || context.fabric.isChanging(service.serviceIndex)) {
+    if (!now.equals(seen)
+        || isOverloaded
+        || isRestarting()
+        || context.fabric.isChanging(service.serviceIndex)) {
       seen = now;
       steadySinceNs = nowNs;
     }
@@ -162,6 +167,19 @@ final class ServedClients {
     faults.addAll(aftereffects.among(context.fabric.cables(), context.simulator.nowNs()));
     return new HealthyQuorum.Conditions(
         faults, sick, context.fabric.linksDown(), service.watch.changes().newest());
+  }
+
+  /** A restart from files is a pause that the operator has ordered. Its end has its own bound. */
+  private boolean isRestarting() {
+    return context.habits().contains(ServerHabit.RESTARTS)
+        && service.members().stream()
+            .filter(SimulatedInstance::isRunning)
+            .map(SimulatedInstance::logStatus)
+            .anyMatch(
+                log ->
+                    log != null
+                        && log.restart() != null
+                        && log.restart().stage() != RestartStatus.Stage.NONE);
   }
 
   private int hostsNeeded() {

@@ -1,8 +1,9 @@
 package io.quorate.fabric.run;
 
 /**
- * The times at which fatal requests have struck. No schedule has these times, and they may follow
- * the healing. A run in which no request has struck is held to the usual checks and bounds.
+ * The times at which fatal requests or {@link Maintenance} have struck. No schedule has these
+ * times, and they may follow the healing. A run without a setback is held to the usual checks and
+ * bounds.
  */
 final class Setbacks {
 

@@ -46,8 +46,13 @@ public final class ClockedServer implements SimulatedServer {
   private StepTaker server;
   private Fate fate = Fate.RUNS;
 
-  /** The start of the log, and the steps after it. */
+  /**
+   * The start of the log and the steps after it, with a further start for each restart from files.
+   */
   private final List<Step> state = new ArrayList<>();
+
+  /** The steps that are in the server's files. */
+  private List<Step> files = List.of();
 
   /**
    * @param getsTick false for the time of a late timer, so that a run with periodic ones can end
@@ -89,9 +94,35 @@ public final class ClockedServer implements SimulatedServer {
     if (!server.isNext(step) && !(step.kind() == Step.Kind.START && state.isEmpty())) {
       return server.take(step);
     }
-    List<StepReport> reports = watcher.run(step, count(), () -> server.take(step));
+    List<StepReport> reports = watcher.run(step, count(), () -> run(step));
     state.add(step);
     return reports;
+  }
+
+  /**
+   * A server that starts after the last step of its files will be loaded, and so ignores the files.
+   */
+  private List<StepReport> run(Step step) {
+    if (!state.isEmpty() || files.isEmpty() || files.getLast().number() != step.number()) {
+      return server.take(step);
+    }
+    RestartingTaker loader = replay(files);
+    List<StepReport> reports = loader.take(step);
+    server = loader.present();
+    return reports;
+  }
+
+  private RestartingTaker replay(List<Step> steps) {
+    RestartingTaker loader = new RestartingTaker(program);
+    steps.forEach(loader::take);
+    state.clear();
+    state.addAll(steps);
+    return loader;
+  }
+
+  /** Gives a server that has not started what another server has saved. */
+  void giveFiles(byte[] saved) {
+    files = decode(saved);
   }
 
   private List<StepReport> withoutLateTimers(List<StepReport> reports) {
@@ -107,7 +138,7 @@ public final class ClockedServer implements SimulatedServer {
 
   @Override
   public long count() {
-    return Math.max(0, state.size() - 1);
+    return state.size() < 2 ? 0 : state.getLast().number();
   }
 
   @Override
@@ -128,16 +159,21 @@ public final class ClockedServer implements SimulatedServer {
     if (state.isEmpty()) {
       return false;
     }
-    state.clear();
-    StepTaker loader = program.get();
+    if (count() == 0 || files.isEmpty()) {
+      StepTaker loader = replay(decode(saved)).present();
+      server = hasImages ? loader : server;
+    }
+    return true;
+  }
+
+  private static List<Step> decode(byte[] saved) {
+    List<Step> steps = new ArrayList<>();
     for (ByteBuffer in = ByteBuffer.wrap(saved); in.hasRemaining(); ) {
       byte[] bytes = new byte[in.getInt()];
       in.get(bytes);
-      state.add(Objects.requireNonNull(Step.decode(bytes)));
-      var _ = loader.take(state.getLast());
+      steps.add(Objects.requireNonNull(Step.decode(bytes)));
     }
-    server = hasImages ? loader : server;
-    return true;
+    return steps;
   }
 
   @Override

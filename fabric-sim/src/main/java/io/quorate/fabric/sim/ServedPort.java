@@ -86,6 +86,13 @@ public final class ServedPort implements DatagramHandler {
   /** The images that are being taken of the server. */
   int images;
 
+  /**
+   * The socket of the last server that has caught up, and the steps in the files that it has left.
+   */
+  long caughtUpSocket;
+
+  long lastFiles;
+
   /** Runs an action once the server has spent the time of one datagram; null if that takes none. */
   private @Nullable Consumer<Runnable> pace;
 
@@ -198,6 +205,7 @@ public final class ServedPort implements DatagramHandler {
 
   /** Replaces the server by an empty one at once; false if a crash keeps it from starting. */
   public boolean restart() {
+    lastFiles = socket == caughtUpSocket ? server.count() : lastFiles;
     socket++;
     if (!manner.keepsSocket()) {
       queue.clear();

@@ -6,7 +6,9 @@ import io.quorate.fabric.random.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member's files on a disk that can be full, and that loses in a power cut all that {@link
@@ -35,6 +37,11 @@ final class SimulatedFiles implements HostFiles {
   private MemoryFiles present = new MemoryFiles();
   private long changes;
   private int fills;
+
+  /**
+   * Ends the process at its next sync; false if the process does not run. Null while syncs succeed.
+   */
+  private @Nullable BooleanSupplier failure;
 
   /**
    * A disk that {@code isBad} damages synced bytes. {@code answered} runs after the callback of a
@@ -79,6 +86,16 @@ final class SimulatedFiles implements HostFiles {
       return false;
     }
     change(false, files -> files.append(name, new byte[0]));
+    changeSectors(name, at, bytes);
+    return true;
+  }
+
+  @Override
+  public void rewrite(String name) {
+    changeSectors(name, 0, read(name, 0, Integer.MAX_VALUE));
+  }
+
+  private void changeSectors(String name, long at, byte[] bytes) {
     for (int from = 0; from < bytes.length; ) {
       long place = at + from;
       int to = (int) Math.min(bytes.length, from + SECTOR_BYTES - place % SECTOR_BYTES);
@@ -86,7 +103,6 @@ final class SimulatedFiles implements HostFiles {
       change(true, files -> files.write(name, place, sector));
       from = to;
     }
-    return true;
   }
 
   @Override
@@ -110,12 +126,24 @@ final class SimulatedFiles implements HostFiles {
     simulator.after(
         1 + random.nextLong(SYNC_NS << random.nextInt(SYNC_SCALES)),
         () -> {
+          boolean fails = failure != null && failure.getAsBoolean();
+          failure = null;
           while (changes - unsynced.size() < covered) {
-            unsynced.remove().effect().accept(durable);
+            Change next = unsynced.remove();
+            if (!fails || !next.isSector()) {
+              next.effect().accept(durable);
+            }
           }
-          done.run();
+          if (!fails) {
+            done.run();
+          }
           answered.run();
         });
+  }
+
+  /** As in Linux, the bytes of the failed sync can still be read, and no later sync writes them. */
+  void failNextSync(BooleanSupplier endProcess) {
+    failure = endProcess;
   }
 
   /** Begins or ends a fault that fills the disk. */

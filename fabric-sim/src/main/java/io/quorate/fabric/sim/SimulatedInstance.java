@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Journal;
@@ -136,6 +137,31 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   /** The operator's command to skip a fatal request. */
   public void skip() {
     act(logic::skip);
+  }
+
+  public void restartServers(RestartOrder order) {
+    act(() -> logic.restartServers(order));
+  }
+
+  /** Ends the switch's process, and starts another; false if the switch does not run. */
+  public boolean restartProcess() {
+    if (isRunning()) {
+      at.reboot();
+    }
+    return isRunning();
+  }
+
+  /**
+   * Lets the next sync of the packet log fail, which restarts the process. {@code failed} runs
+   * then.
+   */
+  public void failNextSync(Runnable failed) {
+    Objects.requireNonNull(machine)
+        .failNextSync(
+            () -> {
+              failed.run();
+              return restartProcess();
+            });
   }
 
   /** Sets who is told of each step that a local host has finished. */

@@ -1,7 +1,9 @@
 package io.quorate.fabric.sim;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.fault.ServerHabit;
+import io.quorate.fabric.hosts.driver.FilesKeeper;
 import io.quorate.fabric.hosts.driver.HostFiles;
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.driver.HostSetup;
@@ -12,6 +14,8 @@ import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.scenario.Spared;
+import io.quorate.fabric.switchprogram.BrokenRule;
+import io.quorate.paxos.store.StoreRecord.Started;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +28,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at, restarts, saves and loads the simulated servers of one switch. */
-public final class SimulatedKeeper implements HostKeeper {
+public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
 
   private static final long LOOK_NS = 100_000;
   private static final long COMMAND_NS = 3_000_000;
@@ -39,6 +43,8 @@ public final class SimulatedKeeper implements HostKeeper {
   private static final List<Long> SLOW_LOOKS_NS = List.of(2_000_000L, 20_000_000L, 120_000_000L);
 
   private static final long OVERLOAD_NS = 4_000_000_000L;
+
+  private static final int FAILS_ONE_IN = 8;
 
   public static final String DAMAGED = "the image is damaged";
 
@@ -74,6 +80,9 @@ public final class SimulatedKeeper implements HostKeeper {
   private final Map<String, Long> freeNs = new TreeMap<>();
 
   private int powerCuts;
+
+  /** The point of the last files from which a server was to start. */
+  private long triedPoint;
 
   private SimulatedKeeper(
       Simulator simulator,
@@ -279,6 +288,71 @@ public final class SimulatedKeeper implements HostKeeper {
                   ? SimulatedImages.open(files, file)
                   : files.read(file, 0, Integer.MAX_VALUE);
           return state == null ? DAMAGED : server.load(state) ? "" : STOPPED;
+        });
+  }
+
+  @Override
+  public void caughtUp(Host host, long socket, boolean isProved) {
+    ServedPort port = servers.apply(host);
+    if (port == null || port.socket() != socket || !habits.contains(ServerHabit.ON_DISK)) {
+      return;
+    }
+    if (port.receivedCount() < port.lastFiles) {
+      throw new BrokenRule(
+          Invariant.NOTHING_LOST
+              .broken(
+                  "the last files of %s have %d steps, and are deleted while its server has only %d"
+                      .formatted(host.name(), port.lastFiles, port.receivedCount()))
+              .at(host.name()));
+    }
+    port.caughtUpSocket = socket;
+  }
+
+  @Override
+  public @Nullable FilesKeeper filesKeeper() {
+    return habits.contains(ServerHabit.RESTARTS) && canRestart() ? this : null;
+  }
+
+  @Override
+  public void saveFiles(Host host, long socket, long point, String file, Consumer<String> done) {
+    ServedPort port = Objects.requireNonNull(servers.apply(host));
+    inTurn(
+        host,
+        COMMAND_NS + random.nextLong(IMAGE_NS_MAX),
+        done,
+        () -> {
+          if (!port.isRunning() || port.socket() != socket || random.nextInt(FAILS_ONE_IN) == 0) {
+            return STOPPED;
+          }
+          byte[] saved = SimulatedImages.seal(port.server().save());
+          if (random.nextBoolean()) {
+            port.restart(); // The flush has ended the server.
+          }
+          return files.write(file, 0, saved) ? "" : "the disk is full";
+        });
+  }
+
+  @Override
+  public void checkFiles(long point, String file, Consumer<String> done) {
+    answer(COMMAND_NS, done, () -> SimulatedImages.open(files, file) == null ? DAMAGED : "");
+  }
+
+  @Override
+  public void restartFrom(Host host, long point, String file, Consumer<Started> done) {
+    ServedPort port = Objects.requireNonNull(servers.apply(host));
+    boolean fails = point > triedPoint && random.nextInt(FAILS_ONE_IN) == 0;
+    triedPoint = Math.max(triedPoint, point);
+    inTurn(
+        host,
+        COMMAND_NS + random.nextLong(IMAGE_NS_MAX),
+        failure -> done.accept(new Started(port.socket(), failure)),
+        () -> {
+          byte[] saved = point == 0 ? new byte[0] : SimulatedImages.open(files, file);
+          if (!port.restartWithSocket() || fails || saved == null) {
+            return saved == null ? DAMAGED : STOPPED;
+          }
+          ((ClockedServer) port.server()).giveFiles(saved);
+          return "";
         });
   }
 

@@ -3,6 +3,7 @@ package io.quorate.fabric.sim;
 import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Registers;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,10 @@ final class SimulatedMachine implements Registers {
       syncNs = simulator.nowNs() + SYNC_NS;
       synced = values.clone();
     }
+  }
+
+  void failNextSync(BooleanSupplier endProcess) {
+    files.failNextSync(endProcess);
   }
 
   void fillDisk(boolean on) {

@@ -112,7 +112,9 @@ public final class DrawnServers {
           FATAL_REQUESTS,
           UNLIMITED_LOG,
           SLOW_IMAGES,
-          BAD_DISK ->
+          BAD_DISK,
+          RESTARTS,
+          FAILED_SYNCS ->
           8;
     };
   }
@@ -132,7 +134,15 @@ public final class DrawnServers {
               !isKeyValue && application != Protocol.MEMCACHED);
       case GREETING, TRAILER, RANDOM -> !Spared.REPLIES_OUTSIDE_THE_PROTOCOL.when(!isKeyValue);
       case ODD_STREAMS -> false; // It is drawn by itself, for aimed runs too.
-      case ON_DISK, IMAGES, DAMAGED_IMAGES, FATAL_REQUESTS, UNLIMITED_LOG, SLOW_IMAGES, BAD_DISK ->
+      case ON_DISK,
+          IMAGES,
+          DAMAGED_IMAGES,
+          FATAL_REQUESTS,
+          UNLIMITED_LOG,
+          SLOW_IMAGES,
+          BAD_DISK,
+          RESTARTS,
+          FAILED_SYNCS ->
           false; // See LastingService.
       case STRAY ->
           application == Protocol.REDIS

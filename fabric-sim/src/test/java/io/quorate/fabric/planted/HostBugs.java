@@ -135,7 +135,7 @@ final class HostBugs {
           named(
                   "started-at-the-present-time",
                   "A server that is fed again starts at the log's latest time.")
-              .in("fabric/hosts/stepfeed/StepStart", "log.clockAt(state.offset())", "log.clock()"),
+              .in("fabric/hosts/stepfeed/StepStart", "log.clockAt(offset)", "log.clock()"),
           named("timer-forgotten", "A switch keeps the timer that a server had at its start.")
               .in("fabric/hosts/stepfeed/StepFeed", "registers.set(TIMER, report.timerNs());", ""));
 

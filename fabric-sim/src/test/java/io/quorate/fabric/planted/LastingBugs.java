@@ -4,7 +4,7 @@ import static io.quorate.fabric.planted.PlantedBug.named;
 
 import java.util.List;
 
-/** Bugs that show only in power cuts, with images, or with fatal requests. */
+/** Bugs that show only in power cuts, with images, with fatal requests, or in maintenance. */
 final class LastingBugs {
 
   static final List<PlantedBug> ALL =
@@ -47,7 +47,19 @@ final class LastingBugs {
               .in(
                   "fabric/hosts/supervision/FatalSteps",
                   "fatal != null && stanceOfAll(fatal.number()) == Stance.CONSENTS",
-                  "fatal != null && reports.candidate(_ -> false) == fatal.number()"));
+                  "fatal != null && reports.candidate(_ -> false) == fatal.number()"),
+          named(
+                  "last-files-deleted-before-the-replay",
+                  "A server's last files go as soon as a new server is fed.")
+              .in("fabric/hosts/supervision/HostSupervisor", "&& feed.hasCaughtUp()", ""),
+          named(
+                  "request-taken-during-a-restart",
+                  "The log takes requests after the point of the files from which all servers restart.")
+              .in("fabric/hosts/log/RecentRequests", "isTick || log.restart() == null", "true"),
+          named(
+                  "failed-sync-forgotten",
+                  "A new process trusts bytes of the packet log that a failed sync has left in the cache.")
+              .in("fabric/hosts/log/PacketLog", "files.rewrite(name(start))", "{}"));
 
   private LastingBugs() {}
 }

@@ -73,6 +73,19 @@ final class LastingStoriesTest {
   }
 
   @Test
+  void theDataOutlastsARestartFromFilesAndAPowerCut() {
+    var _ =
+        Seeds.first(
+            "the servers restart from files",
+            seed ->
+                cutPower(with("on-disk", "restarts").seed(seed), "1s")
+                        .lasting("1.2s")
+                        .isFine()
+                        .count(Figure.RESTARTS_FROM_FILES)
+                    > 0);
+  }
+
+  @Test
   void theEdgeOfAReplacedMachineRepeatsNoReply() {
     with("on-disk").at("300ms", "disk-lost: S1").lasting("0.6s").isFine();
   }

@@ -16,6 +16,7 @@ import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.StoredKeys;
 import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
@@ -133,11 +134,19 @@ public final class Agent {
 
   private void requireSame(MachineReport.Setup stored, MachineReport.Setup given) {
     boolean isOtherMachine = files.exist() && !files.part().name().equals(options.part().name());
-    if (!stored.file().equals(given.file())
-        || (isOtherMachine && files.part().machines().equals(options.part().machines()))) {
+    boolean hasSameMachines =
+        files.exist() && files.part().machines().equals(options.part().machines());
+    Optional<String> key = Optional.empty();
+    if (!stored.file().equals(given.file())) {
+      key =
+          hasSameMachines
+              ? StoredKeys.firstChanged(files.fabric(), options.fabric())
+              : Optional.of("machines");
+    }
+    if (key.isPresent() || (isOtherMachine && hasSameMachines)) {
       throw new TopologyException(
-          "%s holds the logs of another fabric file or machine; use that again, or delete them with `quorate live down %s`"
-              .formatted(files.runDirectory(), options.fabric().name()));
+          "%s holds the logs of another fabric file or machine, and \"%s\" cannot change; use the former file again. `quorate live down %s` would delete the data on all machines"
+              .formatted(files.runDirectory(), key.orElse("machines"), options.fabric().name()));
     }
   }
 
@@ -187,6 +196,7 @@ public final class Agent {
       MachineRequest.Succeed order = succession;
       if (kept.founding() == null && order != null) {
         probe.close();
+        new SharedEnvironment(options, peers).adopt();
         kept.succeed(order);
       }
       if (kept.founding() == null) {
@@ -209,6 +219,9 @@ public final class Agent {
       roster.obstaclesChanged(obstacles);
     }
     if (obstacles.isEmpty()) {
+      if (kept.built() == null) {
+        new SharedEnvironment(options, peers).adopt();
+      }
       kept.keep();
     }
   }
@@ -385,6 +398,7 @@ public final class Agent {
           case MachineRequest.Ping(long run) -> ping(run);
           case MachineRequest.Ask(String switchName, String text) ->
               ask(switchName, ControlSocket.request(SwitchRequest.class, text));
+          case MachineRequest.Environment() -> new SharedEnvironment(options, peers).offer();
           case MachineRequest.Origin() -> kept.origin();
           case MachineRequest.CanSucceed(Founding founding) -> canSucceed(founding);
           case MachineRequest.Succeed order -> succeed(order);

@@ -1,14 +1,19 @@
 package io.quorate.ovs.agent;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.run.LiveFabrics;
+import io.quorate.ovs.run.RunningService;
+import io.quorate.ovs.run.ServiceRestart;
 import io.quorate.ovs.server.FirstFiles;
 import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.PreparedRestart;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.LiveFabric;
@@ -53,6 +58,7 @@ public record LastingFabric(DataFolder data) {
           "overlaps the run directories in " + root,
           "choose another folder");
     }
+    data.restoreLostFiles();
     data.requireFit(fabric, replayOptions(launch));
     var _ = new FirstFiles(data.path(), launch.hosts().files()).digest();
     Optional<Path> former = data.runDirectory();
@@ -61,7 +67,7 @@ public record LastingFabric(DataFolder data) {
           "%s is in use by the fabric in %s; `quorate live stop --data %s` stops that fabric"
               .formatted(data.path(), former.orElseThrow(), data.path()));
     }
-    former.ifPresent(this::stop);
+    former.ifPresent(each -> end(each, LastingFabric::requireReplay));
     if (LiveFabric.isOne(directory)) {
       throw new TopologyException(
           "another live fabric is called "
@@ -96,8 +102,14 @@ public record LastingFabric(DataFolder data) {
       data.begin(fabric, replayOptions(launch));
     }
     data.attach(up.runDirectory(fabric.name()));
+    data.update(fabric, replayOptions(launch), launch.hosts().ownFiles().holdData());
     LiveFabric live = LiveFabric.up(fabric, file, up);
     LiveFabrics.startFrom(data, live, launch, logger);
+    try {
+      data.keepSpareFiles();
+    } catch (TopologyException e) {
+      logger.accept("warning: some files have no spare copy: " + e.getMessage());
+    }
     return live;
   }
 
@@ -117,12 +129,41 @@ public record LastingFabric(DataFolder data) {
   /**
    * Lets the members close their logs first. Throws if the folder could not bring the servers back.
    */
-  public void stop(Path runDirectory) {
+  public void stop(Path runDirectory, Consumer<String> logger) {
+    end(
+        runDirectory,
+        processes -> {
+          if (!tryToPrepareRestart(LiveFabric.open(runDirectory), processes, logger)) {
+            requireReplay(processes);
+          }
+        });
+  }
+
+  private static boolean tryToPrepareRestart(
+      LiveFabric live, FabricProcesses processes, Consumer<String> logger) {
+    LaunchOptions launch = LaunchOptions.of(live);
+    if (!launch.hosts().ownFiles().holdData()) {
+      return false;
+    }
+    try {
+      new ServiceRestart(new RunningService(live, processes, launch))
+          .order(RestartOrder.AT_NEXT_START);
+      UncheckedIo.run(
+          () -> PreparedRestart.mark(live.runDirectory(), String.valueOf(launch.server())));
+      return true;
+    } catch (TopologyException e) {
+      logger.accept(
+          "warning: the next start replays the log, and applies no upgrade: " + e.getMessage());
+      return false;
+    }
+  }
+
+  private static void end(Path runDirectory, Consumer<FabricProcesses> preparation) {
     if (RunningFabric.isReady(runDirectory)
         && Files.exists(RunFile.LAUNCH_OPTIONS.in(runDirectory))) {
       LiveFabric live = LiveFabric.open(runDirectory);
       FabricProcesses processes = new FabricProcesses(live, LaunchOptions.of(live));
-      requireReplay(processes);
+      preparation.accept(processes);
       new WatchdogProcess(runDirectory).end();
       // After a reboot nobody answers, and other processes may have the listed ids.
       if (!processes.answering().isEmpty()) {
@@ -135,7 +176,7 @@ public record LastingFabric(DataFolder data) {
   static void requireReplay(SwitchProcesses processes) {
     if (PacketLogs.ofAllServices(processes).stream().anyMatch(PacketLogs::areServersTheOnlyCopy)) {
       throw new TopologyException(
-          "no member of %s can replay its log, so the data would end with the servers; take the data out through a client, then run `quorate live down`"
+          "no member of %s can replay its log, so the data would end with the servers; take the data out through a client, and only then delete it with `quorate live down`"
               .formatted(processes.fabric().name()));
     }
   }

@@ -42,6 +42,7 @@ record MachineHealth(
     MEMBER_DISK_FULL("gauge", "1 while the member waits for room on its disk."),
     LOG_BYTES("gauge", "The size of the member's packet log."),
     SAVED_STATE_BYTES("gauge", "The size of the member's images or other saved states."),
+    SAVES_FAIL("gauge", "1 if the last image or other save of a host of the member has failed."),
     REPLAY_POSSIBLE("gauge", "1 if the member alone can rebuild a server."),
     REPLAY_STEPS("gauge", "The steps that a new server would replay."),
     REPLAY_SECONDS("gauge", "The estimated time for those steps; 0 if it is unknown."),
@@ -91,6 +92,9 @@ record MachineHealth(
     LogStatus log = member.packetLog();
     if (log != null && !log.halt().isEmpty()) {
       return "is halted at a fatal request";
+    }
+    if (log != null && log.isRestarting()) {
+      return "restarts its servers";
     }
     if (member.recovering()) {
       return "is without its state";
@@ -155,6 +159,7 @@ record MachineHealth(
       add(samples, Meter.LOG_BYTES, labels, log.bytes());
       add(samples, Meter.SAVED_STATE_BYTES, labels, log.stateBytes());
       add(samples, Meter.REPLAY_POSSIBLE, labels, log.canReplay() ? 1 : 0);
+      add(samples, Meter.SAVES_FAIL, labels, Boolean.TRUE.equals(log.savesFail()) ? 1 : 0);
       add(samples, Meter.REPLAY_STEPS, labels, log.replaySteps());
       add(samples, Meter.REPLAY_SECONDS, labels, log.replayNs() / 1e9);
       add(samples, Meter.SKIPPED_REQUESTS, labels, log.skipped());

@@ -116,6 +116,7 @@ public final class FabricProcesses implements SwitchProcesses {
     if (isNew) {
       writeLogs(Bootstrap.newClusterId(new SecureRandom()));
     } else {
+      UncheckedIo.run(() -> LostSwitches.replace(live));
       UncheckedIo.run(() -> PowerFailure.recover(live));
     }
     ControllerProcess controller = new ControllerProcess(live);
@@ -190,7 +191,7 @@ public final class FabricProcesses implements SwitchProcesses {
   }
 
   /** Restarts them from their logs and waits for leaders. */
-  void startSwitchesAgain() {
+  public void startSwitchesAgain() {
     startAllSwitches();
     awaitLeaders();
   }

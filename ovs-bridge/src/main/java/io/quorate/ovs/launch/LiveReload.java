@@ -125,7 +125,7 @@ public final class LiveReload {
         throw BadFile.whole(
             changed.name(),
             "has no apps to reload besides the tables of Paxos",
-            "use live down and live up");
+            "use live down and live up, which loses the data; with --data, use live stop instead");
       }
     }
   }
@@ -142,7 +142,7 @@ public final class LiveReload {
       throw BadFile.whole(
           changed.name(),
           "its " + what + " differ from those of the running fabric",
-          "use live down and live up");
+          "use live down and live up, which loses the data; with --data, use live stop instead");
     }
   }
 }

@@ -3,10 +3,12 @@ package io.quorate.ovs.launch;
 import io.quorate.base.unit.SizeUnits;
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.hosts.supervision.RestartStatus;
 import io.quorate.fabric.report.Line;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,13 +51,76 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
     return logs().stream().mapToLong(figure).max().orElse(0);
   }
 
-  Stream<HostStatus> hosts() {
+  public Stream<HostStatus> hosts() {
     return members.values().stream().flatMap(each -> each.hosts().stream());
+  }
+
+  /** The hosts of the members that have their Paxos logs. */
+  Stream<HostStatus> hostsOfSoundMembers() {
+    return members.values().stream()
+        .filter(each -> !each.lacksLog())
+        .flatMap(each -> each.hosts().stream());
+  }
+
+  boolean hasLeader() {
+    return members.values().stream().anyMatch(InstanceStatus::leads);
+  }
+
+  boolean isRestarting() {
+    return restarting().isPresent();
+  }
+
+  /**
+   * The member that has come furthest, if it is in a restart. The others may not have heard of that
+   * restart's end.
+   */
+  public Optional<String> restarting() {
+    return members.entrySet().stream()
+        .max(Comparator.comparingLong(each -> each.getValue().nextSlot()))
+        .filter(
+            each ->
+                Stream.ofNullable(each.getValue().packetLog()).anyMatch(LogStatus::isRestarting))
+        .map(Map.Entry::getKey);
+  }
+
+  /** False if the service has hosts, and none of them gets requests. */
+  boolean canAnswer() {
+    return hosts().findAny().isEmpty()
+        || (!isRestarting()
+            && hostsOfSoundMembers().anyMatch(each -> each.state() == HostStatus.State.IN_STEP));
+  }
+
+  /** One line for each member that cannot vote, because its Paxos log is lost or damaged. */
+  List<String> lostMembers() {
+    return members.entrySet().stream()
+        .filter(each -> each.getValue().lacksLog())
+        .map(
+            each ->
+                each.getKey()
+                    + " has lost its log, and does not vote; `quorate live replace` brings it back")
+        .toList();
+  }
+
+  /** Why no server starts from the files of a restart. */
+  private Optional<String> failedStart() {
+    List<String> failures =
+        members.values().stream()
+            .filter(each -> !each.lacksLog() && !each.hosts().isEmpty())
+            .map(InstanceStatus::packetLog)
+            .map(log -> log == null ? null : log.restart())
+            .map(
+                each ->
+                    each != null && each.stage() == RestartStatus.Stage.STARTING
+                        ? each.failure()
+                        : "")
+            .toList();
+    return failures.stream().findFirst().filter(_ -> !failures.contains(""));
   }
 
   /** A member without hosts, or one that has not caught up, may have an empty log. */
   private boolean cannotReplay() {
     return most(LogStatus::bytes) > 0
+        && !isRestarting()
         && logs().stream()
             .noneMatch(each -> each.canReplay() && each.bytes() + each.stateBytes() > 0);
   }
@@ -93,6 +158,13 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
       lines.add(
           "no replay: no log reaches back to the first request or to a usable saved state, so a server that ends cannot come back (docs/run/live.md#a-fabric-on-disk)");
     }
+    failedStart()
+        .ifPresent(
+            each ->
+                lines.add(
+                    "no new server starts: "
+                        + each
+                        + ". The data is safe. Remove the cause, and stop and start the fabric; or go back with `quorate live restart --cancel`"));
     halt().ifPresent(each -> lines.add("halted: " + each));
     return lines;
   }
@@ -108,6 +180,9 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
               + (stateBytes == 0 ? "" : ", saved states: " + SizeUnits.format(stateBytes))
               + (cannotReplay() ? "" : "; " + describeReplay())
               + (skipped() == 0 ? "" : "; " + Line.counted(skipped(), "request") + " skipped"));
+    }
+    if (isRestarting()) {
+      lines.add("restarting: requests wait until a server has started from the saved files");
     }
     lines.addAll(obstacles());
     return lines;

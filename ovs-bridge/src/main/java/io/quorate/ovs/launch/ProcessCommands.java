@@ -55,7 +55,7 @@ public final class ProcessCommands {
   static List<String> servers(Deployment live, int hosts, LaunchOptions options) {
     Path runDirectory = live.runDirectory();
     int heapMiB = 128 * hosts;
-    if (options.hosts().criu() != null) {
+    if (options.hosts().criu() != null || options.hosts().ownFiles().holdData()) {
       List<String> command = JavaCommand.encrypting(LiveMain.class, "-Xmx" + heapMiB + "m");
       command.addFirst("setsid");
       command.addAll(List.of(LiveMain.SERVERS, runDirectory.toString(), JsonText.write(options)));

@@ -12,8 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Waits while the servers of a restarted fabric replay their log. An obstacle is only a warning,
- * because the operator needs the running fabric to remove it.
+ * Waits while the servers of a restarted fabric replay their log. The fabric stays up in any case,
+ * because the operator needs it to remove an obstacle.
  */
 public final class ReplayWait {
   private static final long STALL_NS = 60_000_000_000L;
@@ -22,8 +22,36 @@ public final class ReplayWait {
 
   private ReplayWait() {}
 
-  /** Returns when all hosts are in step, or with a warning when the replay does not advance. */
+  /**
+   * Returns when all hosts are in step, or with a warning when the rest cannot come. Throws if no
+   * host can answer.
+   */
   public static void await(
+      SwitchProcesses processes,
+      Duration startTimeout,
+      BooleanSupplier isUp,
+      Consumer<String> logger) {
+    if (!awaitHosts(processes, startTimeout, isUp, logger)) {
+      logger.accept("warning: the fabric still lacks a leader, or a host is not in step");
+      processes.describe().forEach(logger);
+    }
+    List<PacketLogs> services = PacketLogs.ofAllServices(processes);
+    services.forEach(each -> each.lostMembers().forEach(line -> logger.accept("warning: " + line)));
+    if (!services.stream().allMatch(each -> each.hasLeader() && each.canAnswer())) {
+      throw new TopologyException(
+          "no host can answer; the fabric stays up with all its files, and `quorate live status` names the cause (docs/run/operate.md#when-no-host-comes-back)");
+    }
+  }
+
+  /** A member that lacks its log or does not answer never follows the leader. */
+  private static boolean isLed(
+      SwitchProcesses processes, List<PacketLogs> services, long waitedNs) {
+    return processes.isLed()
+        || (waitedNs > REPORT_NS && services.stream().allMatch(PacketLogs::hasLeader));
+  }
+
+  /** False if something is wrong that no warning has named. */
+  private static boolean awaitHosts(
       SwitchProcesses processes,
       Duration startTimeout,
       BooleanSupplier isUp,
@@ -31,27 +59,31 @@ public final class ReplayWait {
     Map<String, Long> furthest = new HashMap<>();
     long advancedNs = System.nanoTime();
     long reportedNs = advancedNs;
+    long begunNs = advancedNs;
     long patienceNs = Math.max(STALL_NS, startTimeout.toNanos());
     for (; System.nanoTime() - advancedNs < patienceNs; Wait.sleep(PAUSE_MS)) {
       if (!isUp.getAsBoolean()) {
         throw new TopologyException(
             "the fabric was stopped during its replay; run the same command again");
       }
-      boolean isLed = processes.isLed();
       List<PacketLogs> services = PacketLogs.ofAllServices(processes);
+      boolean isLed = isLed(processes, services, System.nanoTime() - begunNs);
       List<String> obstacles =
           services.stream().flatMap(each -> each.obstacles().stream()).toList();
       List<HostStatus> waiting =
           services.stream()
-              .flatMap(PacketLogs::hosts)
+              .flatMap(PacketLogs::hostsOfSoundMembers)
               .filter(
                   each ->
                       each.state() != HostStatus.State.IN_STEP
                           && each.state() != HostStatus.State.NOT_SERVED)
               .toList();
-      if (isLed && (waiting.isEmpty() || !obstacles.isEmpty())) {
+      boolean isOver =
+          waiting.stream().allMatch(each -> each.state() == HostStatus.State.KEPT_OUT)
+              && services.stream().noneMatch(PacketLogs::isRestarting);
+      if (isLed && (isOver || !obstacles.isEmpty())) {
         obstacles.forEach(each -> logger.accept("warning: " + each));
-        return;
+        return waiting.isEmpty() || !obstacles.isEmpty();
       }
       for (HostStatus each : waiting) {
         if (each.packets() > furthest.getOrDefault(each.name(), 0L)) {
@@ -69,7 +101,6 @@ public final class ReplayWait {
                 + " left");
       }
     }
-    logger.accept("warning: the fabric still lacks a leader, or a host is not in step");
-    processes.describe().forEach(logger);
+    return false;
   }
 }

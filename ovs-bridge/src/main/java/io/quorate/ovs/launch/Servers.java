@@ -3,8 +3,10 @@ package io.quorate.ovs.launch;
 import static java.util.stream.Collectors.joining;
 
 import io.quorate.base.disk.UncheckedIo;
+import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.supervision.HostStatus.State;
+import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fabric.process.StartOptions;
 import io.quorate.ovs.server.FirstEnvironment;
 import io.quorate.ovs.server.ServerRequest;
@@ -52,7 +54,12 @@ final class Servers {
     try {
       Files.createDirectories(RunFile.HOSTS.in(directory));
       Path own = Files.createDirectories(RunFile.SERVERS.in(directory));
-      Files.setPosixFilePermissions(own, PosixFilePermissions.fromString("rwxr-xr-x"));
+      boolean isPrivate = reachFoldersByMounts(live, options);
+      if (isPrivate) {
+        Files.setAttribute(own, "unix:gid", RunUser.of(directory).group());
+      }
+      Files.setPosixFilePermissions(
+          own, PosixFilePermissions.fromString(isPrivate ? "rwx--x---" : "rwxr-xr-x"));
     } catch (IOException e) {
       throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
     }
@@ -60,7 +67,7 @@ final class Servers {
         live.startBesideSwitches(
             PROCESS,
             new FirstEnvironment(directory)
-                .withFolder(ProcessCommands.servers(live, hosts, options)));
+                .withFolder(ProcessCommands.servers(live, hosts, options), live.part().isWhole()));
     Wait.until(
         TIMEOUT, "a server is not listening", () -> Files.exists(socket) || !process.isAlive());
     if (!Files.exists(socket)) {
@@ -69,6 +76,19 @@ final class Servers {
     if (!live.isShared()) {
       RunUser.of(directory).ownSockets(List.of(socket));
     }
+  }
+
+  /**
+   * True if no other user needs the real path of a server's folder. A server or a command that
+   * changes its user needs that path without deterministic mode, with --save, and with revision 1,
+   * which an old log of a machine may have.
+   */
+  private static boolean reachFoldersByMounts(Deployment live, LaunchOptions options) {
+    return !live.isShared()
+        && options.hosts().isDeterministic()
+        && options.hosts().save() == null
+        && PreloadedLibrary.newestRevision() > Revision.FIRST
+        && (live.part().isWhole() || new FirstEnvironment(live.runDirectory()).isStored());
   }
 
   /** The servers of a process that has died still hold their ports. */

@@ -10,6 +10,7 @@ import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
+import io.quorate.paxos.Durability;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -74,6 +75,9 @@ public interface SwitchProcesses {
       lines.addAll(notes.describe(FabricProcesses.hosts(statuses.values(), serviceIndex)));
       notes.describeLosses().forEach(each -> lines.add("dropped: " + each));
       lines.addAll(logs.describe());
+      if (fabric().services().get(serviceIndex).group().durability() == Durability.DURABLE) {
+        lines.addAll(logs.lostMembers());
+      }
     }
     lines.add("fast path: " + FastPathStatus.of(statuses.values()).describe());
     return lines;

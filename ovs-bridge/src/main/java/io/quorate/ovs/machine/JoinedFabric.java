@@ -10,10 +10,14 @@ import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.report.Line;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.launch.SwitchProcesses;
+import io.quorate.ovs.server.ServerFileNotes;
+import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.DatapathKind;
+import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.File;
@@ -133,6 +137,10 @@ public final class JoinedFabric implements SwitchProcesses {
         lines.add("links down: " + String.join(", ", survey.linksDown()));
       }
       lines.addAll(describe());
+      if (Files.exists(RunFile.LAUNCH_OPTIONS.in(files.runDirectory()))) {
+        Deployment own = Deployment.open(files.runDirectory());
+        lines.addAll(ServerFileNotes.of(own, LaunchOptions.of(own).hosts()));
+      }
     } catch (TopologyException e) {
       lines.add(String.valueOf(e.getMessage()));
     }

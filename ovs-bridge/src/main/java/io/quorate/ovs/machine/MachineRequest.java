@@ -49,6 +49,12 @@ public sealed interface MachineRequest {
     public record Answer(@Nullable Founding founding, String requestId) {}
   }
 
+  /**
+   * Answered with the machine's {@code FirstEnvironment.Offer}. Refused without keys, since
+   * variables may be secret.
+   */
+  record Environment() implements MachineRequest {}
+
   /** Refused if a {@link Succeed} with this founding would be; it changes nothing. */
   record CanSucceed(Founding founding) implements MachineRequest {}
 

@@ -5,12 +5,12 @@ import io.quorate.base.disk.FileErrors;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
-import io.quorate.ovs.machine.JoinedFabric;
+import io.quorate.ovs.server.OwnFiles;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.server.ServicePort;
-import io.quorate.ovs.switchprocess.LaunchOptions;
-import io.quorate.ovs.topology.AgentFiles;
+import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
@@ -20,8 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,42 +33,28 @@ public final class LiveBackup {
   private final Deployment live;
   private final SwitchProcesses switches;
 
-  private LiveBackup(Deployment live, SwitchProcesses switches) {
-    this.live = live;
-    this.switches = switches;
+  private final OwnFiles ownFiles;
+
+  private LiveBackup(RunningService service) {
+    this.live = service.live();
+    this.switches = service.switches();
+    this.ownFiles = service.options().hosts().ownFiles();
   }
 
   /** {@code fabricName} is null if only one fabric runs. */
   public static LiveBackup of(@Nullable String fabricName) {
-    List<String> names =
-        Stream.concat(LiveFabrics.running().stream(), JoinedFabric.names().stream())
-            .distinct()
-            .toList();
-    if (fabricName == null && names.size() != 1) {
+    RunningService service = RunningService.of(fabricName, "a backup");
+    if (ServicePort.here(service.live()).isEmpty()) {
       throw new TopologyException(
-          names.isEmpty()
-              ? "no fabric is running; start one with `quorate live up`"
-              : String.join(" and ", names) + " are running; choose one with --fabric");
+          service.live().fabric().name()
+              + " has no service host on this machine; run the command where a server runs");
     }
-    String name = fabricName == null ? names.getFirst() : fabricName;
-    Optional<JoinedFabric> joined = JoinedFabric.named(name);
-    Deployment live =
-        joined.isPresent()
-            ? Deployment.open(AgentFiles.root().resolve(name))
-            : LiveFabrics.open(name);
-    if (ServicePort.here(live).isEmpty()) {
-      throw new TopologyException(
-          name + " has no service host on this machine; run the command where a server runs");
-    }
-    LaunchOptions options = LaunchOptions.of(live);
-    if (options.server() == null
-        || !options.hosts().isDeterministic()
-        || live.fabric().services().size() > 1) {
-      throw new TopologyException(
-          "a backup needs one service, with --server in deterministic mode; use the server's own tools as a client");
-    }
-    return new LiveBackup(
-        live, joined.isPresent() ? joined.get() : new FabricProcesses(live, options));
+    return new LiveBackup(service);
+  }
+
+  /** False if neither the user nor a recipe has said that the server's files hold its data. */
+  public boolean isKnownToBeComplete() {
+    return ownFiles.suitBackups();
   }
 
   /**
@@ -89,6 +73,7 @@ public final class LiveBackup {
         Files.deleteIfExists(link);
         Files.createSymbolicLink(link, draft);
         String failure = request.send(live.runDirectory());
+        replaceFlushed(source);
         if (!failure.isEmpty()) {
           throw new TopologyException(
               "cannot copy the files of %s: %s; no backup was written"
@@ -97,6 +82,10 @@ public final class LiveBackup {
         Path files =
             Files.setPosixFilePermissions(
                 draft.resolve("files"), Files.getPosixFilePermissions(draft));
+        if (FileTrees.list(files).isEmpty()) {
+          throw new TopologyException(
+              "the server has no files, so its data is only in memory, and no backup was written; --flush names a command that writes the data to $SERVER_DIR");
+        }
         new Shell(live.runDirectory()).run("sync", "--file-system", files.toString());
         AtomicFile.renameDurably(files, out);
       } finally {
@@ -110,6 +99,19 @@ public final class LiveBackup {
           e);
     }
     return source;
+  }
+
+  /**
+   * The flush has reached the server from outside the log, so the server is no exact copy any more.
+   */
+  private void replaceFlushed(HostStatus source) {
+
+    if (ownFiles.flush() != null
+        && PacketLogs.ofAllServices(switches).stream()
+            .noneMatch(PacketLogs::areServersTheOnlyCopy)) {
+      switches.tell(
+          live.fabric().host(source.name()).attachedTo(), new SwitchRequest.Resync(source.name()));
+    }
   }
 
   private List<HostStatus> hosts() {

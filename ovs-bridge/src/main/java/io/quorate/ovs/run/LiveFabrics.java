@@ -9,6 +9,7 @@ import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fabric.process.ServerFailure;
@@ -22,6 +23,7 @@ import io.quorate.ovs.launch.UserFlowCheck;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.server.FirstEnvironment;
 import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.ServerFileNotes;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.SwitchRequest;
@@ -121,6 +123,20 @@ public final class LiveFabrics {
    */
   public static String resync(String host, @Nullable String fabricName) {
     return tellSwitchOf(host, fabricName, new SwitchRequest.Resync(host));
+  }
+
+  /** Says what {@link #trust} would accept. */
+  public static List<String> describeTrust(String host, @Nullable String fabricName) {
+    return reachable(fabricName)
+        .flatMap(each -> each.answering().values().stream())
+        .flatMap(each -> each.instances().stream())
+        .flatMap(each -> each.hosts().stream())
+        .filter(each -> each.name().equals(host) && each.state() != HostStatus.State.IN_STEP)
+        .map(
+            each ->
+                "accepting %s, which is %s: %s. Its server may lack writes that clients saw succeed. On a disk, its former server's files stay in servers/%s.last-TIME"
+                    .formatted(host, each.state().words(), each.reason(), host))
+        .toList();
   }
 
   /** As {@link #resync}, but lets the host count as it is. */
@@ -223,6 +239,12 @@ public final class LiveFabrics {
             "--server", String.valueOf(e.getMessage()), "see docs/run/deterministic.md");
       }
     }
+    if (launch.hosts().ownFiles().holdData() && fabric.services().size() > 1) {
+      throw BadFile.whole(
+          "--data-in-files",
+          fabric.name() + " has several services",
+          "give each service a fabric of its own");
+    }
     if (launch.hosts().hasStreams()) {
       KernelSupport.require();
     }
@@ -258,7 +280,7 @@ public final class LiveFabrics {
       throw BadFile.whole(
           file,
           "differs from the running fabric",
-          "run `live down` first, or `live reload` to apply the changes");
+          "`live reload` applies the changes, and `live down` deletes the fabric with its data");
     }
   }
 
@@ -321,6 +343,7 @@ public final class LiveFabrics {
     List<String> lines = new ArrayList<>(new ControllerProcess(live).describe());
     if (live.fabric().hasPaxos()) {
       lines.addAll(processes(live).describe());
+      lines.addAll(ServerFileNotes.of(live, LaunchOptions.of(live).hosts()));
     }
     if (live.fabric().hasNetwork()) {
       lines.addAll(new LiveNetwork(live, _ -> {}).describeHosts());

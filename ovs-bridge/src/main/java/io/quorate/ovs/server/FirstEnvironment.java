@@ -3,8 +3,10 @@ package io.quorate.ovs.server;
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
+import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.File;
 import java.io.IOException;
@@ -32,7 +34,7 @@ public record FirstEnvironment(Path runDirectory) {
 
   /** A member has one of these files once a server has finished a step. */
   private static final Pattern TRACE_OF_A_SERVER =
-      Pattern.compile("(replies\\d+|image\\d+|state)-.*");
+      Pattern.compile("(replies\\d+|files\\d+|image\\d+|state)-.*");
 
   private static final Pattern RELATIVE_PROGRAM = Pattern.compile("[\\w.-]+/[\\w./-]+(?=\\s|$)");
 
@@ -51,17 +53,52 @@ public record FirstEnvironment(Path runDirectory) {
   }
 
   /**
-   * Call before the servers start. Until a server has finished a step, the user may still correct
-   * the environment.
+   * What one machine proposes for all machines.
+   *
+   * @param record the text of the file; empty for a log without a record
+   * @param isFinal true if a server has run with it
    */
+  public record Offer(String record, boolean isFinal) {}
+
+  public boolean isStored() {
+    return Files.exists(file());
+  }
+
+  /**
+   * False until a server has finished a step, and while the servers are about to start from their
+   * files.
+   */
+  public boolean isFinal() {
+    return hasServed() && !Files.exists(DataFolder.restartMark(runDirectory));
+  }
+
+  /** Call before the servers of a single machine start. */
   void keep(String command) throws IOException {
-    if (!hasServed()) {
-      Map<String, String> variables = new TreeMap<>(System.getenv());
-      variables.remove(Shell.MARK);
-      chooseLocale(command, variables);
-      var _ = PrivateFolders.make(RunFile.KEPT.in(runDirectory));
-      AtomicFile.replaceDurably(
-          file(), JsonText.write(new Stored(here(), isEmpty(here()), variables)));
+    adopt(offer(command));
+  }
+
+  public Offer offer(String command) throws IOException {
+    if (isFinal()) {
+      return new Offer(isStored() ? Files.readString(file()) : "", true);
+    }
+    Map<String, String> variables = new TreeMap<>(System.getenv());
+    variables.remove(Shell.MARK);
+    variables.put("PATH", SystemPrograms.ofThisProcess().path());
+    variables.put("LC_ALL", Shell.locale());
+    chooseLocale(command, variables);
+    return new Offer(JsonText.write(new Stored(here(), isEmpty(here()), variables)), false);
+  }
+
+  /** Does nothing once this machine's own environment is final. */
+  public void adopt(Offer offer) throws IOException {
+    if (isFinal()) {
+      return;
+    }
+    var _ = PrivateFolders.make(RunFile.KEPT.in(runDirectory));
+    if (offer.record().isEmpty()) {
+      Files.deleteIfExists(file());
+    } else {
+      AtomicFile.replaceDurably(file(), offer.record());
     }
   }
 
@@ -103,6 +140,12 @@ public record FirstEnvironment(Path runDirectory) {
     return withProgramFrom(folder, command);
   }
 
+  /** A command beside the server may need the server's variables, such as its password. */
+  void addMissing(Map<String, String> variables) {
+    Optional.ofNullable(read())
+        .ifPresent(first -> first.variables().forEach(variables::putIfAbsent));
+  }
+
   /** A program that the first working directory lacks is taken from the present one. */
   private static String withProgramFrom(File folder, String command) {
     Matcher program = RELATIVE_PROGRAM.matcher(command);
@@ -113,11 +156,11 @@ public record FirstEnvironment(Path runDirectory) {
 
   /**
    * If the first working directory is gone, this command and its children find the present one
-   * under that path.
+   * under that path. A machine that {@code isAlone} replaces an environment that is not final.
    */
-  public List<String> withFolder(List<String> command) {
+  public List<String> withFolder(List<String> command, boolean isAlone) {
     Stored first = read();
-    if (first == null || !first.isFolderGone() || !hasServed()) {
+    if (first == null || !first.isFolderGone() || (isAlone && !isFinal())) {
       return command;
     }
     return Stream.concat(
@@ -136,7 +179,7 @@ public record FirstEnvironment(Path runDirectory) {
 
   /** Says how the servers will start otherwise than the user may expect. */
   public Optional<String> warning(String command) {
-    if (!hasServed()) {
+    if (!isFinal()) {
       return Optional.empty();
     }
     Stored first = read();

@@ -1,15 +1,11 @@
 package io.quorate.ovs.server;
 
-import io.quorate.fabric.process.PreloadedLibrary;
-import io.quorate.fabric.process.ServerFailure;
-import io.quorate.fabric.process.StartOptions;
 import io.quorate.ovs.topology.Deployment;
-import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
+import io.quorate.ovs.topology.ServerFolder;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,13 +19,10 @@ import java.util.stream.Stream;
  */
 final class HostCommand implements Server {
 
-  /** The mode 1777. */
-  private static final int LIKE_TMP = 0b1_111_111_111;
-
   /** The least exit value of a process that a signal has ended. */
   private static final int SIGNALLED = 128;
 
-  private static final String PRELOAD = "LD_PRELOAD";
+  static final String PRELOAD = "LD_PRELOAD";
 
   /** The name of the library's process that gives a server its steps, from revision 2 on. */
   private static final String INIT = "quorate-init";
@@ -60,11 +53,16 @@ final class HostCommand implements Server {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(file.toFile()));
     FirstEnvironment.chooseLocale(command, builder.environment());
-    String text =
-        isPreloaded ? new FirstEnvironment(live.runDirectory()).restore(builder, command) : command;
+    FirstEnvironment first = new FirstEnvironment(live.runDirectory());
+    first.addMissing(builder.environment());
+    String text = isPreloaded ? first.restore(builder, command) : command;
     words.addAll(List.of("sh", "-c", text));
     builder.command(words).environment().putAll(on.environment());
-    builder.environment().put("SERVER_DIR", folder(live, on).toString());
+    builder
+        .environment()
+        .put(
+            "SERVER_DIR",
+            new ServerFolder(live.runDirectory(), on.host().name()).path().toString());
     try {
       this.process = builder.start();
     } catch (IOException e) {
@@ -72,49 +70,9 @@ final class HostCommand implements Server {
     }
   }
 
-  /** Starts the host's server, with a new folder. */
-  static HostCommand server(Deployment live, ServicePort on, String command, HostOptions options) {
-    renewFolder(live, on, new FirstFiles(live.runDirectory(), options.files()));
-    return new HostCommand(
-        live, on, command, options.isDeterministic() ? preloading(options.start()) : Map.of());
-  }
-
-  private static Map<String, String> preloading(StartOptions start) {
-    Map<String, String> variables = start.variables();
-    try {
-      variables.put(PRELOAD, PreloadedLibrary.installed().toString());
-    } catch (ServerFailure e) {
-      throw new TopologyException(String.valueOf(e.getMessage()), e);
-    }
-    return variables;
-  }
-
   /** The file to which the host's commands print. */
   static Path output(Deployment live, ServicePort of) {
     return ServerOutput.fileOf(live.runDirectory(), of.host().name());
-  }
-
-  private static Path folder(Deployment live, ServicePort of) {
-    return RunFile.SERVERS
-        .in(live.runDirectory())
-        .resolve(of.host().name() + ".files")
-        .toAbsolutePath();
-  }
-
-  /**
-   * Gives the host's next server a folder with only the first files, in which it may write as any
-   * user.
-   */
-  private static void renewFolder(Deployment live, ServicePort of, FirstFiles files) {
-    Path folder = folder(live, of);
-    try {
-      files.copyTo(PrivateFolders.renew(folder));
-      Files.setAttribute(folder, "unix:uid", 0);
-      Files.setAttribute(folder, "unix:gid", 0);
-      Files.setAttribute(folder, "unix:mode", LIKE_TMP);
-    } catch (IOException e) {
-      throw new TopologyException("cannot empty " + folder + ": " + e.getMessage(), e);
-    }
   }
 
   /** Waits for its end, and throws unless that was a success and in time. */

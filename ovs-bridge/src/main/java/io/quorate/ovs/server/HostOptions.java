@@ -36,12 +36,14 @@ public record HostOptions(
     Upkeep upkeep,
     @Nullable Path criu,
     @Nullable Path files,
-    StartOptions start) {
+    StartOptions start,
+    OwnFiles ownFiles) {
 
   public HostOptions {
     // Older files lack these fields.
     upkeep = Objects.requireNonNullElse(upkeep, Upkeep.DEFAULT);
     start = Objects.requireNonNullElse(start, StartOptions.DEFAULT);
+    ownFiles = Objects.requireNonNullElse(ownFiles, OwnFiles.UNKNOWN);
   }
 
   public HostOptions(
@@ -65,7 +67,8 @@ public record HostOptions(
         Upkeep.DEFAULT,
         null,
         null,
-        StartOptions.DEFAULT);
+        StartOptions.DEFAULT,
+        OwnFiles.UNKNOWN);
   }
 
   public static final HostOptions DEFAULT =
@@ -94,7 +97,8 @@ public record HostOptions(
         upkeep,
         criu,
         files,
-        start);
+        start,
+        ownFiles);
   }
 
   public HostOptions underTheLogsClock() {
@@ -110,11 +114,15 @@ public record HostOptions(
         upkeep,
         criu,
         files,
-        start);
+        start,
+        ownFiles);
   }
 
   public HostOptions with(
-      @Nullable Path otherCriu, @Nullable Path otherFiles, StartOptions otherStart) {
+      @Nullable Path otherCriu,
+      @Nullable Path otherFiles,
+      StartOptions otherStart,
+      OwnFiles otherOwnFiles) {
     return new HostOptions(
         requestId,
         logBytes,
@@ -127,7 +135,8 @@ public record HostOptions(
         upkeep,
         otherCriu,
         otherFiles,
-        otherStart);
+        otherStart,
+        otherOwnFiles);
   }
 
   /** Reads a pattern for requests, which are bytes and have no lines. */
@@ -156,6 +165,7 @@ public record HostOptions(
             upkeep,
             criu,
             files,
-            start);
+            start,
+            ownFiles);
   }
 }

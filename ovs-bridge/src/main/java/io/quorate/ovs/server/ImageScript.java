@@ -56,7 +56,7 @@ public final class ImageScript {
     try {
       Path work = Files.createTempDirectory("quorate-criu");
       try {
-        run("check", work, criu);
+        run(_ -> {}, "check", work, criu);
         return "";
       } finally {
         FileTrees.delete(work);
@@ -99,13 +99,13 @@ public final class ImageScript {
     try {
       complete(streams);
     } catch (TopologyException e) {
-      run("release", work, server);
+      run(_ -> {}, "release", work, server);
       throw e;
     }
   }
 
-  private static void run(Object... words) throws IOException {
-    new ImageScript(words).complete(_ -> {});
+  static void run(Streams streams, Object... words) throws IOException {
+    new ImageScript(words).complete(streams);
   }
 
   /** Closes the script's output, which ends the script, and waits for that end. */

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.HexFormat;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
@@ -36,6 +37,13 @@ final class ImageSeal {
 
   ImageSeal(byte[] secret) {
     this.secret = new SecretKeySpec(secret, HMAC);
+  }
+
+  /** A seal that opens only what was sealed for this purpose. */
+  ImageSeal derive(String purpose) {
+    return new ImageSeal(
+        (purpose + " " + HexFormat.of().formatHex(secret.getEncoded()))
+            .getBytes(StandardCharsets.US_ASCII));
   }
 
   static byte[] randomBytes() {

@@ -4,6 +4,7 @@ import io.quorate.fabric.process.LibraryLines;
 import io.quorate.fabric.process.StartOptions;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
@@ -12,6 +13,10 @@ final class KeptServer {
 
   /** The time that a server gets between its socket for IPv6 and that for IPv4. */
   private static final long IPV6_ONLY_NS = 10_000_000_000L;
+
+  interface Work {
+    void run() throws IOException;
+  }
 
   private final String host;
   private final int port;
@@ -93,23 +98,40 @@ final class KeptServer {
   }
 
   synchronized void restart() {
+    // Under the log's clock a server listens at once, so why it cannot run shows only afterwards.
+    String obstacle = server.isAlive() ? "" : server.obstacle();
+    var _ = restartWith(starter);
+    if (!obstacle.isEmpty()) {
+      throw new TopologyException(ending);
+    }
+  }
+
+  /** Replaces the server by another, and returns the new server's socket. */
+  synchronized long restartWith(Supplier<Server> next) {
     if (crashed) {
       throw new TopologyException(host + " has crashed");
     }
-    // Under the log's clock a server listens at once, so why it cannot run shows only afterwards.
-    boolean hasEnded = !server.isAlive();
-    String obstacle = hasEnded ? server.obstacle() : "";
-    ending = hasEnded ? ending() : ending;
+    ending = server.isAlive() ? ending : ending();
     server.kill();
     Wait.until("another program holds the service port of " + host, () -> !sockets.isBound());
-    server = starter.get();
+    server = next.get();
     awaitListening();
     if (paused) {
       server.pause(true);
     }
-    if (!obstacle.isEmpty()) {
-      throw new TopologyException(ending);
+    return sockets.look().socket();
+  }
+
+  /**
+   * Does work on the files of the server with this socket, which no fault replaces meanwhile. False
+   * if that server is gone.
+   */
+  synchronized boolean withServer(long socket, Work work) throws IOException {
+    boolean isThere = sockets.look().socket() == socket;
+    if (isThere) {
+      work.run();
     }
+    return isThere;
   }
 
   /** Does nothing while the host is down. */

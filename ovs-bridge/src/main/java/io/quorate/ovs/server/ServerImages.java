@@ -2,6 +2,7 @@ package io.quorate.ovs.server;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.ovs.auth.GroupKey;
+import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
@@ -52,9 +53,13 @@ final class ServerImages {
   /**
    * The secret is stored at its first use. Several machines derive it from the key that they share.
    */
-  static ImageSeal sealOf(Path runDirectory, @Nullable Path sharedKey) throws IOException {
+  static synchronized ImageSeal sealOf(Path runDirectory, @Nullable Path sharedKey)
+      throws IOException {
     Path file = PrivateFolders.make(RunFile.KEPT.in(runDirectory)).resolve("image1.key");
     if (!Files.exists(file)) {
+      if (sharedKey == null && hasFile(runDirectory, "(image|files)1-.*")) {
+        throw new TopologyException(file + " is lost; restore it, since no image loads without it");
+      }
       byte[] secret =
           sharedKey == null ? ImageSeal.randomBytes() : GroupKey.read(sharedKey).derive("images");
       AtomicFile.replaceDurably(file, HexFormat.of().formatHex(secret));
@@ -69,11 +74,15 @@ final class ServerImages {
 
   /** For a start without CRIU. The log no longer has the requests that are in an image. */
   static void requireNone(Path runDirectory) throws IOException {
+    if (hasFile(runDirectory, "image1-.*") && !Files.exists(DataFolder.restartMark(runDirectory))) {
+      throw new TopologyException(
+          "the servers' data is in images, which need CRIU; name a working one with --criu");
+    }
+  }
+
+  private static boolean hasFile(Path runDirectory, String pattern) throws IOException {
     try (Stream<Path> all = Files.walk(RunFile.SWITCHES.in(runDirectory))) {
-      if (all.anyMatch(each -> String.valueOf(each.getFileName()).startsWith("image1-"))) {
-        throw new TopologyException(
-            "the servers' data is in images, which need CRIU; name a working one with --criu");
-      }
+      return all.anyMatch(each -> String.valueOf(each.getFileName()).matches(pattern));
     }
   }
 

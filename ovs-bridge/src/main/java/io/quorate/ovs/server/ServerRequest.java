@@ -1,11 +1,13 @@
 package io.quorate.ovs.server;
 
 import io.quorate.base.text.Printable;
+import io.quorate.fabric.hosts.driver.FilesKeeper;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Function;
 
 /** A request on the control socket of {@link ServersMain}; it is answered when it is done. */
 public sealed interface ServerRequest {
@@ -37,6 +39,26 @@ public sealed interface ServerRequest {
   /** Loads an image from such a file, or runs the user's command on a copy of the file. */
   record Load(String host, Path file) implements ServerRequest {}
 
+  /** As {@link FilesKeeper#saveFiles}. */
+  record SaveFiles(String host, long socket, long point, Path file) implements ServerRequest {}
+
+  /** As {@link FilesKeeper#checkFiles}; any host of the machine will do. */
+  record CheckFiles(String host, long point, Path file) implements ServerRequest {}
+
+  /** As {@link FilesKeeper#restartFrom}, and answered with {@link FilesKeeper.Started}. */
+  record RestartFrom(String host, long point, Path file) implements ServerRequest {
+    public FilesKeeper.Started ask(Path runDirectory) {
+      return exchange(
+          runDirectory,
+          FilesKeeper.Started.class,
+          started -> started,
+          why -> new FilesKeeper.Started(0, why));
+    }
+  }
+
+  /** As {@code HostKeeper.caughtUp}. */
+  record CaughtUp(String host, long socket, boolean isProved) implements ServerRequest {}
+
   /** Brings the host's {@link DatagramLog} up to date on disk. */
   record Flush(String host) implements ServerRequest {}
 
@@ -58,17 +80,21 @@ public sealed interface ServerRequest {
 
   /** Returns an empty text for success, and otherwise the reason. */
   default String send(Path runDirectory) {
+    return exchange(runDirectory, ControlSocket.Done.class, _ -> "", why -> why);
+  }
+
+  /** Sends the request, and converts its answer or the reason for its failure. */
+  default <A extends Record, R> R exchange(
+      Path runDirectory, Class<A> answerType, Function<A, R> answered, Function<String, R> failed) {
     try (ControlSocket.Client client = ControlSocket.Client.connect(socket(runDirectory))) {
       // The other requests take time in proportion to the server's data.
       boolean isQuick = this instanceof Flush || this instanceof Check || this instanceof BeginRun;
-      var _ =
-          client.send(
-              this, ControlSocket.Done.class, isQuick ? Duration.ofMinutes(5) : Duration.ofDays(7));
-      return "";
+      return answered.apply(
+          client.send(this, answerType, isQuick ? Duration.ofMinutes(5) : Duration.ofDays(7)));
     } catch (ControlSocket.Refusal e) {
-      return Printable.line(String.valueOf(e.getMessage()));
+      return failed.apply(Printable.line(String.valueOf(e.getMessage())));
     } catch (IOException e) {
-      return "the process of the servers does not answer: " + e.getMessage();
+      return failed.apply("the process of the servers does not answer: " + e.getMessage());
     }
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.ovs.server;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.hosts.driver.FilesKeeper;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.SteppedServer;
 import io.quorate.fabric.server.AnsweringProgram;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -63,16 +65,19 @@ public final class ServersMain {
   private final SwitchFileAccess files;
   private final StateCommands states;
   private final Map<String, ServerImages> images = new LinkedHashMap<>();
+  private final Map<String, UserServer> users = new LinkedHashMap<>();
   private final Map<String, Served> hosts = new LinkedHashMap<>();
   private final List<ServerWatch> watches = new ArrayList<>();
   private final Map<String, Lock> turns = new ConcurrentHashMap<>();
   private volatile boolean isChecked;
+  private PackedFiles packed;
 
   /** {@code asSwitch} runs work with the file permissions of the switch processes. */
   public ServersMain(Deployment live, HostOptions options, Consumer<Runnable> asSwitch) {
     this.live = live;
     this.options = options;
     this.files = new SwitchFileAccess(live.runDirectory(), asSwitch);
+    this.packed = new PackedFiles(files, null);
     this.states = new StateCommands(live, options, files);
   }
 
@@ -102,10 +107,12 @@ public final class ServersMain {
       throws IOException {
     if (command != null) {
       new FirstFiles(live.runDirectory(), options.files()).keep();
-      if (options.isDeterministic()) {
+      if (options.isDeterministic() && live.part().isWhole()) {
         new FirstEnvironment(live.runDirectory()).keep(command);
       }
-      prepareImages(live.part().isWhole() ? null : groupKey);
+      new OutsideFiles(live.runDirectory()).dropUnproved();
+      packed = new PackedFiles(files, live.part().isWhole() ? null : groupKey);
+      prepareImages(packed.sharedKey());
     }
     for (ServicePort port : ServicePort.here(live)) {
       hosts.put(port.host().name(), serve(port, command, application));
@@ -124,6 +131,9 @@ public final class ServersMain {
 
   private void prepareImages(@Nullable Path sharedKey) throws IOException {
     Path criu = options.criu();
+    if (options.ownFiles().holdData()) {
+      var _ = ServerImages.sealOf(live.runDirectory(), sharedKey);
+    }
     if (criu == null) {
       ServerImages.requireNone(live.runDirectory());
       return;
@@ -185,14 +195,21 @@ public final class ServersMain {
             : _ -> {};
     ServerWatch watch = new ServerWatch(live, port, !options.isDeterministic());
     watches.add(watch);
-    Supplier<Server> external =
-        () -> {
-          clearLog.accept(false);
-          watch.beforeStart();
-          return HostCommand.server(live, port, String.valueOf(command), options);
-        };
-    return new Served(
-        port, command == null ? null : keep(port, external), log, () -> clearLog.accept(true));
+    if (command == null) {
+      return new Served(port, null, log, () -> clearLog.accept(true));
+    }
+    UserServer user =
+        new UserServer(
+            live,
+            port,
+            command,
+            options,
+            () -> {
+              clearLog.accept(false);
+              watch.beforeStart();
+            });
+    users.put(name, user);
+    return new Served(port, keep(port, user::start), log, () -> clearLog.accept(true));
   }
 
   private static SteppedServer.Program program(Application application, ServicePort port) {
@@ -212,14 +229,13 @@ public final class ServersMain {
       throw new IllegalArgumentException(request.host() + " is not a service host");
     }
     try {
-      execute(request, host, images.get(request.host()));
+      return execute(request, host, images.get(request.host()));
     } catch (IOException e) {
       throw new TopologyException(String.valueOf(e.getMessage()), e);
     }
-    return new ControlSocket.Done();
   }
 
-  private void execute(ServerRequest request, Served host, @Nullable ServerImages image)
+  private Record execute(ServerRequest request, Served host, @Nullable ServerImages image)
       throws IOException {
     switch (request) {
       case ServerRequest.Restart _ -> inTurn(request, () -> restart(host, image));
@@ -235,15 +251,57 @@ public final class ServersMain {
           Objects.requireNonNull(image, "the fabric has no images").finish(file);
       case ServerRequest.Load(String _, Path file) ->
           inTurn(request, () -> load(host, image, file));
-      case ServerRequest.Backup backup ->
+      case ServerRequest.Backup backup -> inTurn(request, () -> backUp(host, backup));
+      case ServerRequest.SaveFiles save -> inTurn(request, () -> saveFiles(host, save));
+      case ServerRequest.CheckFiles(String _, long point, Path file) -> packed.check(point, file);
+      case ServerRequest.CaughtUp(String _, long socket, boolean isProved) -> {
+        if (users.containsKey(request.host())) {
           inTurn(
-              request,
-              () ->
-                  ImageScript.backup(
-                      backup.link(live.runDirectory()).toRealPath(),
-                      kept(host).pid(),
-                      backup.step()));
+              request, () -> kept(host).withServer(socket, () -> user(request).caughtUp(isProved)));
+        }
+      }
+      case ServerRequest.RestartFrom from -> {
+        return restartFrom(host, from);
+      }
     }
+    return new ControlSocket.Done();
+  }
+
+  private void saveFiles(Served host, ServerRequest.SaveFiles save) throws IOException {
+    if (!kept(host)
+        .withServer(
+            save.socket(), () -> packed.pack(user(save).finish(), save.point(), save.file()))) {
+      throw new TopologyException("its server has ended or restarted");
+    }
+  }
+
+  private void backUp(Served host, ServerRequest.Backup backup) throws IOException {
+    Path target = backup.link(live.runDirectory()).toRealPath();
+    long server = kept(host).pid();
+    user(backup).flush();
+    ImageScript.backup(target, server, backup.step());
+  }
+
+  private FilesKeeper.Started restartFrom(Served host, ServerRequest.RestartFrom from)
+      throws IOException {
+    UserServer user = user(from);
+    Supplier<Server> next =
+        from.point() == 0
+            ? user::start
+            : () ->
+                user.start(
+                    from.point(), folder -> packed.unpack(from.point(), from.file(), folder));
+    AtomicLong socket = new AtomicLong();
+    inTurn(from, () -> socket.set(kept(host).restartWith(next)));
+    return new FilesKeeper.Started(socket.get(), "");
+  }
+
+  private UserServer user(ServerRequest request) {
+    UserServer user = users.get(request.host());
+    if (user == null) {
+      throw new IllegalArgumentException("the fabric has no --server");
+    }
+    return user;
   }
 
   private static void restart(Served host, @Nullable ServerImages image) throws IOException {
@@ -270,12 +328,8 @@ public final class ServersMain {
     host.loaded().run();
   }
 
-  private interface Work {
-    void run() throws IOException;
-  }
-
   /** A switch process that has died may have left a command running, which must end first. */
-  private void inTurn(ServerRequest request, Work command) throws IOException {
+  private void inTurn(ServerRequest request, KeptServer.Work command) throws IOException {
     Lock turn = turns.computeIfAbsent(request.host(), _ -> new ReentrantLock(true));
     turn.lock();
     try {

@@ -187,6 +187,16 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
     }
   }
 
+  /** Needs no further room, so it also works on a full disk. */
+  @Override
+  public void rewrite(String name) {
+    for (ByteBuffer rest = ByteBuffer.wrap(read(name, 0, Integer.MAX_VALUE));
+        rest.hasRemaining(); ) {
+      attempt(name, () -> open(name).channel.write(rest, rest.position()));
+    }
+    changed.add(name);
+  }
+
   @Override
   public void rename(String name, String newName) {
     var _ = shut(name);

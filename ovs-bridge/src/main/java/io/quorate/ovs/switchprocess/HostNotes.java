@@ -73,6 +73,7 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
             FATAL,
             SKIPPED,
             DISK_FULL,
+            RENEWED,
             SAVED,
             BACK ->
             false;
@@ -84,7 +85,9 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
     }
 
     public boolean isTrouble() {
-      return kind != HostEvent.Kind.SAVED && kind != HostEvent.Kind.BACK;
+      return kind != HostEvent.Kind.SAVED
+          && kind != HostEvent.Kind.RENEWED
+          && kind != HostEvent.Kind.BACK;
     }
   }
 

@@ -125,6 +125,11 @@ public record InstanceStatus(
         : new Refusal(0, answered, refusal, 0, horizon);
   }
 
+  /** True if the member has no usable Paxos log. */
+  public boolean lacksLog() {
+    return recovering || !refused.isEmpty();
+  }
+
   /** True if the Paxos log or the packet log waits for room. */
   public boolean lacksRoom() {
     return diskFull || (packetLog != null && packetLog.isDiskFull());

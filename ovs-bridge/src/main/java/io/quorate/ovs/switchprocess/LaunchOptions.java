@@ -110,7 +110,7 @@ public record LaunchOptions(
           live.fabric().name()
               + (DataFolder.of(live.runDirectory()).isPresent()
                   ? " has not finished its start; wait, or run `quorate live stop`"
-                  : " was not built completely; run `quorate live down` to remove it"),
+                  : " was not built completely; run `quorate live down` to remove it and its data, or `live stop` if it has --data"),
           e);
     }
   }

@@ -1,5 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchcontrol.TickClock;
 import io.quorate.fabric.switchprogram.SessionId;
@@ -122,6 +123,10 @@ final class LiveInstances {
       throw new IllegalArgumentException("the switch is not a member");
     }
     return replica.highestSequence();
+  }
+
+  void restartServers(RestartOrder order) {
+    instances.forEach(each -> each.logic().restartServers(order));
   }
 
   boolean skip() {

@@ -1,11 +1,13 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.driver.FilesKeeper;
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.PortSockets;
 import io.quorate.ovs.server.ServerOutput;
 import io.quorate.ovs.server.ServerRequest;
+import io.quorate.ovs.topology.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,12 +16,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link HostKeeper} of one instance. It looks at the hosts on another thread, and leaves what
  * needs privileges to the servers' process. For the loop's thread only.
  */
 final class LiveKeeper implements HostKeeper, AutoCloseable {
+
+  private static final long RETRY_MS = 5_000;
 
   private final Path runDirectory;
   private final HostOptions options;
@@ -89,7 +95,7 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
     }
   }
 
-  private void write(ServerRequest request, String file, Consumer<String> done) {
+  void write(ServerRequest request, String file, Consumer<String> done) {
     send(
         request,
         failure -> {
@@ -104,16 +110,44 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
   }
 
   @Override
+  public @Nullable FilesKeeper filesKeeper() {
+    return canRestart() ? new LiveFilesKeeper(this, runDirectory, files, sockets.keySet()) : null;
+  }
+
+  /**
+   * Repeats the request after a failure, since the next start would otherwise prefer older files.
+   */
+  @Override
+  public void caughtUp(Host host, long socket, boolean isProved) {
+    if (canRestart()) {
+      send(
+          new ServerRequest.CaughtUp(host.name(), socket, isProved),
+          failure -> {
+            if (!failure.isEmpty()) {
+              beside(
+                  () -> {
+                    Wait.sleep(RETRY_MS);
+                    return failure;
+                  },
+                  _ -> caughtUp(host, socket, isProved));
+            }
+          });
+    }
+  }
+
+  @Override
   public String outputOf(Host host) {
     Path file = ServerOutput.fileOf(runDirectory, host.name());
     return canRestart() && Files.exists(file) ? file.toString() : "";
   }
 
   private void send(ServerRequest request, Consumer<String> done) {
-    Thread.ofPlatform()
-        .daemon()
-        .name("keeper " + request.host())
-        .start(() -> answer(done, request.send(runDirectory)));
+    beside(() -> request.send(runDirectory), done);
+  }
+
+  /** Does slow work on a thread of its own, and gives the result to the loop. */
+  <T> void beside(Supplier<T> work, Consumer<T> done) {
+    Thread.ofPlatform().daemon().name("keeper").start(() -> answer(done, work.get()));
   }
 
   private <T> void answer(Consumer<T> callback, T result) {

@@ -3,10 +3,14 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.switchprogram.Registers;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -32,13 +36,35 @@ public final class MappedRegisters implements Registers {
         throw BadFile.whole(
             file.toString(),
             "has " + channel.size() + " bytes where the fabric needs " + bytes,
-            "it belongs to another fabric: take that one down first");
+            "it is damaged, or belongs to another fabric");
       }
       MappedByteBuffer mapped = channel.map(FileChannel.MapMode.READ_WRITE, 0, bytes);
       return new MappedRegisters(mapped.order(ByteOrder.nativeOrder()).asLongBuffer());
     } catch (IOException e) {
       throw BadFile.whole(
           file.toString(), "cannot be used: " + e.getMessage(), "check that the disk has room");
+    }
+  }
+
+  /**
+   * Syncs the registers of another process. Linux never retries a page whose write has failed, so
+   * each register first gets an atomic write that changes nothing.
+   */
+  static void sync(Path file) throws IOException {
+    try (FileChannel channel =
+            FileChannel.open(
+                file,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                LinkOption.NOFOLLOW_LINKS);
+        Arena arena = Arena.ofConfined()) {
+      MemorySegment all = channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size(), arena);
+      for (long at = 0; at + Long.BYTES <= all.byteSize(); at += Long.BYTES) {
+        var _ = (long) ValueLayout.JAVA_LONG.varHandle().getAndAdd(all, at, 0L);
+      }
+      channel.force(true);
+    } catch (InternalError unwritablePage) {
+      throw new IOException("cannot write " + file, unwritablePage);
     }
   }
 

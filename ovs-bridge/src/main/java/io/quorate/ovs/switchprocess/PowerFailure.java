@@ -1,7 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.base.disk.AtomicFile;
-import io.quorate.base.disk.FileTrees;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
@@ -25,7 +24,7 @@ public final class PowerFailure {
   public static void prepare(Deployment live) throws IOException {
     for (Switch each : live.switches()) {
       for (int serviceIndex = 0; serviceIndex < live.fabric().services().size(); serviceIndex++) {
-        FileTrees.sync(new SwitchFiles(live, each.name()).registers(serviceIndex));
+        MappedRegisters.sync(new SwitchFiles(live, each.name()).registers(serviceIndex));
       }
     }
   }

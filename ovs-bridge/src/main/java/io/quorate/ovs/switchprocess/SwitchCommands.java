@@ -1,5 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.net.socket.ControlSocket;
 import java.util.function.Supplier;
@@ -26,6 +27,7 @@ record SwitchCommands(
       case SwitchRequest.Skip() -> {
         return new SwitchRequest.Skip.Answer(instances.skip());
       }
+      case SwitchRequest.RestartServers(RestartOrder order) -> instances.restartServers(order);
       case SwitchRequest.Resync(String host) -> instances.command(host, SwitchInstance::resync);
       case SwitchRequest.Trust(String host) -> instances.command(host, SwitchInstance::trust);
       case SwitchRequest.HandOver(String to) -> instances.handOver(to);

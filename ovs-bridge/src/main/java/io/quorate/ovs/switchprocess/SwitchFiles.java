@@ -215,8 +215,18 @@ public final class SwitchFiles {
         throw BadFile.whole(
             file.toString(),
             "is lost, so the switch does not know what it has done before",
-            "take the fabric down and up again");
+            "on one machine with --data, run `quorate live stop` and the same `live up`; on several machines, use `quorate live replace`");
       }
+    }
+  }
+
+  /** True if the switch has its count of starts, and so many registers. */
+  public boolean isIntact(int serviceIndex, int count) {
+    try {
+      return Files.size(registers(serviceIndex)) == (long) count * Long.BYTES
+          && Files.readString(instance(serviceIndex).resolve(STARTS)).matches("\\d{1,10}\\s*");
+    } catch (IOException lost) {
+      return false;
     }
   }
 

@@ -1,6 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.base.json.JsonKey;
+import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.paxos.Configuration;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,9 @@ public sealed interface SwitchRequest {
     /** {@code known} is false if the switch knows of no request that could be skipped. */
     public record Answer(boolean known) {}
   }
+
+  /** For one member of a fabric with one service. */
+  record RestartServers(RestartOrder order) implements SwitchRequest {}
 
   /** Each leader in this process hands over to the member at that switch. */
   record HandOver(String to) implements SwitchRequest {}

@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
  *   quorate-unfinished   marks a folder that has served nobody, or is being deleted
  *   fabric.yaml          the description
  *   running              a link to the run directory of the last start
+ *   quorate-spare/       see {@link SpareFiles}
  *   switches/ and others see {@link DataMounts}
  * </pre>
  *
@@ -37,9 +38,19 @@ import java.util.regex.Pattern;
  */
 public record DataFolder(Path path) {
   private static final long FORMAT = 1;
-  private static final String MANIFEST = "quorate-data.json";
+
+  /**
+   * The log of such a folder may have a restart from files, which release 0.6.0 would take for
+   * damage.
+   */
+  private static final long FORMAT_WITH_RESTARTS = 2;
+
+  static final String MANIFEST = "quorate-data.json";
   private static final String UNFINISHED = "quorate-unfinished";
   private static final String RUNNING = "running";
+
+  /** These options may change when the servers are about to start from their files. */
+  private static final List<String> OF_ONE_START = List.of("--server", "--ignore-seccomp");
 
   /** A start writes sockets and a few small files. */
   private static final long START_BYTES = 1 << 20;
@@ -49,7 +60,7 @@ public record DataFolder(Path path) {
    */
   private static final Pattern RECIPE =
       Pattern.compile(
-          "(?<=^--server ')(?:/\\S*/(examples/servers/)|'/[^']*/(examples/servers/[^']*)')");
+          "(?<=^--server '|^--server 'exec )(?:/\\S*/(examples/servers/)|'/[^']*/(examples/servers/[^']*)')");
 
   private record Manifest(long format, Map<String, String> options) {}
 
@@ -121,24 +132,29 @@ public record DataFolder(Path path) {
   }
 
   private void requireSame(Fabric fabric, Map<String, String> options) {
-    String orDelete = ", or delete the data with `quorate live down --data " + path + "`";
     Map<String, String> stored = manifest().options();
     Path description = RunFile.DESCRIPTION.in(path);
-    if (!FabricFile.write(FabricFile.read(description)).equals(FabricFile.write(fabric))) {
+    Optional<String> key = StoredKeys.firstChanged(FabricFile.read(description), fabric);
+    if (key.isPresent()) {
       throw new TopologyException(
-          path + " holds the data of another fabric file; give " + description + orDelete);
+          "%s holds the data of another fabric file, and \"%s\" cannot change; write that key as in %s"
+              .formatted(path, key.get(), description));
     }
+    boolean restarts =
+        Files.exists(restartMark(path)) && !options.getOrDefault("--server", "").isEmpty();
     options.forEach(
         (option, now) -> {
           String was = stored.getOrDefault(option, "");
-          if (!areSameWords(was, now)) {
+          if (!areSameWords(was, now) && !(restarts && OF_ONE_START.contains(option))) {
             throw new TopologyException(
                 "%s differs from the first start of %s, so the replay could differ; start the fabric %s%s"
                     .formatted(
                         option,
                         path,
                         was.isEmpty() ? "without " + option : "with " + was,
-                        orDelete));
+                        OF_ONE_START.contains(option)
+                            ? ". With --data-in-files, the option may change after `live stop`"
+                            : ""));
           }
         });
   }
@@ -155,10 +171,10 @@ public record DataFolder(Path path) {
     Path file = path.resolve(MANIFEST);
     try {
       JsonObject fields = JsonText.read(file);
-      if (fields.number("format") != FORMAT) {
+      if (fields.number("format") != FORMAT && fields.number("format") != FORMAT_WITH_RESTARTS) {
         throw new TopologyException(
-            "%s has format %d, but this version reads format %d; use the version that wrote the folder"
-                .formatted(path, fields.number("format"), FORMAT));
+            "%s has format %d, but this version reads formats up to %d; use the version that wrote the folder"
+                .formatted(path, fields.number("format"), FORMAT_WITH_RESTARTS));
       }
       return JsonRecords.of(Manifest.class, fields);
     } catch (IOException | IllegalArgumentException | ArithmeticException e) {
@@ -182,6 +198,44 @@ public record DataFolder(Path path) {
           JsonText.write(path.resolve(MANIFEST), new Manifest(FORMAT, options));
           describe(fabric);
         });
+  }
+
+  /** Stores the changes that {@link #requireFit} has allowed. */
+  public void update(Fabric fabric, Map<String, String> options, boolean mayRestart) {
+    Manifest stored = manifest();
+    Manifest next =
+        new Manifest(
+            mayRestart ? FORMAT_WITH_RESTARTS : stored.format(),
+            Files.exists(restartMark(path)) ? options : stored.options());
+    attempt(
+        () -> {
+          if (!next.equals(stored)) {
+            AtomicFile.replaceDurably(path.resolve(MANIFEST), JsonText.write(next));
+          }
+          if (!Files.readString(RunFile.DESCRIPTION.in(path)).equals(FabricFile.write(fabric))) {
+            describe(fabric);
+          }
+        });
+  }
+
+  /**
+   * This file exists from a stop that has saved the servers' files until a new server has caught
+   * up.
+   */
+  public static Path restartMark(Path folder) {
+    return RunFile.KEPT.in(folder).resolve("restarting");
+  }
+
+  /** Call after each start. */
+  public void keepSpareFiles() {
+    attempt(() -> new SpareFiles(path).keep());
+  }
+
+  /** Call before each start. */
+  public void restoreLostFiles() {
+    if (!Files.exists(path.resolve(UNFINISHED))) {
+      attempt(() -> new SpareFiles(path).restore());
+    }
   }
 
   private void makePrivate() throws IOException {
@@ -242,7 +296,11 @@ public record DataFolder(Path path) {
   private void deleteContent() throws IOException {
     List<Path> all =
         new ArrayList<>(
-            List.of(path.resolve(MANIFEST), path.resolve(RUNNING), RunFile.DESCRIPTION.in(path)));
+            List.of(
+                path.resolve(MANIFEST),
+                path.resolve(RUNNING),
+                new SpareFiles(path).folder(),
+                RunFile.DESCRIPTION.in(path)));
     DataMounts.ENTRIES.forEach(each -> all.add(each.in(path)));
     for (Path each : all) {
       if (Files.exists(each, LinkOption.NOFOLLOW_LINKS)) {

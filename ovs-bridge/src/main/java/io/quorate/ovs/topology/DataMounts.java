@@ -21,9 +21,6 @@ final class DataMounts {
           RunFile.SERVERS,
           RunFile.HOSTS);
 
-  /** These belong to one life of the servers. */
-  private static final List<RunFile> EMPTIED = List.of(RunFile.SERVERS, RunFile.HOSTS);
-
   private DataMounts() {}
 
   static void mount(DataFolder folder, Path runDirectory) throws IOException {
@@ -36,7 +33,9 @@ final class DataMounts {
       Path target = each.in(runDirectory);
       RunFiles.makeOpen(source);
       RunFiles.makeOpen(target);
-      if (EMPTIED.contains(each)) {
+      if (each == RunFile.SERVERS) {
+        ServerFolder.clean(source);
+      } else if (each == RunFile.HOSTS) {
         FileTrees.deleteExcept(source, List.of(source));
       } else if (each == RunFile.KEPT) {
         Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rwx------"));

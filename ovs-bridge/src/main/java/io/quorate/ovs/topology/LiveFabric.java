@@ -110,7 +110,7 @@ public final class LiveFabric implements Deployment {
   private static String removal(Path directory) {
     return DataFolder.of(directory).isPresent()
         ? "stop it with quorate live stop"
-        : "remove it with quorate live down";
+        : "remove it with quorate live down, which deletes its data";
   }
 
   private void build(Path fabricFile, UpOptions options, Consumer<String> beforeStep) {

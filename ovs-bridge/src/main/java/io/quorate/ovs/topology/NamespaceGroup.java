@@ -28,7 +28,8 @@ public final class NamespaceGroup implements AutoCloseable {
     Path directory = runDirectory.toAbsolutePath().normalize();
     if (RunState.exists(directory)) {
       throw new TopologyException(
-          directory + " holds a live fabric; remove it with quorate live down");
+          directory
+              + " holds a live fabric; remove it with quorate live down, which deletes its data");
     }
     FileLocks.Held use =
         FileLocks.attempt(FileLocks.nameOfRun(directory) + "-use")

@@ -46,7 +46,7 @@ public record RunUser(int user, int group) {
           new RunUser((int) Files.getAttribute(own, UID), (int) Files.getAttribute(own, GID));
       if (user.user() == 0 || user.group() == 0) {
         throw new TopologyException(
-            own + " is owned by root; take the fabric down and bring it up again");
+            own + " is owned by root; give it back to the user who has started the fabric");
       }
       return user;
     } catch (IOException e) {

@@ -115,7 +115,7 @@ public final class Shell {
    * Quorate's other JVMs must read arguments and paths in the encoding in which this JVM writes
    * them.
    */
-  private static String locale() {
+  public static String locale() {
     return switch (System.getProperty("native.encoding")) {
       case "UTF-8" -> "C.UTF-8";
       case "ANSI_X3.4-1968" -> "C";

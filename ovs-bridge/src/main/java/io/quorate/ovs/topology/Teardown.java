@@ -60,7 +60,9 @@ final class Teardown {
         DataMounts.unmount(directory);
       }
       for (RunFile each : RunFile.values()) {
-        if (!STATE.contains(each) && Files.exists(each.in(directory))) {
+        if (each == RunFile.SERVERS && Files.exists(each.in(directory))) {
+          ServerFolder.clean(each.in(directory));
+        } else if (!STATE.contains(each) && Files.exists(each.in(directory))) {
           FileTrees.delete(each.in(directory));
         }
       }

@@ -107,7 +107,17 @@ public enum ServerHabit {
   BAD_DISK,
 
   /** In a replay, most servers change or omit a single reply that a client has got. */
-  WRONG_REPLAY;
+  WRONG_REPLAY,
+
+  /**
+   * On disks, the operator now and then restarts the built-in servers from the files of one host.
+   */
+  RESTARTS,
+
+  /**
+   * On disks, a sync of the packet log fails now and then, and its bytes stay in the cache only.
+   */
+  FAILED_SYNCS;
 
   /** True if a server with this habit may fail to repeat its replies, and is then kept out. */
   public boolean breaksConditions() {
@@ -136,7 +146,8 @@ public enum ServerHabit {
         habits.add(habit);
       }
     }
-    if (habits.contains(UNLIMITED_LOG) || habits.contains(BAD_DISK)) {
+    if (!Collections.disjoint(
+        habits, EnumSet.of(UNLIMITED_LOG, BAD_DISK, RESTARTS, FAILED_SYNCS))) {
       habits.add(ON_DISK);
     }
     if (habits.contains(DAMAGED_IMAGES) || habits.contains(SLOW_IMAGES)) {

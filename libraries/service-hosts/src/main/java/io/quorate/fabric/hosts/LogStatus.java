@@ -1,6 +1,7 @@
 package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.hosts.site.Stance;
+import io.quorate.fabric.hosts.supervision.RestartStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     there is none
  * @param haltStep the number of that request, or 0. A server that hangs may be at a later request
  * @param stance why that request is not skipped yet; null without a halt or deterministic mode
+ * @param restart null from a member of release 0.6.0, which cannot restart servers from files
+ * @param savesFail true if the last save of a local host has failed; null from such a member
  */
 public record LogStatus(
     long bytes,
@@ -29,4 +32,11 @@ public record LogStatus(
     long skipped,
     String halt,
     long haltStep,
-    @Nullable Stance stance) {}
+    @Nullable Stance stance,
+    @Nullable RestartStatus restart,
+    @Nullable Boolean savesFail) {
+  /** True while the log takes no request, because the servers restart from their files. */
+  public boolean isRestarting() {
+    return restart != null && restart.stage() != RestartStatus.Stage.NONE;
+  }
+}

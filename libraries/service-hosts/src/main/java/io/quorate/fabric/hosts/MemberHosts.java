@@ -32,6 +32,8 @@ import io.quorate.fabric.hosts.supervision.FatalSteps;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.supervision.HostSupervisor;
 import io.quorate.fabric.hosts.supervision.ReplayWarnings;
+import io.quorate.fabric.hosts.supervision.Restarts;
+import io.quorate.fabric.hosts.supervision.StartingFiles;
 import io.quorate.fabric.hosts.votes.LocalVotes;
 import io.quorate.fabric.packet.Ipv4;
 import java.util.ArrayList;
@@ -45,6 +47,7 @@ final class MemberHosts {
 
   final OrderedPackets packets;
   final SnapshotGate snapshots;
+  final Restarts restarts;
   private final Site site;
   private final UrgentProposal urgent;
   private final ReplayWarnings warnings;
@@ -77,8 +80,8 @@ final class MemberHosts {
     this.packets = new OrderedPackets(site.setup, site.output, wake);
     this.snapshots = new SnapshotGate(packets);
     this.repair = new LogRepair(site, packets);
-    this.shelf = Shelf.of(site, packets);
-    this.retention = new Retention(site, packets, shelf.states());
+    this.shelf = Shelf.of(site, packets, wake);
+    this.retention = new Retention(site, packets, shelf);
     this.digests = new ReplyDigests(site, packets.log);
     this.byIndex = new HostSupervisor[site.hosts.size()];
     HostSetup.Deterministic sources = site.setup.deterministic();
@@ -89,6 +92,7 @@ final class MemberHosts {
             .toArray();
     this.votes = new LocalVotes(site, indexes, this::isVoting);
     Signs signs = new Signs(site);
+    StartingFiles starting = new StartingFiles(site, packets.log, shelf.files());
     for (int index : indexes) {
       HostRegisters registers =
           new HostRegisters(site.output, firstRegister + index * HostRegisters.COUNT);
@@ -96,9 +100,10 @@ final class MemberHosts {
       Feed.Parts parts =
           new Feed.Parts(site, index, packets, registers, votes, digests, fatalSearch);
       Feed feed = site.isStepped ? new StepFeed(parts, signs) : new PacketFeed(parts);
-      byIndex[index] = new HostSupervisor(feed, warnings, shelf, wake);
+      byIndex[index] = new HostSupervisor(feed, warnings, shelf, starting, wake);
       local.add(byIndex[index]);
     }
+    this.restarts = new Restarts(site, packets, urgent, shelf, starting, local);
     List<HostRegisters> all = local.stream().map(each -> each.registers).toList();
     this.barrier = sources == null ? null : new Barrier(site, urgent, sources, packets.log);
     this.fatal =
@@ -138,6 +143,8 @@ final class MemberHosts {
     urgent.pump();
     snapshots.pump();
     long dueNs = packets.merge() ? site.nowNs() : repair.pump();
+    shelf.states().dropBeforeBase();
+    dueNs = Math.min(dueNs, restarts.pump(isServing));
     if (fatal != null) {
       dueNs = Math.min(dueNs, fatal.pump(isServing));
     }
@@ -161,9 +168,20 @@ final class MemberHosts {
     }
     // The digests are written in the same turn as the votes leave, so a crash loses none.
     digests.keep();
+    shelf.files().deleteUnused(doServersWork());
     retention.pump(!local.isEmpty(), isHeldUp());
     dueNs = Math.min(dueNs, Math.min(copyStates(), votes.pump()));
     return packets.sync.hasWork() ? site.nowNs() : dueNs;
+  }
+
+  /** A member that feeds no host relies on the server that has ended the restart. */
+  private boolean doServersWork() {
+    for (HostSupervisor each : local) {
+      if (each.hasCaughtUp() && each.feed.base() == packets.log.base()) {
+        return true;
+      }
+    }
+    return local.isEmpty() || !isServing;
   }
 
   private boolean isHeldUp() {
@@ -294,6 +312,8 @@ final class MemberHosts {
           shelf
               .copy()
               .serve(node, wanted, isServing && local.stream().anyMatch(HostSupervisor::isFit));
+      case Note.FilesWanted wanted when isPeer -> shelf.copy().serve(node, wanted);
+      case Note.Restarting restarting when isPeer -> restarts.take(restarting);
       case Note.StatePart part when isPeer -> shelf.copy().take(node, part);
       case Note.TurnWanted wanted when isPeer -> shelf.turns().answer(node, wanted, health());
       case Note.Turn turn when isPeer -> shelf.turns().take(node, turn);
@@ -377,15 +397,17 @@ final class MemberHosts {
     Request step = halted == null ? null : haltedAt(halted);
     return new LogStatus(
         log.end() - log.start(),
-        shelf.states().bytes(),
-        origin != null,
+        shelf.states().bytes() + shelf.files().bytes(),
+        origin != null && shelf.files().has(log.base()),
         steps,
         steps * stepNs,
         packets.isDiskFull(),
         packets.rulings.skipped(),
         halted == null || step == null ? "" : halt(halted, step),
         step == null ? 0 : step.number(),
-        halted == null || fatal == null ? null : fatal.stanceOn(halted));
+        halted == null || fatal == null ? null : fatal.stanceOn(halted),
+        restarts.status(),
+        local.stream().anyMatch(HostSupervisor::hasFailedToSave));
   }
 
   private static @Nullable Request haltedAt(HostSupervisor host) {

@@ -7,6 +7,7 @@ import io.quorate.fabric.hosts.driver.HostFiles;
 import io.quorate.fabric.hosts.driver.HostOutput;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.log.Consents;
 import io.quorate.fabric.hosts.log.DigestFiles;
@@ -18,6 +19,7 @@ import io.quorate.fabric.hosts.log.Rulings;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
+import io.quorate.fabric.hosts.states.ServerFiles;
 import io.quorate.fabric.hosts.step.JoinedDatagrams;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.votes.AnsweredMark;
@@ -98,6 +100,7 @@ public final class ServiceHosts {
     NumberedFiles consents = new NumberedFiles(files, Consents.PREFIX);
     consents.list().forEach(consents::delete);
     SavedStates.dropAfter(files, log.end());
+    ServerFiles.dropFrom(files, log.end());
     DigestFiles.dropAfter(files, log.requests());
   }
 
@@ -324,6 +327,14 @@ public final class ServiceHosts {
   public boolean skip() {
     wake();
     return member != null && member.skip();
+  }
+
+  /** The operator's command, for one member. {@link #logStatus} shows what becomes of it. */
+  public void restartServers(RestartOrder order) {
+    if (member != null) {
+      member.restarts.take(order);
+      wake();
+    }
   }
 
   /** Feeds a local host anew from an empty server; false if there is no such host. */

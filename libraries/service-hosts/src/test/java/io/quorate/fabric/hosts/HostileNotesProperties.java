@@ -7,6 +7,7 @@ import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.RequestPiece;
+import io.quorate.fabric.hosts.log.RestartMark;
 import io.quorate.fabric.hosts.log.Ruling;
 import io.quorate.fabric.hosts.log.Stamps;
 import io.quorate.fabric.hosts.log.Testimony;
@@ -81,6 +82,9 @@ class HostileNotesProperties {
           new Note.Trouble(1, 1, 3, 2, 0, 2, Stance.CONSENTS).encode(),
           new Note.Skipped(1).encode(),
           new Note.MayJoin().encode(),
+          new Note.Restarting(1).encode(),
+          new RestartMark.Plan(1, 2, false, SEED, Revision.NEWEST).encode(),
+          new RestartMark.Progress(1, 2, RestartMark.Stage.STORED).encode(),
           new Note.Split(
                   new JoinedDatagrams(1, 2, List.of(new JoinedDatagrams.Part(3, 4, new byte[5]))))
               .encode(),

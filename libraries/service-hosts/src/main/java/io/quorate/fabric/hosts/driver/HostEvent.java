@@ -59,6 +59,8 @@ public record HostEvent(Kind kind, String host, String text, List<String> dump) 
     SKIPPED,
     /** The packet log's disk has no room, so the member's hosts get no requests. */
     DISK_FULL,
+    /** A host gets a new server, because the service restarts from a server's files. */
+    RENEWED,
     /** A host's state was saved. */
     SAVED,
     /** A host counts again. */

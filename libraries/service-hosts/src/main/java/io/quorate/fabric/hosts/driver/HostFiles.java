@@ -38,6 +38,13 @@ public interface HostFiles {
 
   void truncate(String name, long size);
 
+  /**
+   * Makes the next sync cover all bytes of a file that an earlier process has written. After a
+   * failed sync, Linux still shows the bytes that it could not write, and never tries to write them
+   * again.
+   */
+  default void rewrite(String name) {}
+
   /** Renames a file in one step, replacing any other of the new name. */
   void rename(String name, String newName);
 
@@ -45,8 +52,8 @@ public interface HostFiles {
   void delete(String name);
 
   /**
-   * Makes all changes so far durable, also those of earlier processes, without blocking the caller.
-   * One sync runs at a time.
+   * Makes all changes so far durable, without blocking the caller. One sync runs at a time. A sync
+   * that fails ends the process.
    *
    * @param done runs on the switch's thread, during this call or later
    */

@@ -2,6 +2,7 @@ package io.quorate.fabric.hosts.driver;
 
 import io.quorate.fabric.Host;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks at the servers of service hosts from outside, as an operator would, and restarts, saves and
@@ -89,6 +90,19 @@ public interface HostKeeper {
    * image is damaged.
    */
   void load(Host host, String file, Consumer<String> done);
+
+  /** Null unless servers can start from the files of another server. */
+  default @Nullable FilesKeeper filesKeeper() {
+    return null;
+  }
+
+  /**
+   * The server with this socket has all that the host's earlier servers had. Until this call, a
+   * keeper retains the files of the last server for which the call was made.
+   *
+   * @param isProved false if the operator has waived the proof, so that those files may have more
+   */
+  default void caughtUp(Host host, long socket, boolean isProved) {}
 
   /** The file to which the host's server prints; empty if it is not known. */
   default String outputOf(Host host) {

@@ -36,7 +36,8 @@ public interface HostOutput {
     CONNECTION_LOST,
     CONNECTION_DISPUTED,
     SEGMENT_REPEATED,
-    SKIPPED_NEIGHBOUR
+    SKIPPED_NEIGHBOUR,
+    REQUEST_IN_RESTART
   }
 
   /** A monotonic clock. */

@@ -290,6 +290,16 @@ public abstract class Feed {
     return hasCounted() && log.requests() - read() <= BEHIND_MAX;
   }
 
+  /** The point in the log of the files with which the server has started; 0 for the first files. */
+  public long base() {
+    return 0;
+  }
+
+  /** True if the server has had every request that an earlier server of its host may have had. */
+  public boolean hasCaughtUp() {
+    return isInStep() && !packets.hasGap();
+  }
+
   /** True if the last step that was sent has reset all connections. */
   public boolean isAtCut() {
     return false;

@@ -47,6 +47,9 @@ public final class HostRegisters {
   /** In deterministic mode, the last step that may have been finished before a power cut. */
   public static final Field PERHAPS_FINISHED = Field.REPLIES;
 
+  /** In deterministic mode, the point in the log of the files with which the server has started. */
+  public static final Field BASE = Field.SENT;
+
   public static final int COUNT = Field.values().length;
 
   private static final long REPLAYING = Long.MIN_VALUE;

@@ -51,6 +51,10 @@ public final class ProofRange {
     isWaived = on;
   }
 
+  public boolean isWaived() {
+    return isWaived;
+  }
+
   /** Makes the next replay slow around this request. */
   public void failAt(long number) {
     isAllSlow |= failedAt > 0 && !isSlowAt(number);

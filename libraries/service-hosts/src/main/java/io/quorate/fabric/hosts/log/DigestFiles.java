@@ -77,6 +77,11 @@ public final class DigestFiles {
     }
   }
 
+  /** Makes the next sync cover the digests from this request on; see {@link HostFiles#rewrite}. */
+  public void rewriteFrom(long number) {
+    parts.list().tailSet(number - PER_FILE, false).forEach(each -> files.rewrite(parts.name(each)));
+  }
+
   /** Deletes the files that have only requests before this one. */
   public void dropBefore(long number) {
     for (int format : formats) {

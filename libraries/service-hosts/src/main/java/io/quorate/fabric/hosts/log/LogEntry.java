@@ -32,7 +32,8 @@ public record LogEntry(
 
   static final int HEADER_BYTES = 36;
   private static final int CLOCK_BYTES = 3 * Long.BYTES;
-  public static final int BYTES_MAX = HEADER_BYTES + 0xffff + CLOCK_BYTES + 1;
+  public static final int BYTES_MAX =
+      HEADER_BYTES + 0xffff + CLOCK_BYTES + 1 + Long.BYTES + Restart.BYTES;
 
   /** Beside the kind, the flag for a clock behind the packet. */
   private static final int HAS_CLOCK = 0x80;
@@ -40,10 +41,16 @@ public record LogEntry(
   /** The flag for a revision behind the clock. Release 0.5.0 refuses an entry that has it. */
   private static final int HAS_REVISION = 0x40;
 
+  /** The flags for a base and for a restart before the clock. Release 0.6.0 refuses both. */
+  private static final int HAS_BASE = 0x20;
+
+  private static final int HAS_RESTART = 0x10;
+  private static final int FLAGS = HAS_CLOCK | HAS_REVISION | HAS_BASE | HAS_RESTART;
+
   private static final int CHECKED_FROM = 2 * Integer.BYTES;
 
   public enum Kind {
-    /** A no-op, or a value that was not executed. */
+    /** A no-op, a {@link RestartMark}, or a value that was not executed. */
     NOTHING,
     /** Part of a long request that is not complete yet. */
     PIECE,
@@ -60,11 +67,20 @@ public record LogEntry(
   /**
    * The log's time, which is the latest that any step so far has had, its seed and its {@link
    * Revision}.
+   *
+   * @param base the {@link Restart#point} of the files from which servers start; 0 for the first
+   *     files
+   * @param restart null unless one is under way
    */
-  public record Clock(long timeNs, Step.Seed seed, int revision) {
+  public record Clock(
+      long timeNs, Step.Seed seed, int revision, long base, @Nullable Restart restart) {
+    /** The clock of a log that has had no restart. */
+    public Clock(long timeNs, Step.Seed seed, int revision) {
+      this(timeNs, seed, revision, 0, null);
+    }
 
-    Clock at(long otherNs) {
-      return new Clock(otherNs, seed, revision);
+    public Clock at(long otherNs) {
+      return new Clock(otherNs, seed, revision, base, restart);
     }
 
     /** As {@link Step#start}, for a server that is to begin with this clock. */
@@ -74,16 +90,28 @@ public record LogEntry(
 
     /** The first revision has no byte. */
     ByteBuffer put(ByteBuffer out) {
+      if (base > 0) {
+        out.putLong(base);
+      }
+      if (restart != null) {
+        restart.put(out);
+      }
       out.putLong(timeNs).putLong(seed.high()).putLong(seed.low());
       return revision == Revision.FIRST ? out : out.put((byte) revision);
     }
 
-    /** Reads the rest of the buffer. */
-    static Clock get(ByteBuffer in) {
+    /** Reads the rest of the buffer, for an entry with these flags. */
+    static Clock get(ByteBuffer in, int flags) {
+      long base = (flags & HAS_BASE) == 0 ? 0 : in.getLong();
+      Restart restart = (flags & HAS_RESTART) == 0 ? null : Restart.get(in);
       long timeNs = in.getLong();
       Step.Seed seed = new Step.Seed(in.getLong(), in.getLong());
       return new Clock(
-          timeNs, seed, in.hasRemaining() ? Byte.toUnsignedInt(in.get()) : Revision.FIRST);
+          timeNs,
+          seed,
+          in.hasRemaining() ? Byte.toUnsignedInt(in.get()) : Revision.FIRST,
+          base,
+          restart);
     }
   }
 
@@ -154,11 +182,17 @@ public record LogEntry(
     if (clock == null) {
       return 0;
     }
-    return clock.revision() == Revision.FIRST ? HAS_CLOCK : HAS_CLOCK | HAS_REVISION;
+    return HAS_CLOCK
+        | (clock.revision() == Revision.FIRST ? 0 : HAS_REVISION)
+        | (clock.base() > 0 ? HAS_BASE : 0)
+        | (clock.restart() == null ? 0 : HAS_RESTART);
   }
 
   private static int clockBytes(int flags) {
-    return flags == 0 ? 0 : CLOCK_BYTES + (flags == HAS_CLOCK ? 0 : 1);
+    return (flags == 0 ? 0 : CLOCK_BYTES)
+        + ((flags & HAS_REVISION) == 0 ? 0 : 1)
+        + ((flags & HAS_BASE) == 0 ? 0 : Long.BYTES)
+        + ((flags & HAS_RESTART) == 0 ? 0 : Restart.BYTES);
   }
 
   public byte[] encode() {
@@ -190,7 +224,7 @@ public record LogEntry(
     Position position = new Position(in.getLong(), Short.toUnsignedInt(in.getShort()));
     boolean isLast = in.get() != 0;
     int flagged = Byte.toUnsignedInt(in.get());
-    int flags = flagged < HAS_CLOCK ? 0 : flagged & (HAS_CLOCK | HAS_REVISION);
+    int flags = flagged < HAS_CLOCK ? 0 : flagged & FLAGS;
     int kind = flagged - flags;
     long number = in.getLong();
     long original = in.getLong();
@@ -199,7 +233,7 @@ public record LogEntry(
     }
     byte[] packet = new byte[in.remaining() - clockBytes(flags)];
     in.get(packet);
-    Clock clock = flags == 0 ? null : Clock.get(in);
+    Clock clock = flags == 0 ? null : Clock.get(in, flags);
     LogEntry entry =
         new LogEntry(position, isLast, Kind.values()[kind], number, original, packet, clock);
     return entry.length() == length && entry.isSound() ? entry : null;

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** Files whose names are a prefix and a number in 16 hexadecimal digits. */
 public record NumberedFiles(HostFiles files, String prefix) {
 
-  String name(long number) {
+  public String name(long number) {
     return prefix + HexFormat.of().toHexDigits(number);
   }
 

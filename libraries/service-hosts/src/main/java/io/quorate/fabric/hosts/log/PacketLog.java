@@ -83,6 +83,7 @@ public final class PacketLog {
     synced = marks.list().stream().max(Long::compare).orElse(0L);
     dropAfterTornFile();
     dropFrom(Long.MAX_VALUE);
+    starts.tailSet(synced).forEach(start -> files.rewrite(name(start)));
   }
 
   /** A power cut can tear any file that was not synced, and yet keep the next one. */
@@ -170,6 +171,14 @@ public final class PacketLog {
     }
   }
 
+  /** Deletes the files that have only entries below this offset, even if the log has room. */
+  public void dropBelow(long offset) {
+    assert offset <= keptFrom : "the log drops entries that a replay needs";
+    while (Objects.requireNonNullElse(starts.higher(start()), Long.MAX_VALUE) <= offset) {
+      parts.delete(starts.removeFirst());
+    }
+  }
+
   private void trim() {
     while (starts.last() + fileBytes - start() > bytesMax && canSpareTheOldest()) {
       parts.delete(starts.removeFirst());
@@ -217,6 +226,18 @@ public final class PacketLog {
       at += entry.length();
     }
     return at == end ? clock() : null;
+  }
+
+  /** The {@link LogEntry.Clock#base} at the end of the log. */
+  public long base() {
+    LogEntry.Clock clock = clock();
+    return clock == null ? 0 : clock.base();
+  }
+
+  /** The restart that is under way at the end of the log, if any. */
+  public @Nullable Restart restart() {
+    LogEntry.Clock clock = clock();
+    return clock == null ? null : clock.restart();
   }
 
   /** The number of the last request or tick. */

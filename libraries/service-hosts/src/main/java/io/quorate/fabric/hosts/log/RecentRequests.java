@@ -74,6 +74,16 @@ final class RecentRequests {
     if (log.clock() != null && Ruling.decode(value.packet()) != null) {
       return entry(value, Kind.RULING, 0, value.packet(), log.clock());
     }
+    Clock clock = log.clock();
+    RestartMark mark = RestartMark.decode(value.packet());
+    if (clock != null && mark != null) {
+      return entry(
+          value,
+          Kind.NOTHING,
+          0,
+          NOTHING,
+          Restart.apply(clock, mark, log.end(), value.position().slot()));
+    }
     RequestPiece piece = RequestPiece.read(value.packet());
     byte[] packet = piece == null ? value.packet() : completedBy(piece);
     if (packet == null) {
@@ -87,7 +97,7 @@ final class RecentRequests {
       return entry(value, Kind.NOTHING, 0, NOTHING, log.clock());
     }
     if (Stamps.isTick(packet)) {
-      return isOutbid(packet)
+      return isOutbid(packet) || log.restart() != null
           ? entry(value, Kind.NOTHING, 0, NOTHING, log.clock())
           : step(value, Kind.TICK, packet, NOTHING);
     }
@@ -115,7 +125,7 @@ final class RecentRequests {
     }
     boolean hasTime = Stamps.timeNs(packet) != Stamps.NO_TIME;
     if (hasTime == (log.clock() != null)) {
-      return null;
+      return isTick || log.restart() == null ? null : Count.REQUEST_IN_RESTART;
     }
     if (log.requests() > 0) {
       return Count.OPTION_DIFFERS;

@@ -10,6 +10,8 @@ import io.quorate.fabric.stream.Segment;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,15 @@ public record Request(
     boolean isJoined) {
 
   private static final int PORT_BITS = 16;
+
+  /**
+   * The words behind which common protocols send a password, and the beginning of PostgreSQL's
+   * message with one.
+   */
+  private static final Pattern BEFORE_SECRET =
+      Pattern.compile(
+          "(?i)auth|pass|secret|token|cookie|login|identified|setuser|mqtt|mqisdp|^p\\x00");
+
   private static final int EXCERPT_BYTES = 48;
 
   /** Of an entry whose packet {@link #isDatagram}. */
@@ -128,13 +139,18 @@ public record Request(
     return isTick() ? "tick " + number : describe(number, socket) + " " + excerpt(shown, 0);
   }
 
-  /** Some bytes around an offset, in quotes and fit for a terminal. */
+  /**
+   * Some bytes around an offset, in quotes and fit for a terminal. They end where a password may
+   * begin.
+   */
   public static String excerpt(byte[] payload, int around) {
-    int from = Math.clamp(around - EXCERPT_BYTES / 2, 0, payload.length);
-    int to = Math.min(payload.length, from + EXCERPT_BYTES);
+    Matcher secret = BEFORE_SECRET.matcher(new String(payload, StandardCharsets.ISO_8859_1));
+    int shown = secret.find() ? secret.end() : payload.length;
+    int from = Math.clamp(Math.min(around, shown) - EXCERPT_BYTES / 2, 0, payload.length);
+    int to = Math.min(shown, from + EXCERPT_BYTES);
     String text = new String(payload, from, to - from, StandardCharsets.ISO_8859_1);
     return (from > 0 ? "...'" : "'")
-        + Printable.visible(text)
+        + Printable.visible(text).replace("\\u000d", "\\r").replace("\\u000a", "\\n")
         + (to < payload.length ? "'..." : "'");
   }
 }

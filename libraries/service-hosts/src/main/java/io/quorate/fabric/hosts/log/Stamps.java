@@ -94,7 +94,7 @@ public final class Stamps {
     if (at < 0 || value.length == TICK_BYTES) {
       return null;
     }
-    return LogEntry.Clock.get(ByteBuffer.wrap(value).position(at + 1));
+    return LogEntry.Clock.get(ByteBuffer.wrap(value).position(at + 1), 0);
   }
 
   static byte[] unstamped(byte[] packet) {

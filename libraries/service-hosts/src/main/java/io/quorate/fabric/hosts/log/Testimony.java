@@ -46,7 +46,7 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
 
   /** The reply of the service host with this index. */
   public static Testimony of(ReplyDigest digest, int host) {
-    return new Testimony(new Claim(digest, 1 << (host % HOST_BITS)), Claim.NONE, false);
+    return new Testimony(new Claim(digest, bitOf(host)), Claim.NONE, false);
   }
 
   /**
@@ -82,6 +82,14 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
     return one.weight() >= other.weight()
         ? new Testimony(one, other, isVaried)
         : new Testimony(other, one, isVaried);
+  }
+
+  public boolean hasReplyOf(int host) {
+    return (leading.hosts & bitOf(host)) != 0;
+  }
+
+  private static int bitOf(int host) {
+    return 1 << (host % HOST_BITS);
   }
 
   private boolean isDisputed() {

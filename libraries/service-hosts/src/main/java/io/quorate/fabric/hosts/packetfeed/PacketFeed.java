@@ -103,7 +103,7 @@ public final class PacketFeed extends Feed {
     // The rest of a long reply may wait in the host too, although its request counts as answered.
     if (registers.get(UNANSWERED) != Long.MAX_VALUE || registers.get(HAS_LONG_REPLIES) != 0) {
       matcher.expectUnknownReplies();
-      digests.markUnknownAsMissed(read());
+      digests.markUnknownAsMissed(voter().host(), read());
     }
     range.fallBehind();
     advance();

@@ -135,6 +135,12 @@ public sealed interface Note {
   record StateWanted(long least, long state, long from, long failed, boolean isSpare)
       implements Note {}
 
+  /** To a member: send the server's files of this point in the log, as {@link StatePart}s. */
+  record FilesWanted(long point, long from) implements Note {}
+
+  /** To every member, repeatedly: the sender still works on the restart of this point. */
+  record Restarting(long point) implements Note {}
+
   /** Bytes of a state of {@code length}, saved at a log offset after so many requests. */
   record StatePart(long state, long requests, long length, long from, boolean isLast, byte[] bytes)
       implements Note {}
@@ -213,6 +219,8 @@ public sealed interface Note {
           case EndWanted(int client, long question) ->
               begin(21, 0).putInt(client).putLong(question);
           case End(long question, long offset) -> begin(22, 0).putLong(question).putLong(offset);
+          case FilesWanted(long point, long from) -> begin(27, 0).putLong(point).putLong(from);
+          case Restarting(long point) -> begin(28, 0).putLong(point);
           case LogWanted(long from) -> begin(4, 0).putLong(from);
           case LogPart(long from, boolean isOldest, boolean isLast, byte[] bytes) ->
               begin(5, bytes.length).putLong(from).put(flag(isOldest)).put(flag(isLast)).put(bytes);
@@ -320,6 +328,8 @@ public sealed interface Note {
         case 24 -> split(in);
         case 25 -> new KeepsFiles();
         case 26 -> new DigestsPart(offset(in), true, rest(in));
+        case 27 -> new FilesWanted(offset(in), offset(in));
+        case 28 -> new Restarting(offset(in));
         default -> null;
       };
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {

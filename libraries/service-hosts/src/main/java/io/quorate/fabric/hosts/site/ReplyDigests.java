@@ -26,6 +26,8 @@ public final class ReplyDigests {
     this.site = site;
     this.files = new DigestFiles(site.setup.files(), site.output::count);
     this.log = log;
+    LogEntry unsynced = log.peek(log.synced());
+    files.rewriteFrom(unsynced == null ? 0 : unsynced.number() - DigestFiles.PER_FILE);
   }
 
   /** The reply that a replay of this request must give. */
@@ -58,10 +60,13 @@ public final class ReplyDigests {
     }
   }
 
-  /** The switch has restarted, and replies to the requests just up to this one may still come. */
-  public void markUnknownAsMissed(long last) {
+  /**
+   * The switch has restarted, and this host's replies to the requests just up to {@code last} may
+   * still come.
+   */
+  public void markUnknownAsMissed(int host, long last) {
     for (long number = Math.max(1, last - DigestFetch.EARLIER); number <= last; number++) {
-      if (of(number).source() == ReplyDigest.Source.NOBODY) {
+      if (!testimony(number).hasReplyOf(host)) {
         add(number, Testimony.of(ReplyDigest.MISSED));
       }
     }

@@ -5,6 +5,7 @@ import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.driver.Upkeep;
 import io.quorate.fabric.hosts.log.OrderedPackets;
 import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.log.Restart;
 import io.quorate.fabric.hosts.site.Site;
 
 /**
@@ -20,6 +21,7 @@ public final class Retention {
   private final OrderedPackets packets;
   private final PacketLog log;
   private final SavedStates states;
+  private final ServerFiles files;
   private final Upkeep upkeep;
 
   /** True if the log could rebuild no server when it was opened, however long it might grow. */
@@ -35,13 +37,14 @@ public final class Retention {
    */
   private long heldUntil;
 
-  public Retention(Site site, OrderedPackets packets, SavedStates states) {
+  public Retention(Site site, OrderedPackets packets, Shelf shelf) {
     this.site = site;
     this.packets = packets;
     this.log = packets.log;
-    this.states = states;
+    this.states = shelf.states();
+    this.files = shelf.files();
     this.upkeep = site.setup.upkeep();
-    this.hadOverflowed = log.start() > 0 && !SavedStates.existIn(site.setup.files());
+    this.hadOverflowed = log.start() > log.base() && !SavedStates.existIn(site.setup.files());
     log.keepFrom(neededFrom());
   }
 
@@ -55,6 +58,7 @@ public final class Retention {
     heldUntil = isHalted ? log.end() + site.setup.logBytes() : heldUntil;
     long neededFrom = log.end() < heldUntil && states.origin() != null ? 0 : neededFrom();
     log.keepFrom(neededFrom);
+    log.dropBelow(Math.min(neededFrom, Math.min(files.provedBase(), derivableFrom())));
     if (hasHosts && !hasWarnedOfOverflow && mayOverflow(neededFrom)) {
       warnOfFullLog();
     }
@@ -75,7 +79,7 @@ public final class Retention {
             && !upkeep.isOnDisk()
             && states.newest().offset() == 0
             && log.end() - log.start() > memoryBytes() / 3 * 2
-        : neededFrom > 0;
+        : neededFrom > log.base();
   }
 
   private long memoryBytes() {
@@ -83,18 +87,25 @@ public final class Retention {
   }
 
   private long neededFrom() {
-    if (!states.holdLog()) {
-      return upkeep.storage() == Upkeep.Storage.DISK && !hadOverflowed ? 0 : Long.MAX_VALUE;
+    boolean hasOverflowed = hadOverflowed && log.start() > log.base();
+    if (!states.holdLog() && (upkeep.storage() != Upkeep.Storage.DISK || hasOverflowed)) {
+      Restart restart = log.restart();
+      return restart == null ? Long.MAX_VALUE : restart.point();
     }
-    // After a power cut, the entries that are left must be enough to derive the next one.
-    long needed = Math.min(states.fallback().offset(), log.synced() - packets.retryReachBytes());
-
+    long fallback = states.holdLog() ? states.fallback().offset() : 0;
+    long needed = Math.min(Math.max(fallback, files.provedBase()), derivableFrom());
     return upkeep.isOnDisk() ? needed : Math.max(needed, log.end() - memoryBytes());
   }
 
+  /** After a power cut, the entries from this offset on are enough to derive the next one. */
+  private long derivableFrom() {
+    return log.synced() - packets.retryReachBytes();
+  }
+
   private void warnOfFullLog() {
-    boolean hasOverflowed = log.start() > 0;
-    if (hasOverflowed || (!hasWarnedOfFullLog && log.end() > site.setup.logBytes() / 3 * 2)) {
+    boolean hasOverflowed = log.start() > log.base();
+    if (hasOverflowed
+        || (!hasWarnedOfFullLog && log.end() - log.base() > site.setup.logBytes() / 3 * 2)) {
       hasWarnedOfFullLog = true;
       hasWarnedOfOverflow = hasOverflowed;
       site.note(

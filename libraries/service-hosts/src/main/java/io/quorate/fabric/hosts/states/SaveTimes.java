@@ -63,7 +63,7 @@ public final class SaveTimes {
   }
 
   public boolean isWished(long offset) {
-    return states.newest().offset() < wished && offset >= wished;
+    return Math.max(states.newest().offset(), log.base()) < wished && offset >= wished;
   }
 
   /** As {@code HostKeeper.imageTripNs}, for an image like the newest. */
@@ -109,7 +109,7 @@ public final class SaveTimes {
 
   /** How many intervals between saves have passed since the newest state. */
   private long intervals(long offset) {
-    long bytes = offset - Math.max(states.newest().offset(), cut);
+    long bytes = offset - Math.max(states.newest().offset(), Math.max(cut, log.base()));
     if (!states.areImages()) {
       // Members differ in how full they let the log get, so that they do not all pause a host at
       // once.
@@ -132,7 +132,7 @@ public final class SaveTimes {
       imageBytes = site.setup.files().size(states.file(image));
       imageNs = 0;
     }
-    LogEntry.Clock then = imageNs == 0 ? log.clockAt(image.offset()) : null;
+    LogEntry.Clock then = imageNs == 0 ? log.clockAt(Math.max(image.offset(), log.base())) : null;
     imageNs = then == null ? imageNs : then.timeNs();
   }
 

@@ -48,6 +48,8 @@ public final class SavedStates {
 
   private long lentUntilNs;
 
+  private long doubtedUpTo;
+  private long base;
   private boolean hasUnusedFiles = true;
 
   SavedStates(Site site, OrderedPackets packets) {
@@ -125,12 +127,34 @@ public final class SavedStates {
     return aside.isEmpty() ? State.EMPTY : aside.last();
   }
 
-  /** Where an empty server can begin; null if the log does not reach back to any state. */
+  /** Where a new server can begin; null if the log does not reach back to any state. */
   public @Nullable State origin() {
-    if (canSave() && newest().offset() >= log.start()) {
+    if (canSave() && newest().offset() > log.base() && newest().offset() >= log.start()) {
       return newest();
     }
-    return log.start() == 0 ? State.EMPTY : null;
+    return atFiles(log.base());
+  }
+
+  /**
+   * The state of a server that starts from the files of this point; null if the log lacks that
+   * point.
+   */
+  public @Nullable State atFiles(long point) {
+    if (point == 0) {
+      return log.start() == 0 ? State.EMPTY : null;
+    }
+    LogEntry plan = log.entryAt(point);
+    return plan == null ? null : new State(point, plan.number());
+  }
+
+  /** Forgets the states of the servers that a restart has replaced. */
+  public void dropBeforeBase() {
+    if (base != log.base()) {
+      base = log.base();
+      trusted.removeIf(each -> each.offset() <= base);
+      aside.removeIf(each -> each.offset() <= base);
+      hasUnusedFiles = true;
+    }
   }
 
   public long bytes() {
@@ -147,12 +171,14 @@ public final class SavedStates {
 
   /** Takes a file that holds this state, unless a state at least as new is there. */
   public void adopt(String file, State state) {
-    if (state.offset() <= newest().offset() || !files.append(file, new byte[0])) {
+    if (state.offset() <= Math.max(log.base(), newest().offset())
+        || !files.append(file, new byte[0])) {
       files.delete(file);
       return;
     }
     files.rename(file, file(state));
     trusted.add(state);
+    doubtedUpTo = 0;
     while (trusted.size() > (holdLog() ? 2 : 1)) {
       trusted.removeFirst();
     }
@@ -194,9 +220,25 @@ public final class SavedStates {
     }
   }
 
+  /**
+   * A reply is missing at this offset. That may be the late reply to a request inside the saved
+   * state, which no replay from that state can give. So a state from beyond the offset is tried
+   * first.
+   */
+  public void setAsideUpTo(long offset) {
+    List.copyOf(trusted.headSet(new State(offset, 0), true)).forEach(this::setAside);
+    doubtedUpTo = offset;
+  }
+
+  /** The least offset of a state that is worth a copy. */
+  long usefulFrom() {
+    return doubtedUpTo == 0 ? log.start() : Math.max(log.start(), doubtedUpTo + 1);
+  }
+
   /** No other state can be had, so those that were set aside get another try. */
   void takeBack() {
     trusted.addAll(aside);
+    doubtedUpTo = 0;
     aside.clear();
   }
 
@@ -220,6 +262,10 @@ public final class SavedStates {
     }
     if (hasUnusedFiles) {
       hasUnusedFiles = false;
+      // Images go too if the fabric has lost its CRIU in a restart.
+      files.names().stream()
+          .filter(each -> named(each).offset() > 0 && named(each).offset() <= base)
+          .forEach(files::delete);
       stored().stream()
           .filter(each -> !trusted.contains(each) && !aside.contains(each) && !each.equals(lent))
           .forEach(each -> files.delete(file(each)));

@@ -1,5 +1,6 @@
 package io.quorate.fabric.hosts.states;
 
+import io.quorate.fabric.hosts.driver.FilesKeeper;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.HostFiles;
 import io.quorate.fabric.hosts.log.PacketLog;
@@ -8,8 +9,12 @@ import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Peers;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates.State;
+import java.util.function.Consumer;
 
-/** Copies a saved state from another member, and serves the copies of others. */
+/**
+ * Copies a saved state or the {@link ServerFiles} from another member, and serves the copies of
+ * others.
+ */
 public final class StateCopy {
 
   private static final int SEARCH_PATIENCES = 5;
@@ -20,6 +25,8 @@ public final class StateCopy {
   private final PacketLog log;
   private final SavedStates states;
   private final SaveTimes times;
+  private final ServerFiles serverFiles;
+  private final Runnable wake;
   private final Peers peers;
   private final Backoff noRoom;
 
@@ -43,7 +50,21 @@ public final class StateCopy {
   /** The copies that were made while other states were set aside. */
   private int tries;
 
-  StateCopy(Site site, PacketLog log, SavedStates states, SaveTimes times) {
+  /** The point of the server's files that are wanted before any state, or 0. */
+  private long point;
+
+  /** How many copies of those files were damaged. */
+  private int refusals;
+
+  StateCopy(
+      Site site,
+      PacketLog log,
+      SavedStates states,
+      SaveTimes times,
+      ServerFiles serverFiles,
+      Runnable wake) {
+    this.serverFiles = serverFiles;
+    this.wake = wake;
     this.site = site;
     this.files = site.setup.files();
     this.log = log;
@@ -65,7 +86,15 @@ public final class StateCopy {
     if (!wantsFresh) {
       freshFrom = 0;
     }
-    if (isAwaited && states.canSave() && states.origin() == null) {
+    if (!isSyncing && point != serverFiles.lacked()) {
+      point = serverFiles.lacked();
+      refusals = 0;
+      abandon();
+    }
+    if (point > 0) {
+      least = point;
+      searchNs = Long.MAX_VALUE;
+    } else if (isAwaited && states.canSave() && states.origin() == null) {
       search();
     } else if (wantsFresh) {
       askForFresh();
@@ -108,8 +137,8 @@ public final class StateCopy {
   }
 
   private void search() {
-    least = log.start();
-    times.want(log.start());
+    least = states.usefulFrom();
+    times.want(least);
     searchNs = isSyncing ? Long.MAX_VALUE : Math.min(searchNs, site.nowNs());
     if ((isSearchLong() || tries > site.members) && states.newestAside().offset() > 0) {
       states.takeBack();
@@ -123,7 +152,17 @@ public final class StateCopy {
     return searchNs <= site.nowNs() - SEARCH_PATIENCES * site.patienceNs;
   }
 
+  /** True while the server's files arrive, unless damaged copies keep coming. */
+  public boolean isReceivingFiles() {
+    return point > 0
+        && refusals < site.members
+        && (isSyncing || (copied > 0 && site.nowNs() - copiedNs < site.patienceNs));
+  }
+
   private Note request(long state, long from) {
+    if (point > 0) {
+      return new Note.FilesWanted(point, from);
+    }
     return new Note.StateWanted(
         least, state, from, states.newestAside().offset(), states.origin() != null);
   }
@@ -148,14 +187,20 @@ public final class StateCopy {
     State best =
         hasFailed && states.fallback().offset() >= oldest ? states.fallback() : states.newest();
     if (best.offset() >= oldest && (!wanted.isSpare() || (hasHostInStep && !hasFailed))) {
-      send(node, wanted, states.lend(wanted.state() < oldest ? 0 : wanted.state(), best));
+      State lent = states.lend(wanted.state() < oldest ? 0 : wanted.state(), best);
+      send(node, lent, states.file(lent), wanted.state() == lent.offset() ? wanted.from() : 0);
     }
   }
 
-  private void send(int node, Note.StateWanted wanted, State state) {
-    String file = states.file(state);
+  public void serve(int node, Note.FilesWanted wanted) {
+    if (wanted.point() > 0 && serverFiles.has(wanted.point())) {
+      send(node, new State(wanted.point(), 0), serverFiles.file(wanted.point()), wanted.from());
+    }
+  }
+
+  private void send(int node, State state, String file, long wantedFrom) {
     long length = files.size(file);
-    long from = wanted.state() == state.offset() ? Math.min(length, wanted.from()) : 0;
+    long from = Math.min(length, wantedFrom);
     boolean isLast = false;
     for (int sent = 1; !isLast; sent++) {
       byte[] bytes = files.read(file, from, site.noteBytesMax - Note.HEADER_BYTES);
@@ -167,17 +212,20 @@ public final class StateCopy {
   }
 
   public void take(int node, Note.StatePart part) {
-    if (isSyncing || !noRoom.isOver() || part.state() < least || !follows(node, part)) {
+    // Only the parts of a server's files name no request.
+    boolean isWanted =
+        point > 0
+            ? part.state() == point && part.requests() == 0
+            : part.state() >= least && (part.requests() > 0 || !site.isStepped);
+    if (isSyncing
+        || !noRoom.isOver()
+        || !isWanted
+        || !follows(node, part)
+        || copiesNearby(node, part)) {
       return;
     }
     if (!files.append(COPYING, part.bytes())) {
-      abandon();
-      noRoom.extend();
-      site.note(
-          HostEvent.Kind.NEEDS_HELP,
-          "",
-          "the disk of %s has no room for a saved state of %s bytes"
-              .formatted(site.switchName, part.length()));
+      lackRoom(part);
       return;
     }
     copied += part.bytes().length;
@@ -186,10 +234,60 @@ public final class StateCopy {
     peers.stayWith(node);
     if (copied == part.length()) {
       isSyncing = true;
-      states.sync(COPYING, this::finish);
+      checkAndSync();
     } else if (part.isLast()) {
       peers.ask(node, request());
     }
+  }
+
+  private void lackRoom(Note.StatePart part) {
+    abandon();
+    noRoom.extend();
+    site.note(
+        HostEvent.Kind.NEEDS_HELP,
+        "",
+        "the disk of %s has no room for a saved state of %s bytes"
+            .formatted(site.switchName, part.length()));
+  }
+
+  /** Clients wait for a server's files, so members on one machine copy those from disk to disk. */
+  private boolean copiesNearby(int node, Note.StatePart part) {
+    FilesKeeper keeper = site.setup.keeper().filesKeeper();
+    String member = site.fabric.group().members().get(node - 1);
+    isSyncing =
+        point > 0
+            && copied == 0
+            && keeper != null
+            && keeper.copyNearby(
+                member,
+                serverFiles.file(point),
+                COPYING,
+                answer(this::checkAndSync, () -> lackRoom(part)));
+    return isSyncing;
+  }
+
+  private void checkAndSync() {
+    FilesKeeper keeper = site.setup.keeper().filesKeeper();
+    Runnable sync = () -> states.sync(COPYING, this::finish);
+    if (point == 0 || keeper == null) {
+      sync.run();
+    } else {
+      keeper.checkFiles(point, COPYING, answer(sync, this::abandon));
+    }
+  }
+
+  private Consumer<String> answer(Runnable onSuccess, Runnable onFailure) {
+    return failure -> {
+      if (failure.isEmpty()) {
+        onSuccess.run();
+      } else {
+        isSyncing = false;
+        refusals++;
+        peers.moveOn();
+        onFailure.run();
+      }
+      wake.run();
+    };
   }
 
   /** True if the part is the copy's next one; it may begin a new copy. */
@@ -215,8 +313,12 @@ public final class StateCopy {
   }
 
   private void finish() {
-    tries = states.newestAside().offset() == 0 ? 0 : tries + 1;
-    states.adopt(COPYING, copying);
+    if (point > 0) {
+      serverFiles.adopt(COPYING, point);
+    } else {
+      tries = states.newestAside().offset() == 0 ? 0 : tries + 1;
+      states.adopt(COPYING, copying);
+    }
     copying = State.EMPTY;
     isSyncing = false;
     peers.moveOn(); // If this state fails, another member's is tried next.

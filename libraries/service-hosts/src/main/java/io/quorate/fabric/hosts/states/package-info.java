@@ -3,8 +3,8 @@
  *
  * <p>Start in {@code SavedStates}. {@code SaveTimes} decides when a new state is due, {@code
  * SaveTurns} lets one member pause a host at a time, and {@code StateCopy} gets another member's
- * state. {@code Retention} lets the log forget what the states hold. This package touches no
- * server.
+ * state. {@code ServerFiles} has the files of a restart, which replace all earlier states. {@code
+ * Retention} lets the log forget what the states hold. This package touches no server.
  *
  * <p>Internal: may change in any version.
  */

@@ -11,6 +11,7 @@ import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.feed.HostPort;
+import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.Streams;
@@ -420,6 +421,18 @@ public final class StepFeed extends Feed {
   @Override
   public boolean isInStep() {
     return super.isInStep() && fatalSearch.fatalStep() == 0 && foundNs == Long.MAX_VALUE;
+  }
+
+  @Override
+  public long base() {
+    return registers.get(HostRegisters.BASE);
+  }
+
+  @Override
+  public boolean hasCaughtUp() {
+    return super.hasCaughtUp()
+        && read()
+            >= Math.max(registers.get(FINISHED), registers.get(HostRegisters.PERHAPS_FINISHED));
   }
 
   @Override

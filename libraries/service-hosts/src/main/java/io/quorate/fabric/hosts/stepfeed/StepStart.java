@@ -7,6 +7,7 @@ import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.feed.Feed.Readiness;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.log.Restart;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.step.StepReport;
@@ -51,7 +52,7 @@ final class StepStart {
           answer.state() == StepReport.State.AT_REST && answer.number() == state.requests();
       return isEmpty ? Readiness.READY : Readiness.NOT_EMPTY;
     }
-    LogEntry.Clock clock = log.clockAt(state.offset());
+    LogEntry.Clock clock = clockAt(state.offset());
     if (isLate() && !isNamed) {
       isNamed = true;
       site.note(HostEvent.Kind.SILENT, host.name(), host.name() + " has a server that " + LATE);
@@ -64,6 +65,19 @@ final class StepStart {
       port.clear();
     }
     return Readiness.STARTING;
+  }
+
+  /**
+   * A new server has the seed and the revision of the latest restart, and the time of its state.
+   */
+  private LogEntry.@Nullable Clock clockAt(long offset) {
+    LogEntry.Clock then = log.clockAt(offset);
+    LogEntry.Clock now = log.clock();
+    if (then == null || now == null) {
+      return null;
+    }
+    Restart restart = now.restart();
+    return restart == null ? now.at(then.timeNs()) : restart.firstClock(then.timeNs());
   }
 
   private boolean isLate() {

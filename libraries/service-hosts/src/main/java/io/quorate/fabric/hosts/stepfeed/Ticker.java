@@ -75,7 +75,9 @@ public final class Ticker {
       seenTimeNs = clock.timeNs();
       seenNs = nowNs;
     }
-    if (packets.hasGap() || (clock != null && wantedNs == Long.MAX_VALUE)) {
+    if (packets.hasGap()
+        || packets.log.restart() != null
+        || (clock != null && wantedNs == Long.MAX_VALUE)) {
       return Long.MAX_VALUE;
     }
     long timeNs = sources.wallNs().getAsLong();

@@ -45,6 +45,7 @@ final class HostSaves {
 
   private Stage stage = Stage.NONE;
   private boolean isDistrusted;
+  private boolean hasFailed;
   private long begunNs;
   private long pausedNs;
 
@@ -64,6 +65,11 @@ final class HostSaves {
     return stage != Stage.NONE;
   }
 
+  /** True from a failed save until one succeeds. */
+  boolean hasFailed() {
+    return hasFailed;
+  }
+
   /** True while the host must get no new request. */
   boolean isPaused() {
     return stage == Stage.DRAINING || stage == Stage.TAKING;
@@ -80,6 +86,7 @@ final class HostSaves {
         mayBegin
             && stage == Stage.NONE
             && shelf.states().canSave()
+            && isOfPresentServers()
             && !life.isSilent()
             && backoff.isOver();
     boolean isDue = isFit && shelf.times().isDue(feed.sent());
@@ -90,9 +97,17 @@ final class HostSaves {
     } else {
       stage = isDue ? Stage.DRAINING : stage;
     }
+    if (!isOfPresentServers()) {
+      cancel();
+    }
     if (stage == Stage.DRAINING && feed.isIdle() && !calls.isBusy()) {
       take();
     }
+  }
+
+  /** False during a restart, and until a new server has left the point of its files. */
+  private boolean isOfPresentServers() {
+    return feed.log.restart() == null && (feed.base() == 0 || feed.sent() > feed.base());
   }
 
   private boolean hasTurn(Health local) {
@@ -180,6 +195,7 @@ final class HostSaves {
       }
       shelf.states().adopt(draft, state);
       shelf.times().saved(begunNs);
+      hasFailed = false;
       site.note(HostEvent.Kind.SAVED, host.name(), text);
     }
     end();
@@ -191,6 +207,7 @@ final class HostSaves {
     } else {
       end();
       backoff.extend();
+      hasFailed = true;
       calls.report("saved", failure);
     }
   }

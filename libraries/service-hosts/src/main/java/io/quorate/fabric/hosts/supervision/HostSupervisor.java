@@ -3,6 +3,7 @@ package io.quorate.fabric.hosts.supervision;
 import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SOCKET;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.driver.FilesKeeper;
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.driver.HostKeeper.Look;
@@ -19,6 +20,7 @@ import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.states.Shelf;
 import io.quorate.fabric.hosts.states.StateCopy;
 import io.quorate.fabric.hosts.supervision.HostStatus.State;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,14 @@ public final class HostSupervisor {
   private final FailedTries tries;
   private final Replacement replacement;
   private final HostSaves saves;
+  private final StartingFiles starting;
+
+  /**
+   * The socket of the last server that has caught up, and of the last one whose proof was waived.
+   */
+  private long caughtUpSocket;
+
+  private long trustedSocket;
 
   /** The step whose hang was reported last. */
   private long namedHang;
@@ -59,7 +69,9 @@ public final class HostSupervisor {
   /** The latest look. */
   private Look seen = new Look(-1, false, -1, 0, 0, false, false, "");
 
-  public HostSupervisor(Feed feed, ReplayWarnings warnings, Shelf shelf, Runnable wake) {
+  public HostSupervisor(
+      Feed feed, ReplayWarnings warnings, Shelf shelf, StartingFiles starting, Runnable wake) {
+    this.starting = starting;
     this.site = feed.site;
     this.host = feed.host;
     this.feed = feed;
@@ -72,7 +84,7 @@ public final class HostSupervisor {
     this.calls = new KeeperCalls(site, host, wake);
     this.life = new HostLife(feed, warnings, this::cancelSave);
     this.tries = life.tries;
-    this.replacement = new Replacement(site, life, calls, states);
+    this.replacement = new Replacement(site, life, calls, states, starting);
     this.shortcut = new Shortcut(site, warnings, feed, log, shelf, pace);
     this.saves = new HostSaves(site, life, calls, shelf);
   }
@@ -112,7 +124,8 @@ public final class HostSupervisor {
    */
   boolean isStranded(long finished) {
     boolean lacksState =
-        awaitsState() && (states.origin() == null || replacement.hasFailedToLoad());
+        awaitsState()
+            && (states.origin() == null || !starting.areReady() || replacement.hasFailedToLoad());
     return (lacksState || life.phase() == Phase.KEPT) && fatalSearch.fatalStep() <= finished;
   }
 
@@ -124,6 +137,9 @@ public final class HostSupervisor {
   /** Does what is due, and returns when to call again. The arguments are for {@link HostSaves}. */
   public long pump(boolean maySave, Health local) {
     calls.runAnswers();
+    if (!starting.allow(feed.base())) {
+      renew();
+    }
     boolean isSafe = feed.detectsRestarts() || looks.isFresh(site.nowNs());
     long dueNs = life.phase() == Phase.FED && isSafe ? feed(maySave, local) : Long.MAX_VALUE;
     pace.follow(feed.read(), isWorking() && !feed.isIdle(), site.nowNs());
@@ -161,10 +177,32 @@ public final class HostSupervisor {
     }
     saves.pump(maySave, local);
     long dueNs = saves.isPaused() && !feed.mustGoOn() ? Long.MAX_VALUE : feed.send();
+    trustedSocket = feed.range.isWaived() ? registers.get(SOCKET) : trustedSocket;
     if (life.follow()) {
       calls.forgetFailure();
     }
+    if (!hasCaughtUp() && feed.hasCaughtUp() && hasLeftItsFiles()) {
+      caughtUpSocket = registers.get(SOCKET);
+      keeper.caughtUp(host, caughtUpSocket, caughtUpSocket != trustedSocket);
+    }
     return dueNs;
+  }
+
+  /** True unless the server has started from saved files, and has taken no step since. */
+  private boolean hasLeftItsFiles() {
+    SavedStates.State first = feed.base() == 0 ? null : states.atFiles(feed.base());
+    return log.restart() == null && (first == null || feed.read() > first.requests());
+  }
+
+  /**
+   * True if the present server has been in step, and has all that earlier servers of its host had.
+   */
+  public boolean hasCaughtUp() {
+    return isFed() && caughtUpSocket == registers.get(SOCKET);
+  }
+
+  public boolean hasFailedToSave() {
+    return saves.hasFailed();
   }
 
   private void cancelSave() {
@@ -206,6 +244,14 @@ public final class HostSupervisor {
       repeatReplay(failure);
       return;
     }
+    if (failure.kind() == Feed.Failure.Kind.MISSING && feed.hasCounted()) {
+      life.spoilOrKeep(
+          Kind.MISSED,
+          "must replay the log, because its reply to %s is in doubt"
+              .formatted(failure.request().describe()),
+          true);
+      return;
+    }
     Note.Voter voter = feed.voter();
     boolean hasCounted = feed.hasCounted();
     tries.add(voter, failure);
@@ -217,7 +263,9 @@ public final class HostSupervisor {
     if (life.phase() == Phase.WRONG) {
       calls.backoff.extend();
     }
-    if (!hasCounted) {
+    if (failure.kind() == Feed.Failure.Kind.MISSING && replacement.loaded().offset() > 0) {
+      states.setAsideUpTo(failure.request().offset());
+    } else if (!hasCounted) {
       states.setAside(replacement.loaded());
     }
   }
@@ -346,6 +394,32 @@ public final class HostSupervisor {
     }
   }
 
+  // ---------------------------------------------------------------- restarts from files
+
+  /** Saves the files of a server that has had the whole log; false if that must wait. */
+  boolean tryToSaveFiles(FilesKeeper filesKeeper, String file, Consumer<String> done) {
+    boolean isReady =
+        feed.isIdle() && feed.read() == log.requests() && !calls.isBusy() && !saves.isPaused();
+    if (isReady) {
+      filesKeeper.saveFiles(
+          host, registers.get(SOCKET), starting.point(), file, calls.answer(done));
+    }
+    return isReady;
+  }
+
+  /** Gives up a server that has not started with the newest files. */
+  void renew() {
+    if (feed.base() != starting.point() && !awaitsState()) {
+      life.discard(Kind.RENEWED, "gets a new server, because of a restart from files");
+      tries.forgive();
+      calls.backoff.end();
+    }
+  }
+
+  String startFailure() {
+    return replacement.startFailure();
+  }
+
   // ---------------------------------------------------------------- commands
 
   /**
@@ -377,7 +451,7 @@ public final class HostSupervisor {
     long read = life.phase() == Phase.FED ? feed.read() : 0;
     long behind = Math.max(0, log.requests() - read);
     State state = isServed ? state(hasGap) : State.NOT_SERVED;
-    String awaited = life.phase() == Phase.EMPTY ? feed.awaited() : "";
+    String awaited = awaited();
     String why =
         switch (state) {
           case IN_STEP -> "";
@@ -396,6 +470,13 @@ public final class HostSupervisor {
     return new HostStatus(host.name(), state, read, behind, why, 0, isHalted);
   }
 
+  private String awaited() {
+    if (awaitsState() && !starting.areReady()) {
+      return "it waits for the files of a restart";
+    }
+    return life.phase() == Phase.EMPTY ? feed.awaited() : "";
+  }
+
   private State state(boolean hasGap) {
     if (life.phase() == Phase.FED) {
       boolean isBehind = hasGap || !feed.isInStep();
@@ -403,6 +484,9 @@ public final class HostSupervisor {
     }
     if (life.phase() == Phase.KEPT) {
       return State.KEPT_OUT;
+    }
+    if (!starting.areReady() || log.restart() != null) {
+      return State.CATCHING_UP;
     }
     if (seen.socket() == 0) {
       return State.DOWN;

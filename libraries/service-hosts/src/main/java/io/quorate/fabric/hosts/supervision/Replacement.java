@@ -3,6 +3,7 @@ package io.quorate.fabric.hosts.supervision;
 import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SOCKET;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.driver.FilesKeeper;
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.driver.HostKeeper.Look;
@@ -10,6 +11,7 @@ import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
+import org.jspecify.annotations.Nullable;
 
 /** Gets one host an empty server, and loads that, until it can be fed. */
 final class Replacement {
@@ -30,12 +32,23 @@ final class Replacement {
   private final HostKeeper keeper;
   private final KeeperCalls calls;
   private final SavedStates states;
+  private final StartingFiles starting;
   private SavedStates.State loaded;
 
   private boolean hasFailedToLoad;
   private long readyNs = Long.MIN_VALUE;
 
-  Replacement(Site site, HostLife life, KeeperCalls calls, SavedStates states) {
+  /**
+   * The socket of the server that the keeper has started with the files of the feed's base, or 0.
+   */
+  private long stockedSocket;
+
+  /** Why the last server from saved files has not started; empty if it has, or may still do so. */
+  private String startFailure = "";
+
+  Replacement(
+      Site site, HostLife life, KeeperCalls calls, SavedStates states, StartingFiles starting) {
+    this.starting = starting;
     this.site = site;
     this.life = life;
     this.host = life.host;
@@ -71,6 +84,10 @@ final class Replacement {
    * @param seen the look before this one, which was asked for at {@code seenNs}
    */
   void replace(Look look, long askedNs, Look seen, long seenNs) {
+    if (needsFiles()) {
+      restartFromFiles();
+      return;
+    }
     long nowNs = site.nowNs();
     long drainedNs = feed.drainedNs(look, askedNs);
     if (look.isRemnant()) {
@@ -109,9 +126,75 @@ final class Replacement {
     }
   }
 
+  String startFailure() {
+    return feed.base() == starting.point() ? startFailure : "";
+  }
+
+  /** Null if the log does not reach back to any state. */
+  SavedStates.@Nullable State origin() {
+    return feed.log.restart() == null ? states.origin() : states.atFiles(starting.point());
+  }
+
+  /** True if a server that anybody else has started would have the wrong files. */
+  private boolean needsFiles() {
+    return starting.point() != 0 || feed.base() != 0;
+  }
+
+  private void restartFromFiles() {
+    FilesKeeper filesKeeper = keeper.filesKeeper();
+    long point = starting.point();
+    if (filesKeeper == null) {
+      calls.report("restarted", "the data is in a server's files, which needs --server");
+    } else if (starting.areReady()
+        && origin() != null
+        && (calls.backoff.isOver() || (point != 0 && point != feed.base()))) {
+      startFailure = startFailure();
+      stockedSocket = 0;
+      if (point != 0) {
+        registers.set(HostRegisters.BASE, point);
+      }
+      filesKeeper.restartFrom(
+          host,
+          point,
+          starting.stored.file(point),
+          calls.answer(started -> restarted(point, started)));
+    }
+  }
+
+  private void restarted(long point, FilesKeeper.Started started) {
+    starting.stored.unpacked(point, started.failure().isEmpty());
+    if (!started.failure().isEmpty()) {
+      failToStart(started.failure());
+      return;
+    }
+    stockedSocket = started.socket();
+    registers.set(HostRegisters.BASE, point);
+    life.take(Transition.NEW_SERVER);
+  }
+
+  private void failToStart(String why) {
+    stockedSocket = 0;
+    startFailure = why;
+    calls.after("started from the saved files", why, () -> {});
+  }
+
+  /** True if the look shows the server that has got the right files. */
+  private boolean hasFiles(Look look) {
+    boolean isStocked = stockedSocket != 0 && feed.base() == starting.point();
+    if (isStocked && look.socket() != stockedSocket) {
+      String output = keeper.outputOf(host);
+      failToStart("its server has ended" + (output.isEmpty() ? "" : "; see " + output));
+    }
+    return isStocked && stockedSocket != 0;
+  }
+
   /** Takes a look at a host whose server, if it has one, is empty. */
   void start(Look look) {
-    SavedStates.State origin = states.origin();
+    if (needsFiles() && !hasFiles(look)) {
+      restartFromFiles();
+      return;
+    }
+    SavedStates.State origin = origin();
     if (look.socket() == 0 && site.nowNs() - life.phaseNs() >= LISTEN_NS) {
       restart();
     }
@@ -135,6 +218,10 @@ final class Replacement {
       return;
     }
     life.take(Transition.LOAD);
+    if (origin.offset() == feed.base()) {
+      loaded(origin, "");
+      return;
+    }
     keeper.load(host, states.file(origin), calls.answer(failure -> loaded(origin, failure)));
   }
 
@@ -170,6 +257,8 @@ final class Replacement {
 
   private void begin(SavedStates.State origin, Look look) {
     loaded = origin;
+    stockedSocket = 0;
+    startFailure = "";
     hasFailedToLoad = false;
     if (feed.begin(origin, look)) {
       readyNs = site.nowNs() + life.tries.startNs();

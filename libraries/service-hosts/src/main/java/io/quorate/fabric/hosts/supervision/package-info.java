@@ -56,7 +56,7 @@
  * long as another host's replay keeps failing ({@code ReplayWarnings}).
  *
  * <p>{@code HostSaves} saves a server now and then, and {@code FatalSteps} skips a request that
- * ends all servers.
+ * ends all servers. {@code Restarts} lets all servers begin anew from the files of one host.
  *
  * <p>Internal: may change in any version.
  */

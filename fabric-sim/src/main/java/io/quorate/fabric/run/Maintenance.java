@@ -1,0 +1,124 @@
+package io.quorate.fabric.run;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.fault.ServerHabit;
+import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.hosts.LogStatus;
+import io.quorate.fabric.hosts.ServiceHosts;
+import io.quorate.fabric.hosts.driver.RestartOrder;
+import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.hosts.supervision.RestartStatus;
+import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.sim.SimulatedInstance;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Draws the restarts from files and the failed syncs of one service, and plays their operator. */
+final class Maintenance {
+  private static final int EVENTS_MAX = 3;
+  private static final int HELD_ONE_IN = 3;
+  private static final int CANCELLED_ONE_IN = 8;
+  private static final long OPERATOR_NS = 50_000_000;
+
+  /** About the time that a restart takes. */
+  private static final long RESTART_NS = 400_000_000;
+
+  /** The members cancel a restart on which nobody has worked for so many reply timeouts. */
+  private static final int ABANDONED_PATIENCES = 30;
+
+  private final RunContext context;
+  private final int serviceIndex;
+  private final long abandonedNs;
+  private final SeededRandom random;
+
+  /** The members whose processes were started again for the present restart. */
+  private final Set<String> startedAgain = new TreeSet<>();
+
+  private boolean wasAnyHeld;
+
+  private Maintenance(RunContext context, Fabric fabric, int serviceIndex) {
+    this.context = context;
+    this.serviceIndex = serviceIndex;
+    this.abandonedNs = ABANDONED_PATIENCES * ServiceHosts.patienceNs(fabric.group());
+    this.random = new SeededRandom(context.scenario.seed()).split("maintenance/" + serviceIndex);
+  }
+
+  static void plan(RunContext context, Fabric fabric, int serviceIndex) {
+    Maintenance events = new Maintenance(context, fabric, serviceIndex);
+    if (context.habits().contains(ServerHabit.RESTARTS)
+        && context.scenario.application() instanceof Protocol) {
+      events.draw(events::restart);
+      context.simulator.after(OPERATOR_NS, events::attend);
+    }
+    if (context.habits().contains(ServerHabit.FAILED_SYNCS)) {
+      events.draw(events::failSyncs);
+    }
+  }
+
+  /** Half of the events come just before a fault. */
+  private void draw(Runnable event) {
+    List<TimedFault> faults =
+        context.scenario.faults().faults().stream()
+            .filter(each -> each.atNs() > 0 && each.atNs() < context.scenario.durationNs())
+            .toList();
+    for (int left = 1 + random.nextInt(EVENTS_MAX); left > 0; left--) {
+      long atNs =
+          faults.isEmpty() || random.nextBoolean()
+              ? random.nextLong(context.scenario.durationNs())
+              : faults.get(random.nextInt(faults.size())).atNs() - random.nextLong(RESTART_NS);
+      context.simulator.after(Math.max(1, atNs), event);
+    }
+  }
+
+  private List<SimulatedInstance> running() {
+    return context.fabric.members(serviceIndex).stream()
+        .filter(SimulatedInstance::isRunning)
+        .toList();
+  }
+
+  /** Members may share a disk, so all of them fail. */
+  private void failSyncs() {
+    running()
+        .forEach(each -> each.failNextSync(() -> context.setbacks.add(context.simulator.nowNs())));
+  }
+
+  private void restart() {
+    boolean isHeld = random.nextInt(HELD_ONE_IN) == 0;
+    wasAnyHeld |= isHeld;
+    order(isHeld ? RestartOrder.AT_NEXT_START : RestartOrder.NOW);
+    if (random.nextInt(CANCELLED_ONE_IN) == 0) {
+      context.simulator.after(1 + random.nextLong(RESTART_NS), () -> order(RestartOrder.CANCEL));
+    }
+  }
+
+  private void order(RestartOrder order) {
+    List<SimulatedInstance> fit =
+        running().stream()
+            .filter(
+                each ->
+                    each.hosts().stream()
+                        .anyMatch(host -> host.state() == HostStatus.State.IN_STEP))
+            .toList();
+    if (!fit.isEmpty()) {
+      fit.get(random.nextInt(fit.size())).restartServers(order);
+      // A fault may delay the order until the healing, and a second copy of it must time out too.
+      context.setbacks.add(context.scenario.durationNs() + 2 * abandonedNs);
+    }
+  }
+
+  /** Stops and starts each member for which a held restart waits. */
+  private void attend() {
+    for (SimulatedInstance each : running()) {
+      LogStatus log = each.logStatus();
+      RestartStatus restart = log == null ? null : log.restart();
+      if (restart == null || restart.stage() != RestartStatus.Stage.STARTING) {
+        startedAgain.remove(each.name());
+      } else if (wasAnyHeld && startedAgain.add(each.name())) {
+        var _ = each.restartProcess();
+      }
+    }
+    context.simulator.after(OPERATOR_NS, this::attend);
+  }
+}

@@ -1,0 +1,73 @@
+package io.quorate.fabric.hosts.log;
+
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A restart of all servers from the files of one host, while that restart is under way. Meanwhile
+ * the log takes no step, so the files have every request that a client has seen answered.
+ *
+ * <p>Each entry of the log carries this state. So all members agree on it, even those whose logs
+ * begin later.
+ *
+ * @param point the offset of the entry with the plan, which also names the files
+ * @param slot the slot of that entry
+ * @param storedAt a bit for each member that has stored the files
+ * @param isStarted true once a server has started from the files
+ */
+public record Restart(
+    RestartMark.Plan plan, long point, long slot, long storedAt, boolean isStarted) {
+  static final int BYTES = RestartMark.Plan.BYTES + 3 * Long.BYTES + 1;
+
+  /** The log's clock after a mark that was ordered at this offset, and in this slot. */
+  public static LogEntry.Clock apply(
+      LogEntry.Clock clock, RestartMark mark, long offset, long slot) {
+    Restart before = clock.restart();
+    Restart after =
+        switch (mark) {
+          case RestartMark.Plan plan ->
+              before == null ? new Restart(plan, offset, slot, 0, false) : before;
+          case RestartMark.Progress news ->
+              before != null && before.slot == news.slot() ? before.after(news) : before;
+        };
+    if (after != null && after.isStored() && after.isStarted) {
+      return after.firstClock(clock.timeNs());
+    }
+    return new LogEntry.Clock(clock.timeNs(), clock.seed(), clock.revision(), clock.base(), after);
+  }
+
+  private @Nullable Restart after(RestartMark.Progress news) {
+    return switch (news.stage()) {
+      case STORED -> new Restart(plan, point, slot, storedAt | (1L << news.node()), isStarted);
+      case STARTED -> new Restart(plan, point, slot, storedAt, true);
+      case CANCELLED -> null;
+    };
+  }
+
+  /** The clock with which the new servers start. */
+  public LogEntry.Clock firstClock(long timeNs) {
+    return new LogEntry.Clock(timeNs, plan.seed(), plan.revision(), point, null);
+  }
+
+  public boolean isStoredAt(int node) {
+    return (storedAt & (1L << node)) != 0;
+  }
+
+  /** True if enough members have the files. */
+  public boolean isStored() {
+    return Long.bitCount(storedAt) >= plan.copies();
+  }
+
+  ByteBuffer put(ByteBuffer out) {
+    return plan.put(out)
+        .putLong(point)
+        .putLong(slot)
+        .putLong(storedAt)
+        .put((byte) (isStarted ? 1 : 0));
+  }
+
+  static Restart get(ByteBuffer in) {
+    return new Restart(
+        RestartMark.Plan.get(in), in.getLong(), in.getLong(), in.getLong(), in.get() != 0);
+  }
+}

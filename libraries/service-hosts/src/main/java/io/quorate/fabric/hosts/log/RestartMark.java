@@ -1,0 +1,85 @@
+package io.quorate.fabric.hosts.log;
+
+import io.quorate.fabric.hosts.step.Step;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Paxos value that takes a {@link Restart} one stage further. A mark may be ordered late or
+ * twice. docs/internals/wire-format.md has the layout.
+ */
+@SuppressWarnings("EnumOrdinal") // Constants are only added.
+public sealed interface RestartMark {
+  /** Begins a mark, and no other value. */
+  byte FIRST_BYTE = 0x31;
+
+  /**
+   * Begins a restart, unless one is under way.
+   *
+   * @param source the member that saves the files of one of its hosts
+   * @param copies how many members must store those files
+   * @param isHeld true if the new servers are to wait for the next start of the fabric
+   * @param seed the new servers' seed, so that they repeat no random bytes of the former servers
+   * @param revision the new servers' revision of the library
+   */
+  record Plan(int source, int copies, boolean isHeld, Step.Seed seed, int revision)
+      implements RestartMark {
+    static final int BYTES = 2 * Short.BYTES + 2 + 2 * Long.BYTES;
+
+    ByteBuffer put(ByteBuffer out) {
+      out.putChar((char) source).putChar((char) copies).put((byte) (isHeld ? 1 : 0));
+      return out.putLong(seed.high()).putLong(seed.low()).put((byte) revision);
+    }
+
+    static Plan get(ByteBuffer in) {
+      return new Plan(
+          in.getChar(),
+          in.getChar(),
+          in.get() != 0,
+          new Step.Seed(in.getLong(), in.getLong()),
+          Byte.toUnsignedInt(in.get()));
+    }
+  }
+
+  /** What a member reports on the restart whose plan was ordered in this slot. */
+  record Progress(long slot, int node, Stage stage) implements RestartMark {
+    private static final int BYTES = Long.BYTES + Short.BYTES + 1;
+  }
+
+  enum Stage {
+    /** The member has synced its copy of the files. */
+    STORED,
+    /** One of the member's servers has started from the files. */
+    STARTED,
+    /** The former servers are to go on. */
+    CANCELLED
+  }
+
+  default byte[] encode() {
+    return switch (this) {
+      case Plan plan -> plan.put(ByteBuffer.allocate(1 + Plan.BYTES).put(FIRST_BYTE)).array();
+      case Progress(long slot, int node, Stage stage) ->
+          ByteBuffer.allocate(1 + Progress.BYTES)
+              .put(FIRST_BYTE)
+              .putLong(slot)
+              .putChar((char) node)
+              .put((byte) stage.ordinal())
+              .array();
+    };
+  }
+
+  /** Null if the value is no mark. */
+  static @Nullable RestartMark decode(byte[] value) {
+    if (value.length == 0 || value[0] != FIRST_BYTE) {
+      return null;
+    }
+    ByteBuffer in = ByteBuffer.wrap(value).position(1);
+    if (in.remaining() == Plan.BYTES) {
+      return Plan.get(in);
+    }
+    int stage = Byte.toUnsignedInt(value[value.length - 1]);
+    return in.remaining() == Progress.BYTES && stage < Stage.values().length
+        ? new Progress(in.getLong(), in.getChar(), Stage.values()[stage])
+        : null;
+  }
+}

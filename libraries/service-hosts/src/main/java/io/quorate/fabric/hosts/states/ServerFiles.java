@@ -1,0 +1,118 @@
+package io.quorate.fabric.hosts.states;
+
+import io.quorate.fabric.hosts.driver.HostFiles;
+import io.quorate.fabric.hosts.log.FileSync;
+import io.quorate.fabric.hosts.log.NumberedFiles;
+import io.quorate.fabric.hosts.log.OrderedPackets;
+import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.log.Restart;
+import java.util.Iterator;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * A member's copies of the files that a {@link Restart} has saved. All later servers start with
+ * those files, so the files replace the log before their point.
+ */
+public final class ServerFiles {
+  private static final String PREFIX = "files1-";
+
+  private final NumberedFiles names;
+  private final PacketLog log;
+  private final FileSync sync;
+
+  /** The points that have a file, and those whose file is durable. */
+  private final NavigableSet<Long> present;
+
+  private final Set<Long> stored = new TreeSet<>();
+
+  /** The point of the files that could not be unpacked, or 0. */
+  private long suspect;
+
+  /** The newest base from which servers are known to work. */
+  private long proved;
+
+  ServerFiles(HostFiles files, OrderedPackets packets) {
+    this.names = new NumberedFiles(files, PREFIX);
+    this.log = packets.log;
+    this.sync = packets.sync;
+    this.present = new TreeSet<>(names.list());
+    present.forEach(this::storeAfterSync);
+  }
+
+  /** Deletes the files of all points from this offset on. */
+  public static void dropFrom(HostFiles files, long offset) {
+    NumberedFiles names = new NumberedFiles(files, PREFIX);
+    names.list().tailSet(offset).forEach(names::delete);
+  }
+
+  public String file(long point) {
+    return names.name(point);
+  }
+
+  /**
+   * True if the files of this point would outlast a power cut. The keeper has those of the point 0.
+   */
+  public boolean has(long point) {
+    return point == 0 || stored.contains(point);
+  }
+
+  public long bytes() {
+    return present.stream().mapToLong(each -> names.files().size(file(each))).sum();
+  }
+
+  /** Takes a synced file with the files of this point. */
+  public void adopt(String draft, long point) {
+    names.files().rename(draft, file(point));
+    present.add(point);
+    suspect = 0;
+    storeAfterSync(point);
+  }
+
+  private void storeAfterSync(long point) {
+    sync.then(
+        () -> {
+          if (present.contains(point)) {
+            stored.add(point);
+          }
+        });
+  }
+
+  /** Files that cannot be unpacked stay until another member's copy has replaced them. */
+  public void unpacked(long point, boolean isSuccess) {
+    suspect = isSuccess ? 0 : point;
+  }
+
+  /** The point whose files must be copied from another member, or 0. */
+  long lacked() {
+    Restart restart = log.restart();
+    long point = restart == null ? log.base() : restart.point();
+    return present.contains(point) && point != suspect ? 0 : point;
+  }
+
+  /** Nothing before this offset is needed any more. */
+  long provedBase() {
+    return proved;
+  }
+
+  /**
+   * Deletes the files of cancelled restarts and, once the new servers work, those of earlier
+   * restarts.
+   */
+  public void deleteUnused(boolean doServersWork) {
+    long base = log.base();
+    proved = doServersWork && has(base) ? Math.max(proved, base) : proved;
+    Restart restart = log.restart();
+    // A power cut may have taken the plan of a stored restart from the log.
+    long decidedBelow = log.clock() == null ? 0 : restart == null ? log.end() : restart.point();
+    for (Iterator<Long> all = present.iterator(); all.hasNext(); ) {
+      long point = all.next();
+      if (point < proved || (point > base && point < decidedBelow)) {
+        names.delete(point);
+        stored.remove(point);
+        all.remove();
+      }
+    }
+  }
+}

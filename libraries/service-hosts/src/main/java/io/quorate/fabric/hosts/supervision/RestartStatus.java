@@ -1,0 +1,18 @@
+package io.quorate.fabric.hosts.supervision;
+
+/**
+ * What a member knows of the restarts from a server's files.
+ *
+ * @param base the point in the log of the last restart that has ended well, or 0
+ * @param failure why this member has given up the last restart, or why its new servers do not
+ *     start; empty if neither holds
+ */
+public record RestartStatus(long base, Stage stage, String failure) {
+  public enum Stage {
+    NONE,
+    /** The files are being saved and copied. */
+    STORING,
+    /** Enough members have the files, and no server has started from them yet. */
+    STARTING
+  }
+}

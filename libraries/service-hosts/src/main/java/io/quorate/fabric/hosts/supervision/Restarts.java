@@ -1,0 +1,261 @@
+package io.quorate.fabric.hosts.supervision;
+
+import io.quorate.fabric.hosts.driver.FilesKeeper;
+import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.RestartOrder;
+import io.quorate.fabric.hosts.log.OrderedPackets;
+import io.quorate.fabric.hosts.log.Restart;
+import io.quorate.fabric.hosts.log.RestartMark;
+import io.quorate.fabric.hosts.log.RestartMark.Plan;
+import io.quorate.fabric.hosts.log.RestartMark.Stage;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.site.UrgentProposal;
+import io.quorate.fabric.hosts.states.Shelf;
+import io.quorate.paxos.Configuration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One member's part in a {@link Restart} of all servers from the files of one host.
+ *
+ * <ol>
+ *   <li>The member that has the operator's order is the <em>source</em>. It has a plan ordered, and
+ *       the log takes no further step.
+ *   <li>The source saves the files of a host that has had all steps. Only the process that got the
+ *       order does so, and only once. So there is one version of the files.
+ *   <li>The other members copy the files. Meanwhile the source starts a server from them, and the
+ *       other servers stay as they are.
+ *   <li>When enough members have the files and that server has started, the log goes on, and all
+ *       former servers are replaced.
+ * </ol>
+ *
+ * <p>If a stage fails, or nobody works on it, the restart is cancelled and the former servers go
+ * on. A held restart has no former servers after the stop, so only the operator cancels it once it
+ * is stored.
+ */
+public final class Restarts {
+  private static final String DRAFT = "saving-files";
+  private static final int ROUNDS_PER_PATIENCE = 4;
+
+  /** The source stops working on a restart whose server has neither started nor ended by then. */
+  private static final long START_MAX_NS = 3_600_000 * Site.MS;
+
+  private final Site site;
+  private final OrderedPackets packets;
+  private final UrgentProposal urgent;
+  private final Shelf shelf;
+  private final StartingFiles starting;
+  private final List<HostSupervisor> local;
+
+  /** The operator's order until the log has it, and when that order expires. */
+  private @Nullable Plan order;
+
+  private long expiresNs;
+
+  /** The point of the restart that the following fields describe. */
+  private long point;
+
+  /** The host whose files this process saves; null at any other member or process. */
+  private @Nullable HostSupervisor source;
+
+  private boolean hasBegunSave;
+  private boolean isCancelled;
+  private long savedNs;
+
+  /** When some member last worked on the restart. */
+  private long workedNs;
+
+  private String failure = "";
+  private long roundNs = Long.MIN_VALUE;
+
+  public Restarts(
+      Site site,
+      OrderedPackets packets,
+      UrgentProposal urgent,
+      Shelf shelf,
+      StartingFiles starting,
+      List<HostSupervisor> local) {
+    this.site = site;
+    this.packets = packets;
+    this.urgent = urgent;
+    this.shelf = shelf;
+    this.starting = starting;
+    this.local = local;
+    site.setup.files().names().stream()
+        .filter(each -> each.startsWith(DRAFT))
+        .forEach(site.setup.files()::delete);
+  }
+
+  public void take(RestartOrder wanted) {
+    HostSetup.Deterministic sources = site.setup.deterministic();
+    if (wanted == RestartOrder.CANCEL) {
+      order = null;
+      cancel("the operator has cancelled the restart");
+    } else if (sources == null || site.setup.keeper().filesKeeper() == null) {
+      failure = "the service has no --server in deterministic mode";
+    } else if (packets.log.restart() == null && order == null) {
+      Configuration group = site.fabric.group().initial();
+      failure = "";
+      order =
+          new Plan(
+              site.node,
+              group.acceptors().size() / 2 + 1,
+              wanted == RestartOrder.AT_NEXT_START,
+              sources.seeds().get(),
+              sources.revision());
+      expiresNs = site.nowNs() + site.lateNs;
+    }
+  }
+
+  public void take(Note.Restarting note) {
+    workedNs = note.point() == point ? site.nowNs() : workedNs;
+  }
+
+  /** Call before the hosts are fed. Returns when to call again. */
+  public long pump(boolean isServing) {
+    Restart restart = packets.log.restart();
+    starting.follow();
+    if (restart == null && order == null) {
+      return Long.MAX_VALUE;
+    }
+    if (restart != null && restart.point() != point) {
+      enter(restart);
+    }
+    if (site.nowNs() >= roundNs) {
+      roundNs = site.nowNs() + site.patienceNs / ROUNDS_PER_PATIENCE;
+      if (restart == null) {
+        proposeOrder();
+      } else {
+        work(restart, isServing);
+        report(restart);
+      }
+    }
+    return roundNs;
+  }
+
+  private void proposeOrder() {
+    if (order != null && site.nowNs() < expiresNs) {
+      var _ = urgent.propose(order.encode());
+    } else {
+      order = null;
+      failure = "the group has not taken the order; a majority must be up";
+    }
+  }
+
+  private void enter(Restart restart) {
+    boolean isOwn = restart.plan().equals(order);
+    point = restart.point();
+    source = isOwn ? local.stream().filter(HostSupervisor::isFit).findFirst().orElse(null) : null;
+    order = null;
+    hasBegunSave = false;
+    isCancelled = false;
+    savedNs = Long.MAX_VALUE;
+    workedNs = site.nowNs();
+    if (isOwn && source == null) {
+      cancel("no host of " + site.switchName + " is in step");
+    }
+  }
+
+  private void cancel(String why) {
+    failure = isCancelled ? failure : why;
+    isCancelled = true;
+  }
+
+  private void work(Restart restart, boolean isServing) {
+    boolean isHeld = restart.plan().isHeld();
+    if (restart.plan().source() == site.node && source == null && !isHeld && !restart.isStarted()) {
+      cancel(site.switchName + " has restarted since it got the order");
+    }
+    HostSupervisor host = isCancelled || !isServing ? null : source;
+    if (host != null && !hasBegunSave) {
+      save(host);
+    }
+    if (starting.areReady() && isHeld && restart.isStored()) {
+      local.forEach(HostSupervisor::renew);
+    } else if (starting.areReady() && !isHeld && host != null) {
+      host.renew();
+      if (!host.startFailure().isEmpty()) {
+        cancel(host.host.name() + " does not start from its files: " + host.startFailure());
+      }
+    }
+    boolean isTrying = !isHeld && !restart.isStarted() && savedNs > site.nowNs() - START_MAX_NS;
+    if ((host != null && (isTrying || !shelf.files().has(point)))
+        || shelf.copy().isReceivingFiles()) {
+      workedNs = site.nowNs();
+      site.toOtherMembers(new Note.Restarting(point));
+    }
+  }
+
+  private void save(HostSupervisor host) {
+    long saved = point;
+    if (!host.isFit()) {
+      cancel(host.host.name() + " has fallen out of step");
+    } else {
+      FilesKeeper keeper = Objects.requireNonNull(site.setup.keeper().filesKeeper());
+      hasBegunSave = host.tryToSaveFiles(keeper, draft(saved), why -> saved(host, saved, why));
+    }
+  }
+
+  /** A save may outlast its restart, so each restart has a draft of its own. */
+  private static String draft(long point) {
+    return DRAFT + "-" + point;
+  }
+
+  private void saved(HostSupervisor host, long saved, String why) {
+    if (saved == point && why.isEmpty() && host.isFed()) {
+      savedNs = site.nowNs();
+      packets.sync.then(() -> shelf.files().adopt(draft(saved), saved));
+      return;
+    }
+    site.setup.files().delete(draft(saved));
+    if (saved == point) {
+      cancel(
+          "the files of %s cannot be saved: %s"
+              .formatted(host.host.name(), why.isEmpty() ? "it has fallen out of step" : why));
+    }
+  }
+
+  private void report(Restart restart) {
+    boolean awaitsOperator = restart.plan().isHeld() && restart.isStored();
+    boolean isAbandoned =
+        !awaitsOperator && !packets.hasGap() && site.nowNs() - workedNs >= site.lateNs;
+    if (isAbandoned && failure.isEmpty()) {
+      failure =
+          restart.isStored()
+              ? "no server has started from the files"
+              : "too few members have stored the files";
+    }
+    if (isCancelled || isAbandoned) {
+      propose(restart, Stage.CANCELLED);
+    } else if (shelf.files().has(point) && !restart.isStoredAt(site.node)) {
+      propose(restart, Stage.STORED);
+    } else if (!restart.isStarted()
+        && local.stream().anyMatch(each -> each.isFed() && each.feed.base() == point)) {
+      propose(restart, Stage.STARTED);
+    }
+  }
+
+  private void propose(Restart restart, Stage stage) {
+    var _ = urgent.propose(new RestartMark.Progress(restart.slot(), site.node, stage).encode());
+  }
+
+  public RestartStatus status() {
+    Restart restart = packets.log.restart();
+    if (restart == null || !restart.isStored()) {
+      boolean isOver = restart == null && order == null;
+      return new RestartStatus(
+          packets.log.base(),
+          isOver ? RestartStatus.Stage.NONE : RestartStatus.Stage.STORING,
+          failure);
+    }
+    String ofHost =
+        local.stream()
+            .map(HostSupervisor::startFailure)
+            .filter(each -> !each.isEmpty())
+            .findFirst()
+            .orElse("");
+    return new RestartStatus(packets.log.base(), RestartStatus.Stage.STARTING, ofHost);
+  }
+}

@@ -1,0 +1,58 @@
+package io.quorate.fabric.hosts.supervision;
+
+import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.log.Restart;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.states.ServerFiles;
+
+/** Says with which files a member's new servers start. */
+public final class StartingFiles {
+  /** A held restart goes on after so long, because the stop of the fabric must have failed. */
+  private static final long HELD_NS = 60_000 * Site.MS;
+
+  final ServerFiles stored;
+  private final Site site;
+  private final PacketLog log;
+
+  /** The log's end when this process began. */
+  private final long openedAt;
+
+  /** Since when the present restart has had enough copies of its files. */
+  private long storedNs = Long.MAX_VALUE;
+
+  public StartingFiles(Site site, PacketLog log, ServerFiles stored) {
+    this.site = site;
+    this.log = log;
+    this.stored = stored;
+    this.openedAt = log.end();
+  }
+
+  /** Call after the log has grown. */
+  void follow() {
+    Restart restart = log.restart();
+    storedNs =
+        restart != null && restart.isStored() ? Math.min(storedNs, site.nowNs()) : Long.MAX_VALUE;
+  }
+
+  /** The files' point in the log. */
+  long point() {
+    Restart restart = log.restart();
+    return restart == null ? log.base() : restart.point();
+  }
+
+  /** False while new servers must wait for the files, or for the fabric's next start. */
+  boolean areReady() {
+    Restart restart = log.restart();
+    boolean isHeld =
+        restart != null
+            && restart.plan().isHeld()
+            && restart.point() >= openedAt
+            && storedNs > site.nowNs() - HELD_NS;
+    return !isHeld && stored.has(point());
+  }
+
+  /** True if a server that has started with the files of this point may go on. */
+  boolean allow(long base) {
+    return base == log.base() || base == point();
+  }
+}

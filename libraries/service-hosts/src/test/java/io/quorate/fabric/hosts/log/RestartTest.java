@@ -1,0 +1,71 @@
+package io.quorate.fabric.hosts.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.hosts.log.RestartMark.Plan;
+import io.quorate.fabric.hosts.log.RestartMark.Progress;
+import io.quorate.fabric.hosts.log.RestartMark.Stage;
+import io.quorate.fabric.hosts.step.Step;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class RestartTest {
+
+  private static final LogEntry.Clock BEFORE = new LogEntry.Clock(5, new Step.Seed(1, 2), 2);
+  private static final Plan PLAN = new Plan(1, 2, false, new Step.Seed(3, 4), 3);
+  private static final int ENTRY_BYTES = 100;
+
+  /** The clock after these marks, which were ordered from slot 1 on. */
+  private static LogEntry.Clock after(RestartMark... marks) {
+    LogEntry.Clock clock = BEFORE;
+    long slot = 0;
+    for (RestartMark each : marks) {
+      slot++;
+      RestartMark ordered = Objects.requireNonNull(RestartMark.decode(each.encode()));
+      clock = Restart.apply(clock, ordered, slot * ENTRY_BYTES, slot);
+    }
+    return clock;
+  }
+
+  private static Progress at(int node, Stage stage) {
+    return new Progress(1, node, stage);
+  }
+
+  @Test
+  void theLogGoesOnFromTheFilesWithANewSeedAndRevision() {
+    assertThat(after(PLAN, at(1, Stage.STORED), at(1, Stage.STARTED), at(3, Stage.STORED)))
+        .isEqualTo(new LogEntry.Clock(5, PLAN.seed(), 3, ENTRY_BYTES, null));
+  }
+
+  @Test
+  void aRepeatedReportIsNoSecondCopy() {
+    assertThat(
+            after(PLAN, at(1, Stage.STORED), at(1, Stage.STORED), at(1, Stage.STARTED)).restart())
+        .isNotNull();
+  }
+
+  @Test
+  void storedFilesAreNotEnoughUntilAServerHasStartedFromThem() {
+    assertThat(after(PLAN, at(1, Stage.STORED), at(2, Stage.STORED)).base())
+        .isEqualTo(BEFORE.base());
+  }
+
+  @Test
+  void aCancelledRestartLeavesNoTrace() {
+    assertThat(
+            after(
+                PLAN,
+                at(1, Stage.STORED),
+                at(2, Stage.STORED),
+                at(3, Stage.CANCELLED),
+                at(1, Stage.STARTED)))
+        .isEqualTo(BEFORE);
+  }
+
+  @Test
+  void lateReportsDoNotCountForTheNextRestart() {
+    assertThat(
+            after(PLAN, at(1, Stage.CANCELLED), PLAN, at(2, Stage.STORED), at(3, Stage.CANCELLED)))
+        .isEqualTo(after(PLAN, at(1, Stage.CANCELLED), PLAN));
+  }
+}

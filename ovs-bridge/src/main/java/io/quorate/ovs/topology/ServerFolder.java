@@ -1,0 +1,93 @@
+package io.quorate.ovs.topology;
+
+import io.quorate.base.disk.FileTrees;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * The folder of one host's server, and the files that its earlier servers have left:
+ *
+ * <pre>
+ *   servers/h1.files       $SERVER_DIR
+ *   servers/h1.unproved    exists until the present server has caught up
+ *   servers/h1.last        meanwhile, the files of the last server that had caught up
+ *   servers/h1.last-TIME   such files after the operator has waived the proof; Quorate leaves them
+ * </pre>
+ */
+public record ServerFolder(Path runDirectory, String host) {
+  private static final Pattern LASTING = Pattern.compile(".*\\.(files|unproved|last(-\\d+)?)");
+
+  /** The mode 1777. */
+  private static final int LIKE_TMP = 0b1_111_111_111;
+
+  /** Deletes all that belongs to one life of the servers' process, which must have ended. */
+  static void clean(Path servers) throws IOException {
+    for (Path each : FileTrees.list(servers)) {
+      if (!LASTING.matcher(String.valueOf(each.getFileName())).matches()) {
+        FileTrees.delete(each);
+      }
+    }
+  }
+
+  private Path entry(String ending) {
+    return RunFile.SERVERS.in(runDirectory).resolve(host + ending).toAbsolutePath();
+  }
+
+  public Path path() {
+    return entry(".files");
+  }
+
+  public Path last() {
+    return entry(".last");
+  }
+
+  /**
+   * Gives the next server a new folder, in which it may write as any user.
+   *
+   * @param keepsLast false for a fabric whose files are in memory
+   */
+  public void renew(boolean keepsLast, Consumer<Path> filler) throws IOException {
+    if (keepsLast && !Files.exists(entry(".unproved"))) {
+      if (Files.exists(path())) {
+        delete(last());
+        Files.move(path(), last());
+      }
+      Files.createFile(entry(".unproved"));
+      FileTrees.sync(RunFile.SERVERS.in(runDirectory));
+    }
+    delete(path());
+    filler.accept(
+        Files.createDirectory(
+            path(),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))));
+    Files.setAttribute(path(), "unix:uid", 0);
+    Files.setAttribute(path(), "unix:gid", 0);
+    Files.setAttribute(path(), "unix:mode", LIKE_TMP);
+  }
+
+  /**
+   * The present server has caught up, so its files replace the last ones once they are on the disk.
+   */
+  public void replaceLast(boolean isProved) throws IOException {
+    if (Files.exists(last()) && isProved) {
+      new Shell(runDirectory).run("sync", "--file-system", path().toString());
+    } else if (Files.exists(last())) {
+      Files.move(last(), entry(".last-" + Instant.now().getEpochSecond()));
+    }
+    if (Files.deleteIfExists(entry(".unproved"))) {
+      FileTrees.sync(RunFile.SERVERS.in(runDirectory));
+    }
+    delete(last());
+  }
+
+  private static void delete(Path folder) throws IOException {
+    if (Files.exists(folder)) {
+      FileTrees.delete(folder);
+    }
+  }
+}
