@@ -222,7 +222,7 @@ final class Proof {
         sent.isAwaited = false;
         all.remove();
       } else if (Math.min(waitedNs, askedNs - reply.causedNs) >= waitNs(reply)) {
-        return new Failure(kindOfMissing(reply), sent.request, reply.suspect);
+        return new Failure(kindOfMissing(reply, isReplayed), sent.request, reply.suspect);
       }
     }
     return null;
@@ -246,10 +246,13 @@ final class Proof {
         : longestNs;
   }
 
-  private Failure.Kind kindOfMissing(Expected reply) {
+  private Failure.Kind kindOfMissing(Expected reply, boolean isReplayed) {
     if (losses.recent() > 0) {
       return Failure.Kind.LOST;
     }
-    return losses.total() > 0 || reply.digest.isLate() ? Failure.Kind.MISSING : Failure.Kind.WRONG;
+    boolean mayBeShifted = !isReplayed && !reply.digest.isBinding();
+    return losses.total() > 0 || reply.digest.isLate() || mayBeShifted
+        ? Failure.Kind.MISSING
+        : Failure.Kind.WRONG;
   }
 }

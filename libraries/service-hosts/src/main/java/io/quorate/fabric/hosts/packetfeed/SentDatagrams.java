@@ -94,22 +94,29 @@ final class SentDatagrams {
       }
     }
     List<Datagram> reply = find(usable, sent, digest);
-    reply.forEach(each -> each.usedBy = number);
+    reply.forEach(each -> each.usedBy = isShared(each) ? each.usedBy : number);
 
     if (!reply.isEmpty() && !digest.isMissed()) {
-      // A sure match shows that no earlier reply to this socket was still due.
+      // A sure match shows that no other reply was still due. A host may have matched an equal one.
       all.removeIf(
-          each -> each.usedBy == number || (digest.isBinding() && each.after < oldestOpen));
+          each ->
+              each.usedBy == number
+                  || (digest.isBinding()
+                      && each.after < oldestOpen
+                      && each.hash != digest.first()));
     }
     return !reply.isEmpty();
   }
 
   private boolean isFree(Datagram datagram, long number, boolean mayShare) {
-    if (datagram.usedBy == 0) {
-      return true;
-    }
+    long user = datagram.usedBy;
+    return user == 0
+        || (user < number && ((mayShare && isShared(datagram)) || !range.agreed(user).hasReply()));
+  }
+
+  private boolean isShared(Datagram datagram) {
     ReplyDigest user = range.agreed(datagram.usedBy);
-    return datagram.usedBy < number && ((mayShare && user.isMissed()) || !user.hasReply());
+    return user.isMissed() && user.hasReply();
   }
 
   /** The datagrams whose hashes add up to the digest; none if there are no such datagrams. */

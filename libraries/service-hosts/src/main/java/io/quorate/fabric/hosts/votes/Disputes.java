@@ -320,9 +320,9 @@ final class Disputes {
         return;
       }
       // The witnesses have restarted. Their word still binds, but overrules no member's digest.
-      source = Source.HOST;
+      source = poll.unsure.isEmpty() ? Source.HOST : Source.UNSURE_HOST;
     }
-    if (source == Source.UNSURE_EDGE) {
+    if (source == Source.UNSURE_EDGE || source == Source.UNSURE_HOST) {
       settleUnsure(poll, source, poll.agreed);
       return;
     }
