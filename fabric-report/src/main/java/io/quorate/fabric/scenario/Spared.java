@@ -53,6 +53,10 @@ public enum Spared {
       "with `clock`: the expiry of a request if no client has got any reply between that request's first run and the server's restart",
       "To a user, this request seems to have arrived too late. A single server would refuse a late request too."),
 
+  STATE_THAT_NOTHING_SHOWS(
+      "with `kept-files`: a server that hides its file although it has had fewer than 32 requests",
+      "Replication assumes a server that starts empty. A kept state shows only in a file or in a reply, and so few requests may all get their former replies."),
+
   ENDLESS_OVERLOAD(
       "`slow-looks` after the fourth second, for a server that is `connected` and also `quiet` or `late`",
       "Such a server gets a request only after a check has shown that it has read the last one. With only eight checks a second, every workload overloads the server. Quorate promises no response time during an overload."),

@@ -39,6 +39,9 @@ final class HabitsOfHosts implements Observer {
   /** A few requests may overlap anew, whose replies no switch has remembered. */
   private static final int OVERLAPS_MAX = 100;
 
+  /** A server that executes so many requests twice gives some other reply. */
+  private static final int TELLING_REQUESTS = 32;
+
   private final Simulator simulator;
   private final Set<ServerHabit> habits;
   private final SeededRandom random;
@@ -158,7 +161,11 @@ final class HabitsOfHosts implements Observer {
 
   private final class Manner implements ServedPort.Manner {
     private final String host;
-    private final boolean showsFiles;
+    private boolean showsFiles;
+
+    /** The index of the latest request that any server of this host has had. */
+    private long latest;
+
     private boolean isFirst = true;
 
     /** The hashes of the requests whose replies were put off once. */
@@ -200,6 +207,7 @@ final class HabitsOfHosts implements Observer {
     public void restarted() {
       isFirst = false;
       hasDeviated |= keepsState();
+      showsFiles |= Spared.STATE_THAT_NOTHING_SHOWS.when(keepsState() && latest < TELLING_REQUESTS);
       putOff.clear();
       apart = 0;
       overlaps = 0;
@@ -232,6 +240,7 @@ final class HabitsOfHosts implements Observer {
     @Override
     public void arrived(long index, boolean isBusy) {
       int at = (int) index;
+      latest = Math.max(latest, index);
       if (isFirst) {
         arrived.set(at);
         waited.set(at, isBusy || waited.get(at));
