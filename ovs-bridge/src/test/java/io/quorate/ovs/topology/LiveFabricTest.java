@@ -235,7 +235,8 @@ final class LiveFabricTest {
 
     assertThatThrownBy(() -> scratch.up("wan-three", DIRECT))
         .isInstanceOf(TopologyException.class)
-        .hasMessage("a live fabric wan-three already exists; remove it with quorate live down");
+        .hasMessage(
+            "a live fabric wan-three already exists; remove it with quorate live down, which deletes its data");
     assertThat(live.processes()).hasSize(2);
   }
 
