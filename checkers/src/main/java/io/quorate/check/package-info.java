@@ -7,6 +7,9 @@
  * without a search, {@code search} tries orders partition by partition, and {@code knossos} alone
  * touches Clojure. {@code txn} checks transactions by cycles in their dependency graph.
  *
+ * <p>A verdict of valid or invalid never depends on timing or chance. An engine may use half of the
+ * heap.
+ *
  * <p>Offered to programs; {@code docs/guarantees/releases.md} says what is promised.
  */
 @NullMarked

@@ -7,6 +7,9 @@
  * --field} ({@code FieldRules}) and define other replies with {@code --answers} ({@code
  * AnswerRules}). Any other form gets an error that says what to write instead.
  *
+ * <p>Without {@code --answers}, each plausible meaning of an ambiguous reply is tried. If the
+ * meanings lead to different verdicts, the verdict is unknown.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

@@ -3,6 +3,23 @@
  * checking happens here. The reader leaves the syntax of the formats to {@code check.parse}, and
  * the conventions of other tools to {@code check.guess}.
  *
+ * <p>Events are ordered by {@code index}, or else by line. If their times contradict the order of
+ * the lines, and the verdict depends on which order is right, the history is rejected.
+ *
+ * <p>The first invocation of a run's history has a field such as {@code :quorate {:format 2, :model
+ * "kv"}}. If the reply to a write says something about its key, the completion has a <i>claim</i>,
+ * such as {@code :quorate-claim ["old" "a"]}. Explanations print that claim as {@code #old "a"}.
+ * Other tools ignore both fields. The claims are:
+ *
+ * <ul>
+ *   <li>{@code old}, {@code new}: the key's value before or after the call. A number is the length
+ *       of that value.
+ *   <li>{@code existed}: whether the key had a value.
+ *   <li>{@code mismatch}: a cas did not find the expected value. With {@code true}, the key had
+ *       another value.
+ *   <li>{@code impossible}: the protocol does not allow the reply.
+ * </ul>
+ *
  * <p>Offered to programs, except for {@code Ambiguous}, {@code Canonical}, {@code ReplyClaims},
  * {@code Declaration}, {@code HistoryBuilder}, {@code HistoryInternals} and {@code Rekeyed}; {@code
  * docs/guarantees/releases.md} says what is promised.

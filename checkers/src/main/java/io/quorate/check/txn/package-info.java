@@ -34,6 +34,24 @@
  *   <li><b>Keyed calls.</b> If calls have keys, each key is a separate store.
  * </ul>
  *
+ * <p>From snapshot isolation upwards, a graph without cycles does not prove that a history is
+ * valid. For these levels the checker also searches for an order that explains every read.
+ *
+ * <p>The weaker checks require the following:
+ *
+ * <ul>
+ *   <li>{@code bank}: every read's balances add up to the same total. No balance is negative,
+ *       except with {@code --overdraft}.
+ *   <li>{@code jepsen-counter}: every value read lies between the sum of the acknowledged additions
+ *       and the sum of the attempted additions. {@code g-counter} and {@code pn-counter} check only
+ *       the final reads.
+ *   <li>{@code jepsen-set}: the last read has every acknowledged element, and none that was never
+ *       added.
+ *   <li>{@code set-full}, {@code broadcast}, {@code g-set}: an element that was acknowledged or
+ *       read is never lost for good.
+ *   <li>{@code long-fork}: of two reads of the same keys, one sees every write that the other saw.
+ * </ul>
+ *
  * <p>Offered to programs; {@code docs/guarantees/releases.md} says what is promised.
  */
 @NullMarked

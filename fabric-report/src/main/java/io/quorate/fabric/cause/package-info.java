@@ -23,6 +23,36 @@
  * the timeline. Of all but its last 300,000 events, only faults, elections and events about the
  * named slots and requests are considered.
  *
+ * <p>The words that introduce the faulty step say how certain the diagnosis is:
+ *
+ * <ul>
+ *   <li>"It goes wrong at": the step broke the rule.
+ *   <li>"It probably goes wrong at": the first suspicious step before two members disagreed.
+ *   <li>"It has gone wrong by": the latest step that can be at fault.
+ *   <li>"Progress stops at": the furthest step of an unanswered request or of the slowest member.
+ *   <li>"It shows at": the operation that the model refuses. Only the page and the JSON have these
+ *       words.
+ * </ul>
+ *
+ * <p>If the bug is in the service, the story leaves Paxos out, and lists the service's last
+ * requests.
+ *
+ * <p>In {@code explain --json}, the cause is null for a run that did not fail. Otherwise it has
+ * these keys:
+ *
+ * <ul>
+ *   <li>{@code summary}: the first sentences.
+ *   <li>{@code needed-faults}: null, or an object with {@code faults}, {@code among} and {@code
+ *       minimal}. The command finds these faults by repeating the run without some faults.
+ *   <li>{@code rule}, {@code time-ns}, {@code slot}, {@code key}: which rule broke, when and where.
+ *       The slot is -1 if there is none.
+ *   <li>{@code history}, {@code operations}: the name of a history's file, and ids of operations in
+ *       that history.
+ *   <li>{@code events}: line numbers in {@code timeline.jsonl}, counted from 0.
+ *   <li>{@code key-steps}, {@code story}: sentences, each with {@code time-ns}, {@code text} and
+ *       {@code events}. The story has every step.
+ * </ul>
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

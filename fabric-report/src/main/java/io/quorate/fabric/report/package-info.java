@@ -2,6 +2,11 @@
  * The result of a run, a campaign or a replay as one value, and the code that prints it as text or
  * JSON. It must not depend on the simulator or on real switches.
  *
+ * <p>The lines {@code long wait} name the three worst causes, which are derived from the faults and
+ * the topology. A cut path or a missing quorum is reported if a client has waited for two of the
+ * longest election timeouts. Suspects are reported if a wait exceeds the bound with a healthy
+ * leader.
+ *
  * <p>Internal: may change in any version. Scripts depend on the labels and the JSON keys.
  */
 @NullMarked

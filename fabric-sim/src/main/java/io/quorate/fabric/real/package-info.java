@@ -4,6 +4,22 @@
  * their reports, so a host's restart or save costs no process. {@code HangProbe} finds a server
  * that still takes steps, but serves nobody.
  *
+ * <p>A server counts as hung if it ignores a new client for a minute of its own clock, although a
+ * newly started server serves that client. Answers may never differ, since that would change the
+ * digest.
+ *
+ * <p>A short run without faults comes before the first seed. The server is bad input if it answers
+ * no request, or if no answer fits the workload's protocol. A greeting is not an answer. By
+ * default, the server may wait for 40 s of its own clock, or compute for 120 s, before it binds its
+ * port. If only the short run gets answers, the exit code is 3.
+ *
+ * <p>A client sends its next request when it has read all output, or after the workload's timeout.
+ * With both a checked workload and a file of requests, half of the clients use the file.
+ *
+ * <p>A saved run has checksums of the files that the server has read at its start, so that a replay
+ * can name changed files. The saved command is never run, because the directory may come from an
+ * untrusted source.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked
