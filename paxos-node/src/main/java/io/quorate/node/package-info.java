@@ -6,6 +6,21 @@
  * through {@code commands}. An operator's tools use {@link io.quorate.node.DataDirectory}, which
  * reaches a running node through its {@code OwnerServer}.
  *
+ * <p><b>State machines.</b> A state machine implements one or more of these interfaces:
+ *
+ * <ul>
+ *   <li>{@code StateMachine} gives snapshots in one step, which suits a few megabytes.
+ *   <li>{@code PiecewiseStateMachine} gives snapshots of up to 2 GiB, in pieces between commands.
+ *   <li>{@code StreamingStateMachine} gives snapshots of any size: another thread streams an
+ *       immutable view from {@code freeze()}.
+ *   <li>{@code FrozenQueryMachine} gives large queries on another thread.
+ *   <li>{@code StampedStateMachine} gives the slot and the logged time of each command.
+ *   <li>{@code DigestedStateMachine} gives an alarm when a member's state differs.
+ * </ul>
+ *
+ * <p><b>Formats.</b> The change of a group's format is itself an entry of the log. Format 3 lets
+ * heartbeats overtake bulk data.
+ *
  * <p>Offered to programs; {@code docs/built-on/nodes.md} is the manual.
  */
 @NullMarked

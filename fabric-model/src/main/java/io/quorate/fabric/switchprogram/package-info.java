@@ -6,6 +6,9 @@
  * <p>A program sees a frame and its switch's state. It may rewrite the frame, emit others and stop
  * the flow's remaining actions. It does no I/O, so the simulator and the bridge run the same code.
  *
+ * <p><b>The action.</b> The program that {@code run_code} runs may rewrite the frame, send other
+ * frames through port 100, or consume the frame.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

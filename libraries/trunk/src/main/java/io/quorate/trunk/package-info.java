@@ -8,6 +8,9 @@
  * dials and keeps one connection, {@code IncomingConnections} and {@code Handshake} decide who may
  * connect, and {@code Session} sends heartbeats.
  *
+ * <p><b>Cluster names.</b> A trunk without a cluster name connects to trunks with any name, so that
+ * a running cluster can be given a name.
+ *
  * <p>Offered to programs; {@code docs/guarantees/releases.md} says what is promised.
  */
 @NullMarked

@@ -11,6 +11,12 @@
  * <p>{@code LeaderTerm} and {@code LeaderClock} keep terms and logged time, and {@code
  * LocalQueries} answers without a slot.
  *
+ * <p><b>Costs.</b> A proposal costs a round trip and a sync, which concurrent callers share. A read
+ * costs one round of heartbeats, which concurrent reads share.
+ *
+ * <p><b>Sessions.</b> A group remembers requests in sessions, and a node opens a new session each
+ * time it starts.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

@@ -5,6 +5,10 @@
  * the other packages. {@code ReplicaDriver} steps the replica, and holds its effects until its
  * records are durable.
  *
+ * <p><b>Elections.</b> When a leader's process dies, the other members elect a new leader at once.
+ * A leader that falls silent is replaced after one to two election timeouts. If that leader has
+ * stalled before, the others wait for up to eight timeouts.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

@@ -4,6 +4,9 @@
  * written, {@code Loader} reads it and the log at a start, and {@code CatchUpClient} fetches values
  * or a snapshot from another node's {@code CatchUpServer}.
  *
+ * <p><b>When to write.</b> A member writes a snapshot when its log has become larger than the last
+ * snapshot.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

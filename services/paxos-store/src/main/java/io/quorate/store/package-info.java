@@ -6,6 +6,31 @@
  * service}. A write goes through the node's log to {@code machine}, which publishes an immutable
  * keyspace ({@code keys}). Reads and {@code watch}es use that on their own threads.
  *
+ * <p><b>Meters.</b> A member has these meters in addition to those of its node:
+ *
+ * <ul>
+ *   <li>{@code etcd_server_has_leader}, {@code etcd_server_is_leader}, {@code
+ *       etcd_server_is_learner}, {@code etcd_server_leader_changes_seen_total}, {@code
+ *       etcd_server_proposals_failed_total}, {@code etcd_disk_wal_fsync_duration_seconds}, {@code
+ *       etcd_debugging_mvcc_current_revision}, {@code etcd_debugging_mvcc_compact_revision}: as in
+ *       etcd.
+ *   <li>{@code etcd_network_peer_sent_failures_total}, {@code
+ *       etcd_network_peer_round_trip_time_seconds}: by member; each scrape adds the shortest of the
+ *       last eight round trips.
+ *   <li>{@code etcd_mvcc_db_total_size_in_bytes}, {@code etcd_mvcc_db_total_size_in_use_in_bytes}:
+ *       both are the memory of keys and their history.
+ *   <li>{@code etcd_server_quota_backend_bytes}: {@code memory}.
+ *   <li>{@code grpc_server_started_total}, {@code grpc_server_handled_total}, {@code
+ *       grpc_server_handling_seconds}: calls by method and code, with etcd's labels; JSON calls
+ *       count too.
+ *   <li>{@code quorate_store_keys}, {@code quorate_store_connections}, {@code
+ *       quorate_store_alarms}: how many there are.
+ *   <li>{@code quorate_store_clients_bytes}, {@code quorate_store_clients_dropped_total}: what
+ *       clients take of the heap; how often a client was refused or dropped.
+ * </ul>
+ *
+ * <p><b>Stopping.</b> On SIGTERM, a member gives open calls 5 s, and hands the leadership over.
+ *
  * <p>Offered to programs; {@code docs/built-on/store.md} is the manual.
  */
 @NullMarked

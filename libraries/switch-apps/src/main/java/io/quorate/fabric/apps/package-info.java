@@ -3,6 +3,19 @@
  * public contract in {@code io.quorate.fabric.switchapp}; {@code docs/files/pipeline.md} describes
  * their settings. {@link io.quorate.fabric.apps.SwitchApps} finds these and a user's apps by name.
  *
+ * <p><b>L2.</b> The switch learns without the controller. Frames follow a spanning tree for each
+ * VLAN. When the tree changes, the old link is blocked before the new link is used. So no loop
+ * forms, even if some switches are slow to update.
+ *
+ * <p><b>L3.</b> The sender's own switch routes IPv4 between all subnets, so the whole fabric
+ * appears as a single router.
+ *
+ * <p><b>DNAT.</b> The client's switch rewrites the destination and the replies, so the server sees
+ * the client's own address.
+ *
+ * <p><b>DHCP.</b> The server never leases an address that the file gives to a host, router or name
+ * server. A lease is saved before it is acknowledged.
+ *
  * <p>Offered to programs; extend an app to override its {@code addGotos}.
  */
 @NullMarked

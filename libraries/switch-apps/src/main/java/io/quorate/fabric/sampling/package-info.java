@@ -37,6 +37,11 @@
  * <p>A drop sampler adds the table to its name: {@code lost/table-1}. It does not see what links
  * lose or programs discard.
  *
+ * <p><b>Copies.</b> A live sampler may have {@code copy: yes}. The switch then sends {@code live
+ * run} a copy of every frame that matches the sampler, and {@code live run} exports sFlow with
+ * headers. The copying costs an upcall for each frame, and copies are lost if {@code live run}
+ * falls behind. So use {@code copy: yes} only for flows with few packets.
+ *
  * <p>Internal: may change in any version, except for {@code SamplerResult}, {@code SamplerTables}
  * and {@code Selection}, which are offered to programs.
  */

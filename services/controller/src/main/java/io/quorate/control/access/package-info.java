@@ -3,6 +3,22 @@
  * {@link io.quorate.control.access.Policy}. Whose token a request has is decided in {@code
  * control.web}.
  *
+ * <p><b>Roles.</b> A {@code member} manages its project's resources and may use shared and external
+ * networks. A {@code reader} can see the same resources, but cannot change them. Only an {@code
+ * admin} shares networks, and sees switches and provider attributes.
+ *
+ * <p><b>Ownership.</b> A new resource belongs to the project that the request names. If the request
+ * names no project, the resource belongs to the token's project. Both rules hold even if the
+ * resource is created in another project's network. If the token has no project either, a subnet,
+ * port or rule belongs to the project of its network or security group. A router's interfaces
+ * belong to the router's project. The ports of gateways and floating addresses belong to no
+ * project. So only administrators can change those ports, and the ports do not count towards any
+ * quota.
+ *
+ * <p><b>Quotas.</b> You can set a quota below the project's current usage, unless the request has
+ * {@code check_limit}. Quotas for {@code subnetpool} and {@code rbac_policy} are stored, but have
+ * no effect.
+ *
  * <p>Internal: modules declare theirs, from {@code ResourceType.forMembers} on.
  */
 @NullMarked

@@ -19,6 +19,17 @@
  * the store is down. Each new owner of a switch gets a higher generation from the store, which it
  * presents with its OpenFlow role.
  *
+ * <p><b>Failures.</b> When a controller is cut off from the store, another controller takes over. A
+ * switch refuses the former owner's flows as soon as the new owner has taken OpenFlow's master
+ * role. While the store is down, controllers keep their switches, and still update the flows when
+ * an interface disappears or changes its port number. A controller's restart leaves correct flows
+ * untouched. A running controller notices a restored store, and removes the flows of resources that
+ * are not in the backup. Do not edit records by hand.
+ *
+ * <p><b>Size.</b> A controller should have about half a million flows at most. With more flows, a
+ * restart takes longer, and pauses for garbage collection grow. After a pause of 5 s, the switches
+ * reconnect.
+ *
  * <p>Internal: programs use {@code control.server}.
  */
 @NullMarked

@@ -6,6 +6,16 @@
  * <p>All state belongs to the core's thread, apart from that of {@code TableChannel}: each switch
  * has a thread of its own for the calls that wait.
  *
+ * <p><b>Connections.</b> Each switch has an OVSDB connection and an OpenFlow connection to every
+ * controller. A connection is closed after 10 s of silence. If somebody else deletes a flow, the
+ * controller restores the flow at once. The controller undoes other changes to the flows at its
+ * next periodic check. The wait for that check is up to a minute, plus up to 3 s for each switch
+ * that the controller owns.
+ *
+ * <p><b>Next hops.</b> The userspace datapath drops a packet while it resolves a tunnel's next hop.
+ * A controller resolves next hops in advance, for 16 tunnels a second. For all tunnels between 100
+ * switches, that takes ten minutes.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

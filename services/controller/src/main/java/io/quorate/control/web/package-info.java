@@ -1,6 +1,15 @@
 /**
  * The HTTP server of the API and the page. {@code WebGuard} decides who may use it.
  *
+ * <p><b>Rate limits.</b> Some requests belong to no project: requests for the files of the web
+ * page, requests that need no token, and requests with a bad token or origin. For each of these
+ * three kinds, the limit is 250 requests a second from one client address.
+ *
+ * <p><b>Keystone.</b> At most 64 tokens are checked at a time. So during a flood of wrong tokens, a
+ * valid token that needs a check may get 429. If an application credential has access rules, one of
+ * its rules for the service {@code network} must match the request's method and path. If no rule
+ * matches, the request gets 401. A rule's path may be a pattern such as {@code /v2.0/ports/*}.
+ *
  * <p>Internal: programs use {@code control.server}.
  */
 @NullMarked

@@ -18,6 +18,22 @@
  *       --host-whitelist}, {@code --enable-grpc-gateway}.
  * </ul>
  *
+ * <p><b>Members.</b> The members' ids follow the order of their names. A member with data ignores
+ * the three {@code --initial-cluster…} flags. If the member is the only one and the flags name
+ * other members, the member reports the mismatch. A member that is added later asks the other
+ * members for its id, and gives up after a minute without an answer. A removed member exits with 0.
+ * If the member was down when it was removed, it exits when you start it again.
+ *
+ * <p><b>The directory.</b> If {@code ./store} holds a store, {@code quorate store} uses that
+ * directory even if {@code ETCD_NAME} implies another. The command refuses to start if the implied
+ * directory holds a store too, or if a variable such as {@code ETCD_DATA_DIR} names another
+ * directory.
+ *
+ * <p><b>A restore.</b> Only the member whose name sorts first keeps the backup's keys. The other
+ * members fetch the keys from that member. The store begins to serve when the first member and a
+ * majority of the other members are running. A store of three is an exception: the first member and
+ * one other member are enough. The time of each lease begins again when the first member starts.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked
