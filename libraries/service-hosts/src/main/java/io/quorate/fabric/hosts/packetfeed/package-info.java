@@ -10,6 +10,10 @@
  * ({@code SentDatagrams}). If the switch cannot tell a healthy host from a wrong one, the proof
  * fails. Add no rule that lets a replay pass without a reply.
  *
+ * <p>ICMP echoes tell a lost request from a late request. Before a reply is passed on, a <em>quick
+ * check</em> confirms that the server has not restarted. If a replayed request has no reply and no
+ * id, the host counts a few seconds later, because a late reply could still come.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

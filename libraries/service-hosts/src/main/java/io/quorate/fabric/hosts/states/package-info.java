@@ -6,6 +6,9 @@
  * state. {@code ServerFiles} has the files of a restart, which replace all earlier states. {@code
  * Retention} lets the log forget what the states hold. This package touches no server.
  *
+ * <p>A member takes an image as its log grows, and about once an hour otherwise. The member keeps
+ * its two newest images and the log since the older image, so that a damaged image loses nothing.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

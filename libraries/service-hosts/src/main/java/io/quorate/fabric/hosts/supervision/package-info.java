@@ -58,6 +58,14 @@
  * <p>{@code HostSaves} saves a server now and then, and {@code FatalSteps} skips a request that
  * ends all servers. {@code Restarts} lets all servers begin anew from the files of one host.
  *
+ * <p>A skip waits until every working host has tried the request. Hosts that are kept out or cannot
+ * load a state are ignored. A restarted machine copies the log that it has missed before it feeds
+ * new requests, because that part may hold a ruling. If the source of a restart from files fails,
+ * the other members cancel the restart after 30 reply timeouts.
+ *
+ * <p>{@code FileWatch} learns of a read only if the server keeps the file open, or has the file in
+ * a working directory of its own. No read shows on a file system with {@code noatime}.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked
