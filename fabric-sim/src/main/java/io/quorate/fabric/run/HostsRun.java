@@ -42,6 +42,9 @@ final class HostsRun {
   /** A slow server takes one to three times this long for a datagram. */
   private static final long DATAGRAM_NS = 100_000;
 
+  /** A proof is repeated twice, and each repetition waits 300 patiences for a late reply. */
+  private static final int DOUBT_PATIENCES = 600;
+
   private final RunContext context;
   private final Set<ServerHabit> habits;
   private final HabitsOfHosts ofHosts;
@@ -256,7 +259,7 @@ final class HostsRun {
    * Only a server whose replies have no ids, and are not one prompt datagram each, can leave a
    * doubt.
    */
-  private boolean isKeptOutInDoubt(ServedPort server) {
+  private boolean mayLeaveDoubt() {
     return clocked == null
         && context.scenario.application() == Protocol.KEY_VALUE
         && Stream.of(
@@ -265,7 +268,20 @@ final class HostsRun {
                 ServerHabit.GREETING,
                 ServerHabit.TRAILER,
                 ServerHabit.RANDOM)
-            .anyMatch(habits::contains)
+            .anyMatch(habits::contains);
+  }
+
+  /**
+   * How long the slow repetitions of a failed proof may take before a host in doubt is kept out.
+   */
+  long doubtNs() {
+    return mayLeaveDoubt() && count(HostEvent.Kind.UNPROVEN) > 0
+        ? DOUBT_PATIENCES * ServiceHosts.patienceNs(serviceFabric.group())
+        : 0;
+  }
+
+  private boolean isKeptOutInDoubt(ServedPort server) {
+    return mayLeaveDoubt()
         && isKeptOut(server)
         && status(server).reason().contains("--deterministic");
   }

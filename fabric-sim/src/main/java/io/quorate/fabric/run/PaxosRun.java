@@ -175,7 +175,12 @@ final class PaxosRun implements Simulation {
     boolean calm = caughtUp();
     long before = slotsThatEnd();
     while (loop.goesOn() && !(calm && context.simulator.nowNs() - caughtUpNs >= CALM_NS)) {
-      long graceNs = calm ? CALM_NS : 0;
+      long graceNs =
+          (calm ? CALM_NS : 0)
+              + context.serviceRuns.stream()
+                  .mapToLong(each -> each.hosts.doubtNs())
+                  .max()
+                  .orElse(0);
       if (context.simulator.nowNs() >= context.setbacks.after(sinceNs) + patienceNs + graceNs
           || (!calm && isStorming())) {
         context.violated(lagging());

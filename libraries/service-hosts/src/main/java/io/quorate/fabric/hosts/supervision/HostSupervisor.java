@@ -257,7 +257,11 @@ public final class HostSupervisor {
     tries.add(voter, failure);
     saves.distrust();
     String cause =
-        site.isStepped ? feed.likelyCause() : ", as if its server were not deterministic";
+        site.isStepped
+            ? feed.likelyCause()
+            : failure.kind() == Feed.Failure.Kind.MISSING
+                ? ", as if that reply were late, or its server not deterministic"
+                : ", as if its server were not deterministic";
     boolean mayRestart = !voter.isOriginal() || failure.kind() == Feed.Failure.Kind.MISSING;
     life.spoilOrKeep(Kind.UNPROVEN, failure.describe() + cause, mayRestart);
     if (life.phase() == Phase.WRONG) {
