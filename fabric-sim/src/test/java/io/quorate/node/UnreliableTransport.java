@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Loses and reorders the frames of a simulated transport, as {@link Transport} allows. */
 final class UnreliableTransport implements Transport, Transport.Listener {
+  Consumer<byte[]> onLoss = _ -> {};
 
   final SimulatedTransport connections;
   final SimulatedLoop loop;
@@ -55,8 +57,12 @@ final class UnreliableTransport implements Transport, Transport.Listener {
   }
 
   private boolean passes(int peer, byte[] frame, int length) {
-    return !isLost.test(
-        peer, FrameCodec.decode(Arrays.copyOf(frame, length), Formats.NEWEST).frame());
+    byte[] bytes = Arrays.copyOf(frame, length);
+    if (!isLost.test(peer, FrameCodec.decode(bytes, Formats.NEWEST).frame())) {
+      return true;
+    }
+    onLoss.accept(bytes);
+    return false;
   }
 
   @Override

@@ -238,7 +238,7 @@ final class VirtualCluster {
     transport(to).received(from, frame);
   }
 
-  private UnreliableTransport transport(int id) {
+  UnreliableTransport transport(int id) {
     return Objects.requireNonNull(transports.get(id));
   }
 

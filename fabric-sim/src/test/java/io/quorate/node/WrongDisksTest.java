@@ -2,11 +2,16 @@ package io.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.node.RefusedException.Reason;
 import io.quorate.node.log.MemoryDisk;
 import io.quorate.node.peers.NodeFrame;
+import io.quorate.paxos.message.Envelope;
+import io.quorate.paxos.message.Message;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,8 +50,8 @@ final class WrongDisksTest {
     assertThat(problem(3)).contains("older copy");
   }
 
-  @Test
-  void anOlderCopyStoresNoDownloadOnceItIsFoundOut() throws IOException {
+  /** Stops node 3, and returns a copy of its disk that only node 1 knows to be old. */
+  private MemoryDisk olderCopyThatNeedsASnapshot() {
     cluster.propose(3, "a");
     MemoryDisk old = cluster.disk(3).copy();
     cluster.propose(3, "b".repeat(50_000));
@@ -55,6 +60,50 @@ final class WrongDisksTest {
     // Node 2 forgets what node 3 has said, and can offer only a snapshot.
     cluster.get(cluster.group(2).snapshot());
     cluster.restartWith(2, cluster.disk(2));
+    return old;
+  }
+
+  @Test
+  void aReturningNodeStoresNoSnapshotBeforeItsLogIsCompared() throws IOException {
+    MemoryDisk old = olderCopyThatNeedsASnapshot();
+    AtomicBoolean isOffered = new AtomicBoolean();
+    cluster.loss =
+        (_, to, frame) -> {
+          isOffered.compareAndSet(false, frame instanceof NodeFrame.SnapshotOffer);
+          return to == 3
+              && frame instanceof NodeFrame.Paxos(Envelope envelope)
+              && (envelope.message() instanceof Message.Recovered
+                  || envelope.message() instanceof Message.Chosen);
+        };
+    cluster.restartWith(1, cluster.disk(1));
+
+    cluster.restartWith(3, old);
+    cluster.runUntil(isOffered::get);
+    cluster.run(Duration.ofSeconds(5));
+    assertThat(old.snapshots().names()).isEmpty();
+
+    cluster.loss = (_, _, _) -> false;
+    assertThat(cluster.propose(3, "c")).isEqualTo("3");
+  }
+
+  @Test
+  void anOlderCopyThatIsFoundOutDuringARestoreKeepsItsAdvice() {
+    MemoryDisk old = olderCopyThatNeedsASnapshot();
+    List<byte[]> late = new ArrayList<>();
+    cluster.transport(1).onLoss = late::add;
+    cluster.loss = (from, to, _) -> from == 1 && to == 3;
+    cluster.restartWith(3, old);
+    cluster.runUntil(() -> !UncheckedIo.get(() -> old.snapshots().names()).isEmpty());
+
+    List.copyOf(late).forEach(each -> cluster.inject(1, 3, each));
+    cluster.run(Duration.ofSeconds(5));
+
+    assertThat(problem(3)).contains("older copy");
+  }
+
+  @Test
+  void anOlderCopyStoresNoDownloadOnceItIsFoundOut() throws IOException {
+    MemoryDisk old = olderCopyThatNeedsASnapshot();
     AtomicBoolean isFetching = new AtomicBoolean();
     cluster.loss =
         (from, to, frame) -> {

@@ -274,6 +274,17 @@ public final class Replica {
   }
 
   /**
+   * False while this node's snapshot must not replace the stored state, which may hold the only
+   * copy of some writes. That is so until the node has checked this replica's store, and after two
+   * logs were found to differ.
+   */
+  public boolean mayInstallSnapshotOf(int node) {
+    return !isDisowned()
+        && parts.storeCheck.objection() == null
+        && parts.rejoin.isStoreAcceptedBy(parts.member.members().indexOf(node));
+  }
+
+  /**
    * Describes a problem of this replica or another member that needs an operator; null if none is
    * known.
    */

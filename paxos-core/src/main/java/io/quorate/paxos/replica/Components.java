@@ -62,7 +62,7 @@ public final class Components {
   public final Checkpoints checkpoints;
   final Replay replay;
   public final StoreCheck storeCheck;
-  final Rejoin rejoin;
+  public final Rejoin rejoin;
   final RecoveryServer recoveryServer;
 
   final ClientRequests requests;

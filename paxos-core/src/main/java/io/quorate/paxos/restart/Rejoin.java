@@ -169,6 +169,14 @@ public final class Rejoin {
         || (learner.nextSlot() >= settledBelow && pending.stream().allMatch(this::isAbsent));
   }
 
+  /**
+   * True once this node, and every other reachable node, has found nothing wrong with the store.
+   */
+  public boolean isStoreAcceptedBy(int index) {
+    Peer peer = peer(index);
+    return mayVote && (peer == null || peer.acceptsStore);
+  }
+
   private boolean isAbsent(Peer peer) {
     return isTiming && now - peer.answeredAt >= timing.electionTicksMin() - 1;
   }

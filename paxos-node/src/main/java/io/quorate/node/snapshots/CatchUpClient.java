@@ -141,7 +141,7 @@ public final class CatchUpClient implements SnapshotDownload.Listener {
   }
 
   public void onOffer(int peer, NodeFrame.SnapshotOffer offer) {
-    if (offer.slot() <= replica.nextSlot() || replica.isDisowned()) {
+    if (offer.slot() <= replica.nextSlot() || !replica.mayInstallSnapshotOf(peer)) {
       return;
     }
     choose(peer);
@@ -153,8 +153,8 @@ public final class CatchUpClient implements SnapshotDownload.Listener {
   }
 
   public void onChunk(int peer, NodeFrame.SnapshotChunk chunk) {
-    // A disowned member lets its download expire, since the operator may need the stored snapshot.
-    if (download != null && peer == source && !replica.isDisowned()) {
+    // A member in doubt lets its download expire, since the operator may need the stored snapshot.
+    if (download != null && peer == source && replica.mayInstallSnapshotOf(peer)) {
       sourceUntil = group.now() + PATIENCE_TICKS;
       download.onChunk(chunk);
     }
