@@ -240,6 +240,7 @@ long answer_call(struct call *call) {
   signal_set own_mask = *mask_of(call->context) | ME->hidden_mask;
   call->mask = own_mask;
   ME->call = call;
+  ME->call_step = be64toh(server->step.number);
   server->last_caller = ME;
   server->calls++;
   server->changes++;

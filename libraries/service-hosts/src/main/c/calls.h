@@ -147,6 +147,8 @@ void release_parent(struct process *process);
 /* Call when a thread ends: the kernel then kills the children that have asked for that. */
 void orphan_children_of(const struct thread *parent);
 
+void forget_thread(struct thread *thread);
+
 /* Forgets the process's threads and timers. */
 void leave_order(struct process *process);
 

@@ -116,10 +116,12 @@ long on_close(int fd) {
   forget_descriptor(fd);
   forget_timers(fd, fd);
   forget_readers(ME->process, fd, fd);
+  unpark_waits_for(fd, fd);
   return forward();
 }
 
 long on_close_range(unsigned first, unsigned last, int flags) {
+  unpark_waits_for(first, last);
   long error = forward();
   if (error || flags & CLOSE_RANGE_CLOEXEC) return error;
   memset(ME->process->descriptors, 0, sizeof ME->process->descriptors);
@@ -134,6 +136,7 @@ long on_dup(int fd) {
   forget_descriptor(copy);
   forget_timers(copy, copy);
   forget_readers(ME->process, copy, copy);
+  unpark_waits_for(copy, copy);
   if (duplicate_timer(fd, copy)) return copy;
   KERNEL(close, copy);
   return -EMFILE;

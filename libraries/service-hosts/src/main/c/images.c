@@ -93,6 +93,7 @@ static void take_descriptors_from_warden(void) {
 void stand_still(void) {
   char last_id[16], facts[48];
   read_text(last_id, sizeof last_id, LAST_ID);
+  close_all_loans();
   write_list();
   for (int fd = STEPS_FD; fd <= LOCKS_FD; fd++) KERNEL(close, fd);
   server->selector = SYSCALL_DISPATCH_FILTER_ALLOW;

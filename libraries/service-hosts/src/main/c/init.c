@@ -233,6 +233,7 @@ static void hand_over_request(void) {
 static void begin_step(void) {
   server->is_in_step = true;
   server->calls_at_pause = server->calls;
+  park_old_waits();
   begin_random_bytes();
   begin_reports();
 }

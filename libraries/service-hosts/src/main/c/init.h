@@ -61,6 +61,10 @@ void report_datagram(struct report addresses, const struct iovec *parts, int cou
 void report_outbox(void);
 void report_rest(ns timer);
 
+/* --------------------------------------------------------------------------------- checksum.c */
+
+uint32_t checksum_of(const uint8_t *bytes, size_t count);
+
 /* -------------------------------------------------------------------------------- datagrams.c */
 
 struct datagram {

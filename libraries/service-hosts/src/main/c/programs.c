@@ -176,6 +176,7 @@ static long replace_by_static(int folder, const char *path, char *const argument
 long on_execveat(int folder, const char *path, char *const arguments[], char *const environment[],
                  int flags) {
   if (!path) return -EFAULT;
+  unpark_process(ME->process);
   char link[32];
   format_text(link, sizeof link, "/proc/self/fd/%d", folder);
   const char *name = !*path && flags & AT_EMPTY_PATH ? link : path;
@@ -213,7 +214,7 @@ void rejoin_order(void) {
     return;
   }
   EACH_THREAD (each) {
-    if (each != self && each->process == process) each->process = NULL;
+    if (each != self && each->process == process) forget_thread(each);
   }
   self->id = process->id;
   show_id_to_thread();

@@ -24,4 +24,6 @@ enum change {
   PROFILING_TIMERS = 3, /* ITIMER_PROF and ITIMER_VIRTUAL follow the shown processor time */
   SECCOMP_ADVICE = 3,   /* the refusal of seccomp names --ignore-seccomp */
   FAILURE_ENDS_ALL = 3, /* if the library fails in one process, the whole server ends */
+  PARKED_WAITS = 3,     /* threads that have waited through a whole step go on after the others */
+  LONG_ENTRIES = 3,     /* data segments say that the server checks long steps */
 };

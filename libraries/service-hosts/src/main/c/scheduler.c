@@ -8,7 +8,7 @@
  * and a timer wake their thread directly. What ends a wait for descriptors is known only to the
  * kernel, and only to a process that has them. So every system call counts as a change, and after
  * a change each such wait gets a look before the server may rest. A look that finds nothing
- * changes nothing, so extra looks do not disturb the order.
+ * changes nothing, so extra looks do not disturb the order. Long waits share one look (parked.c).
  *
  * One step of a server whose thread A reads requests, and whose thread B answers them:
  *
@@ -35,6 +35,7 @@ struct server *server;
 
 void wake(struct thread *thread) {
   if (thread->can_run) return;
+  unpark(thread);
   thread->can_run = true;
   thread->ticket = ++server->tickets;
 }
@@ -78,7 +79,7 @@ void advance(ns time) {
 
 static bool wait_needs_look(const struct thread *thread) {
   bool is_watched = thread->wait.count > 0 || thread->wait.retries;
-  return is_watched && !thread->can_run && thread->looked != server->changes;
+  return is_watched && !thread->is_parked && !thread->can_run && thread->looked != server->changes;
 }
 
 static bool signals_need_look(const struct process *process) {
@@ -144,11 +145,15 @@ static struct thread *next_runner(void) {
 static struct thread *choose(void) {
   while (!server->needs_init) {
     if (ME->process && ME->process->has_expirations) deliver_expirations();
+    if (server->loans.have_ended && ME->process) break;
+    if (server->loans.have_ended) close_ended_loans();
     struct thread *next = next_runner();
     if (next) return next;
     next = next_looker();
     if (next == ME) {
       look();
+    } else if (!next && (next = next_sweeper()) == ME) {
+      sweep();
     } else if (next) {
       return next;
     } else if (!end_due_waits()) {
@@ -210,6 +215,7 @@ bool await_quietly(struct wait wait) {
     self->dies_with_parent = number == SIGKILL;
   }
   self->wait = wait;
+  publish_wait(self);
   self->looked = server->changes;
   self->can_run = false;
   self->has_timed_out = false;

@@ -44,6 +44,34 @@ void advance(ns time);
 /* Ends a thread's wait as its time would. */
 void time_out(struct thread *thread);
 
+/* ----------------------------------------------------------------------------------- parked.c */
+
+/* Copies the descriptors of a thread's new wait to the shared state, where init can read them. */
+void publish_wait(const struct thread *self);
+
+/* For init, at the beginning of a step. */
+void park_old_waits(void);
+
+/* Call when a thread is woken, or has ended. */
+void unpark(struct thread *thread);
+
+/* Call when the calling process closes these descriptors. Init then closes its copies too. */
+void unpark_waits_for(unsigned first_fd, unsigned last_fd);
+
+/* Call before the process ends or runs a program, so that the kernel closes its files. */
+void unpark_process(const struct process *process);
+
+/* Call when the calling process has a pending signal. */
+void renew_signal_events(void);
+
+/* The thread that must call sweep next; null if nothing has changed since the last sweep. */
+struct thread *next_sweeper(void);
+void sweep(void);
+
+/* For init. An image must have no borrowed descriptor. */
+void close_ended_loans(void);
+void close_all_loans(void);
+
 /* ------------------------------------------------------------------------------------- busy.c */
 
 /* True if the calling thread must pause before its next call. */

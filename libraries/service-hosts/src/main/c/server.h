@@ -22,6 +22,8 @@ enum {
   FILES_MAX = 1 << 22,
   FILE_BUCKETS = 1 << 18,
   UNLINKED_MAX = 1 << 16,
+  PARKED_FDS_MAX = 8,
+  LOANS_MAX = 4096,
   STREAM_OPTIONS_MAX = 32
 };
 
@@ -57,6 +59,10 @@ struct thread {
   pid_t id;
   atomic_int bell; /* the futex on which it sleeps until it gets the turn */
   bool can_run, has_timed_out, may_have_signals;
+  bool is_parked; /* see parked.c */
+  bool is_ready;  /* the present sweep has found that its parked wait is over */
+  enum loan { NO_LOAN, LENT, NOT_LENDABLE } loan; /* whether init has copies of its descriptors */
+  uint64_t call_step;    /* the step in which its latest trapped call began */
   bool dies_with_parent; /* it has asked for SIGKILL when the parent thread ends */
   uint64_t ticket;       /* orders the threads that can run */
   uint64_t looked;       /* the count of changes at which its wait was last found not to be over */
@@ -295,6 +301,16 @@ struct server {
   struct timer timers[TIMERS_MAX];
   struct stream streams[STREAMS_MAX];
   struct reader readers[STREAMS_MAX];
+
+  unsigned parked;                                    /* how many waits are parked; see parked.c */
+  uint64_t swept;                                     /* the count of changes at the last sweep */
+  struct pollfd awaited[THREADS_MAX][PARKED_FDS_MAX]; /* a copy of each thread's wait.fds */
+  struct {
+    unsigned count;
+    bool have_ended; /* init must close some descriptors, which keep the server's files open */
+    struct pollfd fds[LOANS_MAX];
+    struct thread *owners[LOANS_MAX];
+  } loans;
 
   /* The entries that a folder lists next, each with its place in d_off; see folders.c. */
   struct {

@@ -175,6 +175,7 @@ void look_for_signals(void) {
   process->may_have_signals = false;
   process->looked = server->changes;
   if (!pending_signals()) return;
+  renew_signal_events();
   EACH_THREAD (each) {
     if (each->process == process) alert(each);
   }
@@ -235,6 +236,14 @@ bool is_stop_signal(int number) {
   return number == SIGSTOP || number == SIGTSTP || number == SIGTTIN || number == SIGTTOU;
 }
 
+/* Null if the id is that of a group, of a further thread, or of nothing in the server. */
+static const struct process *process_with_id(pid_t id) {
+  EACH_PROCESS (each) {
+    if (id > 0 && each->id == id) return each;
+  }
+  return NULL;
+}
+
 /* True if kill(2) with this id reaches the process. */
 static bool is_meant(const struct process *process, pid_t id) {
   if (id > 0) return KERNEL(tgkill, process->id, id) == 0;
@@ -251,8 +260,11 @@ static long send_signal(pid_t id, pid_t thread, int number) {
       return refuse("a signal that stops a process", EPERM);
     }
   }
+  const struct process *only = process_with_id(id);
   EACH_PROCESS (each) {
+    if (only && each != only) continue;
     if (!number || !is_meant(each, id) || KERNEL(kill, each->id) < 0) continue;
+    if (number == SIGKILL) unpark_process(each);
     each->is_ending |= number == SIGKILL;
     if (number == SIGKILL) prepare_robust_mutexes(each);
     notice_signal(each, thread);

@@ -167,6 +167,16 @@ static bool is_start(const struct step *step) {
   return (ntohl(step->kind) & START_MASK) == START;
 }
 
+/* Moves past a step's checksum, or past the whole step if that is damaged. The switch repeats it.
+ */
+static void check_step(void) {
+  uint32_t header[2];
+  memcpy(header, incoming.bytes, sizeof header);
+  if (incoming.end < sizeof header || ntohl(header[0]) != CHECKED) return;
+  uint32_t sum = checksum_of(incoming.bytes + sizeof header, incoming.end - sizeof header);
+  incoming.next = sum == ntohl(header[1]) ? sizeof header : incoming.end;
+}
+
 /* False if the socket is empty. A piped server waits for the next frame. */
 static bool receive_datagram(int flags) {
   socklen_t length = sizeof incoming.sender;
@@ -177,6 +187,7 @@ static bool receive_datagram(int flags) {
       got >= MARK_BYTES && memcmp(incoming.bytes, &(uint32_t){htonl(BUNDLE)}, MARK_BYTES) == 0;
   incoming.next = incoming.is_bundle ? MARK_BYTES : 0;
   incoming.end = MAX(got, 0);
+  check_step();
   return got >= 0;
 }
 

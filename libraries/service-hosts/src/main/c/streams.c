@@ -340,7 +340,7 @@ static void make_parcels(struct connection *of) {
 static void report_data(const struct connection *of, uint64_t number, struct parcel parcel,
                         const uint8_t *bytes) {
   struct segment data = {.kind = DATA,
-                         .flags = parcel.flags | JOINS,
+                         .flags = parcel.flags | JOINS | (has(LONG_ENTRIES) ? TAKES_LONG : 0),
                          .edge = htons(of->edge),
                          .stamp = number == of->parcels ? of->stamp : 0,
                          .connection = htobe64(of->number),

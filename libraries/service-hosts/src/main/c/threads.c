@@ -56,10 +56,15 @@ void orphan_children_of(const struct thread *parent) {
   }
 }
 
+void forget_thread(struct thread *thread) {
+  unpark(thread);
+  thread->process = NULL;
+}
+
 void leave_order(struct process *process) {
   release_parent(process);
   EACH_THREAD (each) {
-    if (each->process == process) each->process = NULL;
+    if (each->process == process) forget_thread(each);
   }
   EACH_TIMER (each) {
     if (each->process == process) each->process = NULL;
@@ -150,6 +155,7 @@ long on_vfork(void) {
 /* ------------------------------------------------------------------------------------- ending */
 
 long on_exit_group(int status) {
+  unpark_process(ME->process);
   ME->process->is_ending = true;
   server->needs_init = true;
   give_turn(&server->init);

@@ -9,6 +9,9 @@
 
 enum { DATAGRAM_MAX = 65507, BUNDLE = 0x51420100, BUNDLE_MAX = 1400 };
 
+/* This mark and a CRC-32C come before a step that travels in fragments. */
+enum { CHECKED = 0x51430100 };
+
 /* A start has the log's revision in its third byte. */
 enum { START = 0x51530000, START_MASK = ~0xff00, TICK = 0x51530101, REQUEST };
 
@@ -47,6 +50,7 @@ enum { REPORTS_MAX = 8192, REPORTED_BYTES_MAX = DATAGRAM_MAX - sizeof(struct rep
 /* The kinds of a request to port 0, and the flags of a segment. */
 enum { OPEN = 0x10, DATA, CLOSE, BEAT, CUT, JOINED, JOINED_DATAGRAMS };
 enum { END = 1, CLOSED = 2, REFUSED = 4, AGAIN = 8, MAY_DIFFER = 16, RESET = 32, JOINS = 64 };
+enum { TAKES_LONG = 128 };
 
 enum { EDGES_MAX = 1024 };
 

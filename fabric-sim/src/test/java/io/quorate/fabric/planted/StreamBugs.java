@@ -32,6 +32,13 @@ final class StreamBugs {
                   "fabric/stream/Joined",
                   "Arrays.fill(previous, 0);",
                   "Arrays.fill(previous, 0, 3, 0); previous[5] = 0;"),
+          named(
+                  "long-segment-cut-wrongly",
+                  "Each piece of a long segment is repeated with the segment's first bytes.")
+              .in(
+                  "fabric/stream/EdgeConnection",
+                  "Arrays.copyOfRange(bytes, at, end)",
+                  "Arrays.copyOf(bytes, end - at)"),
           named("saved-with-connections", "A server is saved without a cut, with connections open.")
               .in("fabric/hosts/supervision/HostSaves", "if (site.hasStreams) {", "if (false) {"),
           named(

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.stream.ClientSocket;
+import io.quorate.fabric.stream.Joined;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.stream.StreamEdge;
 import java.io.IOException;
@@ -61,7 +62,10 @@ final class PreloadedEdge implements StreamEdge.Output {
     return new StreamEdge(
         new StreamEdge.Setup(
             0, PreloadedServer.CLIENT, 1 + nowNs, isRestarted, 1_300, SECOND_NS / 10, _ -> false),
-        this);
+        this,
+        Long.MAX_VALUE,
+        0,
+        32_000);
   }
 
   void restart() {
@@ -164,7 +168,7 @@ final class PreloadedEdge implements StreamEdge.Output {
   @Override
   public void order(int address, int from, byte[] segment) {
     if (!isCutOff) {
-      log.add(new Ordered(from, Objects.requireNonNull(Segment.decode(segment))));
+      Joined.segmentsOf(segment).forEach(each -> log.add(new Ordered(from, each)));
     }
   }
 

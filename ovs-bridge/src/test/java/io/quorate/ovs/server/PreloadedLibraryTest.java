@@ -171,4 +171,13 @@ final class PreloadedLibraryTest extends PreloadedSteps {
         .matches("3 localhost \\d+ 2000000000 7000 0")
         .isEqualTo(server(2).ask("names"));
   }
+
+  @Test
+  void aStepWithAWrongChecksumDoesNotRun() throws IOException {
+    PreloadedServer server = server(1);
+    var _ = server.tick(0);
+
+    assertThat(text(List.of(server.askAfterDamage("program", "nothing"))))
+        .isEqualTo("from-a-program");
+  }
 }

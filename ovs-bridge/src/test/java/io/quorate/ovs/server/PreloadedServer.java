@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.fabric.hosts.step.Bundle;
+import io.quorate.fabric.hosts.step.CheckedStep;
 import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
@@ -203,6 +204,20 @@ final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
     socket.send(new DatagramPacket(out.array(), out.position(), address));
     DatagramPacket packet = await(socket, process);
     return Arrays.copyOf(packet.getData(), packet.getLength());
+  }
+
+  /**
+   * Sends the next step twice with one checksum: first with other text, and then intact. Returns
+   * the first report.
+   */
+  StepReport askAfterDamage(String intact, String damaged) throws IOException {
+    byte[] right = CheckedStep.wrap(request(++number, seed, intact, PORT).encode());
+    byte[] wrong = CheckedStep.wrap(request(number, seed, damaged, PORT).encode());
+    System.arraycopy(right, 0, wrong, 0, 2 * Integer.BYTES);
+    assertThat(Step.decode(wrong)).isNull();
+    socket.send(new DatagramPacket(wrong, wrong.length, address));
+    socket.send(new DatagramPacket(right, right.length, address));
+    return receive();
   }
 
   private List<StepReport> take(Step step) throws IOException {

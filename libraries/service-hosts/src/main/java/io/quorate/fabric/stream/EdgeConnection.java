@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Once its latest segment is answered, whatever is still missing is lost, or the server does not
  * read. It is sent, or asked for, again: at once after progress, and otherwise after a timeout.
+ *
+ * <p>Input is kept in pieces that fit one frame. New input may travel as one long segment of
+ * several pieces, but each piece is repeated alone.
  */
 final class EdgeConnection {
 
@@ -27,6 +30,18 @@ final class EdgeConnection {
 
     long end() {
       return offset + Math.max(1, bytes.length);
+    }
+
+    List<Piece> cut(int bytesMax) {
+      if (bytes.length <= bytesMax) {
+        return List.of(this);
+      }
+      List<Piece> pieces = new ArrayList<>();
+      for (int at = 0; at < bytes.length; at += bytesMax) {
+        int end = Math.min(bytes.length, at + bytesMax);
+        pieces.add(new Piece(offset + at, Arrays.copyOfRange(bytes, at, end)));
+      }
+      return pieces;
     }
   }
 
@@ -89,6 +104,10 @@ final class EdgeConnection {
   private boolean mayDiffer;
 
   private boolean doServersJoin;
+  private boolean doServersTakeLong;
+
+  /** This connection's share of the further pieces that the {@link Pace} counts. */
+  private int furtherPieces;
 
   /** True from a repair until the next segment. */
   private boolean isRepairing;
@@ -126,6 +145,11 @@ final class EdgeConnection {
     return doServersJoin && phase == Kind.DATA && !wasRepetition && !mayDiffer;
   }
 
+  /** True if new input may go into an entry that is longer than a frame. */
+  boolean mayBeLong(long nowNs) {
+    return doServersTakeLong && pace.allowsLongEntries(nowNs);
+  }
+
   int underWay() {
     return underWay;
   }
@@ -141,26 +165,25 @@ final class EdgeConnection {
 
   // ---------------------------------------------------------------- to the servers
 
-  /**
-   * The segment to send now; null if there is none.
-   *
-   * @param buffer as long as a piece may be
-   */
-  @Nullable Segment next(long nowNs, byte[] buffer) {
+  /** The segment to send now; null if there is none. */
+  @Nullable Segment next(long nowNs, ReadBuffers buffers) {
+    Piece piece = null;
     long readBefore = inputBytes;
     if (phase == Kind.DATA && sent == input.size() && sent < allowed && !hasInputEnded) {
-      read(buffer);
+      piece = read(buffers.upTo(mayBeLong(nowNs) ? Math.min(allowed - sent, pace.room()) : 1));
     } else if (phase == Kind.DATA && (input.isEmpty() || timeouts > 0) && socket.isBroken()) {
       reset(); // No read would find that out: the input has ended, or the server does not take it.
     }
-    Piece piece = sent < Math.min(allowed, input.size()) ? input.get(sent++) : null;
+    if (piece == null && sent < Math.min(allowed, input.size())) {
+      piece = sendNextPiece();
+    }
     if (piece == null && !mustSend) {
       return null;
     }
     wasRepetition = isRepairing || (piece != null && piece.offset() < readBefore);
     isRepairing = false;
     byte[] bytes = piece == null ? Segment.NOTHING : piece.bytes();
-    mayDiffer |= bytes.length > 0 && setup.mayDiffer().test(bytes);
+
     int flags =
         (piece != null && bytes.length == 0 ? Segment.END : 0)
             | (wantsParcelsAgain ? Segment.AGAIN : 0)
@@ -179,27 +202,49 @@ final class EdgeConnection {
     return new Segment(phase, flags, setup.edge(), stamp, number, token, offset, delivered, bytes);
   }
 
-  private void read(byte[] buffer) {
+  private Piece sendNextPiece() {
+    Piece piece = input.get(sent++);
+    mayDiffer |= piece.bytes().length > 0 && setup.mayDiffer().test(piece.bytes());
+    return piece;
+  }
+
+  /** Returns the client's new input, whose pieces then count as sent; null if there is none. */
+  private @Nullable Piece read(byte[] buffer) {
     int count = socket.read(buffer);
     if (count == ClientSocket.BROKEN) {
       reset();
-    } else if (count != 0) {
-      hasInputEnded = count == ClientSocket.END;
-      input.add(new Piece(inputBytes, Arrays.copyOf(buffer, Math.max(0, count))));
-      inputBytes = input.getLast().end();
-      announcedAtInput = announced;
     }
+    if (count == ClientSocket.BROKEN || count == 0) {
+      return null;
+    }
+    hasInputEnded = count == ClientSocket.END;
+    announcedAtInput = announced;
+    Piece whole = new Piece(inputBytes, Arrays.copyOf(buffer, Math.max(0, count)));
+    inputBytes = whole.end();
+    input.addAll(whole.cut(setup.pieceBytesMax()));
+    setFurtherPieces(furtherPieces + input.size() - sent - 1);
+    while (sent < input.size()) {
+      var _ = sendNextPiece();
+    }
+    return whole;
+  }
+
+  private void setFurtherPieces(int count) {
+    pace.addFurtherPieces(count - furtherPieces);
+    furtherPieces = count;
   }
 
   private void setUnderWay(int segments) {
+    setFurtherPieces(segments == 0 ? 0 : Math.min(furtherPieces, sent));
     pace.add(segments - underWay);
     underWay = segments;
   }
 
-  void timedOut() {
+  void timedOut(long nowNs) {
     wasLost = underWay > 0;
     if (wasLost) {
       pace.halve();
+      pace.lost(nowNs);
     }
     timeouts++;
     repair();
@@ -236,6 +281,7 @@ final class EdgeConnection {
       phase = Kind.DATA;
       token = answer.token();
       doServersJoin = answer.has(Segment.JOINS);
+      doServersTakeLong = answer.has(Segment.TAKES_LONG);
       allowed = PIECES_MAX;
     } else if (phase == Kind.CLOSE || answer.token() != token) {
       return;

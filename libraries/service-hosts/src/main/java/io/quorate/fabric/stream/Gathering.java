@@ -28,6 +28,7 @@ final class Gathering {
   private final StreamEdge.Output output;
   private final Pace pace;
   private final Joined joined;
+  private final int shortBytesMax;
   private final List<EdgeConnection> senders = new ArrayList<>();
 
   /** A segment that stays alone keeps the format of a single one. */
@@ -35,7 +36,9 @@ final class Gathering {
 
   private long dueNs = Long.MAX_VALUE;
 
-  Gathering(StreamEdge.Output output, Pace pace, Joined joined) {
+  /** An entry that may not be long has at most {@code shortBytesMax}. */
+  Gathering(StreamEdge.Output output, Pace pace, Joined joined, int shortBytesMax) {
+    this.shortBytesMax = shortBytesMax;
     this.output = output;
     this.pace = pace;
     this.joined = joined;
@@ -45,9 +48,9 @@ final class Gathering {
   void add(EdgeConnection sender, Segment segment, long nowNs) {
     boolean mayFollow =
         sender.mayJoin() && senders.size() < SEGMENTS_MAX && !senders.contains(sender);
-    if (!mayFollow || !joined.add(segment)) {
+    if (!mayFollow || !tryToJoin(sender, segment, nowNs)) {
       flush();
-      if (!sender.mayJoin() || !joined.add(segment)) {
+      if (!sender.mayJoin() || !tryToJoin(sender, segment, nowNs)) {
         order(sender, segment.encode());
         return;
       }
@@ -60,6 +63,10 @@ final class Gathering {
     if (sender.underWay() > 1) {
       dueNs = nowNs; // The end of a long request must not wait for the answer to its beginning.
     }
+  }
+
+  private boolean tryToJoin(EdgeConnection sender, Segment segment, long nowNs) {
+    return sender.mayBeLong(nowNs) ? joined.add(segment) : joined.add(segment, shortBytesMax);
   }
 
   /** When to call {@link #flush}, which may be in the past. */

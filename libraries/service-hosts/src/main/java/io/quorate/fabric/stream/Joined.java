@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class Joined {
 
-  /** The kind that follows those of single segments. */
+  /** The first byte of a joined request. */
   private static final byte MARK = 0x15;
 
   private static final int START_BYTES = 3;
@@ -39,6 +39,11 @@ public final class Joined {
 
   /** Adds the segment; false if the datagram would become too long. */
   public boolean add(Segment data) {
+    return add(data, bytesMax);
+  }
+
+  /** As {@link #add(Segment)}, with a lower limit for the datagram. */
+  boolean add(Segment data, int limitBytes) {
     assert data.kind() == Segment.Kind.DATA && data.edge() == out.getShort(1);
     long[] fields = {
       data.stamp(),
@@ -52,7 +57,7 @@ public final class Joined {
     for (int i = 0; i < FIELDS; i++) {
       putDifference(fields[i] - previous[i]);
     }
-    if (out.position() + data.bytes().length > bytesMax) {
+    if (out.position() + data.bytes().length > limitBytes) {
       out.reset();
       return false;
     }

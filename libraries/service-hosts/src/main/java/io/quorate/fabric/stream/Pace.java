@@ -27,6 +27,11 @@ final class Pace {
   private int underWay;
   private int allowed;
 
+  /** The pieces in the segments that are under way, without the first piece of each. */
+  private int furtherPieces;
+
+  private long lossyUntilNs;
+
   Pace(long patienceNs, long leaderRoom) {
     this.allowedMax = Math.clamp(leaderRoom, 1, UNDER_WAY_MAX);
     this.allowed = allowedMax;
@@ -39,7 +44,28 @@ final class Pace {
   }
 
   boolean hasRoom() {
-    return underWay < allowed;
+    return room() > 0;
+  }
+
+  /** How many more pieces may be sent. Each takes about one value at the leader. */
+  int room() {
+    return allowed - underWay - furtherPieces;
+  }
+
+  void addFurtherPieces(int count) {
+    furtherPieces += count;
+  }
+
+  /**
+   * A segment is lost. Entries stay short for a while, because one lost frame costs its whole
+   * entry.
+   */
+  void lost(long nowNs) {
+    lossyUntilNs = nowNs + longestNs();
+  }
+
+  boolean allowsLongEntries(long nowNs) {
+    return nowNs >= lossyUntilNs;
   }
 
   /** So many more segments are under way, or fewer if negative. */

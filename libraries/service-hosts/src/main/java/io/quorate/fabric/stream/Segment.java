@@ -70,6 +70,11 @@ public record Segment(
   /** A flag of the servers' data, from revision 2 on: they take {@link Joined} segments. */
   public static final int JOINS = 1 << 6;
 
+  /**
+   * A flag of the servers' data, from revision 3 on: they take steps that are longer than a frame.
+   */
+  public static final int TAKES_LONG = 1 << 7;
+
   public static final int HEADER_BYTES = 44;
 
   /** The servers make no new parcel while the client lacks so many, or so many bytes. */

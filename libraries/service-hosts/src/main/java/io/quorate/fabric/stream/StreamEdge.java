@@ -31,7 +31,7 @@ public final class StreamEdge {
    * @param firstNumber that of the first connection, such as the time of day; it should be above
    *     those of former instances, or their connections are closed later
    * @param isRestarted true if a former instance may have had connections
-   * @param pieceBytesMax the most input in one segment
+   * @param pieceBytesMax the most input in a segment that fits one frame
    * @param patienceNs how long a segment may be under way before it is surely lost
    * @param mayDiffer finds the input whose answers may differ between hosts
    */
@@ -78,7 +78,7 @@ public final class StreamEdge {
   private final Output output;
   private final Pace pace;
   private final Gathering gathering;
-  private final byte[] buffer;
+  private final ReadBuffers buffers;
 
   /** The times below count from here, so that no stamp is 0. */
   private final long originNs;
@@ -110,19 +110,26 @@ public final class StreamEdge {
 
   /** An edge that joins no segments. */
   public StreamEdge(Setup setup, Output output) {
-    this(setup, output, Long.MAX_VALUE, 0);
+    this(setup, output, Long.MAX_VALUE, 0, 0);
   }
 
   /**
    * A leader can order {@code leaderRoom} segments at a time, and drops further segments. A
-   * datagram of joined segments has at most {@code joinedBytesMax}.
+   * datagram of joined segments has at most {@code joinedBytesMax}, or {@code longBytesMax} if the
+   * servers take long steps. One segment may fill half of a long datagram.
    */
-  public StreamEdge(Setup setup, Output output, long leaderRoom, int joinedBytesMax) {
+  public StreamEdge(
+      Setup setup, Output output, long leaderRoom, int joinedBytesMax, int longBytesMax) {
     this.setup = setup;
     this.output = output;
     this.pace = new Pace(setup.patienceNs(), leaderRoom);
-    this.gathering = new Gathering(output, pace, new Joined(setup.edge(), joinedBytesMax));
-    this.buffer = new byte[setup.pieceBytesMax()];
+    this.gathering =
+        new Gathering(
+            output,
+            pace,
+            new Joined(setup.edge(), Math.max(joinedBytesMax, longBytesMax)),
+            joinedBytesMax);
+    this.buffers = new ReadBuffers(setup.pieceBytesMax(), longBytesMax / 2);
     this.originNs = output.nowNs() - 1;
     this.nextNumber = setup.firstNumber();
     this.isBeatAnswered = !setup.isRestarted();
@@ -246,7 +253,7 @@ public final class StreamEdge {
     }
     while (!senders.isEmpty() && pace.hasRoom()) {
       EdgeConnection connection = senders.remove(pace.isStrained(nowNs));
-      Segment segment = connection.next(nowNs, buffer);
+      Segment segment = connection.next(nowNs, buffers);
       if (segment != null) {
         activeNs = segment.hasContent() ? nowNs : activeNs;
         gathering.add(connection, segment, nowNs);
@@ -264,7 +271,7 @@ public final class StreamEdge {
     for (EdgeConnection each : connections.values()) {
       if (nowNs >= each.dueNs) {
         output.count(Trouble.TIMED_OUT);
-        each.timedOut();
+        each.timedOut(nowNs);
         woken.add(each);
       }
       timerNs = Math.min(timerNs, each.dueNs);

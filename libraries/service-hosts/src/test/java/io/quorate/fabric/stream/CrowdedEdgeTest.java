@@ -88,7 +88,7 @@ final class CrowdedEdgeTest implements StreamEdge.Output {
       (from, bytes) -> from.send(bytes[0] == MUCH ? LONG_ANSWER : bytes);
   private final StreamEdge.Setup setup =
       new StreamEdge.Setup(0, 1, 1, false, 1_000, PATIENCE_NS, _ -> false);
-  private StreamEdge edge = new StreamEdge(setup, this, Long.MAX_VALUE, 1_400);
+  private StreamEdge edge = new StreamEdge(setup, this, Long.MAX_VALUE, 1_400, 0);
   private long nowNs;
   private long steps;
 
@@ -168,7 +168,7 @@ final class CrowdedEdgeTest implements StreamEdge.Output {
 
   @Test
   void aCrowdSendsNoMoreAtOnceThanTheLeaderCanOrder() {
-    edge = new StreamEdge(setup, this, 4, 0);
+    edge = new StreamEdge(setup, this, 4, 0, 0);
     List<Client> crowd = connect(20);
     long before = steps;
 

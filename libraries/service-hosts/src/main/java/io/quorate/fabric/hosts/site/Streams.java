@@ -28,6 +28,12 @@ public final class Streams implements StreamEdge.Output {
 
   private static final int PIECE_BYTES_MAX = 1 << 11;
 
+  /** Two entries of this length fit the window of a host's feed. */
+  private static final int LONG_BYTES_MAX = 32_000;
+
+  /** A short log must still hold so many long entries. */
+  private static final int LONG_ENTRIES_PER_LOG = 32;
+
   private final Site site;
 
   /** The edge's register for what it has answered, which is 0 only if it never had a connection. */
@@ -58,7 +64,11 @@ public final class Streams implements StreamEdge.Output {
     PaxosGroup group = site.fabric.group();
     long leaderRoom = (long) group.windowSlots() * group.limits().batchValues();
     return new StreamEdge(
-        setup, new Streams(site, answeredRegister), leaderRoom, site.joinedBytesMax());
+        setup,
+        new Streams(site, answeredRegister),
+        leaderRoom,
+        site.joinedBytesMax(),
+        (int) Math.min(LONG_BYTES_MAX, site.setup.logBytes() / LONG_ENTRIES_PER_LOG));
   }
 
   /** Proposes to reset all connections. It has the log's time, and so does not move the clock. */

@@ -13,6 +13,9 @@ public final class Revision {
   /** The behaviour of release 0.6.0. */
   public static final int SECOND = 2;
 
+  /** From this revision on, servers read a {@link CheckedStep}, and edges make long entries. */
+  public static final int LONG_ENTRIES = 3;
+
   /** The library's {@code revisions.h} lists what each revision after the second has changed. */
   public static final int NEWEST = 3;
 

@@ -24,6 +24,9 @@ final class SegmentReports implements ServerStreams.Output {
   private final Consumer<Datagram> output;
   private boolean canJoin;
 
+  /** The flags by which each data segment tells its edge what the log's revision can read. */
+  private int abilities;
+
   /** Null unless the present step is joined. */
   private @Nullable Answers answers;
 
@@ -34,6 +37,9 @@ final class SegmentReports implements ServerStreams.Output {
   /** Call for each step that runs. Returns the segments that the log's revision can read. */
   List<Segment> begin(Step step) {
     canJoin |= step.revision() > Revision.FIRST;
+    abilities |=
+        (canJoin ? Segment.JOINS : 0)
+            | (step.revision() >= Revision.LONG_ENTRIES ? Segment.TAKES_LONG : 0);
     answers = null;
     Segment single = step.segment();
     if (single != null) {
@@ -50,7 +56,7 @@ final class SegmentReports implements ServerStreams.Output {
   @Override
   public void send(int address, int port, Segment segment) {
     boolean isData = segment.kind() == Segment.Kind.DATA;
-    Segment sent = isData && canJoin ? segment.with(Segment.JOINS) : segment;
+    Segment sent = isData ? segment.with(abilities) : segment;
     Answers open = answers;
     if (open == null
         || !isData

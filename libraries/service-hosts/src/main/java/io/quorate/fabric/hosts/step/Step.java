@@ -121,8 +121,9 @@ public record Step(
     return out.put(payload).array();
   }
 
-  /** Null if the datagram is no step. */
-  public static @Nullable Step decode(byte[] datagram) {
+  /** Null if the bytes are no step, or a damaged {@link CheckedStep}. */
+  public static @Nullable Step decode(byte[] received) {
+    byte[] datagram = CheckedStep.unwrap(received);
     ByteBuffer in = ByteBuffer.wrap(datagram);
     if (datagram.length < HEADER_BYTES || in.getShort() != MARK) {
       return null;

@@ -237,7 +237,7 @@ public final class StepFeed extends Feed {
       assert entry.number() == read() + open.size() + 1 : "steps are sent without a gap";
       open.add(new Sent(next, given));
       openBytes += given.length();
-      steps.add(given.step(host.ipv4()));
+      steps.add(given.step(host.ipv4()), Objects.requireNonNull(given.clock()).revision());
     }
     return site.nowNs();
   }

@@ -5,6 +5,8 @@ import io.quorate.fabric.Service;
 import io.quorate.fabric.hosts.feed.HostPort;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.step.Bundle;
+import io.quorate.fabric.hosts.step.CheckedStep;
+import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
@@ -35,13 +37,23 @@ final class StepPort {
     added.add(step.encode());
   }
 
+  /** Adds a step of a log with this revision. */
+  void add(Step step, int revision) {
+    byte[] bytes = step.encode();
+    boolean needsChecksum = bytes.length > unfragmentedBytes() && revision >= Revision.LONG_ENTRIES;
+    added.add(needsChecksum ? CheckedStep.wrap(bytes) : bytes);
+  }
+
+  private int unfragmentedBytes() {
+    return site.fabric.mtuBytes() - Ipv4.HEADER_BYTES - Udp.BYTES;
+  }
+
   /** Sends the steps, in as few datagrams as they need; false if the port has refused a frame. */
   boolean flush() {
     Service service = site.fabric.service();
     int udp = service.udpPort();
-    // A bundle fits one frame, because damage in two fragments can cancel out in UDP's checksum.
-    int most = site.fabric.mtuBytes() - Ipv4.HEADER_BYTES - Udp.BYTES;
-    for (byte[] datagram : added.isEmpty() ? added : Bundle.join(added, most)) {
+    // A bundle fits one frame, because it has no checksum of its own.
+    for (byte[] datagram : added.isEmpty() ? added : Bundle.join(added, unfragmentedBytes())) {
       byte[] frame =
           Udp.frame(host.mac(), service.mac(), service.ipv4(), host.ipv4(), udp, udp, datagram);
       port.add(frame, ++identification);

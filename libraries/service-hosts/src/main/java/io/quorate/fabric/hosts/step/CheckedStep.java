@@ -1,0 +1,42 @@
+package io.quorate.fabric.hosts.step;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
+
+/**
+ * A step with a CRC-32C, for a step that travels in fragments. UDP's checksum is too weak there:
+ * damage in two fragments can cancel out, and a host can join fragments of different steps.
+ */
+public final class CheckedStep {
+  /** "QC" and the format's number. */
+  private static final int MARK = 0x5143_0100;
+
+  private static final int HEADER_BYTES = 2 * Integer.BYTES;
+
+  private CheckedStep() {}
+
+  /** The step behind its checksum; the bare step if a datagram has no room for both. */
+  public static byte[] wrap(byte[] step) {
+    int length = HEADER_BYTES + step.length;
+    return length > Step.UDP_BYTES_MAX
+        ? step
+        : ByteBuffer.allocate(length).putInt(MARK).putInt(checksum(step)).put(step).array();
+  }
+
+  /** The step of an intact datagram. Any other datagram is returned as it is. */
+  static byte[] unwrap(byte[] datagram) {
+    ByteBuffer in = ByteBuffer.wrap(datagram);
+    if (datagram.length < HEADER_BYTES || in.getInt() != MARK) {
+      return datagram;
+    }
+    byte[] step = Arrays.copyOfRange(datagram, HEADER_BYTES, datagram.length);
+    return in.getInt() == checksum(step) ? step : datagram;
+  }
+
+  private static int checksum(byte[] step) {
+    CRC32C sum = new CRC32C();
+    sum.update(step);
+    return (int) sum.getValue();
+  }
+}
