@@ -10,6 +10,8 @@
 
 fabric: campus-paxos
 
+bfd: 100ms               # frames avoid a link or a switch that has fallen silent
+
 switches: [core, east, west, lobby]
 
 paxos:

@@ -17,6 +17,8 @@
 
 fabric: leaf-spine-five
 
+bfd: 100ms               # frames avoid a link or a switch that has fallen silent
+
 service:
   ip: 10.0.0.100
   port: 7000

@@ -11,6 +11,8 @@
 
 fabric: two-groups
 
+bfd: 100ms               # frames avoid a link or a switch that has fallen silent
+
 paxos:
   - group: 1
     members: [S1, S2, S3]

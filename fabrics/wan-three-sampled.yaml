@@ -2,6 +2,8 @@
 
 fabric: wan-three-sampled
 
+bfd: 100ms               # frames avoid a link or a switch that has fallen silent
+
 sampling:
   collector: 127.0.0.1:6343   # where `quorate collect` listens
   header: 128 bytes

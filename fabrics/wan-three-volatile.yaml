@@ -7,6 +7,8 @@
 
 fabric: wan-three-volatile
 
+bfd: 100ms               # frames avoid a link or a switch that has fallen silent
+
 service:
   ip: 10.0.0.100
   port: 7000

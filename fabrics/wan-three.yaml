@@ -11,6 +11,8 @@
 
 fabric: wan-three
 
+bfd: 100ms               # frames avoid a link or a switch that has fallen silent
+
 service:
   ip: 10.0.0.100         # what clients send to; no host has this address
   port: 7000             # UDP

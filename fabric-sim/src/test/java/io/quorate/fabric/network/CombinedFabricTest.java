@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -95,7 +96,7 @@ final class CombinedFabricTest {
   @Tag("long")
   @Test
   void paxosBypassesALinkThatDiesSilently() {
-    Fabric fabric = campus("links:", "bfd: 100ms\nlinks:");
+    Fabric fabric = TestFabrics.shipped("campus-paxos");
     FaultSchedule silence =
         new FaultSchedule(
             List.of(new TimedFault(0, TimedFault.UNTIL_HEALED, new Fault.Loss("lobby-core", 1))));

@@ -4,9 +4,7 @@ import static io.quorate.fabric.run.Story.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.TestFabrics;
-import io.quorate.fabric.file.TextFile;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,19 +29,17 @@ final class LongWaitStoriesTest {
   }
 
   private static Fabric withBfd(String interval) {
-    return FabricFile.parse(
-        new TextFile(
-            "watched", FabricFile.write(TestFabrics.shipped("wan-three")) + "bfd: " + interval));
+    return TestFabrics.changed("wan-three", "bfd: 100ms", "bfd: " + interval);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"isolate: S2", "pause: S2", "loss: {link: S1-S2, probability: 100%}"})
   void bfdIsAdvisedWhereItHelps(String fault) {
-    assertThat(longWaits(TestFabrics.shipped("wan-three"), fault))
+    assertThat(longWaits(withBfd("no"), fault))
         .singleElement()
         .asString()
         .contains("a quorum was up", "S2", "add `bfd: 100ms`");
-    assertThat(longWaits(withBfd("100ms"), fault))
+    assertThat(longWaits(TestFabrics.shipped("wan-three"), fault))
         .allMatch(line -> line.matches(".* [23]\\d\\d ms from .* three intervals"));
     assertThat(longWaits(withBfd("2s"), fault))
         .singleElement()

@@ -25,9 +25,9 @@ class ScenarioTest {
   }
 
   @Test
-  void patienceIsTwentyElectionsTenRetriesAndFifteenWaitsForTheHosts() {
+  void patienceCoversElectionsRetriesWaitsForTheHostsAndBfd() {
     assertThat(with().patienceNs())
-        .isEqualTo(20 * 120_000_000L + 10 * 160_000_000L + 15 * 100_000_000L);
+        .isEqualTo(20 * 120_000_000L + 10 * 160_000_000L + 15 * 100_000_000L + 3 * 100_000_000L);
   }
 
   @Test

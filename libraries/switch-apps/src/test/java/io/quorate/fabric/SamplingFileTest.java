@@ -48,7 +48,7 @@ final class SamplingFileTest {
         "one-in: 64 | one-in: 0 | from 1 to 65535",
         "name: votes | name: service | is already used",
         "on: [S1, S2] | on: [S9] | there is no switch",
-        "udp,tp_dst | udp,tp_dts | test.yaml:10",
+        "udp,tp_dst | udp,tp_dts | test.yaml:12",
         "match: dropped | match: dropped, cookie: 1 | by cookie",
         "match: dropped | match: dropped, copy: yes | cannot be copied",
         "match: dropped | table: 238 | from 0 to 237",

@@ -16,9 +16,12 @@ import io.quorate.ovs.switchprocess.Claims;
 import io.quorate.ovs.topology.LinkMode;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Clients' packets find whoever leads, on their way through whatever switch. */
 @Tag("long")
@@ -53,8 +56,11 @@ final class LeaderChangeTest {
   }
 
   @Test
-  void aSilentMemberIsFoundByItsRoleAndTheWaitIsExplained() throws IOException {
-    try (TestFabric standing = TestFabric.killable("wan-three.yaml", LinkMode.EMULATED)) {
+  void aSilentMemberIsFoundByItsRoleAndTheWaitIsExplained(@TempDir Path folder) throws IOException {
+    String shipped = Files.readString(TestFabric.SHIPPED.resolve("wan-three.yaml"));
+    Path file =
+        Files.writeString(folder.resolve("fabric.yaml"), shipped.replace("bfd: 100ms", "bfd: no"));
+    try (TestFabric standing = TestFabric.killable(file.toString(), LinkMode.EMULATED)) {
       String text =
           "faults: [{at: 0s, clock-jump: {on: S2, ahead: 1 ticks}}, {at: 1s, isolate: previous, for: 3s}]";
       LiveResult result =
