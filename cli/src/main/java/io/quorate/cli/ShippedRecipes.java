@@ -1,9 +1,14 @@
 package io.quorate.cli;
 
+import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 
@@ -14,7 +19,8 @@ import picocli.CommandLine.ITypeConverter;
 final class ShippedRecipes {
   private static final Pattern FIRST_WORD = Pattern.compile("examples/servers/[\\w./-]+(?=\\s|$)");
 
-  private static final Pattern RECIPE = Pattern.compile("(examples/servers/[\\w-]+/)serve\\b");
+  private static final Pattern RECIPE =
+      Pattern.compile("((?<!\\S)/\\S*/)?(examples/servers/[\\w-]+/)serve\\b");
 
   private ShippedRecipes() {}
 
@@ -24,12 +30,34 @@ final class ShippedRecipes {
    */
   static @Nullable String beside(String server, String script) {
     Matcher recipe = RECIPE.matcher(server);
-    Path file =
-        recipe.find()
-            ? Path.of(System.getProperty("quorate.home", ""), recipe.group(1), script)
-                .toAbsolutePath()
-            : null;
-    return file != null && Files.exists(file) ? ShellText.word(file.toString()) : null;
+    if (!recipe.find()) {
+      return besideOriginal(server, script);
+    }
+    return Stream.of(recipe.group(1), System.getProperty("quorate.home", ""))
+        .filter(Objects::nonNull)
+        .map(home -> Path.of(home, recipe.group(2), script).toAbsolutePath())
+        .filter(Files::exists)
+        .map(file -> ShellText.word(file.toString()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** As {@link #beside}, for a command that runs an unchanged copy of a recipe. */
+  private static @Nullable String besideOriginal(String server, String script) {
+    Path recipes =
+        Path.of(System.getProperty("quorate.home", ""), "examples/servers").toAbsolutePath();
+    File program = new File(server.strip().replaceFirst("^exec +", "").split("\\s", 2)[0]);
+    if (!program.isFile() || !program.canRead() || !Files.isDirectory(recipes)) {
+      return null;
+    }
+    return UncheckedIo.get(() -> FileTrees.list(recipes)).stream()
+        .filter(each -> Files.exists(each.resolve(script)))
+        .filter(
+            each ->
+                UncheckedIo.get(() -> Files.mismatch(each.resolve("serve"), program.toPath())) < 0)
+        .map(each -> ShellText.word(each.resolve(script).toString()))
+        .findFirst()
+        .orElse(null);
   }
 
   private static Path find(Path given) {

@@ -75,15 +75,15 @@ final class MachineImagesTest {
                 && isTrimmed("m1")
                 && isTrimmed("m2"));
     boot("m3", alike);
+    Path loaded =
+        RunFile.HOSTS.in(machines.runDirectory("m3", NAME)).resolve("h3" + DatagramLog.LOADED);
+    await(() -> Files.exists(loaded));
     awaitAllInStep();
     machines.stop("m2");
 
     assertThat(ask("INCR counter")).isEqualTo(":42");
     assertThat(status())
         .noneMatch(line -> line.matches(".*(answered|otherwise than|cannot be loaded).*"));
-    assertThat(
-            RunFile.HOSTS.in(machines.runDirectory("m3", NAME)).resolve("h3" + DatagramLog.LOADED))
-        .exists();
   }
 
   @Test
