@@ -9,6 +9,7 @@ import io.quorate.fabric.hosts.supervision.HostStatus.State;
 import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fabric.process.StartOptions;
 import io.quorate.ovs.server.FirstEnvironment;
+import io.quorate.ovs.server.OpenPorts;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -68,13 +69,29 @@ final class Servers {
             PROCESS,
             new FirstEnvironment(directory)
                 .withFolder(ProcessCommands.servers(live, hosts, options), live.part().isWhole()));
-    Wait.until(
-        TIMEOUT, "a server is not listening", () -> Files.exists(socket) || !process.isAlive());
+    BooleanSupplier isOver = () -> Files.exists(socket) || !process.isAlive();
+    warnOfForgottenTcp(live, isOver);
+    Wait.until(TIMEOUT, "a server is not listening", isOver);
     if (!Files.exists(socket)) {
       throw new TopologyException(lastWords(directory));
     }
     if (!live.isShared()) {
       RunUser.of(directory).ownSockets(List.of(socket));
+    }
+  }
+
+  /** Only warns, because a server may bind its UDP port long after its TCP port. */
+  private static void warnOfForgottenTcp(Deployment live, BooleanSupplier isOver) {
+    ServicePort first = ServicePort.here(live).getFirst();
+    String host = first.host().name();
+    int sightings = 0;
+    while (sightings < 2 && !Wait.atMost(Duration.ofSeconds(2), isOver)) {
+      sightings += OpenPorts.in(live.hostNamespace(host)).isOnlyTcp(first.port()) ? 1 : 0;
+    }
+    if (!isOver.getAsBoolean()) {
+      System.err.println(
+          "warning: so far the server on %s listens on port %s for TCP only; for a TCP server, press Ctrl-C and add --tcp"
+              .formatted(host, first.port()));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.ovs.server;
 
+import io.quorate.ovs.port.NetworkNamespace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The ports on which a host's programs listen. They explain why a server does not come up. */
-record OpenPorts(List<Integer> udp, List<Integer> tcp) {
+public record OpenPorts(List<Integer> udp, List<Integer> tcp) {
   static final OpenPorts NONE = new OpenPorts(List.of(), List.of());
 
   private static final int LOCAL = 1;
@@ -39,9 +40,18 @@ record OpenPorts(List<Integer> udp, List<Integer> tcp) {
     }
   }
 
+  /** The ports of a host's network namespace. */
+  public static OpenPorts in(Path namespace) {
+    return NetworkNamespace.callIn(namespace, () -> read(Path.of("/proc/thread-self/net")));
+  }
+
+  public boolean isOnlyTcp(int port) {
+    return tcp.contains(port) && !udp.contains(port);
+  }
+
   /** Why a server with these ports gets no datagram of the service, and what to do. */
   String problem(int port) {
-    if (tcp.contains(port) && !udp.contains(port)) {
+    if (isOnlyTcp(port)) {
       return "listens on port " + port + " for TCP only; add --tcp";
     }
     if (udp.contains(port)) {
