@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Machines;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.ovs.agent.Agent;
 import io.quorate.ovs.agent.AgentOptions;
@@ -10,6 +11,7 @@ import io.quorate.ovs.machine.MachineKeys;
 import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AgentFiles;
+import io.quorate.ovs.topology.LiveFabric;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -59,6 +61,8 @@ final class LiveJoinVerb implements Callable<Integer> {
 
   @Mixin private MetricsOption metrics = new MetricsOption();
 
+  @Mixin private ListenOption listen = new ListenOption();
+
   @Mixin private LiveBuildOptions building = new LiveBuildOptions();
 
   private LiveJoinVerb(Console console) {
@@ -104,12 +108,14 @@ final class LiveJoinVerb implements Callable<Integer> {
     if (insecure) {
       building.serverData.withoutSharedKey();
     }
-    LaunchOptions launch = building.launchOfPart(fabric);
-    LiveFabrics.requireSupported(fabric, launch);
+    LaunchOptions common = building.launchOfPart(fabric);
+    LiveFabrics.requireSupported(fabric, common);
+    Part part = AgentOptions.partOfThisMachine(machines, fabricName);
+    LaunchOptions launch = listen.addTo(common, fabric, part, metrics);
     AgentOptions options =
         new AgentOptions(
             fabric,
-            AgentOptions.partOfThisMachine(machines, fabricName),
+            part,
             building.options().withRoot(AgentFiles.root()),
             launch,
             keys == null ? null : new MachineKeys(keys.toAbsolutePath()),
@@ -120,7 +126,13 @@ final class LiveJoinVerb implements Callable<Integer> {
         () -> {
           LiveFabrics.warnOfServers(
               options.up().runDirectory(fabric.name()), launch, console::complain);
-          return keep(new Agent(options, console::complain), fabric.name());
+          Agent agent = new Agent(options, console::complain);
+          if (launch.listen() != null) {
+            // The processes of a killed agent would still hold the port.
+            LiveFabric.stop(options.up().runDirectory(fabric.name()));
+            ListenOption.check(launch, console);
+          }
+          return keep(agent, fabric.name());
         });
   }
 

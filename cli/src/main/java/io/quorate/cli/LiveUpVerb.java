@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.machines.Part;
 import io.quorate.ovs.agent.LastingFabric;
 import io.quorate.ovs.agent.Watchdog;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -11,6 +12,7 @@ import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -36,6 +38,8 @@ import picocli.CommandLine.Parameters;
 final class LiveUpVerb implements Callable<Integer> {
   private final Console console;
 
+  private volatile Runnable onSignal = () -> {};
+
   @Parameters(index = "0", paramLabel = "FABRIC", description = "Fabric file.")
   private String fabricName = "";
 
@@ -47,7 +51,16 @@ final class LiveUpVerb implements Callable<Integer> {
               + " inputs. Default: none; the data is lost when the fabric stops.")
   private @Nullable Path data;
 
+  @Option(
+      names = "--foreground",
+      description =
+          "With --data, do not return until the fabric is stopped, which Ctrl-C does too. Tell systemd when"
+              + " the service answers, and restart a watchdog that ends.")
+  private boolean staysInForeground;
+
   @Mixin private MetricsOption metrics = new MetricsOption();
+
+  @Mixin private ListenOption listen = new ListenOption();
   @Mixin private LiveBuildOptions building = new LiveBuildOptions();
 
   LiveUpVerb(Console console) {
@@ -61,7 +74,16 @@ final class LiveUpVerb implements Callable<Integer> {
       throw BadFile.whole(
           fabric.name(), "is a plain network, which has no metrics", "leave out --metrics");
     }
+    if (staysInForeground && data == null) {
+      throw BadFile.whole("--foreground", "needs --data", "name a folder, or leave the option out");
+    }
     DataFolder folder = data == null ? null : DataFolder.named(data);
+    try (ShutdownWork _ = new ShutdownWork(() -> onSignal.run())) {
+      return run(fabric, folder);
+    }
+  }
+
+  private int run(Fabric fabric, @Nullable DataFolder folder) {
     LiveFabric live =
         LiveVerb.told(console, () -> folder == null ? up(fabric) : up(fabric, folder));
     String end =
@@ -74,6 +96,11 @@ final class LiveUpVerb implements Callable<Integer> {
         .print(
             "live: %s is running in %s; %s%n"
                 .formatted(fabric.name(), live.runDirectory(), ShellText.asCalled(console, end)));
+    if (staysInForeground && folder != null) {
+      SystemdNotifier.sayReady(console);
+      Watchdog.keepRunning(
+          folder, building.standingOptions(fabric), metrics.address(), console::complain);
+    }
     return ExitCode.FINE;
   }
 
@@ -86,8 +113,10 @@ final class LiveUpVerb implements Callable<Integer> {
     }
     UpOptions options = building.standingOptions(fabric);
     Watchdog.requireFree(metrics.address());
+    LaunchOptions launch = listen.addTo(building.launch(), fabric, Part.WHOLE, metrics);
+    ListenOption.check(launch, console);
     try (LiveFabricHold hold = new LiveFabricHold(console, fabric.name())) {
-      LiveFabric live = building.up(fabric, Path.of(fabricName), null, building.launch(), hold);
+      LiveFabric live = building.up(fabric, Path.of(fabricName), null, launch, hold);
       if (metrics.address() != null) {
         Watchdog.start(live, options, metrics.address());
       }
@@ -96,16 +125,22 @@ final class LiveUpVerb implements Callable<Integer> {
   }
 
   private LiveFabric up(Fabric fabric, DataFolder folder) {
-    LaunchOptions launch = building.launchWithData(fabric);
+    LaunchOptions launch =
+        listen.addTo(building.launchWithData(fabric), fabric, Part.WHOLE, metrics);
     LiveFabrics.requireSupported(fabric, launch);
     LastingFabric lasting = new LastingFabric(folder);
     LiveFabric live;
     try (LiveFabric.RunLock _ = folder.lock()) {
       lasting.makeWay(fabric, building.options(), launch);
       Watchdog.requireFree(metrics.address());
+      ListenOption.check(launch, console);
       live = start(lasting, fabric, launch);
     }
-    // From here on Ctrl-C ends only the wait, and another command can stop the fabric.
+    if (staysInForeground) {
+      onSignal = () -> stop(lasting);
+    }
+    // From here on another command can stop the fabric. Without --foreground, Ctrl-C ends only the
+    // wait.
     ReplayWait.await(
         new FabricProcesses(live, launch),
         launch.hosts().start().timeout(),
@@ -114,9 +149,23 @@ final class LiveUpVerb implements Callable<Integer> {
     return live;
   }
 
+  private void stop(LastingFabric lasting) {
+    try (LiveFabric.RunLock _ = lasting.data().lock()) {
+      lasting.data().runDirectory().ifPresent(each -> lasting.stop(each, console::complain));
+    } catch (TopologyException e) {
+      console.complain("the fabric is not stopped: " + e.getMessage());
+    }
+  }
+
   private LiveFabric start(LastingFabric lasting, Fabric fabric, LaunchOptions launch) {
     UpOptions options = building.standingOptions(fabric);
     boolean isNew = !lasting.data().hasData();
+    if (!isNew && launch.hosts().files() != null) {
+      console.complain(
+          "warning: --files is not read, because "
+              + lasting.data().path()
+              + " has data already; to restore a backup, give --data a new folder");
+    }
     boolean hasStarted = false;
     ShutdownWork interruption = new ShutdownWork(lasting::abandon);
     try {

@@ -7,7 +7,6 @@ import io.quorate.store.flags.EtcdFlags;
 import io.quorate.store.flags.EtcdMember;
 import io.quorate.store.service.Services;
 import io.quorate.trunk.config.ConfigException;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -193,14 +192,7 @@ final class StoreVerb implements Callable<Integer> {
     if (hasEtcdDefaults) {
       console.complain("ready to serve client requests"); // Test harnesses wait for these words.
     }
-    String socket = System.getenv(SystemdNotifier.VARIABLE);
-    try {
-      if (socket != null) {
-        new SystemdNotifier(socket).sayReady();
-      }
-    } catch (IOException e) {
-      console.complain(SystemdNotifier.VARIABLE + "=" + socket + ": " + e.getMessage());
-    }
+    SystemdNotifier.sayReady(console);
   }
 
   private StoreConfig config(EtcdMember member) {

@@ -27,6 +27,18 @@ record SystemdNotifier(String socket) {
   private static final int SOCK_DGRAM = 2;
   private static final int PATH_BYTES_MAX = 107;
 
+  /** Does nothing unless systemd has asked for it. A failure is only reported. */
+  static void sayReady(Console console) {
+    String socket = System.getenv(VARIABLE);
+    try {
+      if (socket != null) {
+        new SystemdNotifier(socket).sayReady();
+      }
+    } catch (IOException e) {
+      console.complain(VARIABLE + "=" + socket + ": " + e.getMessage());
+    }
+  }
+
   void sayReady() throws IOException {
     byte[] path = socket.replaceFirst("^@", "\0").getBytes(UTF_8);
     if (!socket.matches("(?s)[/@].+") || path.length > PATH_BYTES_MAX) {

@@ -220,4 +220,20 @@ final class ManualExamplesTest {
     assertThat(TrunkConfig.read(trunk).tls()).isNotNull();
     assertThatCode(() -> ControlConfig.read(controller)).doesNotThrowAnyException();
   }
+
+  @Tag("real")
+  @Tag("long")
+  @Test
+  void theProgramOnThePageOfTheCoreRunsAsPrinted() throws IOException, InterruptedException {
+    Files.writeString(
+        folder.resolve("One.java"), page("built-on/core.md").split("```\\w*\n", -1)[1]);
+    String java = System.getProperty("java.home") + "/bin/java";
+
+    Invocation run =
+        Invocation.of(
+            folder,
+            List.of(java, "-cp", Invocation.ROOT + "/paxos-core/target/classes", "One.java"));
+
+    assertThat(run.out()).as(run.err()).isEqualTo("ok\n");
+  }
 }

@@ -51,15 +51,16 @@ final class ReferencePagesTest {
             """
             # A complete replica host
 
-            This program [hosts three replicas](../internals/host-a-replica.md), which hand out each number once, even if a member stops.
-            The page is generated from its sources in `%s`, which also have the imports.
+            This program [hosts three replicas](../built-on/core.md), which hand out each number once, even if a member stops.
+            The page is generated from its sources in `%s`. Save each block under the name of its class.
             """
                 .formatted(Invocation.ROOT.relativize(sources)));
     for (String type :
         List.of("Tickets", "ReplicaHost", "RecordFile", "ThreeReplicas", "Packets")) {
       String source = Files.readString(sources.resolve(type + ".java"));
       page.append(
-          "\n## %s\n\n```java\n%s```\n".formatted(type, source.substring(source.indexOf("/**"))));
+          "\n## %s\n\n```java\n%s```\n"
+              .formatted(type, source.substring(source.indexOf("import "))));
     }
     assertCurrent("replica-host.md", page.toString());
   }

@@ -122,7 +122,9 @@ final class StorePageTest {
 
   private static List<String> meters() throws IOException {
     return Pattern.compile("(etcd|grpc|quorate)_\\w+")
-        .matcher(section("Monitoring"))
+        .matcher(
+            section("Monitoring")
+                + read("services/paxos-store/src/main/java/io/quorate/store/package-info.java"))
         .results()
         .map(MatchResult::group)
         .map(name -> "# TYPE " + name + " ")

@@ -36,6 +36,7 @@ final class TestMachines implements AutoCloseable {
       """
       ip netns add $P-net; ip netns add $P-lan
       ip -n $P-net link add br0 type bridge; ip -n $P-net link set br0 up
+      ip -n $P-net address add 192.0.2.100/24 dev br0
       for n in 1 2 3; do
         ip netns add $P-m$n
         ip -n $P-net link add m$n type veth peer name eth0 netns $P-m$n
@@ -128,6 +129,24 @@ final class TestMachines implements AutoCloseable {
   /** Takes a machine off the underlay or puts it back; no port loses its carrier. */
   void connect(String machine, boolean on) {
     shell("ip -n $P-net link set " + machine + (on ? " master br0" : " nomaster"));
+  }
+
+  /**
+   * Cuts a machine off from the other machines, or joins it again. Clients in {@code net} still
+   * reach it.
+   */
+  void connectToMachines(String machine, boolean on) {
+    String verb = on ? "del" : "add";
+    for (String other : NAMES) {
+      if (!other.equals(machine)) {
+        shell("ip -n $P-%s route %s blackhole %s".formatted(machine, verb, addressOf(other)));
+        shell("ip -n $P-%s route %s blackhole %s".formatted(other, verb, addressOf(machine)));
+      }
+    }
+  }
+
+  static String addressOf(String machine) {
+    return machine.replace("m", "192.0.2.");
   }
 
   /** Kills all its processes at once, and with them goes all that is not in its files. */

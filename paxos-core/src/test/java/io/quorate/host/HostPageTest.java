@@ -252,6 +252,6 @@ final class HostPageTest {
         Files.readString(
             ROOT.resolve("paxos-core/src/test/java/io/quorate/host/" + type + ".java"));
 
-    assertThat(page).contains("```java\n" + source.substring(source.indexOf("/**")) + "```");
+    assertThat(page).contains("```java\n" + source.substring(source.indexOf("import ")) + "```");
   }
 }

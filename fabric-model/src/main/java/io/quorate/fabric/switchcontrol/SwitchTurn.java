@@ -80,6 +80,15 @@ public final class SwitchTurn {
         });
   }
 
+  /** Takes a client's datagram that has reached the process by a socket, and not by the flows. */
+  public void admit(byte[] frame) {
+    wake();
+    Frame message = new Frame(frame);
+    if (dispatch(Programs.INGRESS, 0, message) == Verdict.GO_ON) {
+      port.emit(message.bytes().clone());
+    }
+  }
+
   /** An ARP request is offered to each service until one knows the address. */
   private Verdict dispatch(int program, int tag, Frame frame) {
     if (program != Programs.PROXY_ARP) {

@@ -2,6 +2,7 @@ package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.site.OutsideClients;
 import io.quorate.fabric.index.LongMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,9 @@ public final class Directory {
 
   public Directory(Fabric fabric) {
     this.fabric = fabric;
+    if (fabric.hasPaxos()) {
+      OutsideClients.of(fabric).forEach(each -> byIpv4.put(each.ipv4(), each));
+    }
     for (Host host : fabric.hosts()) {
       byIpv4.put(host.ipv4(), host);
       if (fabric.serves(host)) {

@@ -88,7 +88,9 @@ public final class ProgramCounters {
     DIGEST_DAMAGED("stored digests of answers that were damaged"),
     SKIPPED_NEIGHBOUR(
         "datagrams lost because they shared a log entry with a fatal one, and their edge restarted"),
-    REQUEST_IN_RESTART("requests that came while the servers restarted from their files");
+    REQUEST_IN_RESTART("requests that came while the servers restarted from their files"),
+    OUTSIDE_CUT_OFF("connections and datagrams of --listen, while the machine had no leader"),
+    OUTSIDE_DROPPED("datagrams of --listen that found no free port, no room or no recipient");
 
     private final String meaning;
 

@@ -137,7 +137,8 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
         keeper.files,
         keeper,
         sources,
-        keeper.upkeep());
+        keeper.upkeep(),
+        false);
   }
 
   private Upkeep upkeep() {

@@ -104,6 +104,7 @@ public record AgentOptions(
         launch.server(),
         "",
         launch.hosts().orRequestId(requestId.isEmpty() ? null : RequestId.parse(requestId)),
-        launch.fastPath());
+        launch.fastPath(),
+        launch.listen());
   }
 }

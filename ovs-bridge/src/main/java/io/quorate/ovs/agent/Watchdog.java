@@ -25,6 +25,8 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +81,25 @@ public final class Watchdog {
     command.addFirst("setsid");
     command.addAll(List.of(live.runDirectory().toString(), JsonText.write(orders)));
     new WatchdogProcess(live.runDirectory()).start(command);
+  }
+
+  /** Starts the process again whenever it has ended. Returns when the fabric has been stopped. */
+  public static void keepRunning(
+      DataFolder data, UpOptions up, @Nullable InetSocketAddress metrics, Consumer<String> logger) {
+    for (; data.runDirectory().isPresent(); Wait.sleep(REPAIR_MS)) {
+      if (unwatched(data).isPresent()) {
+        // A command that stops the fabric ends the watchdog too, but holds this lock.
+        try (LiveFabric.RunLock _ = data.lock()) {
+          unwatched(data).ifPresent(each -> start(LiveFabric.open(each), up, metrics));
+        } catch (TopologyException e) {
+          logger.accept("the watchdog is not restarted now: " + e.getMessage());
+        }
+      }
+    }
+  }
+
+  private static Optional<Path> unwatched(DataFolder data) {
+    return data.runDirectory().filter(each -> !new WatchdogProcess(each).isRunning());
   }
 
   public static void main(String[] args) throws IOException {

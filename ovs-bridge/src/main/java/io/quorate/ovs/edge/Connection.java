@@ -7,14 +7,16 @@ import io.quorate.ovs.port.TcpSocket;
 import java.util.function.Consumer;
 
 /**
- * A client's socket. It knows from the client's packets when a read cannot find anything, so a
- * request costs one read and its reply one write.
+ * A client's socket. It knows from the client's packets, or from epoll, when a read cannot find
+ * anything, so a request costs one read and its reply one write.
  */
 final class Connection implements ClientSocket {
 
   private static final int URGENT = 0x20;
 
   private final TcpSocket socket;
+  private final int address;
+  private final int port;
   private final Consumer<Connection> ended;
   private Runnable wake = () -> {};
   private boolean mayHaveBytes = true;
@@ -26,7 +28,10 @@ final class Connection implements ClientSocket {
    */
   private boolean mayBeOver;
 
-  Connection(TcpSocket socket, Consumer<Connection> ended) {
+  /** The server sees the client under this address and port. */
+  Connection(TcpSocket socket, int address, int port, Consumer<Connection> ended) {
+    this.address = address;
+    this.port = port;
     this.socket = socket;
     this.ended = ended;
   }
@@ -37,7 +42,11 @@ final class Connection implements ClientSocket {
 
   /** The kernel has handled a packet of this connection. */
   void arrived(int flags, boolean hasBytes) {
-    mayBeOver |= (flags & (Tcp.FIN | Tcp.RST | Tcp.SYN | URGENT)) != 0;
+    changed(hasBytes, (flags & (Tcp.FIN | Tcp.RST | Tcp.SYN | URGENT)) != 0);
+  }
+
+  void changed(boolean hasBytes, boolean isUnusual) {
+    mayBeOver |= isUnusual;
     mayHaveBytes |= hasBytes;
     if (hasBytes || isFull || mayBeOver) {
       wake.run();
@@ -57,12 +66,12 @@ final class Connection implements ClientSocket {
 
   @Override
   public int address() {
-    return socket.address();
+    return address;
   }
 
   @Override
   public int port() {
-    return socket.port();
+    return port;
   }
 
   @Override
@@ -104,12 +113,23 @@ final class Connection implements ClientSocket {
   @Override
   public void close() {
     socket.close();
-    ended.accept(this);
+    end();
   }
 
   @Override
   public void reset() {
     socket.reset();
+    end();
+  }
+
+  /** Resets the client at once, and lets the edge find the socket broken. */
+  void abort() {
+    recheck();
+    reset();
+  }
+
+  private void end() {
+    wake = () -> {};
     ended.accept(this);
   }
 }

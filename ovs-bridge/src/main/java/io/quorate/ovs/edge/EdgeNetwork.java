@@ -28,15 +28,10 @@ final class EdgeNetwork {
           // Packets enter by one interface, and their answers leave by another.
           "ipv4/conf/all/rp_filter=0",
           "ipv4/conf/" + TunDevice.NAME + "/rp_filter=0",
-          // A client that has vanished is dropped after about a minute, whether idle or not.
-          "ipv4/tcp_keepalive_time=30",
-          "ipv4/tcp_keepalive_intvl=5",
-          "ipv4/tcp_keepalive_probes=6",
+          // A client that has vanished with unacknowledged bytes is dropped after about a minute.
           "ipv4/tcp_retries2=7",
           "ipv4/tcp_rmem=4096 65536 262144",
           "ipv4/tcp_wmem=4096 16384 262144",
-          // A client that does not read would have that whole buffer filled through the log.
-          "ipv4/tcp_notsent_lowat=16384",
           // The process lacks the capability for a port such as that of DNS.
           "ipv4/ip_unprivileged_port_start=0",
           // A router's ICMP errors do not get here.

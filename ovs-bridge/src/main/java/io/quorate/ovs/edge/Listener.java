@@ -25,7 +25,7 @@ final class Listener {
   private static final int DATA_OFFSET_AT = 12;
 
   /** Shared by all switches of this process, whose logs need descriptors too. */
-  private static final Semaphore ROOM =
+  static final Semaphore ROOM =
       new Semaphore(Math.min(CONNECTIONS_MAX, TcpSocket.descriptorsMax() / 2));
 
   private final int serviceIndex;
@@ -94,7 +94,7 @@ final class Listener {
         next.reset();
         Objects.requireNonNull(instance).counters().count(Reason.CONNECTION_REFUSED);
       } else {
-        Connection connection = new Connection(next, this::forget);
+        Connection connection = new Connection(next, next.address(), next.port(), this::forget);
         all.add(connection);
         byClient.put(key(next.address(), next.port()), connection);
         connection.lendTo(streams);

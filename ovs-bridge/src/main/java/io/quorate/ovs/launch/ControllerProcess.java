@@ -58,7 +58,7 @@ public final class ControllerProcess {
       return;
     }
     if (!isRunning()) {
-      List<String> command = new ArrayList<>(Privileges.before(false));
+      List<String> command = new ArrayList<>(Privileges.before(false, false));
       command.addAll(ProcessCommands.daemon(1024, LiveMain.CONTROLLER, live.runDirectory()));
       live.startBesideSwitches(NAME, command);
       Wait.until("the controller failed to start", this::answers);

@@ -1,6 +1,7 @@
 package io.quorate.ovs.launch;
 
 import io.quorate.base.json.JsonText;
+import io.quorate.ovs.edge.OutsideEdge;
 import io.quorate.ovs.process.JavaCommand;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.Privileges;
@@ -22,7 +23,10 @@ public final class ProcessCommands {
   static List<String> switches(
       Deployment live, boolean crowded, List<String> switches, LaunchOptions options) {
     List<String> command = new ArrayList<>(Shell.URGENT);
-    command.addAll(Privileges.before(live.isShared()));
+    if (options.listen() != null) {
+      command.addAll(OutsideEdge.passingNamespace());
+    }
+    command.addAll(Privileges.before(live.isShared(), options.listen() != null));
     command.addAll(switchJvm(LiveMain.class, live, switches.size(), crowded));
     command.addAll(
         List.of(LiveMain.SWITCHES, live.runDirectory().toString(), JsonText.write(options)));

@@ -11,14 +11,14 @@ import java.util.Arrays;
  */
 final class Epoll implements AutoCloseable {
 
-  private static final int CLOSE_ON_EXEC = 0x80000;
-  private static final int ADD = 1;
+  static final int CLOSE_ON_EXEC = 0x80000;
+  static final int ADD = 1;
   private static final int DELETE = 2;
 
   /** Where {@code struct epoll_event} has its data; it is packed on x86-64 only. */
-  private static final int DATA_AT = System.getProperty("os.arch", "").equals("amd64") ? 4 : 8;
+  static final int DATA_AT = System.getProperty("os.arch", "").equals("amd64") ? 4 : 8;
 
-  private static final int EVENT_BYTES = DATA_AT + Long.BYTES;
+  static final int EVENT_BYTES = DATA_AT + Long.BYTES;
 
   final int descriptor;
 

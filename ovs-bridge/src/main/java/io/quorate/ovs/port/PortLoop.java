@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +42,11 @@ public final class PortLoop implements AutoCloseable {
       return Source.NONE;
     }
 
+    /** The task's ordinary sockets. Asked once, when the task is added. */
+    default Source sockets() {
+      return Source.NONE;
+    }
+
     /** Asked after each turn; true ends the task. */
     default boolean isDone() {
       return false;
@@ -53,7 +57,7 @@ public final class PortLoop implements AutoCloseable {
   public interface Source {
     Source NONE = () -> false;
 
-    /** Makes no system call. */
+    /** Must be quick, because a loop asks in every round. */
     boolean isReady();
 
     /** Readable while there is work; −1 for none. */
@@ -69,6 +73,7 @@ public final class PortLoop implements AutoCloseable {
     final PolledPort port;
     final Task task;
     final Source source;
+    final Source sockets;
     final CompletableFuture<Void> ended = new CompletableFuture<>();
     long dueNs = System.nanoTime();
 
@@ -79,6 +84,7 @@ public final class PortLoop implements AutoCloseable {
       this.port = port;
       this.task = task;
       this.source = task.source();
+      this.sockets = task.sockets();
     }
 
     boolean hasInput() {
@@ -86,7 +92,7 @@ public final class PortLoop implements AutoCloseable {
     }
 
     boolean isReady(long nowNs) {
-      return hasInput() || events != 0 || nowNs - dueNs >= 0 || task.hasWork();
+      return hasInput() || events != 0 || nowNs - dueNs >= 0 || task.hasWork() || sockets.isReady();
     }
   }
 
@@ -228,9 +234,11 @@ public final class PortLoop implements AutoCloseable {
   private void watch(Stream<Entry> all) {
     entries = all.sorted(Comparator.comparing(entry -> entry.port.interfaceName())).toList();
     waits.watch(
-        IntStream.concat(
+        Stream.of(
                 entries.stream().mapToInt(entry -> entry.port.descriptor()),
-                entries.stream().mapToInt(entry -> entry.source.descriptor()))
+                entries.stream().mapToInt(entry -> entry.source.descriptor()),
+                entries.stream().mapToInt(entry -> entry.sockets.descriptor()))
+            .flatMapToInt(each -> each)
             .toArray());
   }
 

@@ -2,16 +2,13 @@ package io.quorate.ovs.port;
 
 import static io.quorate.ovs.port.Native.INT;
 import static io.quorate.ovs.port.Native.LONG;
-import static io.quorate.ovs.port.Native.SHORT;
 import static io.quorate.ovs.port.PacketSocket.SOL_SOCKET;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
-import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +39,6 @@ public final class TcpSocket {
   private static final MethodHandle SHUTDOWN = Native.function("shutdown", INT, INT, INT);
   private static final MethodHandle DESCRIPTORS_MAX = Native.function("getdtablesize", INT);
 
-  private static final int AF_INET = 2;
   private static final int STREAM = 1;
   private static final int NONBLOCK_CLOSE_ON_EXEC = 0x800 | 0x80000;
   private static final int SO_ERROR = 4;
@@ -53,11 +49,20 @@ public final class TcpSocket {
   private static final int SHUT_WR = 1;
   private static final int MSG_NOSIGNAL = 0x4000;
 
-  private static final int SOCKADDR_BYTES = 16;
-  private static final int PORT_AT = 2;
-  private static final int ADDRESS_AT = 4;
-  private static final ValueLayout.OfShort NETWORK_SHORT = SHORT.withOrder(ByteOrder.BIG_ENDIAN);
-  private static final ValueLayout.OfInt NETWORK_INT = INT.withOrder(ByteOrder.BIG_ENDIAN);
+  private static final int SHUT_RD = 0;
+  private static final int SO_REUSEADDR = 2;
+  private static final int SO_SNDBUF = 7;
+  private static final int SO_RCVBUF = 8;
+  private static final int TCP_KEEPIDLE = 4;
+  private static final int TCP_KEEPINTVL = 5;
+  private static final int TCP_KEEPCNT = 6;
+  private static final int TCP_NOTSENT_LOWAT = 25;
+
+  /** Linux doubles this size. */
+  private static final int BUFFER_BYTES = 1 << 17;
+
+  /** A client that does not read would otherwise have its whole buffer filled through the log. */
+  private static final int UNSENT_BYTES_MAX = 1 << 14;
 
   /** Memory for errno, for a call's bytes, and for their length. */
   private record Memory(MemorySegment state, MemorySegment bytes, MemorySegment length) {
@@ -95,25 +100,59 @@ public final class TcpSocket {
   public static TcpSocket listen(int address, int port, int backlog) {
     Memory memory = new Memory(Arena.ofAuto());
     MemorySegment state = memory.state();
-    MemorySegment name = Arena.ofAuto().allocate(SOCKADDR_BYTES, 4);
-    name.set(SHORT, 0, (short) AF_INET);
-    name.set(NETWORK_SHORT, PORT_AT, (short) port);
-    name.set(NETWORK_INT, ADDRESS_AT, address);
-    int descriptor = Libc.socket(state, AF_INET, STREAM | NONBLOCK_CLOSE_ON_EXEC, 0);
+    int descriptor = Libc.socket(state, SocketName.AF_INET, STREAM | NONBLOCK_CLOSE_ON_EXEC, 0);
     TcpSocket socket = new TcpSocket(memory, descriptor, address, port);
     boolean listens =
         descriptor >= 0
             && socket.set(SOL_SOCKET, SO_LINGER, 1, 0)
-            && socket.set(SOL_SOCKET, SO_KEEPALIVE, 1)
+            && socket.probeSilentPeer()
+            && socket.set(SOL_SOCKET, SO_REUSEADDR, 1)
+            && socket.set(SOL_TCP, TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX)
             && socket.set(SOL_TCP, TCP_NODELAY, 1)
-            && Libc.bind(state, descriptor, name) == 0
-            && Native.call(() -> (int) LISTEN.invokeExact(state, descriptor, backlog)) == 0;
+            && Libc.bind(state, descriptor, SocketName.of(address, port)) == 0
+            && socket.resume(backlog);
     if (!listens) {
       String why = Native.describe(Native.errno(state));
       socket.reset();
       throw new PortException("cannot listen on TCP port " + port + ": " + why);
     }
     return socket;
+  }
+
+  /** Drops a peer that has vanished, after 30 idle seconds and six probes at intervals of five. */
+  private boolean probeSilentPeer() {
+    return set(SOL_SOCKET, SO_KEEPALIVE, 1)
+        && set(SOL_TCP, TCP_KEEPIDLE, 30)
+        && set(SOL_TCP, TCP_KEEPINTVL, 5)
+        && set(SOL_TCP, TCP_KEEPCNT, 6);
+  }
+
+  /** Keeps the buffers of a listener's connections small, whatever the machine's settings are. */
+  public void limitBuffers() {
+    if (!set(SOL_SOCKET, SO_RCVBUF, BUFFER_BYTES) || !set(SOL_SOCKET, SO_SNDBUF, BUFFER_BYTES)) {
+      throw new PortException(
+          "cannot size a socket's buffers: " + Native.describe(Native.errno(state)));
+    }
+  }
+
+  /**
+   * The kernel refuses this listener's connections until {@link #resume}. No other program can take
+   * the port. Call it only while the socket listens, or later connections would inherit an ended
+   * input.
+   */
+  public void pause() {
+    var _ = set(SOL_SOCKET, SO_REUSEADDR, 0);
+    var _ = Native.call(() -> (int) SHUTDOWN.invokeExact(state, descriptor, SHUT_RD));
+  }
+
+  /** Listens; false if the kernel refuses. */
+  public boolean resume(int backlog) {
+    return set(SOL_SOCKET, SO_REUSEADDR, 1)
+        && Native.call(() -> (int) LISTEN.invokeExact(state, descriptor, backlog)) == 0;
+  }
+
+  public int descriptor() {
+    return descriptor;
   }
 
   private boolean set(int level, int option, int... values) {
@@ -126,18 +165,14 @@ public final class TcpSocket {
   public @Nullable TcpSocket accept() {
     MemorySegment peer = memory.bytes();
     MemorySegment length = memory.length();
-    length.set(INT, 0, SOCKADDR_BYTES);
+    length.set(INT, 0, SocketName.BYTES);
     int accepted =
         Native.call(
             () ->
                 (int) ACCEPT.invokeExact(state, descriptor, peer, length, NONBLOCK_CLOSE_ON_EXEC));
     return accepted < 0
         ? null
-        : new TcpSocket(
-            memory,
-            accepted,
-            peer.get(NETWORK_INT, ADDRESS_AT),
-            Short.toUnsignedInt(peer.get(NETWORK_SHORT, PORT_AT)));
+        : new TcpSocket(memory, accepted, SocketName.address(peer), SocketName.port(peer));
   }
 
   /** The peer's address, or a listener's own. */
@@ -204,6 +239,7 @@ public final class TcpSocket {
     if (descriptor >= 0) {
       Libc.close(state, descriptor);
       descriptor = -1;
+      isBroken = true;
     }
   }
 }

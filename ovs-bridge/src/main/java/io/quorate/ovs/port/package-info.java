@@ -4,8 +4,8 @@
  * dropping privileges once the sockets are open. Nothing here interprets frames.
  *
  * <p>Offered to programs, except for {@code UdpTap}, {@code UdpLookup}, {@code Bpf}, {@code
- * PortLoop}, {@code Affinity}, {@code Interfaces}, {@code TunDevice} and {@code TcpSocket}, which
- * are internal.
+ * PortLoop}, {@code Affinity}, {@code Interfaces}, {@code TunDevice}, {@code SocketEvents}, {@code
+ * UdpSocket} and {@code TcpSocket}, which are internal.
  */
 @NullMarked
 package io.quorate.ovs.port;

@@ -1,14 +1,20 @@
 package io.quorate.ovs.switchprocess;
 
-import io.quorate.fabric.Host;
+import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Field;
 import io.quorate.fabric.flow.Flow;
+import io.quorate.fabric.flow.FlowSyntax;
 import io.quorate.fabric.flow.Match;
+import io.quorate.fabric.flow.Names;
+import io.quorate.fabric.hosts.site.OutsideClients;
+import io.quorate.fabric.packet.MacAddress;
+import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.FlowPlan;
 import io.quorate.fabric.plan.Participants;
+import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.plan.Routes;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.switchcontrol.FlowUpdate;
@@ -36,6 +42,7 @@ final class DesiredTables {
   private final Deployment live;
   private final Switch of;
   private final boolean makesRequests;
+  private final boolean mayListenAsMember;
   private final FlowBook book;
   private final Detours detours;
   private final CurrentSamplers samplers;
@@ -46,11 +53,13 @@ final class DesiredTables {
   DesiredTables(Deployment live, HostOptions hosts, Switch of, FlowBook book, Detours detours) {
     this.live = live;
     this.of = of;
-    this.makesRequests =
-        hosts.isDeterministic()
-            || live.fabric().hosts().stream()
-                .anyMatch(
-                    host -> host.role() == Host.Role.CLIENT && host.attachedTo().equals(of.name()));
+    boolean hasClients = OutsideClients.declaredClient(live.fabric(), of.name()).isPresent();
+    this.mayListenAsMember =
+        !hasClients
+            && live.fabric().hasPaxos()
+            && live.fabric().group().node(of.name()) > 0
+            && !live.part().isWhole();
+    this.makesRequests = hosts.isDeterministic() || hasClients || mayListenAsMember;
     this.book = book;
     this.detours = detours;
     this.samplers = new CurrentSamplers(live, of, book);
@@ -112,11 +121,34 @@ final class DesiredTables {
 
   private SwitchTables compute(FlowUpdate.Synchronise wanted) {
     SwitchTables tables =
-        adapt(book.all(of, wanted.leaders(), wanted.routes(), wanted.participants()));
+        adapt(withRefusals(book.all(of, wanted.leaders(), wanted.routes(), wanted.participants())));
     return new SwitchTables(
         tables.groups(),
         tables.meters(),
         tables.flows().stream().map(DesiredTables::watched).toList());
+  }
+
+  /**
+   * A member without clients must still learn that the session of an outside client has expired.
+   */
+  private FlowBook.Entries withRefusals(FlowBook.Entries entries) {
+    if (!mayListenAsMember) {
+      return entries;
+    }
+    PaxosGroup group = live.fabric().group();
+    String mac = MacAddress.format(Addressing.ofNode(group.id(), group.node(of.name())));
+    List<Flow> flows = new ArrayList<>(entries.flows());
+    flows.add(
+        FlowSyntax.flow(
+            "table=%s,cookie=%#x,priority=200,dl_type=%#x,dl_dst=%s,actions=run_code:%s"
+                .formatted(
+                    book.plan().orderingTable(),
+                    FlowPlan.COOKIE_PAXOS,
+                    EtherType.REFUSAL.code(),
+                    mac,
+                    Programs.INGRESS),
+            Names.NONE));
+    return new FlowBook.Entries(entries.groups(), flows, entries.meters());
   }
 
   /** One entry reports its removal, so that a wipe is repaired at once; not on a shared switch. */
@@ -157,11 +189,12 @@ final class DesiredTables {
 
   /**
    * A leader's ticks and its own clients' packets come from its process, and must go there again.
+   * So must its refusals of those packets.
    */
   private Flow forOwnClients(Flow flow) {
     Match match = flow.match();
-    boolean takesRequests =
-        match.has(Field.ETH_TYPE) && match.value(Field.ETH_TYPE) == EtherType.CLIENT.code();
+    long type = match.has(Field.ETH_TYPE) ? match.value(Field.ETH_TYPE) : 0;
+    boolean takesRequests = type == EtherType.CLIENT.code() || type == EtherType.REFUSAL.code();
     return guest == null && makesRequests && takesRequests ? Detours.reentrant(flow) : flow;
   }
 

@@ -28,6 +28,7 @@ record InstanceFactory(
     String switchName,
     SwitchFiles files,
     LaunchOptions options,
+    boolean areMembersEdges,
     Map<String, PortSockets> sockets,
     Executor loop,
     Consumer<String> failed,
@@ -70,7 +71,8 @@ record InstanceFactory(
             disk,
             keeper,
             wanted.isDeterministic() ? ofThisMachine(wanted.hasStreams()) : null,
-            wanted.upkeep()),
+            wanted.upkeep(),
+            areMembersEdges),
         keeper,
         new HostNotebook(files.hostNotes(serviceIndex), logger));
   }

@@ -3,6 +3,7 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.node.log.LogOptions;
+import io.quorate.ovs.edge.ListenAddress;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.topology.DataFolder;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param service what the built-in servers run, as a {@link io.quorate.fabric.server.ServiceSource}
  *     with absolute paths; empty for the key-value service
  * @param fastPath whether the kernel may run phase 2
+ * @param listen where this machine takes outside clients; null for nowhere
  */
 public record LaunchOptions(
     PortKind port,
@@ -34,7 +36,8 @@ public record LaunchOptions(
     @Nullable String server,
     String service,
     HostOptions hosts,
-    Boolean fastPath) {
+    Boolean fastPath,
+    @Nullable ListenAddress listen) {
 
   public LaunchOptions {
     // Older files lack these fields.
@@ -56,7 +59,8 @@ public record LaunchOptions(
         null,
         "",
         HostOptions.DEFAULT,
-        true);
+        true,
+        null);
   }
 
   public LaunchOptions(PortKind port, long seed, boolean record) {
@@ -65,17 +69,62 @@ public record LaunchOptions(
 
   public LaunchOptions withServers(@Nullable String command, String source) {
     return new LaunchOptions(
-        port, seed, record, key, segmentBytes, capacityBytes, command, source, hosts, fastPath);
+        port,
+        seed,
+        record,
+        key,
+        segmentBytes,
+        capacityBytes,
+        command,
+        source,
+        hosts,
+        fastPath,
+        listen);
   }
 
   public LaunchOptions withHosts(HostOptions other) {
     return new LaunchOptions(
-        port, seed, record, key, segmentBytes, capacityBytes, server, service, other, fastPath);
+        port,
+        seed,
+        record,
+        key,
+        segmentBytes,
+        capacityBytes,
+        server,
+        service,
+        other,
+        fastPath,
+        listen);
   }
 
   public LaunchOptions withFastPath(boolean isWanted) {
     return new LaunchOptions(
-        port, seed, record, key, segmentBytes, capacityBytes, server, service, hosts, isWanted);
+        port,
+        seed,
+        record,
+        key,
+        segmentBytes,
+        capacityBytes,
+        server,
+        service,
+        hosts,
+        isWanted,
+        listen);
+  }
+
+  public LaunchOptions withListen(@Nullable ListenAddress address) {
+    return new LaunchOptions(
+        port,
+        seed,
+        record,
+        key,
+        segmentBytes,
+        capacityBytes,
+        server,
+        service,
+        hosts,
+        fastPath,
+        address);
   }
 
   /** True unless the service hosts run a program of the user's. */

@@ -31,9 +31,14 @@ public final class Privileges {
   private Privileges() {}
 
   /** A command prefix that drops all other capabilities. */
-  public static List<String> before(boolean shared) {
+  public static List<String> before(boolean shared, boolean listens) {
     return List.of(
-        "setpriv", "--bounding-set=-all," + START + (shared ? "" : CHANGE), "--no-new-privs");
+        "setpriv",
+        "--bounding-set=-all,"
+            + START
+            + (shared ? "" : CHANGE)
+            + (listens ? ",+net_bind_service" : ""),
+        "--no-new-privs");
   }
 
   /** Becomes an ordinary user, unless that user cannot reach the run directory or the classes. */
@@ -77,6 +82,7 @@ public final class Privileges {
   private static List<Path> needed(Deployment site) {
     List<Path> needed = new ArrayList<>(jars(site.fabric()));
     needed.add(site.runDirectory().toAbsolutePath());
+    needed.add(Path.of(System.getProperty("java.home")));
     for (String each : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       Path path = Path.of(each).toAbsolutePath();
       if (Files.isDirectory(path)) {

@@ -4,6 +4,7 @@ import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.ovs.auth.GroupKey;
 import io.quorate.ovs.edge.KernelEdge;
+import io.quorate.ovs.edge.OutsideEdge;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortOptions;
 import io.quorate.ovs.port.RawPort;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a switch process must open with privileges: its raw port, the key, its XDP programs, the
- * socket tables of its service hosts, by name, and the sockets for its clients' TCP.
+ * socket tables of its service hosts, by name, and the sockets for its clients' TCP and for {@code
+ * --listen}.
  */
 record SwitchAccess(
     RawPort port,
@@ -29,7 +31,8 @@ record SwitchAccess(
     @Nullable XdpCache cache,
     FastPathAccess fastPath,
     Map<String, PortSockets> hosts,
-    @Nullable KernelEdge edge) {
+    @Nullable KernelEdge edge,
+    @Nullable OutsideEdge outside) {
 
   /** About so many frames may wait while the process is paused. */
   private static final int RING_FRAMES = 4_096;
@@ -64,6 +67,8 @@ record SwitchAccess(
                 cached.isEmpty() ? null : XdpCache.load(cached),
                 FastPathAccess.open(site, switchName, options),
                 hosts,
-                options.hosts().hasStreams() ? KernelEdge.open(site, switchName) : null));
+                options.hosts().hasStreams() ? KernelEdge.open(site, switchName) : null,
+                OutsideEdge.open(
+                    site, switchName, options.listen(), options.hosts().hasStreams())));
   }
 }

@@ -2,10 +2,12 @@ package io.quorate.ovs.switchprocess;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.ServiceHosts;
+import io.quorate.ovs.edge.OutsideEdge;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
@@ -25,6 +27,7 @@ import java.util.regex.Pattern;
  *   switches/S1/ready              exists once its first start has installed the flows
  *   switches/S1/cache.lease        see {@link CacheLease}
  *   switches/S1/cache.counts       what its XDP cache has counted for each flow
+ *   switches/S1/outside-ports1     the ports of the UDP clients of --listen
  *   switches/S1/0/starts           how often its member of service 0 was started
  *   switches/S1/0/log/             the member's write-ahead log
  *   switches/S1/0/registers        what its programs must not lose
@@ -233,6 +236,16 @@ public final class SwitchFiles {
   public MappedRegisters openRegisters(int serviceIndex, int count) {
     requireIntact(serviceIndex);
     return MappedRegisters.open(registers(serviceIndex), count);
+  }
+
+  /** The file is written in full first, because a mapped hole cannot be filled on a full disk. */
+  MappedRegisters openOutsidePorts() {
+    Path file = own().resolve("outside-ports1");
+    int bytes = OutsideEdge.REGISTERS * Long.BYTES;
+    if (file.toFile().length() != bytes) {
+      UncheckedIo.run(() -> Files.write(file, new byte[bytes]));
+    }
+    return MappedRegisters.open(file, OutsideEdge.REGISTERS);
   }
 
   Path inputs(int serviceIndex, int start) {

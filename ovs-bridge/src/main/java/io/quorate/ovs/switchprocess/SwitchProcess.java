@@ -10,6 +10,7 @@ import io.quorate.fabric.switchcontrol.SwitchTurn;
 import io.quorate.fabric.switchprogram.VlanTag;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.edge.KernelEdge;
+import io.quorate.ovs.edge.OutsideEdge;
 import io.quorate.ovs.openflow.Detours;
 import io.quorate.ovs.port.FrameHandler;
 import io.quorate.ovs.port.PortKind;
@@ -65,6 +66,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
   private final FastPathAccess fastAccess;
   private final @Nullable LiveFastPath fastPath;
   private final @Nullable KernelEdge edge;
+  private final @Nullable OutsideEdge outside;
   private final FlowCache cache;
   private final LiveFlows flows;
   private final HostDelivery line;
@@ -95,6 +97,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     this.of = live.switchNamed(switchName);
     this.port = access.port();
     this.edge = access.edge();
+    this.outside = access.outside();
     // Those who read captures take a frame for a message.
     this.frames =
         new PaxosPort(
@@ -104,6 +107,9 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
             options.port() == PortKind.FFM ? this::send : port::send);
     this.turn = new SwitchTurn(fabric, frames, this);
     this.files = new SwitchFiles(live, switchName);
+    if (outside != null) {
+      outside.keepPortsIn(files.openOutsidePorts());
+    }
     PortNumbers numbers = live.portNumbers(switchName);
     XdpCache loaded = access.cache();
     this.cache =
@@ -136,6 +142,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
             switchName,
             files,
             options,
+            !live.part().isWhole(),
             access.hosts(),
             this::post,
             this::logFailed,
@@ -158,6 +165,9 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     turn.put(serviceIndex, instance.logic());
     if (edge != null) {
       edge.serve(serviceIndex, instance.logic());
+    }
+    if (outside != null && serviceIndex == 0) {
+      outside.serve(instance.logic());
     }
     return instance;
   }
@@ -212,6 +222,9 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     if (edge != null) {
       edge.tend(System.nanoTime());
     }
+    if (outside != null) {
+      outside.tend(System.nanoTime(), turn::admit);
+    }
     long dueNs = turn.finish(isEnding);
     line.flush();
 
@@ -241,7 +254,12 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
 
   @Override
   public boolean hasWork() {
-    return !tasks.isEmpty();
+    return !tasks.isEmpty() || (outside != null && outside.hasWork());
+  }
+
+  @Override
+  public PortLoop.Source sockets() {
+    return outside == null ? PortLoop.Source.NONE : outside.events();
   }
 
   @Override
@@ -312,6 +330,9 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     if (edge != null) {
       edge.close();
     }
+    if (outside != null) {
+      outside.close();
+    }
     fastAccess.close();
     cache.close();
     flows.close();
@@ -377,7 +398,9 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
 
     @Override
     public void relay(byte[] frame) {
-      frames.relay(frame);
+      if (outside == null || !outside.take(frame)) {
+        frames.relay(frame);
+      }
     }
 
     @Override

@@ -104,6 +104,8 @@ public final class Shell {
     environment.put(MARK, directory.toString());
     environment.put("PATH", programs.path());
     environment.put("LC_ALL", locale());
+    environment.remove("NOTIFY_SOCKET"); // Only the command itself reports to systemd.
+
     String ovs = RunFile.OVS.in(directory).toString();
     environment.put("OVS_RUNDIR", ovs);
     environment.put("OVS_DBDIR", ovs);

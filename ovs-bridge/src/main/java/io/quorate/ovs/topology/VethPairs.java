@@ -6,6 +6,7 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.TopologyChange.Parts;
+import io.quorate.fabric.hosts.site.OutsideClients;
 import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
@@ -238,6 +239,9 @@ final class VethPairs {
     String to = bits == Integer.SIZE ? "default" : Ipv4Address.format(host.ipv4() & mask(bits));
     String subnet = bits == Integer.SIZE ? to : to + "/" + bits;
     script.add("route replace %s dev %s src %s".formatted(subnet, device, ip));
+    if (host.role() == Host.Role.SERVICE) {
+      script.add("route replace %s dev %s src %s".formatted(OutsideClients.NETWORK, device, ip));
+    }
     return script;
   }
 

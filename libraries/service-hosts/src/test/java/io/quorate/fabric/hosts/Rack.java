@@ -330,7 +330,14 @@ final class Rack {
               revisionAt.applyAsInt(name));
       HostSetup setup =
           new HostSetup(
-              logBytes, requestId, mayDiffer, disk, this, hasOption(name) ? sources : null, upkeep);
+              logBytes,
+              requestId,
+              mayDiffer,
+              disk,
+              this,
+              hasOption(name) ? sources : null,
+              upkeep,
+              false);
       return new ServiceHosts(fabric, name, setup, VALUE_BYTES_MAX, this);
     }
 

@@ -23,7 +23,7 @@ final class FrameTest {
 
   private static final FrameHeader HEADER = new FrameHeader(FrameType.DATA, 1, 2, 3, 4, 5, 6);
 
-  /** Computed from the table in docs/built-on/trunk.md, without this module's code. */
+  /** Computed from the layout in package-info.java, without this module's code. */
   private static final byte[] VERSION_1 =
       HexFormat.of()
           .parseHex(

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param mayDiffer finds the requests whose replies may differ between hosts; null for none
  * @param files used only by members
  * @param deterministic null unless the servers run under the log's clock; the same at all switches
+ * @param areMembersEdges true if every member may have outside clients; the same at all switches
  */
 public record HostSetup(
     long logBytes,
@@ -23,7 +24,8 @@ public record HostSetup(
     HostFiles files,
     HostKeeper keeper,
     @Nullable Deterministic deterministic,
-    Upkeep upkeep) {
+    Upkeep upkeep,
+    boolean areMembersEdges) {
 
   /**
    * Where the log's time and randomness come from.
@@ -49,6 +51,6 @@ public record HostSetup(
       @Nullable Pattern mayDiffer,
       HostFiles files,
       HostKeeper keeper) {
-    this(logBytes, requestId, mayDiffer, files, keeper, null, Upkeep.DEFAULT);
+    this(logBytes, requestId, mayDiffer, files, keeper, null, Upkeep.DEFAULT, false);
   }
 }

@@ -90,6 +90,14 @@ public final class Site {
         edges.putIfAbsent(host.attachedTo(), host);
       }
     }
+    for (Host outside : OutsideClients.of(fabric)) {
+      if (clients.get(outside.ipv4()) == null) {
+        clients.put(outside.ipv4(), outside);
+      }
+      if (setup.areMembersEdges()) {
+        edges.putIfAbsent(outside.attachedTo(), outside);
+      }
+    }
   }
 
   /** The reply timeout of a group's switches; see {@link #patienceNs}. */

@@ -1,0 +1,59 @@
+package io.quorate.ovs.edge;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Service;
+import io.quorate.fabric.Switch;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.hosts.site.OutsideClients;
+import io.quorate.fabric.machines.Part;
+import io.quorate.fabric.packet.Ipv4Address;
+import java.util.Optional;
+
+/**
+ * Chooses the switch that takes a machine's outside clients. On several machines that is a member,
+ * because only a member knows whether it reaches a majority. On one machine, clients have nowhere
+ * else to go, and enter where the first client of the fabric file does.
+ */
+public final class ListeningSwitch {
+  private ListeningSwitch() {}
+
+  private static Optional<String> firstEdge(Fabric fabric) {
+    return fabric.hosts().stream()
+        .filter(each -> each.role() == Host.Role.CLIENT)
+        .map(Host::attachedTo)
+        .findFirst();
+  }
+
+  /** Throws {@link BadFile} if this part of the fabric cannot listen. */
+  public static String of(Fabric fabric, Part part) {
+    if (!fabric.hasPaxos() || fabric.service().delivery() != Service.Delivery.PACKETS) {
+      throw BadFile.whole(
+          "--listen",
+          "needs a fabric whose first service has service hosts",
+          "leave the option out");
+    }
+    Optional<String> member =
+        part.switches(fabric).stream()
+            .map(Switch::name)
+            .filter(each -> fabric.group().node(each) > 0)
+            .findFirst();
+    String chosen =
+        (part.isWhole() ? firstEdge(fabric) : member)
+            .orElseThrow(
+                () ->
+                    BadFile.whole(
+                        "--listen",
+                        "this machine runs no member of the group",
+                        "give the option to the members' machines"));
+    int address = OutsideClients.address(fabric, chosen);
+    if (fabric.service().ipv4() == address
+        || fabric.hosts().stream().anyMatch(each -> each.ipv4() == address)) {
+      throw BadFile.whole(
+          "--listen",
+          "needs the address " + Ipv4Address.format(address) + ", which the fabric file uses",
+          "use addresses outside " + OutsideClients.NETWORK);
+    }
+    return chosen;
+  }
+}

@@ -1,0 +1,95 @@
+package io.quorate.ovs.edge;
+
+import io.quorate.fabric.stream.StreamEdge;
+import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import io.quorate.ovs.port.PortException;
+import io.quorate.ovs.port.SocketEvents;
+import io.quorate.ovs.port.TcpSocket;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The TCP socket of {@code --listen}, and its connections. */
+final class OutsideConnections {
+  private final TcpSocket listener;
+  private final SocketEvents events;
+  private final int shownAddress;
+  private final Consumer<Reason> counter;
+
+  /** By the port that the server sees. */
+  private final Map<Integer, Connection> connections = new LinkedHashMap<>();
+
+  /** Null while connections are refused. */
+  private @Nullable StreamEdge streams;
+
+  OutsideConnections(
+      ListenAddress at, int shownAddress, SocketEvents events, Consumer<Reason> counter) {
+    this.listener = TcpSocket.listen(at.ipv4(), at.port(), Listener.BACKLOG);
+    this.events = events;
+    this.shownAddress = shownAddress;
+    this.counter = counter;
+    listener.pause();
+    listener.limitBuffers();
+    if (!events.watch(listener.descriptor(), (_, _) -> acceptAll())) {
+      throw new PortException("cannot wait for connections to " + at);
+    }
+  }
+
+  /**
+   * Gives new connections to this edge, or refuses them if it is null. Resets those of a former
+   * edge.
+   */
+  void serve(@Nullable StreamEdge next) {
+    if (next == streams) {
+      return;
+    }
+    if (streams != null) {
+      listener.pause();
+    }
+    for (Connection each : List.copyOf(connections.values())) {
+      counter.accept(next == null ? Reason.OUTSIDE_CUT_OFF : Reason.CONNECTION_LOST);
+      each.abort();
+    }
+    streams = next != null && listener.resume(Listener.BACKLOG) ? next : null;
+  }
+
+  void acceptAll() {
+    for (TcpSocket next = listener.accept(); next != null; next = listener.accept()) {
+      Connection connection =
+          new Connection(next, shownAddress, freePort(next.port()), this::forget);
+      if (streams != null
+          && events.watch(next.descriptor(), connection::changed)
+          && Listener.ROOM.tryAcquire()) {
+        connections.put(connection.port(), connection);
+        connection.lendTo(streams);
+      } else {
+        next.reset();
+        counter.accept(Reason.CONNECTION_REFUSED);
+      }
+    }
+  }
+
+  /**
+   * A client keeps its own port, unless that is privileged or a client at another address has it.
+   */
+  private int freePort(int wanted) {
+    int port = wanted;
+    while (port < PeerPorts.FIRST || connections.containsKey(port)) {
+      port = (port + 1) & 0xffff;
+    }
+    return port;
+  }
+
+  private void forget(Connection ended) {
+    if (connections.remove(ended.port(), ended)) {
+      Listener.ROOM.release();
+    }
+  }
+
+  void close() {
+    List.copyOf(connections.values()).forEach(Connection::reset);
+    listener.reset();
+  }
+}

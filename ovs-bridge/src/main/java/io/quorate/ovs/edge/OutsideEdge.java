@@ -1,0 +1,144 @@
+package io.quorate.ovs.edge;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.hosts.site.OutsideClients;
+import io.quorate.fabric.switchcontrol.SwitchInstance;
+import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import io.quorate.fabric.switchprogram.Registers;
+import io.quorate.ovs.port.NetworkNamespace;
+import io.quorate.ovs.port.PortLoop;
+import io.quorate.ovs.port.SocketEvents;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.paxos.Replica;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves {@code --listen} for a fabric's first service. The switch's own process holds the sockets,
+ * in the network namespace of the command that has started the fabric. For the loop's thread only.
+ */
+public final class OutsideEdge implements AutoCloseable {
+  /** How many registers {@link #keepPortsIn} needs. */
+  public static final int REGISTERS = PeerPorts.REGISTERS;
+
+  /**
+   * A switch's process may not look at its parent, so it inherits the namespace as this descriptor.
+   */
+  private static final int NAMESPACE_DESCRIPTOR = 9;
+
+  private static final long SWEEP_NS = 1_000_000_000;
+
+  private final SocketEvents events = new SocketEvents();
+  private final OutsideDatagrams datagrams;
+
+  /** Null without {@code --tcp}. */
+  private final @Nullable OutsideConnections connections;
+
+  /** Null on one machine, where clients wait for a majority. */
+  private final @Nullable LeaderContact contact;
+
+  private @Nullable SwitchInstance instance;
+  private long sweepNs = System.nanoTime();
+
+  private OutsideEdge(Deployment site, String switchName, ListenAddress at, boolean hasTcp) {
+    Fabric fabric = site.fabric();
+    int shown = OutsideClients.address(fabric, switchName);
+    this.datagrams = new OutsideDatagrams(at, fabric.service(), shown, events, this::count);
+    this.connections = hasTcp ? new OutsideConnections(at, shown, events, this::count) : null;
+    this.contact =
+        site.part().isWhole()
+            ? null
+            : new LeaderContact(fabric.group().electionTicksMax() * fabric.group().tickNs());
+  }
+
+  /**
+   * A prefix for the command of a switch's process, which hands it the caller's network namespace.
+   */
+  public static List<String> passingNamespace() {
+    Path own = NetworkNamespace.ofProcess(ProcessHandle.current().pid());
+    return List.of("sh", "-c", "exec \"$@\" " + NAMESPACE_DESCRIPTOR + "<" + own, "sh");
+  }
+
+  /** Null unless this switch is to listen. It needs root. */
+  public static @Nullable OutsideEdge open(
+      Deployment site, String switchName, @Nullable ListenAddress at, boolean hasTcp) {
+    if (at == null || !ListeningSwitch.of(site.fabric(), site.part()).equals(switchName)) {
+      return null;
+    }
+    return NetworkNamespace.callIn(
+        Path.of("/proc/self/fd/" + NAMESPACE_DESCRIPTOR),
+        () -> new OutsideEdge(site, switchName, at, hasTcp));
+  }
+
+  /** Call once, before the first turn. */
+  public void keepPortsIn(Registers registers) {
+    datagrams.keepPortsIn(registers);
+  }
+
+  /** Call before the first turn, and whenever the first service gets a new instance. */
+  public void serve(SwitchInstance next) {
+    instance = next;
+  }
+
+  public PortLoop.Source events() {
+    return events;
+  }
+
+  /** True if the last turn has left datagrams unread. */
+  public boolean hasWork() {
+    return datagrams.mayHaveInput();
+  }
+
+  /**
+   * Call in each turn of the switch, before the turn is finished. {@code ingress} takes the
+   * clients' datagrams.
+   */
+  public void tend(long nowNs, Consumer<byte[]> ingress) {
+    SwitchInstance own = Objects.requireNonNull(instance);
+    boolean isCutOff = contact != null && contact.isCutOff(hasLeader(own), nowNs);
+    if (connections != null) {
+      connections.serve(isCutOff ? null : own.streams());
+    }
+    events.deliver();
+    datagrams.read(isCutOff ? _ -> count(Reason.OUTSIDE_CUT_OFF) : ingress);
+    if (nowNs - sweepNs >= 0) {
+      sweepNs = nowNs + SWEEP_NS;
+      datagrams.countDrops();
+      if (connections != null) {
+        connections
+            .acceptAll(); // No event follows an accept that has failed for lack of descriptors.
+      }
+    }
+  }
+
+  /** A member that has stopped on a full disk would trust its last leader for ever. */
+  private static boolean hasLeader(SwitchInstance member) {
+    Replica replica = member.replica();
+    return replica != null
+        && replica.trusted() != 0
+        && !member.isFull()
+        && member.damage().isEmpty();
+  }
+
+  /** Takes a frame that the switch sends, if the frame is for an outside client. */
+  public boolean take(byte[] frame) {
+    return datagrams.take(frame);
+  }
+
+  private void count(Reason reason) {
+    Objects.requireNonNull(instance).counters().count(reason);
+  }
+
+  /** Resets all connections. */
+  @Override
+  public void close() {
+    if (connections != null) {
+      connections.close();
+    }
+    datagrams.close();
+    events.close();
+  }
+}
