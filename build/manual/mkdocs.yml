@@ -42,6 +42,7 @@ nav:
       - run/services.md
       - run/deterministic.md
       - run/tcp.md
+      - run/listen.md
       - run/recipes.md
       - run/operate.md
       - run/qualify.md
@@ -66,6 +67,7 @@ nav:
       - guarantees/releases.md
       - guarantees/benchmarks.md
   - Built on it:
+      - built-on/core.md
       - built-on/nodes.md
       - built-on/operations.md
       - built-on/store.md
@@ -80,7 +82,6 @@ nav:
   - Internals:
       - internals/architecture.md
       - internals/wire-format.md
-      - internals/host-a-replica.md
       - internals/openflow.md
       - internals/raw-ports.md
       - internals/fast-path.md
