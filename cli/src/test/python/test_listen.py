@@ -83,8 +83,15 @@ class Listen(unittest.TestCase):
             self.assertEqual(answers.read(), b"+PONG\r\n")
 
     def check_limit_of_connections(self) -> None:
-        with self.assertRaisesRegex(AssertionError, "reset by peer"):
-            run("prlimit", "--nofile=2048", "redis-benchmark", "-c", 1100, "-t", "ping_inline", "-q")
+        run("prlimit", "--nofile=2048:", "--pid", os.getpid())
+        served = 0
+        with contextlib.ExitStack() as crowd, self.assertRaises(ConnectionError):
+            while served < 1100:
+                client = crowd.enter_context(connect())
+                client.sendall(b"ping\r\n")
+                self.assertEqual(client.recv(99), b"+PONG\r\n")
+                served += 1
+        self.assertEqual(served, 1024)
         self.assertIn("connections refused because there were too many", live("status"))
         until(lambda: "connected_clients:1\n" in run("sh", "-c", "redis-cli info clients || true"))
 
