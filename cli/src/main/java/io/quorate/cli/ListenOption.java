@@ -20,7 +20,9 @@ final class ListenOption {
               + " A bare port means 127.0.0.1 (docs/run/listen.md). Default: nothing listens.")
   private @Nullable String text;
 
-  /** Adds the option to the others. Throws if this part of the fabric cannot listen. */
+  /**
+   * Adds {@code --listen} to the launch options. Throws if no local switch can take the clients.
+   */
   LaunchOptions addTo(LaunchOptions launch, Fabric fabric, Part part, MetricsOption metrics) {
     if (text == null) {
       return launch;

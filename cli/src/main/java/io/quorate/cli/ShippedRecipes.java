@@ -25,8 +25,8 @@ final class ShippedRecipes {
   private ShippedRecipes() {}
 
   /**
-   * The command of a further script of the recipe that a server's command runs; null if there is
-   * none.
+   * If the server's command runs a recipe from {@code examples/servers/}, returns the path of the
+   * named script in that recipe's folder, quoted for the shell. Null if there is no such script.
    */
   static @Nullable String beside(String server, String script) {
     Matcher recipe = RECIPE.matcher(server);
@@ -42,7 +42,9 @@ final class ShippedRecipes {
         .orElse(null);
   }
 
-  /** As {@link #beside}, for a command that runs an unchanged copy of a recipe. */
+  /**
+   * Finds the script in the shipped recipe whose {@code serve} file equals the server's program.
+   */
   private static @Nullable String besideOriginal(String server, String script) {
     Path recipes =
         Path.of(System.getProperty("quorate.home", ""), "examples/servers").toAbsolutePath();

@@ -27,7 +27,9 @@ record SystemdNotifier(String socket) {
   private static final int SOCK_DGRAM = 2;
   private static final int PATH_BYTES_MAX = 107;
 
-  /** Does nothing unless systemd has asked for it. A failure is only reported. */
+  /**
+   * Tells systemd that the service is ready, if systemd waits for that. A failure is only printed.
+   */
   static void sayReady(Console console) {
     String socket = System.getenv(VARIABLE);
     try {

@@ -274,9 +274,9 @@ public final class Replica {
   }
 
   /**
-   * False while this node's snapshot must not replace the stored state, which may hold the only
-   * copy of some writes. That is so until the node has checked this replica's store, and after two
-   * logs were found to differ.
+   * True if the given node's snapshot may replace the stored state, which may hold the only copy of
+   * some writes. False until that node has checked this replica's store, and after two logs were
+   * found to differ.
    */
   public boolean mayInstallSnapshotOf(int node) {
     return !isDisowned()

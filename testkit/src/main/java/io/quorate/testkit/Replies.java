@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 final class Replies {
   private Replies() {}
 
-  /** True if the service does not give every request the same reply. */
+  /** True if at least two of the service's replies differ. */
   static boolean differ(RunResult run) {
     return answered(run).map(Call::output).distinct().count() > 1;
   }

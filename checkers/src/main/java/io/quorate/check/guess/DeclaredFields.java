@@ -20,7 +20,7 @@ final class DeclaredFields {
 
   private final String file;
 
-  /** The claims by the indexes of their events. */
+  /** The {@link ReplyClaims} that the file has, by the index of each claim's event. */
   private final Map<Long, Tagged> claims = new HashMap<>();
 
   private @Nullable String model;
@@ -29,7 +29,7 @@ final class DeclaredFields {
     this.file = file;
   }
 
-  /** Takes the fields out of an event whose other fields are settled. */
+  /** Reads and removes an event's Quorate fields. Call after its standard fields are read. */
   void take(RawEvent raw) {
     raw.unknown.removeIf(field -> take(field, raw));
   }
@@ -82,7 +82,10 @@ final class DeclaredFields {
     return model == null && claims.isEmpty();
   }
 
-  /** Only key-value histories have claims, so an excerpt without the first line is read as one. */
+  /**
+   * Completes a parsed history. An excerpt that has lost its declaration gets the model kv, because
+   * only key-value histories have {@link ReplyClaims}.
+   */
   History finish(History parsed, Keying keying) {
     return Declaration.with(
         Objects.requireNonNullElse(model, "kv"),
@@ -90,7 +93,10 @@ final class DeclaredFields {
             parsed, event -> claimed(keying == Keying.PLAIN ? event : keyed(event))));
   }
 
-  /** EDN writes a key as {@code [key value]}. A run has no other pairs at the top of a value. */
+  /**
+   * Splits an event's EDN value {@code [key value]} in two. In the history of a run, every value
+   * that is a pair has this meaning.
+   */
   private static Event keyed(Event event) {
     return event.key() == null && event.value() instanceof List<?> pair && pair.size() == 2
         ? Declaration.withContent(event, pair.getFirst(), pair.getLast())

@@ -184,7 +184,7 @@ public final class EventSink {
     events.take(new SourceEvent(null, Copies.withTime(event, times.toNs(event.timeNs())), line));
   }
 
-  /** Returns the history if it says how it must be read, and otherwise null. */
+  /** Returns the history if its file has the fields of Quorate's own runs, and otherwise null. */
   @Nullable History declaredHistory(Keying keying) {
     if (declared.isEmpty()) {
       return null;

@@ -32,7 +32,10 @@ public final class ReplyClaims {
     return output instanceof Tagged tagged && TAGS.contains(tagged.tag());
   }
 
-  /** Completes the pending operation as a failure that changed nothing, with a claim or null. */
+  /**
+   * Completes the pending operation as a failure that changed nothing. {@code claim} is what the
+   * reply says about the key, or null.
+   */
   public static void fail(
       HistoryRecorder history,
       int process,

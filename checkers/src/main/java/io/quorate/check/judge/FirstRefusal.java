@@ -24,7 +24,10 @@ final class FirstRefusal {
 
   private FirstRefusal() {}
 
-  /** Returns null if an answered operation has no position, or if the model accepts that order. */
+  /**
+   * Returns the first reply that the model refuses in log order. Null if there is none, or if a
+   * successful operation has no position in the log.
+   */
   static <S> @Nullable DeadEnd in(History history, Model<S> model) {
     Partitions partitions = new Partitions(history, model);
     List<Integer> placed = new ArrayList<>();

@@ -32,7 +32,7 @@ public final class HistoryJudge {
     return judge(history, model, Engine.AUTO, budget).verdict();
   }
 
-  /** Throws what {@link Checker#judge} throws. */
+  /** Judges the history with the given engine. Exceptions of {@link Checker#judge} pass through. */
   public static <S> Answer judge(History history, Model<S> model, Engine engine, Budget budget) {
     Answer answer = Checker.judge(history, model, engine, budget);
     if (answer.verdict() instanceof Verdict.Valid valid) {
@@ -59,7 +59,7 @@ public final class HistoryJudge {
     return verdict instanceof Verdict.Unknown unknown && unknown.why() == Exhaustion.UNSUITED;
   }
 
-  /** Says why any system would have passed; null if some reply was checked. */
+  /** Says why a valid history has tested nothing; null if some reply was checked. */
   private static <S> @Nullable String whyEmpty(
       History history, Model<S> model, Verdict.Valid valid, Budget budget) {
     if (history.calls().stream().noneMatch(HistoryJudge::hasResult)) {
@@ -83,7 +83,7 @@ public final class HistoryJudge {
         : null;
   }
 
-  /** True if clients have asked for more than plain writes, but have got nothing else. */
+  /** True if only plain writes have results, although clients have made other calls too. */
   private static boolean hasLostAllReads(History history, Model<?> model) {
     return history.calls().stream()
             .filter(HistoryJudge::hasResult)

@@ -136,7 +136,7 @@ final class Interop {
         return String.valueOf(Clojure.var("clojure.core", "vec").invoke(elements));
       }
     }
-    // A multi-register is a record without a text of its own.
+    // Knossos's MultiRegister has no readable toString, so it is printed as a map.
     Object shown =
         model instanceof Map<?, ?> registers
                 && model.getClass().getSimpleName().equals("MultiRegister")

@@ -40,7 +40,9 @@ final class Translator {
     this.nilSaysNothing = nilSaysNothing;
   }
 
-  /** Returns null if the model of Knossos cannot express all that the call shows. */
+  /**
+   * Translates a call for Knossos; null if Knossos's model cannot express the call or its result.
+   */
   @Nullable Op of(Call call, Model<?> ours) {
     return switch (model) {
       case "register", "cas-register" -> register(call, ours);

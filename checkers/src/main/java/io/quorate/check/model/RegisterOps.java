@@ -59,7 +59,10 @@ final class RegisterOps {
     return call.outcome() == Outcome.FAIL && ReplyClaims.isClaim(call.output());
   }
 
-  /** Checks the claim of a failed call. A cas that reports the value it expected must not fail. */
+  /**
+   * True if the reply to a failed call fits the register's value. A cas must not report a mismatch
+   * while the register has the expected value.
+   */
   static boolean allowsRefusal(Held held, Call call) {
     boolean compares =
         call.output() instanceof Tagged claim && !claim.tag().equals(ReplyClaims.EXISTED);

@@ -30,7 +30,10 @@ public final class UnreadWrites {
   /** A plain search copes with fewer. */
   private static final int MERGED_MIN = 4;
 
-  /** Writes that no reply tells apart. The length is 0 unless some reply reports a length. */
+  /**
+   * Identifies writes that are interchangeable in the search, because no reply shows their values.
+   * {@code length} is that of the written value, or 0 if no reply in the history reports a length.
+   */
   private record Group(String f, @Nullable Object key, int length) {}
 
   private UnreadWrites() {}
@@ -49,7 +52,7 @@ public final class UnreadWrites {
         : null;
   }
 
-  /** Maps the number of each unread write to that of the first write in its group. */
+  /** Maps the index of each write that nobody read to that of the first interchangeable write. */
   private static Map<Integer, Integer> standIns(List<Call> calls, Budget budget, long beganNs) {
     Map<Integer, Integer> standIns = new HashMap<>();
     Map<Group, Integer> firsts = new HashMap<>();

@@ -40,7 +40,7 @@ public sealed interface Application
   /** The model against which the clients' history is checked. */
   Model<?> model();
 
-  /** False if the replies are only compared between copies, and the model accepts any history. */
+  /** False if the model accepts any history, so that replies are only compared between replicas. */
   default boolean hasModel() {
     return true;
   }

@@ -51,7 +51,9 @@ public non-sealed interface ProvidedStore extends Application {
     return load(subject);
   }
 
-  /** Throws a {@link BadFile} about the subject if the store is not on the class path. */
+  /**
+   * Loads the store. Throws a {@link BadFile} naming {@code subject} if the class path lacks it.
+   */
   static ProvidedStore load(String subject) {
     return ServiceLoader.load(ProvidedStore.class, ProvidedStore.class.getClassLoader())
         .findFirst()

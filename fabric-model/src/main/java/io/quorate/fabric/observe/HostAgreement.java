@@ -47,7 +47,10 @@ public final class HostAgreement implements Observer {
 
     default void ruled(Ruling ruling) {}
 
-    /** A restart from files has begun, or has ended well. Its servers have this seed. */
+    /**
+     * Called when a restart of all servers from saved files begins, and when that restart succeeds.
+     * {@code seed} is the random seed of the new servers.
+     */
     default void restart(Step.Seed seed, boolean hasEnded) {}
 
     /** True if requests count only from the first tick on, which gives the log its seed. */
@@ -72,7 +75,10 @@ public final class HostAgreement implements Observer {
   private long datagrams;
   private boolean hasSeed;
 
-  /** Follows the restarts from files. Slots stand in for the offsets, and the time is unused. */
+  /**
+   * Tracks the servers' restarts from saved files. Slot numbers stand in for log offsets, and the
+   * clock's time is unused.
+   */
   private LogEntry.Clock clock = new LogEntry.Clock(0, new Step.Seed(0, 0), 0);
 
   /** {@code requestId} is null if a retry is a request like any other. */

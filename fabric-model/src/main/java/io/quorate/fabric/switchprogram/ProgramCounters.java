@@ -16,8 +16,8 @@ public final class ProgramCounters {
   }
 
   /**
-   * Counts by their meanings, for scripts. One meaning had other words until release 0.5.0, and
-   * scripts may use either wording as a key. So that count appears under both.
+   * Repeats the count of {@code NO_RECIPIENT} under the key that it had until release 0.5.0,
+   * because scripts may use either key.
    */
   public static Map<String, Long> withFormerKey(Map<String, Long> counts) {
     List<String> keys =

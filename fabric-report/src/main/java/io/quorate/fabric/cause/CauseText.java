@@ -96,7 +96,7 @@ public final class CauseText {
         .toList();
   }
 
-  /** If the cause is a broken invariant, this adds the verdict on a history that is wrong too. */
+  /** For a run that has broken an invariant, a sentence on its first invalid history, if any. */
   private Stream<String> wrongHistory() {
     return run.histories().stream()
         .filter(each -> !run.violations().isEmpty() && each.findings().isInvalid())

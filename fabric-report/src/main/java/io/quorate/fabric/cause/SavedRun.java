@@ -144,7 +144,7 @@ public final class SavedRun {
     try (BufferedReader lines = TextFile.lines(file)) {
       return lines.lines().allMatch(line -> line.startsWith("{:process :nemesis,"));
     } catch (IOException | UncheckedIOException | BadFile unreadable) {
-      return false; // The reader of histories names the cause.
+      return false; // The history's parser will report the error.
     }
   }
 

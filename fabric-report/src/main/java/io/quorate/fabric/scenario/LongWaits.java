@@ -41,7 +41,9 @@ public final class LongWaits {
   /** By the time at which each period begins. */
   private final TreeMap<Long, WaitCauses.Period> periods = new TreeMap<>();
 
-  /** For one call of {@link #explain}. {@code fabric} is as the service sees it. */
+  /**
+   * Each instance serves one call of {@link #explain}. {@code fabric} is the service's own view.
+   */
   public LongWaits(Fabric fabric, Workload workload, WaitCauses.Setting setting) {
     this.fabric = fabric;
     this.causes = new WaitCauses(fabric, setting);
@@ -101,7 +103,10 @@ public final class LongWaits {
     return times.getMax();
   }
 
-  /** The long shares of a wait. With {@code needsALine}, its longest share counts even if short. */
+  /**
+   * Divides a wait by cause, and keeps the long parts. With {@code needsALine}, the longest part is
+   * kept even if it is short.
+   */
   private Map<WaitCauses.Cause, Share> notableShares(
       ClientWait wait, boolean needsALine, Map<Long, WaitCauses.Cause> known) {
     Map<WaitCauses.Cause, Share> shares = new LinkedHashMap<>();
@@ -130,8 +135,8 @@ public final class LongWaits {
   }
 
   /**
-   * Begins a period. {@code fault} is null for what no schedule can have, such as a machine's
-   * silence.
+   * Records that a fault begins or ends. {@code fault} is null for an event that no fault schedule
+   * can express, such as a machine's silence.
    */
   private void mark(long timeNs, String description, @Nullable Fault fault, boolean begins) {
     if (fault instanceof Fault.Servers) {
@@ -149,7 +154,7 @@ public final class LongWaits {
         && group == fabric.group().id()) {
       configuration = changed(configuration, change);
       active.removeIf(
-          each -> each.fault() instanceof Fault.DiskLost); // The change may renew the vote.
+          each -> each.fault() instanceof Fault.DiskLost); // The member may now vote again.
     } else if (fault != null && (!fault.isInstant() || causes.takesAVoteAway(fault))) {
       active.add(new TimedFault(Math.max(0, timeNs), TimedFault.UNTIL_HEALED, fault));
     }
@@ -162,7 +167,7 @@ public final class LongWaits {
     try {
       return change.next(before, fabric.group());
     } catch (IllegalArgumentException impossible) {
-      return before; // The run's operator has refused the change too.
+      return before; // The run has skipped this impossible change too.
     }
   }
 

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class WaitCauses {
 
-  /** Where the faults act. */
+  /** The kind of run, which decides what effect a fault has. */
   public enum Setting {
     SIMULATED,
     /** The bridge of a paused switch keeps forwarding. */
@@ -47,7 +47,7 @@ public final class WaitCauses {
   /** {@code isCertain} is false if clients can also be served under these faults. */
   record Cause(String text, boolean isCertain) {}
 
-  /** Something that every client needs, and the words for its absence. */
+  /** A condition for serving clients, and the text that is printed if the condition fails. */
   private record Need(String lack, BiPredicate<HealthyQuorum, Host> isMet) {}
 
   private static final int BFD_INTERVALS = 3;
@@ -63,7 +63,10 @@ public final class WaitCauses {
           new Need("a client had no path to it", HealthyQuorum::serves),
           new Need("too few service hosts could answer", this::hasServers));
 
-  /** A history does not say who has led, so this need may not have mattered. */
+  /**
+   * The condition that clients reach every possible leader. A history does not record who has led,
+   * so a failure of this condition may have been harmless.
+   */
   private final Need anyLeader =
       new Need(
           "a client had no path to a member that may have stayed the leader",
@@ -164,7 +167,9 @@ public final class WaitCauses {
             isCertain));
   }
 
-  /** Lists faults that together make an obstacle, without those that the obstacle does not need. */
+  /**
+   * Lists faults that together block the clients, and leaves out faults that make no difference.
+   */
   private static String blamed(List<TimedFault> faults, Predicate<List<TimedFault>> areHarmless) {
     List<TimedFault> blamed = new ArrayList<>(faults);
     for (int index = blamed.size() - 1; index >= 0; index--) {
@@ -185,7 +190,7 @@ public final class WaitCauses {
         : "add `bfd: 100ms` to the fabric file";
   }
 
-  /** No path is cut, so the text can only name the suspects. */
+  /** Names the possible causes of a wait during which no network path was cut. */
   private Cause slowness(Period period) {
     List<String> lossy =
         fabric.links().stream().filter(link -> link.loss() > 0).map(Link::name).toList();

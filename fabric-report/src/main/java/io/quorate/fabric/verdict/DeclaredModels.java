@@ -56,7 +56,7 @@ public final class DeclaredModels {
   }
 
   /**
-   * Adds the claims to a history that a run wrote in format 1. Such a file has the reply to a
+   * Adds the {@code ReplyClaims} to a history of the old format 1. Such a file has the reply to a
    * failed cas only as the text of an error.
    */
   public static History upgraded(History history) {

@@ -45,8 +45,8 @@ public record JudgedHistory(History history, @Nullable Model<?> model, Verdict v
   }
 
   /**
-   * False if any service would have passed. Without a model, a reply still counts, because the run
-   * has compared the replies of several copies.
+   * True if at least one reply was checked. Without a model, every successful reply is taken as
+   * checked, because the run has compared the replies of several replicas.
    */
   public static boolean hasCheckedReplies(History history, Verdict verdict) {
     return lacksModel(history)

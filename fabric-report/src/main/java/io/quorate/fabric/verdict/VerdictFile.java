@@ -48,9 +48,9 @@ public final class VerdictFile {
   }
 
   /**
-   * Reads the findings or finds them again.
+   * Reads the saved findings on a history, or else checks the history again.
    *
-   * @param recorded the summary's word for the history, or empty
+   * @param recorded the verdict in the run's summary, or empty
    */
   public static Findings findings(Path historyFile, History history, String recorded) {
     String word = recorded.toLowerCase(Locale.ROOT);
@@ -93,7 +93,7 @@ public final class VerdictFile {
         word.startsWith("not") ? "invalid" : word.startsWith("linearizable") ? "valid" : "unknown";
     Model<?> declared = DeclaredModels.of(history);
     if (declared != null) {
-      // The run may have had another budget, so its summary decides wherever a search runs out.
+      // If either check has run out of budget, the verdict in the run's summary stands.
       Findings found = word.startsWith("unknown") ? null : check(history, declared);
       return found == null || (found.verdict().equals("unknown") && !word.isEmpty())
           ? Findings.bare(expected, word.replace('-', ' '))

@@ -101,8 +101,8 @@ public final class Soak {
   }
 
   /**
-   * As {@link #run} without a time limit. The observer gets each scenario and its result, on the
-   * job's thread.
+   * Runs a scenario for each seed, without a time limit. The observer gets each scenario and its
+   * result, on the job's thread.
    */
   public static SoakReport observed(
       LongFunction<Scenario> scenarios,

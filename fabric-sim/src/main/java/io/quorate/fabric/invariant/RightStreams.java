@@ -76,7 +76,7 @@ public final class RightStreams {
     }
   }
 
-  /** The single copy is about to start anew, and to drop all its connections. */
+  /** Call before the unreplicated reference server restarts and drops all its connections. */
   public void starts() {
     isCut = true;
   }

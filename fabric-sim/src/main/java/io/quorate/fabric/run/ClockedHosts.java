@@ -56,7 +56,9 @@ final class ClockedHosts {
   private static final int IDLE_TICKS_MAX = 2;
   private static final int STRAY_ONE_IN = 64;
 
-  /** So long after a fault, an edge may still take a host for silent. */
+  /**
+   * For this many reply timeouts after a fault, a client's switch may still think a host silent.
+   */
   private static final int RECOVERY_PATIENCES = 10;
 
   final RightAnswers answers;
@@ -272,7 +274,10 @@ final class ClockedHosts {
     }
   }
 
-  /** True if something may have kept the other hosts' votes from the edge when a server strayed. */
+  /**
+   * True if, when one server diverged, a fault or a loss may have kept the other hosts' replies
+   * from the client's switch.
+   */
   private boolean mayStrayVoteAlone() {
     long sinceNs = strayedNs - RECOVERY_PATIENCES * ServiceHosts.patienceNs(fabric.group());
     return context.losesFramesWithoutFaults()

@@ -39,7 +39,9 @@ final class HabitsOfHosts implements Observer {
   /** A few requests may overlap anew, whose replies no switch has remembered. */
   private static final int OVERLAPS_MAX = 100;
 
-  /** A server that executes so many requests twice gives some other reply. */
+  /**
+   * A server that executes this many requests twice is expected to give at least one wrong reply.
+   */
   private static final int TELLING_REQUESTS = 32;
 
   private final Simulator simulator;

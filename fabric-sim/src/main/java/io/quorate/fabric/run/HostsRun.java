@@ -42,7 +42,10 @@ final class HostsRun {
   /** A slow server takes one to three times this long for a datagram. */
   private static final long DATAGRAM_NS = 100_000;
 
-  /** A proof is repeated twice, and each repetition waits 300 patiences for a late reply. */
+  /**
+   * In reply timeouts: a replay whose replies differ from the original ones is repeated twice, and
+   * each repetition waits 300 timeouts for a late reply.
+   */
   private static final int DOUBT_PATIENCES = 600;
 
   private final RunContext context;
@@ -235,9 +238,9 @@ final class HostsRun {
   }
 
   /**
-   * The hosts that must come back. One that cannot be saved need not, once the log has moved on. A
-   * host may be kept out once a server has broken the conditions, or if its proof can stay in
-   * doubt.
+   * The hosts that must return to service. A host is excused if its state cannot be saved and the
+   * log was trimmed, if a server has broken the conditions of replication, or if the check of its
+   * replay can stay undecided.
    */
   private Stream<ServedPort> awaited() {
 
@@ -256,8 +259,8 @@ final class HostsRun {
   }
 
   /**
-   * Only a server whose replies have no ids, and are not one prompt datagram each, can leave a
-   * doubt.
+   * True if the check of a replay can stay undecided. That takes a server whose replies have no
+   * ids, and are irregular in number, timing or content.
    */
   private boolean mayLeaveDoubt() {
     return clocked == null
@@ -271,9 +274,7 @@ final class HostsRun {
             .anyMatch(habits::contains);
   }
 
-  /**
-   * How long the slow repetitions of a failed proof may take before a host in doubt is kept out.
-   */
+  /** How long the slow repetitions of a mismatching replay may take before the host is excluded. */
   long doubtNs() {
     return mayLeaveDoubt() && count(HostEvent.Kind.UNPROVEN) > 0
         ? DOUBT_PATIENCES * ServiceHosts.patienceNs(serviceFabric.group())

@@ -72,7 +72,8 @@ final class LeaderWatch {
   }
 
   /**
-   * A deposed leader may repeat its claim, which does not count while its successor has a follower.
+   * A deposed leader may still claim to lead. The claim is ignored while the new leader has a
+   * follower.
    */
   private void noteNaming(int node, int leader) {
     boolean isRepeated = Objects.equals(named.put(node, leader), leader);

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Draws the restarts from files and the failed syncs of one service, and plays their operator. */
+/**
+ * Schedules random restarts from files and failed syncs for one service, and acts as its operator.
+ */
 final class Maintenance {
   private static final int EVENTS_MAX = 3;
   private static final int HELD_ONE_IN = 3;
@@ -57,7 +59,7 @@ final class Maintenance {
     }
   }
 
-  /** Half of the events come just before a fault. */
+  /** Schedules the event at a few random times. About half of those are just before a fault. */
   private void draw(Runnable event) {
     List<TimedFault> faults =
         context.scenario.faults().faults().stream()
@@ -103,12 +105,15 @@ final class Maintenance {
             .toList();
     if (!fit.isEmpty()) {
       fit.get(random.nextInt(fit.size())).restartServers(order);
-      // A fault may delay the order until the healing, and a second copy of it must time out too.
+      // A fault may delay the restart order until all faults end. The order and a duplicate may
+      // then time out one after the other.
       context.setbacks.add(context.scenario.durationNs() + 2 * abandonedNs);
     }
   }
 
-  /** Stops and starts each member for which a held restart waits. */
+  /**
+   * Acts as the operator: restarts each member whose new server waits for the member's next start.
+   */
   private void attend() {
     for (SimulatedInstance each : running()) {
       LogStatus log = each.logStatus();

@@ -45,7 +45,7 @@ public record SavedServer(
   private static final String REQUESTS = "requests.txt";
   private static final int FORMAT = 1;
 
-  /** Only for {@link StartOptions} other than the default, which release 0.6.0 does not know. */
+  /** The file format for non-default {@link StartOptions}, which release 0.6.0 does not know. */
   private static final int FORMAT_WITH_START = 2;
 
   private static final List<String> KEYS =

@@ -169,7 +169,10 @@ final class ServedClients {
         faults, sick, context.fabric.linksDown(), service.watch.changes().newest());
   }
 
-  /** A restart from files is a pause that the operator has ordered. Its end has its own bound. */
+  /**
+   * True while the servers restart from saved files. That planned pause has a time limit of its
+   * own.
+   */
   private boolean isRestarting() {
     return context.habits().contains(ServerHabit.RESTARTS)
         && service.members().stream()

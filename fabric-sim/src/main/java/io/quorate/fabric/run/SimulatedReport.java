@@ -110,7 +110,10 @@ public final class SimulatedReport {
     return outcome(found).worse(isEmpty ? RunOutcome.UNKNOWN : RunOutcome.FINE);
   }
 
-  /** Plain networks and the controller have no history, and so lack the figure. */
+  /**
+   * True if no history had a checked reply. False for runs that record no history: those of plain
+   * networks and of the controller.
+   */
   public static boolean hasCheckedNothing(Map<Figure, Long> figures) {
     return figures.getOrDefault(Figure.HISTORIES_CHECKED, 1L) == 0;
   }

@@ -20,11 +20,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that no host counts again whose replay has not given a reply that a client has got. With
- * {@link ServerHabit#WRONG_REPLAY}, this class also spoils a single reply of most replays.
+ * Checks that a host returns to service only if its replay has reproduced every reply that clients
+ * have got. With {@link ServerHabit#WRONG_REPLAY}, this class also spoils a single reply of most
+ * replays.
  */
 final class WrongReplays implements Observer {
-  /** A server spoils a reply with a chance between 1 and one in 2 to this power. */
+  /** Each server spoils one reply in 2^n, where n is drawn from 0 up to this number. */
   private static final int RARITY_BITS_MAX = 9;
 
   private final Simulator simulator;
@@ -75,7 +76,10 @@ final class WrongReplays implements Observer {
     return replay;
   }
 
-  /** The host counts again, and its switch has seen it handle so many requests. */
+  /**
+   * Call when a host returns to service after this many requests. Reports each reply that a client
+   * has got and that the host's replay has failed to reproduce.
+   */
   void cameBack(String host, long requests) {
     Replay replay = replays.get(host);
     if (replay == null) {
@@ -112,8 +116,8 @@ final class WrongReplays implements Observer {
     private final Set<String> given = new TreeSet<>();
 
     /**
-     * The clients' datagrams that this server has not given in their place, and their requests'
-     * numbers.
+     * The replies that clients have got and that this server has failed to reproduce, each with its
+     * request's number.
      */
     private final Map<String, Long> lacking = new LinkedHashMap<>();
 

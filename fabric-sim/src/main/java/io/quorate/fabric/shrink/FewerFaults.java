@@ -22,7 +22,8 @@ final class FewerFaults {
   }
 
   /**
-   * Replaces roles by the members that were hit, so that removing a fault does not redirect others.
+   * Replaces roles such as {@code leader} by the members that were hit, so that removing one fault
+   * leaves the targets of the others unchanged.
    */
   static void nameMembers(ShrinkSearch search) {
     Scenario written = search.best();

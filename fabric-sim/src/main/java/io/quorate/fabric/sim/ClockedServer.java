@@ -51,7 +51,7 @@ public final class ClockedServer implements SimulatedServer {
    */
   private final List<Step> state = new ArrayList<>();
 
-  /** The steps that are in the server's files. */
+  /** The log's steps whose effects are stored in the server's files. */
   private List<Step> files = List.of();
 
   /**
@@ -100,7 +100,8 @@ public final class ClockedServer implements SimulatedServer {
   }
 
   /**
-   * A server that starts after the last step of its files will be loaded, and so ignores the files.
+   * Runs one step. A new server reads its files only if they end at the step at which it starts. A
+   * server that starts later will be given a saved state instead.
    */
   private List<StepReport> run(Step step) {
     if (!state.isEmpty() || files.isEmpty() || files.getLast().number() != step.number()) {

@@ -40,7 +40,8 @@ public final class FaultInjection implements EventTarget {
     final TimedFault written;
 
     /**
-     * The written fault, postponed while it waits for a role, and without roles once it has begun.
+     * The fault and its time. The time moves on while no member has a role that the fault names,
+     * such as {@code leader}. Members' names replace the roles when the fault begins.
      */
     TimedFault timed;
 
@@ -68,10 +69,10 @@ public final class FaultInjection implements EventTarget {
   private final Moments moments;
   private final List<Fault> begun = new ArrayList<>();
 
-  /** Every entry that was ever scheduled, by its place. Healing clears only {@link #entries}. */
+  /** Every fault ever scheduled, by its index. Healing clears only {@link #entries}. */
   private final List<Entry> scheduled = new ArrayList<>();
 
-  /** Null in a plain network, which has no roles. */
+  /** Finds the member for a role such as {@code leader}. Null in a network without Paxos. */
   private @Nullable RoleResolver roles;
 
   private Consumer<Fabric> reloader =

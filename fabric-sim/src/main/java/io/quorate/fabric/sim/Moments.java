@@ -16,7 +16,7 @@ final class Moments {
   /** Beyond so many moments, only the beginnings of faults are logged. */
   private static final int LOGGED_MAX = 10_000;
 
-  /** Is told of the awaited moments that one event has brought. */
+  /** Is called when a simulator event brings moments that faults wait for as their triggers. */
   interface Listener {
     void reached(List<Moment> moments);
   }
@@ -31,10 +31,15 @@ final class Moments {
   /** Slots that are decided, by group. */
   private final Map<Integer, Long> decided = new LinkedHashMap<>();
 
-  /** A fault's descriptions with its roles and with members, each with a blank after it. */
+  /**
+   * Two descriptions of a fault: one with roles such as {@code leader}, and one with the members'
+   * names. Each ends with a blank.
+   */
   private record Described(String written, String played) {}
 
-  /** For each awaited moment that faults with roles have brought, the same moment without roles. */
+  /**
+   * Maps each trigger that has fired and names a role to the same trigger with the member's name.
+   */
   private final Map<Moment, Moment> renamed = new LinkedHashMap<>();
 
   private final List<Described> begun = new ArrayList<>();

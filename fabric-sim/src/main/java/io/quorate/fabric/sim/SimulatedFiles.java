@@ -38,9 +38,7 @@ final class SimulatedFiles implements HostFiles {
   private long changes;
   private int fills;
 
-  /**
-   * Ends the process at its next sync; false if the process does not run. Null while syncs succeed.
-   */
+  /** Set while the next sync is to fail. Ends the process, and returns false if none is running. */
   private @Nullable BooleanSupplier failure;
 
   /**
@@ -141,7 +139,10 @@ final class SimulatedFiles implements HostFiles {
         });
   }
 
-  /** As in Linux, the bytes of the failed sync can still be read, and no later sync writes them. */
+  /**
+   * Makes the next sync fail. As in Linux, the unsynced bytes can still be read, and no later sync
+   * writes them.
+   */
   void failNextSync(BooleanSupplier endProcess) {
     failure = endProcess;
   }

@@ -81,7 +81,7 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
 
   private int powerCuts;
 
-  /** The point of the last files from which a server was to start. */
+  /** The log offset of the saved files with which a server's start was last attempted. */
   private long triedPoint;
 
   private SimulatedKeeper(

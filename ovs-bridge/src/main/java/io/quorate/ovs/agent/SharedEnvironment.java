@@ -21,7 +21,7 @@ record SharedEnvironment(AgentOptions options, Peers peers) {
     return new FirstEnvironment(options.files().runDirectory());
   }
 
-  /** Answers another machine. */
+  /** Returns the server environment that this machine proposes to another machine. */
   FirstEnvironment.Offer offer() throws IOException {
     String server = options.launch().server();
     if (server == null || options.keys() == null) {
@@ -30,7 +30,10 @@ record SharedEnvironment(AgentOptions options, Peers peers) {
     return own().offer(server);
   }
 
-  /** Call before this machine's part is built. */
+  /**
+   * Asks all machines, and stores the chosen server environment. Call before this machine's part of
+   * the fabric is built.
+   */
   void adopt() throws IOException {
     String server = options.launch().server();
     if (server == null || !options.launch().hosts().isDeterministic() || own().isFinal()) {

@@ -88,7 +88,7 @@ public final class Watchdog {
       DataFolder data, UpOptions up, @Nullable InetSocketAddress metrics, Consumer<String> logger) {
     for (; data.runDirectory().isPresent(); Wait.sleep(REPAIR_MS)) {
       if (unwatched(data).isPresent()) {
-        // A command that stops the fabric ends the watchdog too, but holds this lock.
+        // The lock keeps this loop from restarting a watchdog that a stop command is ending.
         try (LiveFabric.RunLock _ = data.lock()) {
           unwatched(data).ifPresent(each -> start(LiveFabric.open(each), up, metrics));
         } catch (TopologyException e) {

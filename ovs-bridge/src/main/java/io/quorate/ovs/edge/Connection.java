@@ -122,7 +122,9 @@ final class Connection implements ClientSocket {
     end();
   }
 
-  /** Resets the client at once, and lets the edge find the socket broken. */
+  /**
+   * Resets the client's connection at once. The switch's next use of the socket finds it broken.
+   */
   void abort() {
     recheck();
     reset();

@@ -15,7 +15,10 @@ final class LeaderContact {
     this.graceNs = Math.max(GRACE_NS_MIN, longestElectionTimeoutNs);
   }
 
-  /** Call in every turn. A member that has never had a leader is cut off. */
+  /**
+   * True if the member has had no leader for too long, or never had one. Call in every turn of the
+   * switch's loop.
+   */
   boolean isCutOff(boolean hasLeader, long nowNs) {
     if (hasLeader) {
       hadLeader = true;

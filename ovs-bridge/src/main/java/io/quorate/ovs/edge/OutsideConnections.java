@@ -18,7 +18,7 @@ final class OutsideConnections {
   private final int shownAddress;
   private final Consumer<Reason> counter;
 
-  /** By the port that the server sees. */
+  /** The connections, by the client port that the server sees. */
   private final Map<Integer, Connection> connections = new LinkedHashMap<>();
 
   /** Null while connections are refused. */
@@ -72,7 +72,8 @@ final class OutsideConnections {
   }
 
   /**
-   * A client keeps its own port, unless that is privileged or a client at another address has it.
+   * Chooses the client port that the server sees: the real port, or the next usable one if the real
+   * port is privileged or taken.
    */
   private int freePort(int wanted) {
     int port = wanted;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * back.
  */
 final class OutsideDatagrams {
-  /** A turn reads no more datagrams, so that a flood cannot starve Paxos. */
+  /** The most datagrams that one turn of the loop reads, so that a flood cannot starve Paxos. */
   private static final int TURN_DATAGRAMS_MAX = 64;
 
   private final UdpSocket socket;

@@ -25,7 +25,8 @@ public final class OutsideEdge implements AutoCloseable {
   public static final int REGISTERS = PeerPorts.REGISTERS;
 
   /**
-   * A switch's process may not look at its parent, so it inherits the namespace as this descriptor.
+   * The descriptor by which a switch's process inherits its parent's network namespace. The process
+   * has no permission to open that namespace itself.
    */
   private static final int NAMESPACE_DESCRIPTOR = 9;
 
@@ -37,7 +38,10 @@ public final class OutsideEdge implements AutoCloseable {
   /** Null without {@code --tcp}. */
   private final @Nullable OutsideConnections connections;
 
-  /** Null on one machine, where clients wait for a majority. */
+  /**
+   * Detects that this member is cut off from the majority. Null on a single machine, where clients
+   * just wait.
+   */
   private final @Nullable LeaderContact contact;
 
   private @Nullable SwitchInstance instance;
@@ -62,7 +66,9 @@ public final class OutsideEdge implements AutoCloseable {
     return List.of("sh", "-c", "exec \"$@\" " + NAMESPACE_DESCRIPTOR + "<" + own, "sh");
   }
 
-  /** Null unless this switch is to listen. It needs root. */
+  /**
+   * Opens the sockets of {@code --listen}, which needs root. Null unless this switch is to listen.
+   */
   public static @Nullable OutsideEdge open(
       Deployment site, String switchName, @Nullable ListenAddress at, boolean hasTcp) {
     if (at == null || !ListeningSwitch.of(site.fabric(), site.part()).equals(switchName)) {
@@ -109,12 +115,15 @@ public final class OutsideEdge implements AutoCloseable {
       datagrams.countDrops();
       if (connections != null) {
         connections
-            .acceptAll(); // No event follows an accept that has failed for lack of descriptors.
+            .acceptAll(); // Epoll reports no new event after accept ran out of descriptors.
       }
     }
   }
 
-  /** A member that has stopped on a full disk would trust its last leader for ever. */
+  /**
+   * True if the member works and knows a leader. A member that a full disk or damage has stopped
+   * still names its last leader, so both cases are checked too.
+   */
   private static boolean hasLeader(SwitchInstance member) {
     Replica replica = member.replica();
     return replica != null

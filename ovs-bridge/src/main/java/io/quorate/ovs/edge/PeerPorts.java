@@ -53,7 +53,7 @@ final class PeerPorts {
             });
   }
 
-  /** A time in the future is from before a reboot. */
+  /** When the port was last used. A future time is from before a reboot, and counts as expired. */
   private long storedUseNs(int port, long nowNs) {
     long usedNs = (registers.get(registerOf(port) + 1) >> Integer.SIZE) * SECOND_NS;
     return usedNs > nowNs ? nowNs - IDLE_NS : usedNs;

@@ -22,12 +22,17 @@ import java.util.stream.IntStream;
  * becomes its own {@link Succession}, and keeps any other files that it has.
  */
 final class LostSwitches {
-  /** No edge stamps so many packets between two losses. */
+  /**
+   * After each loss of registers, a switch numbers its clients' packets from the next multiple of
+   * this value. The gap is so large that no sequence number is used twice.
+   */
   private static final long SEQUENCES = 1L << 44;
 
   private LostSwitches() {}
 
-  /** Call while no switch process runs. */
+  /**
+   * Gives new registers to the switches that have lost theirs. Call while no switch process runs.
+   */
   static void replace(Deployment live) throws IOException {
     List<Switch> lost = live.switches().stream().filter(each -> !isIntact(live, each)).toList();
     if (lost.isEmpty()) {
@@ -59,7 +64,7 @@ final class LostSwitches {
             index -> new SwitchFiles(live, of.name()).isIntact(index, registers(live, index)));
   }
 
-  /** 0 if no switch knows the id. */
+  /** The cluster id in the registers of the intact switches; 0 if none of them knows the id. */
   private static int clusterId(Deployment live) {
     return live.switches().stream()
         .filter(each -> isIntact(live, each))
@@ -72,7 +77,9 @@ final class LostSwitches {
         .orElse(0);
   }
 
-  /** Each loss leaves an empty file, so that no two successions have the same numbers. */
+  /**
+   * Numbers this loss of registers. An empty file records the number, so that it is never reused.
+   */
   private static int countLoss(Deployment live) throws IOException {
     Path kept = RunFile.KEPT.in(live.runDirectory());
     int generation = 1;

@@ -71,8 +71,8 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
   }
 
   /**
-   * The member that has come furthest, if it is in a restart. The others may not have heard of that
-   * restart's end.
+   * Names the member with the longest log, if that member reports a restart of the servers. Members
+   * that lag may still report a restart that has ended.
    */
   public Optional<String> restarting() {
     return members.entrySet().stream()
@@ -101,7 +101,7 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
         .toList();
   }
 
-  /** Why no server starts from the files of a restart. */
+  /** If every new server has failed to start from the saved files, the first reason. */
   private Optional<String> failedStart() {
     List<String> failures =
         members.values().stream()

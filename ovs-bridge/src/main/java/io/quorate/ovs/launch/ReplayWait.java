@@ -50,7 +50,7 @@ public final class ReplayWait {
         || (waitedNs > REPORT_NS && services.stream().allMatch(PacketLogs::hasLeader));
   }
 
-  /** False if something is wrong that no warning has named. */
+  /** Waits for the hosts' replays. True if they have finished, or if a warning has said why not. */
   private static boolean awaitHosts(
       SwitchProcesses processes,
       Duration startTimeout,

@@ -37,8 +37,8 @@ final class Servers {
   private static final Duration TIMEOUT = Duration.ofDays(1);
 
   /**
-   * The library gets this long to refuse a slow start, because the library knows where the server
-   * waits.
+   * Extra time after the start timeout, so that the preloaded library reports a slow start first.
+   * Only the library knows where the server waits.
    */
   private static final Duration REFUSAL_TIME = Duration.ofSeconds(10);
 
@@ -96,9 +96,9 @@ final class Servers {
   }
 
   /**
-   * True if no other user needs the real path of a server's folder. A server or a command that
-   * changes its user needs that path without deterministic mode, with --save, and with revision 1,
-   * which an old log of a machine may have.
+   * True if mounts suffice to give servers their folders. Otherwise a server or command that
+   * changes its user needs access to the folder's real path. That is so without deterministic mode,
+   * with --save, and with the library's revision 1, which an old log may have.
    */
   private static boolean reachFoldersByMounts(Deployment live, LaunchOptions options) {
     return !live.isShared()

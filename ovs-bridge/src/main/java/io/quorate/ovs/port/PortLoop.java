@@ -57,7 +57,7 @@ public final class PortLoop implements AutoCloseable {
   public interface Source {
     Source NONE = () -> false;
 
-    /** Must be quick, because a loop asks in every round. */
+    /** True if events are waiting. Must be quick, because a loop asks in every round. */
     boolean isReady();
 
     /** Readable while there is work; −1 for none. */

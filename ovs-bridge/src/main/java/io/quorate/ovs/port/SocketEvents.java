@@ -19,7 +19,9 @@ public final class SocketEvents implements PortLoop.Source, AutoCloseable {
   private static final int INPUT_ENDED = 0x2000;
   private static final int EDGE_TRIGGERED = 1 << 31;
 
-  /** Takes the changes of one socket. If both arguments are false, the socket has got room. */
+  /**
+   * Handles the epoll events of one socket. If both arguments are false, the socket is writable.
+   */
   public interface Handler {
     /**
      * @param isUnusual true after an end, an error or urgent data

@@ -58,10 +58,13 @@ public final class TcpSocket {
   private static final int TCP_KEEPCNT = 6;
   private static final int TCP_NOTSENT_LOWAT = 25;
 
-  /** Linux doubles this size. */
+  /** The requested size of a socket's buffers. Linux doubles this size. */
   private static final int BUFFER_BYTES = 1 << 17;
 
-  /** A client that does not read would otherwise have its whole buffer filled through the log. */
+  /**
+   * Limits a socket's unsent bytes. Otherwise the log would carry the work of filling a whole send
+   * buffer for a client that does not read.
+   */
   private static final int UNSENT_BYTES_MAX = 1 << 14;
 
   /** Memory for errno, for a call's bytes, and for their length. */

@@ -90,7 +90,7 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
     Qualification qualification =
         new Qualification(this, subject.port(), subject.mayDiffer(), subject.budgetNs() / 20);
     qualification.recordTo(recordings);
-    var _ = PreloadedLibrary.find(); // Both ways need it.
+    var _ = PreloadedLibrary.find(); // Both modes need this preparation.
     prepare();
     return subject.isDeterministic() ? qualification.underLibrary() : qualification.plain();
   }

@@ -92,7 +92,10 @@ record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
     lab.requireTime();
   }
 
-  /** The library's last line, and the server's last line if that is later. */
+  /**
+   * The last line that the preloaded library has printed, and the server's last line if that is
+   * later.
+   */
   String words() {
     List<String> said = box.libraryLines();
     String last = box.lastWords();

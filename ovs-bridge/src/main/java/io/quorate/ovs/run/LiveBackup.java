@@ -52,7 +52,7 @@ public final class LiveBackup {
     return new LiveBackup(service);
   }
 
-  /** False if neither the user nor a recipe has said that the server's files hold its data. */
+  /** True if the user or a recipe has declared that the server's files hold all its data. */
   public boolean isKnownToBeComplete() {
     return ownFiles.suitBackups();
   }
@@ -102,7 +102,8 @@ public final class LiveBackup {
   }
 
   /**
-   * The flush has reached the server from outside the log, so the server is no exact copy any more.
+   * Replaces the server that was flushed for the backup. The flush has bypassed the log, so that
+   * server may now differ from the other replicas.
    */
   private void replaceFlushed(HostStatus source) {
 

@@ -125,7 +125,7 @@ public final class LiveFabrics {
     return tellSwitchOf(host, fabricName, new SwitchRequest.Resync(host));
   }
 
-  /** Says what {@link #trust} would accept. */
+  /** Describes what the operator risks by trusting this host without a check of its replay. */
   public static List<String> describeTrust(String host, @Nullable String fabricName) {
     return reachable(fabricName)
         .flatMap(each -> each.answering().values().stream())

@@ -78,7 +78,10 @@ final class MemberReturn {
     return own(group).stream().filter(each -> !now.isMember(group.node(each))).toList();
   }
 
-  /** Those of them that have no role, or lack their vote. */
+  /**
+   * The returning switches that are not yet members of the group, or that should vote and cannot
+   * yet.
+   */
   private List<String> lacking(PaxosGroup group) {
     Configuration now = leader(group).newest();
     Configuration wanted = group.initial();
@@ -90,7 +93,10 @@ final class MemberReturn {
         .toList();
   }
 
-  /** The file's roles and quorums, if the group has the file's members and acceptors again. */
+  /**
+   * The change that restores the fabric file's roles and quorums. The change is empty until the
+   * group has the file's members and acceptors again.
+   */
   private Change asInTheFile(PaxosGroup group) {
     Configuration now = leader(group).newest();
     Configuration wanted = group.initial();

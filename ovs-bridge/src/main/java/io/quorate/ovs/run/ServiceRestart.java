@@ -86,8 +86,8 @@ public record ServiceRestart(RunningService service) {
   }
 
   /**
-   * Lets the former servers go on. False if no restart was under way, or if it has ended well
-   * first.
+   * Cancels the restart, so that the former servers go on. False if no restart was under way, or if
+   * the restart has already succeeded.
    */
   public boolean cancel() {
     String member = restarting().orElse(null);

@@ -42,7 +42,10 @@ public record FirstEnvironment(Path runDirectory) {
 
   private record Stored(String folder, boolean wasFolderEmpty, Map<String, String> variables) {
 
-    /** The mount point of {@link FirstEnvironment#withFolder} stays behind as an empty folder. */
+    /**
+     * True if the working directory is missing, or has become empty. An empty folder may be a mount
+     * point that {@link FirstEnvironment#withFolder} has left.
+     */
     boolean isFolderGone() {
       return !new File(folder).isDirectory() || (isEmpty(folder) && !wasFolderEmpty);
     }
@@ -65,14 +68,14 @@ public record FirstEnvironment(Path runDirectory) {
   }
 
   /**
-   * False until a server has finished a step, and while the servers are about to start from their
-   * files.
+   * True if the stored environment must stay, because a server has finished a step with it. A
+   * pending restart from files allows a change again.
    */
   public boolean isFinal() {
     return hasServed() && !Files.exists(DataFolder.restartMark(runDirectory));
   }
 
-  /** Call before the servers of a single machine start. */
+  /** Stores the servers' environment. Call before the servers of a single machine start. */
   void keep(String command) throws IOException {
     adopt(offer(command));
   }
@@ -89,7 +92,9 @@ public record FirstEnvironment(Path runDirectory) {
     return new Offer(JsonText.write(new Stored(here(), isEmpty(here()), variables)), false);
   }
 
-  /** Does nothing once this machine's own environment is final. */
+  /**
+   * Stores the offered environment, unless this machine's log already depends on the stored one.
+   */
   public void adopt(Offer offer) throws IOException {
     if (isFinal()) {
       return;
@@ -155,8 +160,9 @@ public record FirstEnvironment(Path runDirectory) {
   }
 
   /**
-   * If the first working directory is gone, this command and its children find the present one
-   * under that path. A machine that {@code isAlone} replaces an environment that is not final.
+   * If the servers' first working directory is gone, wraps the command so that it sees the present
+   * directory under the old path. A single machine ({@code isAlone}) skips this while its stored
+   * environment can still be replaced.
    */
   public List<String> withFolder(List<String> command, boolean isAlone) {
     Stored first = read();
@@ -177,7 +183,7 @@ public record FirstEnvironment(Path runDirectory) {
         .toList();
   }
 
-  /** Says how the servers will start otherwise than the user may expect. */
+  /** A warning if the servers will start with another environment than the user may expect. */
   public Optional<String> warning(String command) {
     if (!isFinal()) {
       return Optional.empty();

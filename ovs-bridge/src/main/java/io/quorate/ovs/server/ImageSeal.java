@@ -39,7 +39,9 @@ final class ImageSeal {
     this.secret = new SecretKeySpec(secret, HMAC);
   }
 
-  /** A seal that opens only what was sealed for this purpose. */
+  /**
+   * Returns a seal for one purpose. That seal rejects files that were sealed for any other purpose.
+   */
   ImageSeal derive(String purpose) {
     return new ImageSeal(
         (purpose + " " + HexFormat.of().formatHex(secret.getEncoded()))

@@ -98,7 +98,7 @@ final class KeptServer {
   }
 
   synchronized void restart() {
-    // Under the log's clock a server listens at once, so why it cannot run shows only afterwards.
+    // In deterministic mode a start seems to succeed at once, so a failure is only found here.
     String obstacle = server.isAlive() ? "" : server.obstacle();
     var _ = restartWith(starter);
     if (!obstacle.isEmpty()) {
@@ -123,8 +123,8 @@ final class KeptServer {
   }
 
   /**
-   * Does work on the files of the server with this socket, which no fault replaces meanwhile. False
-   * if that server is gone.
+   * Works on the files of the server with this socket, and keeps faults from replacing that server
+   * meanwhile. False if the server is gone.
    */
   synchronized boolean withServer(long socket, Work work) throws IOException {
     boolean isThere = sockets.look().socket() == socket;

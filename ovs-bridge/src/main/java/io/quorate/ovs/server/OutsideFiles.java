@@ -20,7 +20,7 @@ public record OutsideFiles(Path runDirectory) {
   private static final String PREFIX = "outside1-";
   private static final String LINK_ENDING = ".path";
 
-  /** Marks a folder with whose copies a server has caught up. */
+  /** A file of this name shows that a server has caught up while using the folder's file copies. */
   private static final String PROVED = "proved";
 
   private Path folder(long point) {
@@ -47,8 +47,8 @@ public record OutsideFiles(Path runDirectory) {
   }
 
   /**
-   * Call while no server runs. The user may have corrected the files with which no server has
-   * worked.
+   * Deletes the file copies with which no server has caught up, because the user may have corrected
+   * the originals. Call while no server runs.
    */
   void dropUnproved() throws IOException {
     for (long point : points()) {
@@ -58,7 +58,10 @@ public record OutsideFiles(Path runDirectory) {
     }
   }
 
-  /** A server has caught up with the copies of this point, so no earlier copies are needed. */
+  /**
+   * Records that a server has caught up using the file copies for this log offset, and deletes
+   * older copies.
+   */
   void prove(long point) throws IOException {
     if (Files.exists(folder(point)) && !isProved(point)) {
       Files.createFile(folder(point).resolve(PROVED));

@@ -10,11 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What {@code live stop} remembers of the former servers, until a new server has caught up. The
- * next start may change both, and a replay after a cancelled restart needs them again.
+ * The servers' command and environment, which {@code live stop} keeps until a new server has caught
+ * up. The next start may change both, and a replay after a cancelled restart needs the old values.
  */
 public record PreparedRestart(String command, FirstEnvironment.Offer environment) {
-  /** Keeps the record of an earlier stop, after which no server has started. */
+  /** Records the servers' command and environment, unless an earlier stop's record still exists. */
   public static void mark(Path runDirectory, String command) throws IOException {
     if (!Files.exists(DataFolder.restartMark(runDirectory))) {
       PreparedRestart former =
@@ -24,8 +24,8 @@ public record PreparedRestart(String command, FirstEnvironment.Offer environment
   }
 
   /**
-   * Call before a restart is cancelled. Throws if the fabric runs with another command than the
-   * former one.
+   * Restores the servers' former environment; call before a restart is cancelled. Throws if the
+   * server command has changed.
    */
   public static void undo(Path runDirectory, String command) throws IOException {
     Path mark = DataFolder.restartMark(runDirectory);

@@ -22,7 +22,7 @@ public record ServerOutput(Path file, long from) {
 
   private static final String LIBRARY = LibraryLines.PREFIX;
 
-  /** How the library for the log's clock begins a line about a program that it cannot enter. */
+  /** How the preloaded library begins a line about a program into which it cannot be loaded. */
   private static final String UNREACHED = LIBRARY + "cannot reach ";
 
   /** How it begins a line about any other server that it refuses. */

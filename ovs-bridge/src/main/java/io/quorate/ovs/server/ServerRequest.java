@@ -39,13 +39,21 @@ public sealed interface ServerRequest {
   /** Loads an image from such a file, or runs the user's command on a copy of the file. */
   record Load(String host, Path file) implements ServerRequest {}
 
-  /** As {@link FilesKeeper#saveFiles}. */
+  /**
+   * Flushes an idle server, and packs its files into {@code file}. {@code point} is the log offset.
+   */
   record SaveFiles(String host, long socket, long point, Path file) implements ServerRequest {}
 
-  /** As {@link FilesKeeper#checkFiles}; any host of the machine will do. */
+  /**
+   * Checks that {@code file} holds the intact server files of the log offset {@code point}. Any
+   * host of the machine will do.
+   */
   record CheckFiles(String host, long point, Path file) implements ServerRequest {}
 
-  /** As {@link FilesKeeper#restartFrom}, and answered with {@link FilesKeeper.Started}. */
+  /**
+   * Restarts a host's server from the files packed in {@code file}. The answer is a {@link
+   * FilesKeeper.Started}.
+   */
   record RestartFrom(String host, long point, Path file) implements ServerRequest {
     public FilesKeeper.Started ask(Path runDirectory) {
       return exchange(
@@ -56,7 +64,10 @@ public sealed interface ServerRequest {
     }
   }
 
-  /** As {@code HostKeeper.caughtUp}. */
+  /**
+   * Reports that a host's new server has caught up, so the former server's files can go. Those
+   * files stay if the operator has waived the check of the replay ({@code isProved} is false).
+   */
   record CaughtUp(String host, long socket, boolean isProved) implements ServerRequest {}
 
   /** Brings the host's {@link DatagramLog} up to date on disk. */

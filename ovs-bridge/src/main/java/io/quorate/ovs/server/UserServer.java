@@ -29,7 +29,7 @@ final class UserServer {
   private final ServerFolder folder;
   private final OutsideFiles outside;
 
-  /** The point in the log of the present server's files. */
+  /** The log offset at which the present server's starting files were saved. */
   private volatile long point;
 
   /** When the present server got its files. */
@@ -50,13 +50,14 @@ final class UserServer {
     this.outside = new OutsideFiles(live.runDirectory());
   }
 
-  /** Starts a server with the first files. */
+  /** Starts a server with the files that belong to the beginning of the log. */
   Server start() {
     return start(0, new FirstFiles(live.runDirectory(), options.files())::copyTo);
   }
 
   /**
-   * Starts a server with the files of this point, which {@code filler} puts into an empty folder.
+   * Starts a server with the files saved at this log offset, which {@code filler} puts into an
+   * empty folder.
    */
   Server start(long filesPoint, Consumer<Path> filler) {
     beforeStart.run();
@@ -87,7 +88,10 @@ final class UserServer {
     return variables;
   }
 
-  /** As {@code HostKeeper.caughtUp}. */
+  /**
+   * Drops the former server's files, because the new server has caught up. Those files stay if the
+   * operator has waived the check of the replay ({@code isProved} is false).
+   */
   void caughtUp(boolean isProved) throws IOException {
     synchronized (UserServer.class) { // The hosts of a machine share the outside files.
       Files.deleteIfExists(DataFolder.restartMark(live.runDirectory()));

@@ -188,8 +188,8 @@ final class DesiredTables {
   }
 
   /**
-   * A leader's ticks and its own clients' packets come from its process, and must go there again.
-   * So must its refusals of those packets.
+   * Lets a flow send requests and refusals back to the switch process that made them. A leader
+   * needs this for its clock ticks and for its own clients' packets.
    */
   private Flow forOwnClients(Flow flow) {
     Match match = flow.match();

@@ -187,7 +187,7 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
     }
   }
 
-  /** Needs no further room, so it also works on a full disk. */
+  /** Rewrites the file in place, which also works on a full disk. */
   @Override
   public void rewrite(String name) {
     for (ByteBuffer rest = ByteBuffer.wrap(read(name, 0, Integer.MAX_VALUE));

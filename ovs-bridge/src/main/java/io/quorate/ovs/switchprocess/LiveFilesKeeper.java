@@ -27,8 +27,8 @@ record LiveFilesKeeper(
   }
 
   /**
-   * A member without hosts may have no process with the key. Whoever copies from that member checks
-   * the file.
+   * Has the servers' process check a file of packed server files. A member without hosts may lack
+   * that process, and skips the check. Whoever copies the file from that member checks it.
    */
   @Override
   public void checkFiles(long point, String file, Consumer<String> done) {

@@ -115,7 +115,8 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
   }
 
   /**
-   * Repeats the request after a failure, since the next start would otherwise prefer older files.
+   * Tells the servers' process that a server has caught up. Retries after a failure, since the next
+   * start would otherwise prefer older files.
    */
   @Override
   public void caughtUp(Host host, long socket, boolean isProved) {

@@ -223,7 +223,10 @@ public final class SwitchFiles {
     }
   }
 
-  /** True if the switch has its count of starts, and so many registers. */
+  /**
+   * True if the switch's start counter is readable, and its register file has {@code count}
+   * entries.
+   */
   public boolean isIntact(int serviceIndex, int count) {
     try {
       return Files.size(registers(serviceIndex)) == (long) count * Long.BYTES

@@ -31,7 +31,9 @@ public sealed interface SwitchRequest {
     public record Answer(boolean known) {}
   }
 
-  /** For one member of a fabric with one service. */
+  /**
+   * Passes on an order to restart the servers. Send it to one member of a fabric with one service.
+   */
   record RestartServers(RestartOrder order) implements SwitchRequest {}
 
   /** Each leader in this process hands over to the member at that switch. */

@@ -40,8 +40,8 @@ public record DataFolder(Path path) {
   private static final long FORMAT = 1;
 
   /**
-   * The log of such a folder may have a restart from files, which release 0.6.0 would take for
-   * damage.
+   * The format of a data folder whose log may record a restart from files. Release 0.6.0 would take
+   * that record for damage.
    */
   private static final long FORMAT_WITH_RESTARTS = 2;
 
@@ -56,7 +56,8 @@ public record DataFolder(Path path) {
   private static final long START_BYTES = 1 << 20;
 
   /**
-   * A shipped recipe behind the folder of Quorate's installation, which changes with the version.
+   * Matches a shipped recipe's path in {@code --server}. The path begins with Quorate's
+   * installation folder, which changes with the version.
    */
   private static final Pattern RECIPE =
       Pattern.compile(
@@ -226,12 +227,12 @@ public record DataFolder(Path path) {
     return RunFile.KEPT.in(folder).resolve("restarting");
   }
 
-  /** Call after each start. */
+  /** Updates the spare copies of the files that all members need. Call after each start. */
   public void keepSpareFiles() {
     attempt(() -> new SpareFiles(path).keep());
   }
 
-  /** Call before each start. */
+  /** Restores missing files from their spare copies. Call before each start. */
   public void restoreLostFiles() {
     if (!Files.exists(path.resolve(UNFINISHED))) {
       attempt(() -> new SpareFiles(path).restore());

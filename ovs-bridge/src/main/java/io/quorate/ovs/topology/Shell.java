@@ -104,7 +104,7 @@ public final class Shell {
     environment.put(MARK, directory.toString());
     environment.put("PATH", programs.path());
     environment.put("LC_ALL", locale());
-    environment.remove("NOTIFY_SOCKET"); // Only the command itself reports to systemd.
+    environment.remove("NOTIFY_SOCKET"); // Child processes must not notify systemd.
 
     String ovs = RunFile.OVS.in(directory).toString();
     environment.put("OVS_RUNDIR", ovs);

@@ -13,7 +13,7 @@ record SpareFiles(Path data) {
   private static final List<String> CHANGING =
       List.of(DataFolder.MANIFEST, "fabric.yaml", "kept/environment1.json");
 
-  /** The spares of these are never replaced, because only damage changes the originals. */
+  /** Files whose spare copies are never updated, because only damage changes the originals. */
   private static final List<String> FIXED =
       List.of("kept/image1.key", "kept/files", "kept/files1.digest");
 

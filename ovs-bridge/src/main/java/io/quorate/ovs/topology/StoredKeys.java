@@ -20,10 +20,7 @@ import java.util.function.Function;
 public final class StoredKeys {
   private StoredKeys() {}
 
-  /**
-   * The first key that the changed fabric must not have changed; empty if it can use the stored
-   * data.
-   */
+  /** The first changed key on which the stored data depends; empty if that data is still usable. */
   public static Optional<String> firstChanged(Fabric stored, Fabric changed) {
     Map<String, Object> now = of(changed);
     return of(stored).entrySet().stream()

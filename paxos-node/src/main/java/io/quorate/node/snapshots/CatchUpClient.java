@@ -153,7 +153,8 @@ public final class CatchUpClient implements SnapshotDownload.Listener {
   }
 
   public void onChunk(int peer, NodeFrame.SnapshotChunk chunk) {
-    // A member in doubt lets its download expire, since the operator may need the stored snapshot.
+    // While this member's store is unverified or disputed, the download is left to expire. The
+    // operator may need the stored snapshot.
     if (download != null && peer == source && replica.mayInstallSnapshotOf(peer)) {
       sourceUntil = group.now() + PATIENCE_TICKS;
       download.onChunk(chunk);

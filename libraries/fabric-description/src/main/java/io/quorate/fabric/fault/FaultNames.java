@@ -77,7 +77,9 @@ final class FaultNames {
     return Role.parse(name, fabric) != null;
   }
 
-  /** True for {@code follower}, which means another member each time that a fault has the word. */
+  /**
+   * True for the role {@code follower}. Each use of that word in a fault means a different member.
+   */
   boolean mayRepeat(String name) {
     Role role = Role.parse(name, fabric);
     return role != null && role.kind() == Role.Kind.FOLLOWER;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Lists the names in a fault that can be roles, and puts other names in their places. */
+/** Lists and replaces the targets of a fault, which are names or roles such as {@code leader}. */
 final class FaultTargets {
   private final Fabric fabric;
 
@@ -126,7 +126,10 @@ final class FaultTargets {
     };
   }
 
-  /** A member with its role on one side and its name on the other goes to the role's side. */
+  /**
+   * Builds a network partition from the resolved names. If one side says {@code leader} and the
+   * other says S1, and S1 leads, then S1 stays only on the side that says {@code leader}.
+   */
   private Optional<Fault.Partition> parting(Fault.Partition sides, List<String> names) {
     List<String> written = of(sides);
     List<String> from = new ArrayList<>(names.subList(0, sides.from().size()));

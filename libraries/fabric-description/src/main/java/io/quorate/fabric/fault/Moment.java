@@ -84,12 +84,12 @@ public sealed interface Moment {
   }
 
   /**
-   * A run has played a fault otherwise than it was written, because of roles. No fault can wait for
-   * this moment.
+   * Records how a run has resolved a fault that names roles such as {@code leader}. This moment
+   * cannot trigger a fault.
    *
    * @param place the fault's index in the schedule
-   * @param played has members in place of roles, also in its triggers, and is later by the time
-   *     that it waited for them. It keeps its roles if it never began
+   * @param played the fault with members in place of roles, also in its triggers, delayed by its
+   *     wait for those members. A fault that never began keeps its roles
    */
   record Resolved(int place, TimedFault played) implements Moment {
     @Override

@@ -5,9 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A schedule beside what a run made of its roles.
+ * A fault schedule as written, and as a run has played it.
  *
- * @param played for each written fault, what {@link Moment.Resolved} describes
+ * @param played each fault with members in place of roles such as {@code leader}, delayed by its
+ *     wait for those members
  */
 public record PlayedFaults(FaultSchedule written, List<TimedFault> played) {
 
@@ -15,7 +16,7 @@ public record PlayedFaults(FaultSchedule written, List<TimedFault> played) {
     played = List.copyOf(played);
   }
 
-  /** Of a simulated run that had these moments. */
+  /** Derives the played faults from the moments that a simulated run has recorded. */
   public static PlayedFaults of(FaultSchedule written, List<TimedMoment> moments) {
     List<TimedFault> played = new ArrayList<>(written.faults());
     for (TimedMoment each : moments) {

@@ -32,7 +32,10 @@ record Role(Kind kind, List<PaxosGroup> groups) {
     return fabric.hasPaxos() ? parse(text, fabric, fabric.group().id()) : null;
   }
 
-  /** As above, for a fault that has its own default for the group. */
+  /**
+   * Parses a role; null for any other text. {@code defaultGroup} applies if the text names no
+   * group.
+   */
   static @Nullable Role parse(String text, Fabric fabric, int defaultGroup) {
     Matcher found = SYNTAX.matcher(text);
     if (!found.matches() || isNode(text, fabric)) {

@@ -7,12 +7,15 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the faults that a fault with roles can turn into. */
+/** Lists the ways to replace a fault's roles, such as {@code leader}, by the names of members. */
 public final class RoleChoices {
   /** Bounds the search where a fault names many followers of a large group. */
   private static final int STEPS_MAX = 10_000;
 
-  /** A fault without roles, and the members that took the places of the roles. */
+  /**
+   * One way to resolve a fault's roles, such as {@code leader}: the resulting fault, and the
+   * members that were chosen.
+   */
   record Choice(Fault fault, List<String> holders) {}
 
   private final Fabric fabric;

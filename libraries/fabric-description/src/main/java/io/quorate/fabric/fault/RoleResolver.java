@@ -23,10 +23,12 @@ public final class RoleResolver {
   private final long seed;
   private final Function<PaxosGroup, GroupRoles> observer;
 
-  /** The places in the schedule of the faults that wait for a role, oldest first. */
+  /**
+   * The schedule indexes of the faults that wait until some member has their role, oldest first.
+   */
   private final SequencedSet<Integer> waiting = new LinkedHashSet<>();
 
-  /** By the place of each fault that acts now, the members that the fault has hit. */
+  /** The members that each active fault has hit, by the fault's index in the schedule. */
   private final Map<Integer, List<String>> suffering = new TreeMap<>();
 
   private @Nullable String previous;
