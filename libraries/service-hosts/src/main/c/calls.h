@@ -32,7 +32,10 @@
 #define WORLD_OWN WORLD "/own"    /* what the server has written below /tmp */
 #define WORLD_LIBRARY WORLD "/libquorate-inside.so"
 
-/* The copies of outside.c. An image holds only those that the server has open. */
+/*
+ * The folder with backups of the machine's files that the server has read, which a replay needs. A
+ * saved image of the server includes only the backups that the server has open.
+ */
 #define OUTSIDE_COPIES "/run/quorate-outside"
 
 /* Servers look their own name up, and this one needs no name server. */
@@ -60,7 +63,7 @@ long forward(void);
 /* Names what the library cannot do in the server's output, and returns the negative error. */
 long refuse(const char *what, int error);
 
-/* What the user can do about the latest refusal, as the end of a sentence; may be empty. */
+/* Advice for the user on the system call that was last refused. Ends a sentence; may be empty. */
 const char *advice_on_refusal(void);
 
 /* Names something that the library lets happen, although the hosts may differ afterwards. */
@@ -372,7 +375,7 @@ bool was_changed(struct file_id file);
 /* True for the devices of /proc and /sys. */
 bool is_of_kernel(dev_t device);
 
-/* A twin holds the server's own entries of a folder in the machine's /tmp. */
+/* A twin is a private folder with the files that the server adds to a folder below /tmp. */
 void note_twin(struct file_id folder);
 bool is_twin(struct file_id folder);
 
@@ -456,7 +459,7 @@ long on_sysinfo(struct sysinfo *figures);
 long on_uname(struct utsname *names);
 long on_personality(unsigned persona);
 
-/* For the first process, before it runs the command. */
+/* Turns address randomization off. The server's first process calls this before the command. */
 void fix_addresses(void);
 
 /* True for a file that would show the machine's control groups. */
@@ -464,10 +467,10 @@ bool is_of_control_groups(const char *path);
 
 /* ------------------------------------------------------------------------------------- limits.c */
 
-/* For the first process, before it runs the command. */
+/* Sets equal resource limits on all hosts. The first process calls this before the command. */
 void fix_limits(void);
 
-/* Call after EMFILE. Names the machine's limit if the server has not reached the shown limit. */
+/* Call after EMFILE. Reports if the machine allows fewer descriptors than the server was told. */
 void check_descriptor_limit(void);
 
 /* The text of /proc/self/limits. The next call overwrites it. */

@@ -6,7 +6,10 @@
 
 #define REFLECTED_POLYNOMIAL 0x82f63b78U
 
-/* CPUID is slow in a virtual machine, and a restored image may run on another processor. */
+/*
+ * True with SSE 4.2. The answer is cached, because CPUID is slow in a virtual machine. A restored
+ * server asks again, because the server may now run on another processor.
+ */
 static bool has_instruction(void) {
   static unsigned features, asked_at_restore = UINT_MAX;
   unsigned restores = server ? server->restores : 0, unused;

@@ -10,7 +10,7 @@ long refuse_control(const struct cmsghdr *control) {
   return refuse(what, EINVAL);
 }
 
-/* TCP and UDP pass over the first two, and the others concern only the host's own queues. */
+/* TCP and UDP ignore SCM_RIGHTS and SCM_CREDENTIALS. SO_MARK and SO_PRIORITY act only locally. */
 static bool is_without_effect(int type) {
   return type == SCM_RIGHTS || type == SCM_CREDENTIALS || type == SO_MARK || type == SO_PRIORITY;
 }

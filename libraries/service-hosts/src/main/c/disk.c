@@ -38,7 +38,7 @@ static bool is_write(long number) {
          number == SYS_pwritev || number == SYS_pwritev2;
 }
 
-/* Other calls have other reasons for the same errors, such as a full table or a closed terminal. */
+/* True if ENOSPC or EIO from this call means a disk fault, and not a full table or the like. */
 static bool uses_disk(const struct call *call) {
   switch (call->number) {
     case SYS_read:
@@ -63,14 +63,14 @@ static bool uses_disk(const struct call *call) {
   }
 }
 
-/* A limit on the size of files cuts a write short on all hosts alike. */
+/* True if RLIMIT_FSIZE is set. A short write may then be no disk fault, but equal on all hosts. */
 static bool has_size_limit(void) {
   struct rlimit limit = {0};
   KERNEL(getrlimit, RLIMIT_FSIZE, &limit);
   return limit.rlim_cur != RLIM_INFINITY;
 }
 
-/* A disk that fills up takes only the beginning of a write. */
+/* Writes the rest of a write that a full disk has cut short, and waits for room if needed. */
 static long finish_write(const struct call *call, long done) {
   const long *with = call->arguments;
   bool is_single = call->number == SYS_write || call->number == SYS_pwrite64;

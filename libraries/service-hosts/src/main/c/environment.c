@@ -4,7 +4,10 @@
 
 enum { VARIABLES_MAX = 1 << 14, ADDED_MAX = 4, STACK_UNIT = 1024, ID_DIGITS = 10 };
 
-/* All environments up to this size give the stack one address, from which mkstemp draws. */
+/*
+ * The environment is padded to a multiple of this size, so that the stack has the same address on
+ * all hosts. mkstemp derives file names from that address.
+ */
 enum { WIDE_STACK_UNIT = 32768 };
 
 /* Only the thread that has the turn uses these, and a child of vfork can free nothing. */
@@ -130,7 +133,7 @@ char **inside_environment(char *const arguments[], char *const environment[], bo
   size_t bytes = stack_bytes(arguments) + stack_bytes(variables);
   int spare = STACK_UNIT - bytes % STACK_UNIT;
   if (has(FIXED_ADDRESSES)) {
-    /* Linux aligns the pointers to 16 bytes, so the last of an odd number moves nothing. */
+    /* Linux pads argv and envp together to 16 bytes, so an odd pointer does not move the stack. */
     bytes -= (count_of(arguments) + count_of(variables)) % 2 * sizeof(char *);
     int of_host = value_bytes("HOST_NAME") + value_bytes("HOST_ADDRESS");
     spare = WIDE_STACK_UNIT - (bytes - of_host) % WIDE_STACK_UNIT + STACK_UNIT - of_host;

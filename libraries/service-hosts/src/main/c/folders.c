@@ -15,7 +15,10 @@ enum { BATCH_BYTES = 32768 };
 /* Every file system lets a folder's offset be so large. */
 enum { PLACES = 1 << 30 };
 
-/* A bit of d_type for the entries of a twin, which lies on another device than its folder. */
+/*
+ * A flag in d_type: d_ino already is the number that the server sees. Entries from the server's
+ * private /tmp have the flag, because they lie on another device than the listed folder.
+ */
 enum { HAS_SHOWN_NUMBER = 0x80 };
 
 static bool is_dot(const char *name) {

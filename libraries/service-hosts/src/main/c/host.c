@@ -11,7 +11,7 @@
 #include "paths.h"
 #include "piped.h"
 
-/* The server gets the system calls of this version; see calls.c. */
+/* The kernel version that the server is told. The library offers that version's system calls. */
 #define KERNEL_RELEASE "5.11.0-quorate"
 #define KERNEL_VERSION "#1 SMP"
 
@@ -93,7 +93,7 @@ long on_uname(struct utsname *names) {
   return 0;
 }
 
-/* A server that shows or sorts by an address must have the same on every host. Most do neither. */
+/* Turns address randomization off. A failure only warns, since few servers depend on addresses. */
 void fix_addresses(void) {
   long persona = has(FIXED_ADDRESSES) ? PER_LINUX : KERNEL(personality, UINT_MAX);
   long result = persona < 0 ? persona : KERNEL(personality, persona | ADDR_NO_RANDOMIZE);

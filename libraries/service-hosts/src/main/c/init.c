@@ -147,14 +147,17 @@ static ns run_without_port(void) {
   return span;
 }
 
-/* A server that only waits is refused early, unless the user has raised the timeout. */
+/* Refuses a server that idles too long before its bind. A raised --start-timeout allows more. */
 static void limit_wait(ns waited, ns usual_limit, const struct thread *thread) {
   ns timeout = server->start_timeout;
   ns limit = timeout > USUAL_START_TIMEOUT ? timeout : MIN(timeout, usual_limit);
   if (waited > limit) refuse_unbound_server(thread, limit);
 }
 
-/* HangWatch.java limits how long a piped server computes, by its processor time. */
+/*
+ * Runs the server until the server binds its port. If a JVM drives the server through pipes,
+ * HangWatch.java limits the processor time.
+ */
 static void await_bind(void) {
   static ns slept;
   ns slept_in_vain = 0;
@@ -300,7 +303,7 @@ static void allow_all_descriptors(void) {
 
 void run_init(void) {
   allow_all_descriptors();
-  /* Without this call, init would never notice the end of a process. */
+  /* Checks early that pidfd_open works, because init needs it to notice the end of a process. */
   long first = must(KERNEL(pidfd_open, real_id(FIRST_PROCESS)), "watch processes by pidfd_open");
   KERNEL(close, first);
   if (!server->is_translated) {

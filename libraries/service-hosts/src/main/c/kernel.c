@@ -27,7 +27,7 @@ bool is_valid(const struct timespec *time) {
   return !time || (time->tv_sec >= 0 && time->tv_nsec >= 0 && time->tv_nsec < SECOND);
 }
 
-/* Null unless the process runs a static program. */
+/* glibc's thread pointer, saved before a static program sets its own; null in other programs. */
 static void *thread_pointer;
 
 void keep_thread_pointer(void) {

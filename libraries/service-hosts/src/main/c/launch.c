@@ -184,7 +184,7 @@ static _Noreturn void run_first_process(struct thread *thread) {
   run_program(inside_environment(program.arguments, program.environment, true));
 }
 
-/* A program that the library cannot control must not serve the port by itself. */
+/* Ends the process if the library cannot control the program, which would then run unchecked. */
 static void demand_reachable(void) {
   const char *why = obstacle(AT_FDCWD, "/proc/self/exe");
   if (!why) return;
@@ -204,7 +204,7 @@ static _Noreturn void start_server(const struct step *start, uint32_t service, u
   first->id = id;
   first->process->id = id;
   assign_id(id);
-  /* An image loads only while the working directories of its processes exist. */
+  /* Init leaves its working directory, because a saved image loads only if that folder exists. */
   must(KERNEL(chdir, "/"), "leave the working directory");
   run_init();
 }

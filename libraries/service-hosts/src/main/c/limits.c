@@ -29,7 +29,7 @@ static const struct resource {
     [RLIMIT_RTTIME] = {"realtime timeout", "us", {NONE, NONE}},
 };
 
-/* The shared state does not count as the server's memory. */
+/* Raises RLIMIT_AS by the size of the library's shared memory, which the server does not use. */
 static rlim_t real_limit(unsigned resource, rlim_t shown) {
   return resource == RLIMIT_AS && shown < NONE - sizeof *server ? shown + sizeof *server : shown;
 }
@@ -46,7 +46,10 @@ static long apply(pid_t id, unsigned resource, struct rlimit shown) {
   return KERNEL(prlimit64, id, resource, &within);
 }
 
-/* The operator's other limits stay in force. The stack's limit decides the addresses in memory. */
+/*
+ * Only the limits of descriptors and of the stack change in the kernel. The stack's limit must be
+ * exact, because Linux derives the memory layout from that limit.
+ */
 void fix_limits(void) {
   struct rlimit *limits = ME->process->limits;
   for (int i = 0; i < RLIM_NLIMITS; i++) limits[i] = RESOURCES[i].first;
@@ -92,7 +95,7 @@ long on_prlimit64(pid_t id, unsigned resource, const struct rlimit *wanted, stru
   if (!has(FIXED_LIMITS) || !process || resource >= RLIM_NLIMITS) return forward();
   struct rlimit before = process->limits[resource];
   if (wanted) {
-    /* Linux's default of fs.nr_open also binds root. */
+    /* Even root cannot raise RLIMIT_NOFILE above Linux's default of fs.nr_open. */
     rlim_t for_root = resource == RLIMIT_NOFILE ? RESOURCES[resource].first.rlim_max : NONE;
     if (wanted->rlim_cur > wanted->rlim_max) return -EINVAL;
     if (wanted->rlim_max > (KERNEL(geteuid) == 0 ? for_root : before.rlim_max)) return -EPERM;

@@ -37,7 +37,7 @@ static void read_fully(int fd, void *to, size_t bytes, off_t at) {
   if (must(KERNEL(pread64, fd, to, bytes, at), LOADING) != (long)bytes) must(-ENOEXEC, LOADING);
 }
 
-/* Takes the addresses of all parts at once, and returns the base. */
+/* Reserves one address range for all ELF segments of the program, and returns the load base. */
 static uintptr_t reserve(const struct image *image) {
   uintptr_t first = UINTPTR_MAX, end = 0;
   EACH_LOADED(each, image) {
@@ -50,7 +50,7 @@ static uintptr_t reserve(const struct image *image) {
   return must(address, LOADING) - first;
 }
 
-/* The memory of a part that lies beyond its bytes in the file holds zeros. */
+/* Maps one ELF segment. Memory beyond the segment's bytes in the file holds zeros. */
 static void map_part(const struct image *image, const Elf64_Phdr *part) {
   int rights = (part->p_flags & PF_R ? PROT_READ : 0) | (part->p_flags & PF_W ? PROT_WRITE : 0) |
                (part->p_flags & PF_X ? PROT_EXEC : 0);

@@ -31,7 +31,7 @@ static char *name_copy(char name[NAME_BYTES], const char *path, const char *endi
   return name;
 }
 
-/* Some programs that move a data folder keep only whole seconds. */
+/* Compares a file's size and time with its backup. A moved backup may have lost its nanoseconds. */
 static bool has_changed(const char *path, const struct stat *copy) {
   struct stat file;
   return KERNEL(stat, path, &file) < 0 || file.st_size != copy->st_size ||
@@ -51,7 +51,7 @@ static void tell_init(char order, const char *path) {
   server->outside.bytes = stpcpy(end + 1, path) + 1 - server->outside.notes;
 }
 
-/* Null for a path that needs no copy. The next call overwrites the text. */
+/* The absolute path; null for a file that needs no backup. The next call overwrites the text. */
 static const char *whole_path(int folder, const char *path) {
   static const char *const others[] = {WORLD, OUTSIDE_COPIES, "/proc", "/sys", "/dev"};
   static char whole[2 * PATH_MAX];
@@ -83,7 +83,7 @@ const char *outside_file(int folder, const char *given, enum use use) {
     return given;
   }
   if (!(use & FOLLOWS) || (exists && !is_input(&file))) return given;
-  /* A program that ran from its copy would not find the files beside it. */
+  /* A program never runs from its backup, where the program would miss the files beside it. */
   if (has_copy) return !(use & RUNS) && has_changed(path, &copy) ? name : given;
   if (exists && file.st_size <= (use & (OPENS | RUNS) ? OPENED_BYTES_MAX : UNOPENED_BYTES_MAX)) {
     tell_init(KEEP, path);
@@ -146,7 +146,10 @@ static void keep_copy(const char *path) {
   KERNEL(close, from);
 }
 
-/* The hosts of one machine share the copies, and take turns by a lock on the folder. */
+/*
+ * Makes and deletes the backups of files, as noted during this step. All hosts of a machine use one
+ * backup folder, so the folder is locked meanwhile.
+ */
 void keep_outside_files(void) {
   char name[NAME_BYTES];
   if (!server->outside.bytes) return;
@@ -164,7 +167,7 @@ void keep_outside_files(void) {
 
 /* --------------------------------------------------------------------------------- the warden */
 
-/* Lets the server's view of a folder take further entries, which the machine does not get. */
+/* Mounts a tmpfs with the same entries over a folder, so that only the server sees new entries. */
 static long cover(const char *folder) {
   static dev_t covers[COVERS_MAX];
   static size_t count;
@@ -196,7 +199,7 @@ static long make_place(char *path, bool is_folder) {
   if (!error) error = cover(path);
   *slash = '/';
   if (error) return error;
-  KERNEL(unlink, path); /* A link may have lost its target. */
+  KERNEL(unlink, path); /* A dangling symbolic link may be in the way. */
   error = is_folder ? KERNEL(mkdir, path) : KERNEL(mknod, path, S_IFREG);
   return error ? error : KERNEL(chmod, path, 0755);
 }
@@ -213,9 +216,9 @@ static void mount_if_changed(int folder, const char *link) {
 
 void mount_outside_files(const char *copies) {
   _Alignas(struct dirent64) char entries[4096];
-  KERNEL(mkdir, OUTSIDE_COPIES, 0755); /* After a failure, the mount on this folder fails. */
+  KERNEL(mkdir, OUTSIDE_COPIES, 0755); /* If mkdir fails, the mount reports the error. */
   must(KERNEL(mount, copies, OUTSIDE_COPIES, NULL, MS_BIND), "mount " OUTSIDE_COPIES);
-  /* The disk of the data may forbid programs. */
+  /* The remount clears noexec, which the disk with the backups may have. */
   must(KERNEL(mount, NULL, OUTSIDE_COPIES, NULL, MS_BIND | MS_REMOUNT | MS_NODEV),
        "mount " OUTSIDE_COPIES);
   long folder = must(KERNEL(open, OUTSIDE_COPIES, O_RDONLY | O_DIRECTORY), "read " OUTSIDE_COPIES);

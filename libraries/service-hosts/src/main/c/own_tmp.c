@@ -1,6 +1,6 @@
 /*
- * The server's own /tmp. All copies draw the same names for their temporary files, so no copy may
- * see what another has made. But users also keep programs and settings in the machine's /tmp.
+ * The server's own /tmp. All replicas draw the same names for their temporary files, so no replica
+ * may see what another has made. But users also keep programs and settings in the machine's /tmp.
  *
  * So the server sees two layers, as with overlayfs. Its own layer is WORLD_OWN, and the machine's
  * /tmp is the shared layer below. A shared file is copied before its first change, and is only
@@ -13,14 +13,14 @@
 
 #define TMP "/tmp"
 
-/* Each JVM opens the other JVMs' files in such a folder, and those files differ between hosts. */
+/* The JVMs' counter folders are hidden, since a JVM would read files that differ between hosts. */
 #define JAVA_COUNTERS TMP "/hsperfdata_"
 
 enum { LINKS_MAX = 40, ROOM = 2 * PATH_MAX };
 
 enum layer { NOT_TMP, MISSING, OWN, SHARED };
 
-/* Where the latest walk has ended. */
+/* The result of the latest path lookup by `walk`. */
 static struct {
   char path[ROOM]; /* as the server knows it, without links */
   enum layer layer;
@@ -76,7 +76,7 @@ static enum layer find_layer(void) {
   }
   bool has_own = KERNEL(lstat, in_own_layer(path), &own) == 0;
   if (strcmp(path, TMP) == 0) {
-    /* After chroot, the own layer is out of reach, and /tmp is another folder. */
+    /* A server that has called chroot cannot reach its private /tmp, so nothing is redirected. */
     if (!has_own) return NOT_TMP;
     if (KERNEL(stat, TMP, &place.file) == 0) return SHARED;
   } else if (!place.own_bytes && (!has_own || is_twin(id_of(&own))) && !is_hidden(path)) {
@@ -99,7 +99,7 @@ static void go_up(void) {
   shorten_to(slash ? slash - place.path : 0);
 }
 
-/* Puts a real or a shown path before the part that is still to be walked. */
+/* Prepends a path to the part that is still to be resolved; false if the result is too long. */
 static bool walk_first(char *path) {
   static char wanted[ROOM];
   if (below(real_path(WORLD_OWN), path)) place.has_met_own = true;
@@ -133,7 +133,10 @@ static long check_link(void) {
   return place.layer != OWN && KERNEL(stat, place.path, &target) == -EACCES ? -EACCES : 0;
 }
 
-/* Follows a path as if the layers were one. False leaves the path to the kernel. */
+/*
+ * Resolves a path through the server's private /tmp and the machine's /tmp, as if both were one
+ * folder. Returns false if the kernel should resolve the path instead.
+ */
 static bool walk(int folder, const char *path, bool follows) {
   static char text[PATH_MAX + 1];
   place.rest = "";
@@ -175,7 +178,10 @@ static bool is_owner(const struct stat *file) {
   return KERNEL(geteuid) == 0 || KERNEL(geteuid) == file->st_uid;
 }
 
-/* The shared folder decides who may write, so its twin is open to all. */
+/*
+ * Creates the private counterpart of a folder in the machine's /tmp. The counterpart is open to all
+ * users, because permissions are checked on the machine's folder.
+ */
 static long make_twin(const char *folder) {
   struct stat shared = {0}, twin;
   KERNEL(stat, folder, &shared);
@@ -198,7 +204,7 @@ static long make_twins_above(void) {
   return error;
 }
 
-/* Checks that the caller may add or remove the place's name, and notes the folder's change. */
+/* Checks that the caller may change the resolved path's folder, and updates that folder's time. */
 static long change_shared_parent(void) {
   struct stat parent;
   char *slash = strrchr(place.path, '/');
@@ -261,7 +267,7 @@ static long check_creation(void) {
 static long prepare_shared(enum use use) {
   mode_t mode = place.file.st_mode;
   if (use & (REMOVES_FILE | REMOVES_FOLDER)) return remove_shared(use & REMOVES_FOLDER);
-  /* Programs copy a folder that they cannot rename, as between two file systems. */
+  /* Renaming a folder of the machine's /tmp gives EXDEV, so that programs copy it instead. */
   if (use & MOVES) return S_ISDIR(mode) ? -EXDEV : copy_to_own_layer();
   bool has_content = S_ISREG(mode) || S_ISLNK(mode);
   if (use & CHANGES && has_content && (is_owner(&place.file) || may_write(place.path) == 0)) {
@@ -287,7 +293,7 @@ static long prepare(enum use use) {
   return place.layer == SHARED ? prepare_shared(use) : 0;
 }
 
-/* Linux neither removes nor renames a folder by such a name. */
+/* True if the path's last name is "." or "..", which rmdir and rename refuse. */
 static bool ends_with_dots(const char *path) {
   size_t end = strlen(path), dots = 0;
   while (end > 0 && path[end - 1] == '/') end--;
@@ -311,7 +317,7 @@ long redirect_tmp(int folder, const char **path, enum use use) {
   return 0;
 }
 
-/* Other programs keep changing the machine's /tmp, so that folder gets the log's time. */
+/* The server sees /tmp with a time from the log, since other programs change the real time. */
 void make_own_tmp(void) {
   struct stat shared;
   must(make_twin(TMP), "make the server's own /tmp");
@@ -332,8 +338,8 @@ long open_twin(const char *folder) {
 }
 
 /*
- * A shell expands patterns by a listing, and Python imports only what a listing shows. `path` has
- * room for a further name.
+ * True if a listing of /tmp must show this file of the machine. Shells need listings for patterns,
+ * and Python needs them for imports. `path` must have room for a further name.
  */
 static bool is_needed_in_listing(char *path) {
   static char program[PATH_MAX];
@@ -352,6 +358,6 @@ bool shows_shared_entry(const char *folder, const char *name) {
   format_text(path, sizeof path, "%s/%s", folder, name);
   if (is_hidden(path)) return false;
   if (KERNEL(lstat, in_own_layer(path), &own) == 0) return is_twin(id_of(&own));
-  /* The names in /tmp itself change all the time, and Java seeds its SecureRandom from them. */
+  /* A listing of /tmp omits most of the machine's files, since Java seeds SecureRandom from it. */
   return strcmp(folder, TMP) != 0 || is_needed_in_listing(path);
 }

@@ -1,9 +1,9 @@
 /*
- * Parked waits. A look costs a switch to the waiting process, and a server may have a process for
- * each idle connection. So a wait for descriptors is parked once it has outlasted a whole step.
- * Parked waits get no looks of their own. When nothing else can go on, one sweep asks for all of
- * them: init has borrowed their descriptors, polls those, and wakes only the threads that are
- * ready.
+ * Parked waits. Polling a blocked thread's descriptors costs a context switch to the waiting
+ * process, and a server may have a process for each idle connection. So a wait for descriptors is
+ * parked once it has outlasted a whole step. Parked waits are not polled one by one. When nothing
+ * else can go on, one "sweep" checks all of them: init holds duplicates ("loans") of their
+ * descriptors, polls those, and wakes only the threads that are ready.
  *
  * The log alone decides which waits are parked. Whether init can borrow a descriptor differs from
  * host to host, and must not change the order. So a thread without a loan polls for itself during
@@ -34,7 +34,7 @@ void publish_wait(const struct thread *self) {
 
 /* -------------------------------------------------------------------------------------- loans */
 
-/* A signalfd shows the signals of the process that asks, so init cannot ask for its owner. */
+/* A signalfd shows the signals of the polling process, so init cannot poll one for the server. */
 static bool is_signal_fd(int fd) {
   char path[32], target[32] = "";
   format_text(path, sizeof path, "/proc/self/fd/%d", fd);
@@ -51,7 +51,9 @@ static bool borrow_one(struct thread *thread, long process, struct pollfd wanted
   if (wanted.fd < 0) return true;
   long fd = may_borrow_more() ? KERNEL(pidfd_getfd, process, wanted.fd) : -1;
   if (fd < 0) return false;
-  /* After a crash, init closes the last copies. Their order must not show when init borrowed them.
+  /*
+   * Init keeps the duplicated descriptors sorted by thread. After a process crashes, init then
+   * closes that process's files in the same order on all hosts.
    */
   unsigned at = LOANS.count++;
   for (; at > 0 && LOANS.owners[at - 1] > thread; at--) {
@@ -135,8 +137,8 @@ void unpark_waits_for(unsigned first_fd, unsigned last_fd) {
 }
 
 /*
- * A signal from outside may come just before a sweep. Init's poll of an epoll then finds the
- * signalfd in that epoll not ready, and Linux forgets the event. Any new signal brings it back.
+ * Sends a dummy signal, so that an epoll reports a ready signalfd again. Linux drops that event if
+ * init polls the epoll, because the server's signals are not pending for init.
  */
 void renew_signal_events(void) {
   EACH_THREAD (each) {
@@ -171,7 +173,7 @@ static void sweep_own_process(void) {
 
 static void finish_sweep(void) {
   server->swept = server->changes;
-  /* A signalfd in a borrowed epoll would show these signals of init, which init ignores. */
+  /* Discards init's own pending signals, which would make a signalfd of the server seem ready. */
   const signal_set ignored = SIGNAL_BIT(SIGCHLD) | SIGNAL_BIT(SIGCONT) | SIGNAL_BIT(SIGPIPE);
   while (take_signal(ignored, NULL) > 0) continue;
   long ready;

@@ -13,7 +13,7 @@
 
 enum { ARGUMENTS = 5, NAME_OFFSET = offsetof(struct sockaddr_un, sun_path) };
 
-/* The enum use of each argument, for all calls that take a path. */
+/* For each system call that takes a path: what each argument is, as flags of `enum use`. */
 static const uint16_t USES[][ARGUMENTS] = {
     [SYS_open] = {PATH | FOLLOWS | OPENS, OPEN_FLAGS},
     [SYS_openat] = {FOLDER_FD, PATH | FOLLOWS | OPENS, OPEN_FLAGS},
@@ -153,7 +153,7 @@ static long answer_with_name(struct call *call, const long *with) {
 
 /* ------------------------------------------------------------------------------------ arguments */
 
-/* `mkdir -p` enters WORLD from /run, and real_path knows only whole paths. */
+/* Makes a path absolute if it leads from /run into the server's folder, as in `mkdir -p`. */
 static const char *completed(int folder, const char *path) {
   static char whole[sizeof WORLD + PATH_MAX];
   const char *rest = below(&WORLD[strlen("/run/")], path);
@@ -162,7 +162,10 @@ static const char *completed(int folder, const char *path) {
   return whole;
 }
 
-/* As redirect_tmp, for all kinds of paths. */
+/*
+ * Replaces a path that the server has named by the path that the kernel must get. Returns 0, an
+ * error, or ANSWERED if the system call has no work left.
+ */
 static long reveal(int folder, const char **path, enum use use) {
   long result = has(OWN_TMP) ? redirect_tmp(folder, path, use) : 0;
   if (result) return result;
@@ -174,8 +177,8 @@ static long reveal(int folder, const char **path, enum use use) {
 }
 
 /*
- * `with` has a socket's address and its length. Without a network namespace, an abstract name gets
- * the copy's number at its end.
+ * Translates a Unix socket's address for the kernel. `with` has the address and its length. Without
+ * a network namespace, an abstract name gets a suffix that is unique to this server.
  */
 static long reveal_address(long *with, struct sockaddr_un *real, enum use use) {
   size_t length = (socklen_t)with[1];

@@ -1,4 +1,4 @@
-/* Paths that lead to another place than they name; see paths.c. */
+/* Translation between the paths that the server sees and the real paths on the machine. */
 #pragma once
 
 #include "calls.h"
@@ -24,7 +24,7 @@ enum use {
 /* The rest of a path that leads to the folder or below it; null for another path. */
 const char *below(const char *folder, const char *path);
 
-/* Never 0. */
+/* The hash is never 0. */
 uint64_t hash_of_path(const char *path);
 
 /* True if the system call with this number has a path among its arguments. */
@@ -36,15 +36,15 @@ void show_path(char *path);
 /* Finds the real path of an open file or of AT_FDCWD; false if there is none. */
 bool find_path_of(int fd, char path[PATH_MAX]);
 
-/* The kernel's sendmsg, for a message that may name a Unix socket by its shown path. */
+/* Calls sendmsg, after translating the path of a Unix socket in the message's address. */
 long send_to_real_address(int fd, const struct msghdr *message, int flags);
 
-/* Answers any call, with real paths in its arguments and shown paths in its results. */
+/* Answers any system call, and translates the paths in the call's arguments and results. */
 long dispatch_with_paths(struct call *call);
 
 /* ------------------------------------------------------------------------------------- disk.c */
 
-/* As dispatch_with_paths, but the server never sees a full or failing disk. */
+/* Answers any system call. On a full disk the call waits, and on a failing disk the server ends. */
 long dispatch_on_sound_disk(struct call *call);
 
 /* True, after a pause, if the result says that a disk is full. */
@@ -52,21 +52,21 @@ bool await_room(long result);
 
 /* ---------------------------------------------------------------------------------- outside.c */
 
-/* Notes a use of a file. Returns the path, or that of the file's copy if the file has changed. */
+/* Notes a file for backup. Returns the path, or the backup's path if the file has since changed. */
 const char *outside_file(int folder, const char *path, enum use use);
 
 /* Notes the files that the kernel and the loader have read for a new program. */
 void note_loaded_files(void);
 
-/* For init, before the end of each step. */
+/* Backs up the machine's files that the server has newly read. Init calls this as a step ends. */
 void keep_outside_files(void);
 
-/* For the warden. `copies` is the real folder of the copies. */
+/* Mounts its backup over each changed file, for a new server. `copies` is the backup folder. */
 void mount_outside_files(const char *copies);
 
 /* ---------------------------------------------------------------------------------- own_tmp.c */
 
-/* For init, before the server runs. */
+/* Creates the server's private /tmp. Init calls this before the server runs. */
 void make_own_tmp(void);
 
 enum { ANSWERED = 1 };
@@ -83,5 +83,5 @@ const char *shared_folder(int fd);
 /* Opens the folder that has the server's own entries of a shared folder; -ENOENT without any. */
 long open_twin(const char *folder);
 
-/* True if a listing of a shared folder has the machine's entry of this name. */
+/* True if the server sees this file of the machine when it lists a folder below /tmp. */
 bool shows_shared_entry(const char *folder, const char *name);

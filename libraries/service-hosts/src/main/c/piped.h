@@ -65,7 +65,7 @@ long dispatch_with_ids(struct call *call);
 /* Where a path below WORLD really is. The next call overwrites the text. */
 const char *real_path(const char *shown);
 
-/* Answers any call of a translated server, once paths.c has changed the paths. */
+/* Answers any system call of a server without namespaces. The call's paths are already real. */
 long dispatch_translated(struct call *call);
 
 /* ----------------------------------------------------------------------- translated_sockets.c */

@@ -14,7 +14,7 @@ enum { INTERPRETERS_MAX = 4, LINE_BYTES = 256, SCRIPT_WORDS_MAX = 4096 };
 
 static const char IS_STATIC[] = "is linked statically";
 
-/* The interpreters that the latest call of `obstacle` has met. The last one is no script. */
+/* The chain of #! interpreters of the program that was last examined. The last one is a binary. */
 static struct interpreter {
   char path[LINE_BYTES];
   char *option; /* lies behind the path, and may be empty */
@@ -34,7 +34,7 @@ static bool has_sections_of_go(int fd, const Elf64_Ehdr *header) {
   return false;
 }
 
-/* The library needs glibc's loader. */
+/* Names the problem if a program uses musl's loader, since the library needs glibc's; else null. */
 static const char *obstacle_in_loader(int fd, const Elf64_Phdr *name) {
   char path[LINE_BYTES] = "";
   if (!server || !has(STATIC_AND_GO)) return NULL;

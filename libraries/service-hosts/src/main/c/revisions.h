@@ -16,7 +16,7 @@ enum change {
   FIXED_ADDRESSES = 3,  /* neither personality(2) nor the size of the environment moves the stack */
   OWN_TMP = 3,          /* what the server writes below /tmp is its own */
   WORLD_FROM_RUN = 3,   /* without namespaces, a path relative to /run finds $SERVER_DIR */
-  STATIC_AND_GO = 3,    /* static programs and Go programs run under the order */
+  STATIC_AND_GO = 3,    /* static programs and Go programs run deterministically */
   MPTCP_AS_TCP = 3,     /* a socket of Multipath TCP is a socket of TCP */
   CHECKED_OPTIONS = 3,  /* socket options and control messages are honoured or refused */
   ANY_AFFINITY = 3,     /* the server may pin itself to any processor */

@@ -49,26 +49,26 @@ void time_out(struct thread *thread);
 /* Copies the descriptors of a thread's new wait to the shared state, where init can read them. */
 void publish_wait(const struct thread *self);
 
-/* For init, at the beginning of a step. */
+/* Lets init poll for threads that have waited through a whole step. Init calls this each step. */
 void park_old_waits(void);
 
-/* Call when a thread is woken, or has ended. */
+/* Stops init from polling for a thread. Call when the thread is woken, or has ended. */
 void unpark(struct thread *thread);
 
 /* Call when the calling process closes these descriptors. Init then closes its copies too. */
 void unpark_waits_for(unsigned first_fd, unsigned last_fd);
 
-/* Call before the process ends or runs a program, so that the kernel closes its files. */
+/* Makes init close its duplicates of a process's descriptors. Call before exit or execve. */
 void unpark_process(const struct process *process);
 
-/* Call when the calling process has a pending signal. */
+/* Makes epoll report a signalfd again. Call when the calling process has a pending signal. */
 void renew_signal_events(void);
 
-/* The thread that must call sweep next; null if nothing has changed since the last sweep. */
+/* The thread that must poll next for the long-idle threads; null if nothing has changed. */
 struct thread *next_sweeper(void);
 void sweep(void);
 
-/* For init. An image must have no borrowed descriptor. */
+/* Init closes its duplicates of the server's descriptors. A saved image must contain none. */
 void close_ended_loans(void);
 void close_all_loans(void);
 

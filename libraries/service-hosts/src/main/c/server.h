@@ -59,8 +59,8 @@ struct thread {
   pid_t id;
   atomic_int bell; /* the futex on which it sleeps until it gets the turn */
   bool can_run, has_timed_out, may_have_signals;
-  bool is_parked; /* see parked.c */
-  bool is_ready;  /* the present sweep has found that its parked wait is over */
+  bool is_parked; /* idle for a whole step, and so polled together with other idle threads */
+  bool is_ready;  /* a poll has found a ready descriptor for this idle thread */
   enum loan { NO_LOAN, LENT, NOT_LENDABLE } loan; /* whether init has copies of its descriptors */
   uint64_t call_step;    /* the step in which its latest trapped call began */
   bool dies_with_parent; /* it has asked for SIGKILL when the parent thread ends */
@@ -148,15 +148,15 @@ struct process {
   unsigned restores;                  /* those that the process has caught up with */
   struct descriptor descriptors[256]; /* a cache; see descriptors.c */
 
-  uint32_t ending_word;     /* serves as ending_thread if the thread has named no word */
-  struct iovec freed_stack; /* of the ending thread */
+  uint32_t ending_word;     /* cleared at the end of a thread that has set no TID address */
+  struct iovec freed_stack; /* the stack to unmap once the ending thread is gone */
   struct profiling_timer {
     ns left, interval;
   } profiling_timers[2];
   struct rlimit limits[RLIM_NLIMITS]; /* as the server sees them; see limits.c */
   bool loads_static;                  /* the program that execve is loading is static */
-  int program_fd;                     /* that program's file */
-  char started_as[PATH_MAX];          /* the path that execve was given for that program */
+  int program_fd;                     /* the open file of the static program to load */
+  char started_as[PATH_MAX];          /* the path that execve got for the static program */
   char static_program[PATH_MAX];      /* the real path of the running program, if that is static */
 };
 
@@ -214,7 +214,7 @@ struct inode {
   struct file_id file;
   uint32_t next; /* in its bucket, or among the free places; 0 for none */
   bool is_created, is_removed;
-  bool is_twin;                   /* see own_tmp.c */
+  bool is_twin;                   /* the private counterpart of a folder in the machine's /tmp */
   uint64_t removal;               /* the count of removals when this file was removed */
   uint64_t number;                /* 0 until the file needs one */
   ns accessed, modified, changed; /* each 0 until the server sets it */
@@ -224,7 +224,7 @@ struct server {
   unsigned revision;
   ns start_timeout;     /* --start-timeout */
   bool ignores_seccomp; /* --ignore-seccomp */
-  bool shares_tmp;      /* the commands of --save and --load may need the server's files there */
+  bool shares_tmp;      /* no private /tmp, since --save and --load may need the files there */
   bool has_failed;      /* the library has failed in some process, and has named the cause */
 
   ns now, started;
@@ -302,8 +302,8 @@ struct server {
   struct stream streams[STREAMS_MAX];
   struct reader readers[STREAMS_MAX];
 
-  unsigned parked;                                    /* how many waits are parked; see parked.c */
-  uint64_t swept;                                     /* the count of changes at the last sweep */
+  unsigned parked;                                    /* the number of long-idle threads */
+  uint64_t swept;                                     /* `changes` at idle threads' last poll */
   struct pollfd awaited[THREADS_MAX][PARKED_FDS_MAX]; /* a copy of each thread's wait.fds */
   struct {
     unsigned count;
@@ -327,7 +327,7 @@ struct server {
   unsigned hidden_count;
   uint64_t hidden[1 << 17];
 
-  /* What init must copy or drop at the end of the step; see outside.c. */
+  /* The paths whose backups init must make or delete at the end of the step. */
   struct {
     bool is_kept;
     size_t bytes;

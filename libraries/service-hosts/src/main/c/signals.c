@@ -283,7 +283,7 @@ long on_tgkill(pid_t id, pid_t thread, int number) {
   return error ? error : send_signal(id, thread, number);
 }
 
-/* Go only tries this call, before it starts its first child. */
+/* Go only probes for pidfd_send_signal, so a Go program gets ENOSYS without a warning. */
 long on_pidfd_send_signal(void) {
   return runs_go ? -ENOSYS : refuse("pidfd_send_signal", ENOSYS);
 }

@@ -64,7 +64,7 @@ long on_getpeername(int fd, void *peer, socklen_t *room) {
 
 /* ------------------------------------------------------------------------------------ binding */
 
-/* A client's connection ends at its switch, which speaks plain TCP. */
+/* Multipath TCP becomes plain TCP, because a client's connection ends at the client's switch. */
 long on_socket(int family, int type, int protocol) {
   bool is_multipath = (family == AF_INET || family == AF_INET6) && protocol == IPPROTO_MPTCP;
   return is_multipath && has(MPTCP_AS_TCP) ? KERNEL(socket, family, type, IPPROTO_TCP) : forward();

@@ -58,7 +58,7 @@ void show_controls(struct msghdr *message);
 /* The port on which the server's socket really is. */
 uint16_t real_port(uint16_t shown);
 
-/* Replaces the host's address, if that is at this place, by the service's. */
+/* If `place` holds the host's IP address, writes the service's IP address there. */
 void show_service(void *place);
 
 long bind_udp(int fd, union address *address, socklen_t length);
@@ -78,7 +78,7 @@ bool is_resolver(int fd);
 long set_udp_option(int fd, int level, int name, const void *value, socklen_t length);
 long get_udp_option(int fd, int level, int name, void *value, socklen_t *room);
 
-/* For a control message whose level is not SOL_SOCKET. */
+/* Applies or refuses a control message of an outgoing datagram. The level is not SOL_SOCKET. */
 long take_udp_control(const struct cmsghdr *control, struct report *report);
 
 /* -------------------------------------------------------------------------------------- tcp.c */
@@ -117,7 +117,7 @@ void note_output(struct stream *stream, size_t bytes);
 /* Keeps the options that were set on a TCP socket before a listener took its place. */
 void keep_options(struct stream *stream, int fd);
 
-/* For a TCP socket of the kernel, which may yet become a listener. */
+/* setsockopt for a TCP socket that is not bound yet, and so may become the service's listener. */
 long set_early_option(int fd, int level, int name, const void *value, socklen_t length);
 
 /* Copies the options that the kernel itself must know. */

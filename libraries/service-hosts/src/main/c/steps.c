@@ -167,8 +167,7 @@ static bool is_start(const struct step *step) {
   return (ntohl(step->kind) & START_MASK) == START;
 }
 
-/* Moves past a step's checksum, or past the whole step if that is damaged. The switch repeats it.
- */
+/* Verifies the checksum of a received step. A damaged step is skipped; the switch resends it. */
 static void check_step(void) {
   uint32_t header[2];
   memcpy(header, incoming.bytes, sizeof header);

@@ -77,7 +77,7 @@ static long refuse_namespaces(void) {
   return refuse("a new PID or IPC namespace", EINVAL);
 }
 
-/* A start script asks for namespaces to keep the server from the machine, which is done already. */
+/* A start script's new PID or IPC namespace is left out, since the server is already isolated. */
 long on_unshare(int flags) {
   if (!(flags & HIDING_NAMESPACES)) return forward();
   if (!has(EARLY_UNSHARE) || server->was_bound || server->is_translated) return refuse_namespaces();
@@ -162,7 +162,10 @@ long on_exit_group(int status) {
   end_process(status);
 }
 
-/* A detached thread of musl unmaps its stack just before its end, but a trap needs that stack. */
+/*
+ * Delays the unmapping of the caller's own stack, on which this handler runs. A detached thread of
+ * musl unmaps its stack just before the thread ends.
+ */
 long on_munmap(char *address, size_t bytes) {
   if (!has(STATIC_AND_GO) || (size_t)(callers_stack() - address) >= bytes) return forward();
   ME->freed_stack = (struct iovec){address, bytes};
@@ -211,13 +214,13 @@ long on_getppid(void) {
   return parent == INIT_PROCESS ? 1 : parent;
 }
 
-/* A filter would also judge the library's own calls, so none is ever installed. */
+/* The server's seccomp filter is never installed, since it would block the library's calls too. */
 static long ignore_filter(void) {
   say_once("the server's seccomp filter is not installed, because of --ignore-seccomp");
   return 0;
 }
 
-/* Programs find out what the kernel supports by calls that install nothing. */
+/* With --ignore-seccomp, a call that only probes for a feature of seccomp reaches the kernel. */
 long on_seccomp(unsigned operation, unsigned flags, const void *filter) {
   if (!server->ignores_seccomp) return refuse("seccomp", ENOSYS);
   if (operation == SECCOMP_SET_MODE_STRICT && !flags && !filter) return ignore_filter();

@@ -1,7 +1,8 @@
 /*
- * The options and control messages of UDP sockets. A report has only a datagram's bytes, addresses,
- * ports and TOS. So whatever would change anything else is refused, by setsockopt, by getsockopt
- * and as a control message. Servers ask by one of these ways, and then use another.
+ * The options and control messages of UDP sockets. The switch learns only the bytes, addresses,
+ * ports and TOS of a datagram. An option that would change anything else is refused. setsockopt,
+ * getsockopt and sendmsg all refuse alike, because servers probe with one call and then use
+ * another.
  */
 #include <netinet/udp.h>
 
@@ -127,6 +128,6 @@ long take_udp_control(const struct cmsghdr *control, struct report *report) {
     const struct in6_pktinfo *route = value;
     return bytes >= sizeof *route ? check_source(route->ipi6_addr.s6_addr32[3]) : -EINVAL;
   }
-  /* Linux passes over the other levels. */
+  /* Linux ignores a datagram's control messages of other levels. */
   return level == IPPROTO_IP || level == SOL_UDP ? refuse_control(control) : 0;
 }

@@ -168,7 +168,7 @@ static ns hang_limit(void) {
   return server->is_starting && !server->is_piped ? server->start_timeout : HANG;
 }
 
-/* HangWatch.java ends a piped server. */
+/* Reports a thread that hangs. If a JVM drives the server, HangWatch.java ends the server. */
 static void name_hang(const struct thread *holder) {
   const char *what = describe_thread(holder);
   long seconds = hang_limit() / SECOND;

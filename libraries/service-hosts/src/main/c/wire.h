@@ -9,7 +9,7 @@
 
 enum { DATAGRAM_MAX = 65507, BUNDLE = 0x51420100, BUNDLE_MAX = 1400 };
 
-/* This mark and a CRC-32C come before a step that travels in fragments. */
+/* This magic number and a CRC-32C come before a step that travels in IP fragments. */
 enum { CHECKED = 0x51430100 };
 
 /* A start has the log's revision in its third byte. */

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  *     there is none
  * @param haltStep the number of that request, or 0. A server that hangs may be at a later request
  * @param stance why that request is not skipped yet; null without a halt or deterministic mode
- * @param restart null from a member of release 0.6.0, which cannot restart servers from files
- * @param savesFail true if the last save of a local host has failed; null from such a member
+ * @param restart the progress of a restart; null from a member of release 0.6.0, which cannot
+ *     restart servers from files
+ * @param savesFail true if the last save of a local host has failed; null from release 0.6.0
  */
 public record LogStatus(
     long bytes,

@@ -166,7 +166,7 @@ final class MemberHosts {
     if (!usesStates()) {
       shelf.states().deleteUnused();
     }
-    // The digests are written in the same turn as the votes leave, so a crash loses none.
+    // Replies' digests are written in the same pass that sends the replies, so a crash loses none.
     digests.keep();
     shelf.files().deleteUnused(doServersWork());
     retention.pump(!local.isEmpty(), isHeldUp());
@@ -174,7 +174,10 @@ final class MemberHosts {
     return packets.sync.hasWork() ? site.nowNs() : dueNs;
   }
 
-  /** A member that feeds no host relies on the server that has ended the restart. */
+  /**
+   * True if a local server has caught up since the last restart from saved files. Also true at a
+   * member that feeds no host, since another member's server has started from those files.
+   */
   private boolean doServersWork() {
     for (HostSupervisor each : local) {
       if (each.hasCaughtUp() && each.feed.base() == packets.log.base()) {

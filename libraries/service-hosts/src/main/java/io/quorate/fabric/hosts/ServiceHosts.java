@@ -156,8 +156,8 @@ public final class ServiceHosts {
   }
 
   /**
-   * False while the replica must ignore a snapshot of the slots below this one; see {@code
-   * SnapshotGate}.
+   * True if the Paxos replica may accept a snapshot and skip to this slot. A packet log on disk
+   * must first hold all earlier slots durably.
    */
   public boolean maySkipTo(long slot) {
     if (member == null || !site.setup.upkeep().isOnDisk()) {
@@ -329,7 +329,10 @@ public final class ServiceHosts {
     return member != null && member.skip();
   }
 
-  /** The operator's command, for one member. {@link #logStatus} shows what becomes of it. */
+  /**
+   * Begins or cancels a restart of all servers from one server's files. The operator gives the
+   * order to one member only. {@link #logStatus} shows the progress.
+   */
   public void restartServers(RestartOrder order) {
     if (member != null) {
       member.restarts.take(order);

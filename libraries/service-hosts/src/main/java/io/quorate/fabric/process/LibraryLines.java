@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** How the preloaded library begins the lines that it prints among a server's output. */
 public final class LibraryLines {
 
-  /** Begins every line. The other constants follow this one. */
+  /** Begins every line of the library. The texts of the other constants come after this prefix. */
   public static final String PREFIX = "quorate: ";
 
   /** The server does something that the library cannot run. */
@@ -16,7 +16,7 @@ public final class LibraryLines {
   /** The machine lacks something, and the server is not at fault. */
   public static final String FAILED_SET_UP = "cannot set up deterministic mode: ";
 
-  /** The server runs, but its copies have different addresses in memory. */
+  /** The server runs, but its memory addresses differ from host to host. */
   public static final String RANDOM_ADDRESSES = "addresses in memory stay random";
 
   public static final String SLOW_START = "the server has not started yet";

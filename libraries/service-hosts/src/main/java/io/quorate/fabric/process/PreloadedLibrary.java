@@ -44,7 +44,7 @@ public final class PreloadedLibrary {
   private static final Set<PosixFilePermission> ONLY_OWNER_WRITES =
       PosixFilePermissions.fromString("rwxr-xr-x");
 
-  /** The loader splits LD_PRELOAD at the first two, and expands what follows the third. */
+  /** The loader splits LD_PRELOAD at blanks and colons, and expands what follows a dollar sign. */
   private static final Pattern UNLOADABLE = Pattern.compile("[\\s:$]");
 
   private static final Pattern KERNEL_VERSION = Pattern.compile("(\\d+)\\.(\\d+)");
@@ -72,7 +72,10 @@ public final class PreloadedLibrary {
     return checked(compiled);
   }
 
-  /** As {@link #installed}, but may give a temporary library, which lacks revision 1. */
+  /**
+   * The library's path for LD_PRELOAD. Without a usable installation, a temporary library is
+   * compiled, which lacks revision 1.
+   */
   public static synchronized Path find() {
     String other = System.getProperty(PROPERTY);
     if (other != null) {
@@ -182,7 +185,7 @@ public final class PreloadedLibrary {
       try {
         Files.createSymbolicLink(link, library);
       } catch (FileAlreadyExistsException earlier) {
-        // Its name says where it leads.
+        // The existing link is right, because its name is a hash of its target.
       }
       return link;
     } catch (IOException e) {
@@ -217,7 +220,7 @@ public final class PreloadedLibrary {
     return folder.resolve(NAME);
   }
 
-  /** The script is quick if the library is current. */
+  /** Runs the script that compiles the library. The script is quick if the library is current. */
   private static void compile(Path script) {
     Outcome bash = run("bash", script.toString());
     if (bash.status() != 0) {

@@ -22,12 +22,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One copy of a real server in deterministic mode. The copy takes steps as a {@link
+ * One running instance of a real server in deterministic mode. The instance takes steps as a {@link
  * io.quorate.fabric.hosts.step.SteppedServer} does, through pipes that lose nothing. All its
  * processes and files go when the pipe of steps is closed, and so also when this JVM is killed.
  * {@code piped.h} is the other side.
  *
- * <p>One thread uses a copy, and any thread may close it.
+ * <p>One thread uses an instance, and any thread may close it.
  */
 public final class ServerProcess implements AutoCloseable {
 

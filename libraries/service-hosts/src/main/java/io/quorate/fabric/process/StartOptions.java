@@ -48,7 +48,7 @@ public record StartOptions(long timeoutSeconds, boolean ignoresSeccomp) {
     return variables;
   }
 
-  /** Says of a server that its time is over. */
+  /** The message for a server whose start has timed out, without the sentence's subject. */
   public String overdue() {
     return "has not finished its start within %d s (%s raises that limit)"
         .formatted(timeoutSeconds, TIMEOUT_OPTION);

@@ -252,7 +252,7 @@ public final class Qualification {
       return notStarted(plain);
     }
     if (failure.line().contains(StartOptions.TIMEOUT_OPTION)) {
-      throw failure; // The server may only be slow.
+      throw failure; // A timeout gives no verdict, because the server may only be slow.
     }
     findings.cause(Cause.UNREACHED, failure.line());
     return cannot(findings);

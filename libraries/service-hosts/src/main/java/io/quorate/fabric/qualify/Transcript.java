@@ -212,12 +212,12 @@ public final class Transcript {
     libraryLines = List.copyOf(lines);
   }
 
-  /** The library's first line that casts doubt on copies which agree; empty for none. */
+  /** The library's first warning that servers may diverge despite equal replies; empty for none. */
   String warning() {
     return libraryLines.stream().filter(each -> !isNote(each)).findFirst().orElse("");
   }
 
-  /** The library's lines that cast no doubt on copies which agree. */
+  /** The harmless lines that the preloaded library has printed. */
   List<String> notes() {
     return libraryLines.stream().filter(Transcript::isNote).toList();
   }

@@ -20,8 +20,8 @@ public record Verdict(Answer answer, List<Cause> causes, List<String> lines) {
   }
 
   /**
-   * No advice names {@code --may-differ}, because replies cannot show that the copies' states are
-   * equal.
+   * Why a server fails to qualify, with advice. The advice never suggests {@code --may-differ},
+   * because replies cannot show that the servers' states are equal.
    */
   public enum Cause {
     CLOCK("the clock", ""),

@@ -106,7 +106,7 @@ final class EdgeConnection {
   private boolean doServersJoin;
   private boolean doServersTakeLong;
 
-  /** This connection's share of the further pieces that the {@link Pace} counts. */
+  /** How many frames of input this connection has under way, beyond one for each segment. */
   private int furtherPieces;
 
   /** True from a repair until the next segment. */
@@ -208,7 +208,7 @@ final class EdgeConnection {
     return piece;
   }
 
-  /** Returns the client's new input, whose pieces then count as sent; null if there is none. */
+  /** Reads the client's new input, and records that input as sent; null if there is none. */
   private @Nullable Piece read(byte[] buffer) {
     int count = socket.read(buffer);
     if (count == ClientSocket.BROKEN) {

@@ -36,7 +36,7 @@ final class Gathering {
 
   private long dueNs = Long.MAX_VALUE;
 
-  /** An entry that may not be long has at most {@code shortBytesMax}. */
+  /** {@code shortBytesMax} limits a log entry's length whenever long entries are not allowed. */
   Gathering(StreamEdge.Output output, Pace pace, Joined joined, int shortBytesMax) {
     this.shortBytesMax = shortBytesMax;
     this.output = output;

@@ -42,7 +42,7 @@ public final class Joined {
     return add(data, bytesMax);
   }
 
-  /** As {@link #add(Segment)}, with a lower limit for the datagram. */
+  /** Appends a segment; false if the datagram would then exceed {@code limitBytes}. */
   boolean add(Segment data, int limitBytes) {
     assert data.kind() == Segment.Kind.DATA && data.edge() == out.getShort(1);
     long[] fields = {

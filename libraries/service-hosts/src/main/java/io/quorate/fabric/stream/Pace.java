@@ -27,7 +27,7 @@ final class Pace {
   private int underWay;
   private int allowed;
 
-  /** The pieces in the segments that are under way, without the first piece of each. */
+  /** How many frames of input are under way, beyond one for each segment. */
   private int furtherPieces;
 
   private long lossyUntilNs;
@@ -47,7 +47,7 @@ final class Pace {
     return room() > 0;
   }
 
-  /** How many more pieces may be sent. Each takes about one value at the leader. */
+  /** How many more frames of input may be sent. Each takes about one Paxos value at the leader. */
   int room() {
     return allowed - underWay - furtherPieces;
   }

@@ -3,18 +3,21 @@ package io.quorate.fabric.stream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The buffers into which an edge reads its clients' input: one for each number of pieces. */
+/**
+ * The buffers into which a switch reads its TCP clients' input. Their sizes are one, two, three and
+ * more pieces, where a piece is the input that fits one Ethernet frame.
+ */
 final class ReadBuffers {
   private final List<byte[]> byPieces = new ArrayList<>();
 
-  /** The longest buffer has at most {@code bytesMax}, but at least one piece. */
+  /** The sizes are the multiples of {@code pieceBytes} up to {@code bytesMax}, at least one. */
   ReadBuffers(int pieceBytes, int bytesMax) {
     for (int bytes = pieceBytes; bytes <= Math.max(pieceBytes, bytesMax); bytes += pieceBytes) {
       byPieces.add(new byte[bytes]);
     }
   }
 
-  /** The longest buffer with at most so many pieces. */
+  /** The longest buffer that holds at most so many frames of input. */
   byte[] upTo(int pieces) {
     return byPieces.get(Math.min(pieces, byPieces.size()) - 1);
   }

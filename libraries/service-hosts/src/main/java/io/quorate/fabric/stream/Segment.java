@@ -71,7 +71,8 @@ public record Segment(
   public static final int JOINS = 1 << 6;
 
   /**
-   * A flag of the servers' data, from revision 3 on: they take steps that are longer than a frame.
+   * A flag in the servers' data segments, from revision 3 on: the servers accept steps that are
+   * longer than a frame.
    */
   public static final int TAKES_LONG = 1 << 7;
 

@@ -9,21 +9,21 @@ import java.util.function.Consumer;
  * {@code file} is one of the switch's {@link HostFiles}.
  */
 public interface FilesKeeper {
-  /** A new server's {@link HostKeeper.Look#socket}, or else why there is no new server. */
+  /** The result of a start: the id of the new server's socket, or else why the start has failed. */
   record Started(long socket, String failure) {}
 
   /**
-   * Flushes an idle server, which may end it, and packs its files. Fails unless that server has
-   * this socket.
+   * Makes an idle server write its data to disk, and packs the server's files into {@code file}.
+   * The server may end as a result. Fails if {@code socket} is no longer the server's socket.
    */
   void saveFiles(Host host, long socket, long point, String file, Consumer<String> done);
 
-  /** Fails unless the file has the intact files of this point. */
+  /** Checks that {@code file} is an intact archive of the files saved at this log offset. */
   void checkFiles(long point, String file, Consumer<String> done);
 
   /**
-   * As {@link HostKeeper#restart}, for a server with these files. The point 0 stands for the first
-   * files.
+   * Ends the host's server, and starts a new server with the files saved at log offset {@code
+   * point}. The offset 0 stands for the service's initial files.
    */
   void restartFrom(Host host, long point, String file, Consumer<Started> done);
 

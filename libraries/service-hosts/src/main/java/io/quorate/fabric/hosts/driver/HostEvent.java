@@ -47,11 +47,14 @@ public record HostEvent(Kind kind, String host, String text, List<String> dump) 
     NEEDS_HELP,
     /** The switches, or a switch and its log, differ in {@code --deterministic}. Reported once. */
     OPTION_DIFFERS,
-    /** The first {@code StepReport.NO_SOCKET}. */
+    /** For the first time, a request was dropped because the server has no socket on its port. */
     NO_SOCKET,
-    /** The first {@code StepReport.DROPPED_DATAGRAM}. */
+    /**
+     * For the first time, a datagram of the server was dropped. The server has sent the datagram
+     * between two steps, or has sent too many datagrams in one step.
+     */
     DROPPED_DATAGRAM,
-    /** The first {@code StepReport.UNCOVERED_CALL}. */
+    /** For the first time, the server has made a call that deterministic mode does not cover. */
     UNCOVERED_CALL,
     /** A server has ended twice at the same request, or hangs in one. */
     FATAL,

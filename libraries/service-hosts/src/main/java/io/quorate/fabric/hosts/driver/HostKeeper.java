@@ -97,10 +97,11 @@ public interface HostKeeper {
   }
 
   /**
-   * The server with this socket has all that the host's earlier servers had. Until this call, a
-   * keeper retains the files of the last server for which the call was made.
+   * Reports that the server with this socket has had every request that the host's earlier servers
+   * had. Until then, the keeper retains the files of the last server that had caught up.
    *
-   * @param isProved false if the operator has waived the proof, so that those files may have more
+   * @param isProved false if the operator has waived the check of the replayed replies. The
+   *     retained files may then hold data that the new server lacks
    */
   default void caughtUp(Host host, long socket, boolean isProved) {}
 

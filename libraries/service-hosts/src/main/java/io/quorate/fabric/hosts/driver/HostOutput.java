@@ -69,7 +69,7 @@ public interface HostOutput {
 
   void count(Count what);
 
-  /** One of {@code ServiceHosts.registers} numbers that outlast the process, initially 0. */
+  /** Reads a register: a number that outlasts the switch's process, and is initially 0. */
   long register(int index);
 
   void setRegister(int index, long value);

@@ -4,7 +4,7 @@ package io.quorate.fabric.hosts.driver;
 public enum RestartOrder {
   /** All servers start anew from the files of one host. */
   NOW,
-  /** The members store those files, and the new servers start with the fabric's next start. */
+  /** The members store one host's files now. New servers use them at the fabric's next start. */
   AT_NEXT_START,
   /** A restart that is under way is given up. */
   CANCEL

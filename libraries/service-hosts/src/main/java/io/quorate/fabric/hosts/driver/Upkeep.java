@@ -10,7 +10,7 @@ public record Upkeep(Storage storage, boolean skips, long stepTimeoutNs) {
 
   public static final Upkeep DEFAULT = new Upkeep(Storage.MEMORY, true, 60_000_000_000L);
 
-  /** Where the packet log is, which decides what may leave it; see {@code Retention}. */
+  /** Where the packet log is stored, which decides when old entries may be deleted. */
   public enum Storage {
     /** The log does not outlast its machine's power. */
     MEMORY,

@@ -19,12 +19,13 @@ import io.quorate.fabric.hosts.votes.LocalVotes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the log to one host, and turns what its server sends into votes. Its {@code HostSupervisor}
- * says when, and acts on what it finds.
+ * Sends the log to one host, and turns the server's replies into votes, from which the client's
+ * switch picks the majority. The {@code HostSupervisor} drives the feed, and acts on the faults
+ * that the feed finds.
  *
- * <p>This class has what both feeds share: the position in the log, the port and the range of the
- * proof. The position is in the host's registers. A server has read no more than it was sent:
- * {@code READ <= sent()} and {@code READ_NUMBER <= SENT_NUMBER}.
+ * <p>This class has what both feeds share: the position in the log, the port and the range of
+ * requests whose replies are checked. The position is in the host's registers. A server has read no
+ * more than it was sent: {@code READ <= sent()} and {@code READ_NUMBER <= SENT_NUMBER}.
  */
 public abstract class Feed {
 
@@ -128,13 +129,14 @@ public abstract class Feed {
 
   // ---------------------------------------------------------------- a server's life
 
-  /** Sets the action that writes a failed proof into the registers. */
+  /** Sets the action that durably records a wrong or missing reply in a replay. */
   public final void storeFailuresBy(Runnable store) {
     failureStore = store;
   }
 
   /**
-   * A failed proof is reported at the next look. A switch that restarts sooner must not forget it.
+   * Records at once that a replay has had a wrong or missing reply. The failure is handled only at
+   * the next inspection of the host, and the switch may restart before then.
    */
   public final void storeFailure() {
     failureStore.run();
@@ -231,7 +233,8 @@ public abstract class Feed {
   }
 
   /**
-   * Call before entries are sent. A replay includes the entries that its member is still copying.
+   * Extends a replay over the log entries that this member is still copying from other members.
+   * Call before entries are sent.
    */
   protected final void extendReplayOverGap() {
     if (packets.hasGap() && !counts(sent())) {
@@ -290,7 +293,7 @@ public abstract class Feed {
     return hasCounted() && log.requests() - read() <= BEHIND_MAX;
   }
 
-  /** The point in the log of the files with which the server has started; 0 for the first files. */
+  /** The log offset at which the server's starting files were saved; 0 for the initial files. */
   public long base() {
     return 0;
   }

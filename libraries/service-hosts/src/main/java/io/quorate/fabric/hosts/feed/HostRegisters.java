@@ -24,16 +24,15 @@ public final class HostRegisters {
     READ_NUMBER,
     /** Replies to the requests below this offset are withheld. */
     COUNTS_FROM,
-    /**
-     * Whether the server has replied, and with the ids of the requests; see {@code ReplyMatcher}.
-     */
+    /** Whether the server has replied yet, and whether its replies repeat the requests' ids. */
     REPLIES,
     /** 1 if a reply was seen to have several datagrams. */
     HAS_LONG_REPLIES,
-    /** The longest, unless the reply to a request that was read may still come. */
+    /** 0 while a request that the server has read may still get a reply; else the largest long. */
     UNANSWERED,
     /**
-     * From the lowest bit on: {@link #fearsCopy}, {@link #expectedProbes}, {@link #isReplaying}.
+     * The state of the link to the host. Bit 0 says that a resent request may arrive twice. The top
+     * bit says that a replay is under way. The bits between hold {@link #expectedProbes}.
      */
     LINK
   }
@@ -47,7 +46,7 @@ public final class HostRegisters {
   /** In deterministic mode, the last step that may have been finished before a power cut. */
   public static final Field PERHAPS_FINISHED = Field.REPLIES;
 
-  /** In deterministic mode, the point in the log of the files with which the server has started. */
+  /** In deterministic mode, the log offset at which the server's starting files were saved. */
   public static final Field BASE = Field.SENT;
 
   public static final int COUNT = Field.values().length;
@@ -79,7 +78,7 @@ public final class HostRegisters {
     set(Field.LINK, (get(Field.LINK) & ~1L) | (fearsCopy ? 1 : 0));
   }
 
-  /** The host's count of {@code Probes} once those that are under way have arrived. */
+  /** How many ICMP echoes the host will have counted once all echoes under way have arrived. */
   public long expectedProbes() {
     return (get(Field.LINK) & ~REPLAYING) >>> 1;
   }
@@ -88,7 +87,7 @@ public final class HostRegisters {
     set(Field.LINK, (count << 1) | (get(Field.LINK) & (REPLAYING | 1)));
   }
 
-  /** True from the start of a replay of packets until its proof has passed. */
+  /** True from the start of a replay of packets until all replayed replies have been verified. */
   public boolean isReplaying() {
     return (get(Field.LINK) & REPLAYING) != 0;
   }

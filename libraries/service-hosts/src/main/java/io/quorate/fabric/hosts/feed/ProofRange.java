@@ -15,7 +15,7 @@ import io.quorate.fabric.hosts.site.Site;
  */
 public final class ProofRange {
 
-  /** A repeated proof is slow for so many requests on either side of the failed one. */
+  /** After a failed replay, so many requests before and after the failure are sent one by one. */
   private static final int SLOW_REQUESTS = 64;
 
   private final Site site;
@@ -31,12 +31,12 @@ public final class ProofRange {
 
   private boolean isWaived;
 
-  /** The request at which the last proof has failed; 0 once the host is back. */
+  /** The request whose reply was wrong or missing in the last replay; 0 once the host is back. */
   private long failedAt;
 
   private int failures;
 
-  /** True if proofs have failed at different places, so that the whole replay is slow. */
+  /** True if replays have failed at requests far apart. All requests are then sent one by one. */
   private boolean isAllSlow;
 
   ProofRange(Site site, OrderedPackets packets, ReplyDigests digests) {
@@ -55,14 +55,14 @@ public final class ProofRange {
     return isWaived;
   }
 
-  /** Makes the next replay slow around this request. */
+  /** Records a failed replay. The next replay sends the requests near this one singly. */
   public void failAt(long number) {
     isAllSlow |= failedAt > 0 && !isSlowAt(number);
     failedAt = number;
     failures++;
   }
 
-  /** The proofs that have failed since the host last counted. */
+  /** How many replays have failed since the host was last in service. */
   public int failures() {
     return failures;
   }
@@ -72,7 +72,7 @@ public final class ProofRange {
     return isAllSlow || (failedAt > 0 && Math.abs(number - failedAt) <= SLOW_REQUESTS);
   }
 
-  /** The host counts again. */
+  /** Forgets all failed replays and any waiver. Call when the host is back in service. */
   public void pass() {
     isWaived = false;
     failedAt = 0;
@@ -135,7 +135,7 @@ public final class ProofRange {
     return number <= last ? digests.of(number) : ReplyDigest.NONE;
   }
 
-  /** A reply that as many hosts have given as the agreed one, and that passes the proof too. */
+  /** If the hosts were split evenly over a request: the second reply, which a replay may give. */
   public ReplyDigest tied(long number) {
     return digests.testimony(number).tied();
   }

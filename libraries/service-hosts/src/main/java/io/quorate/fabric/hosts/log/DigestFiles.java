@@ -9,10 +9,11 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
- * The files of a member's {@link Testimony}, with a place for each request's number.
+ * The files in which a member stores the digests of replies, with one fixed-size record for each
+ * request.
  *
- * <p>Each place has a checksum. A damaged digest would fail the proof of every host, because
- * members share their digests. No place lies in two sectors, so a power cut tears none.
+ * <p>Each record has a checksum. A damaged digest would fail the replay of every host, because
+ * members share their digests. No record lies in two sectors, so a power cut tears none.
  */
 public final class DigestFiles {
 
@@ -136,7 +137,7 @@ public final class DigestFiles {
     return among.name(pageFrom - pageFrom % PER_FILE);
   }
 
-  /** The checksum that belongs at the buffer's position. */
+  /** The CRC-32C of the record that ends at the buffer's position. */
   private static int checksumOfPlace(ByteBuffer buffer, int format) {
     int bytes = placeBytes(format) - Integer.BYTES;
     CRC32C crc = new CRC32C();

@@ -41,7 +41,10 @@ public record LogEntry(
   /** The flag for a revision behind the clock. Release 0.5.0 refuses an entry that has it. */
   private static final int HAS_REVISION = 0x40;
 
-  /** The flags for a base and for a restart before the clock. Release 0.6.0 refuses both. */
+  /**
+   * These two flags say that an entry stores the offset of the last restart from files, or a
+   * restart under way. Release 0.6.0 refuses both flags.
+   */
   private static final int HAS_BASE = 0x20;
 
   private static final int HAS_RESTART = 0x10;
@@ -68,9 +71,9 @@ public record LogEntry(
    * The log's time, which is the latest that any step so far has had, its seed and its {@link
    * Revision}.
    *
-   * @param base the {@link Restart#point} of the files from which servers start; 0 for the first
+   * @param base the log offset at which the servers' starting files were saved; 0 for the initial
    *     files
-   * @param restart null unless one is under way
+   * @param restart the restart from files that is under way, or null
    */
   public record Clock(
       long timeNs, Step.Seed seed, int revision, long base, @Nullable Restart restart) {

@@ -228,7 +228,7 @@ public final class PacketLog {
     return at == end ? clock() : null;
   }
 
-  /** The {@link LogEntry.Clock#base} at the end of the log. */
+  /** The log offset of the last completed restart from a server's files; 0 if there was none. */
   public long base() {
     LogEntry.Clock clock = clock();
     return clock == null ? 0 : clock.base();

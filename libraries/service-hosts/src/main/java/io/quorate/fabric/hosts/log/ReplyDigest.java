@@ -34,13 +34,14 @@ public record ReplyDigest(
     UNSURE_HOST,
     /** A host that counted. */
     HOST,
-    /** Such hosts, with different replies of which none has a majority. */
+    /** Several hosts have given different replies, and no reply has a majority. */
     SEVERAL_HOSTS,
     /** The client's edge, which has passed this reply on although a host differed. */
     EDGE,
     /**
-     * The client's edge, which has found no majority of sure hosts. The digest covers the datagrams
-     * that a replay must still give, if any.
+     * The digest comes from the client's switch, which has found no majority among the hosts that
+     * could match their reply to the request with certainty. The digest covers the datagrams that a
+     * replay must still give, if any.
      */
     UNSURE_EDGE
   }
@@ -93,7 +94,7 @@ public record ReplyDigest(
     return source == Source.HOST || source == Source.EDGE;
   }
 
-  /** The datagrams of a reply so far, which a member records before their vote leaves. */
+  /** A provisional digest of a reply's datagrams so far, recorded before they are passed on. */
   public static ReplyDigest draft(int first, int sum, int datagrams) {
     return new ReplyDigest(Source.UNSURE_HOST, first, sum, datagrams, OVERLAP_UNKNOWN, false);
   }
@@ -111,8 +112,8 @@ public record ReplyDigest(
   }
 
   /**
-   * True if two sure hosts have given different replies. Unless both {@code areWhole}, one may be a
-   * part of the other.
+   * True if both digests certainly belong to this request, and show different replies. If {@code
+   * areWhole} is false, a shorter reply may be just a part of the longer reply.
    */
   boolean contradicts(ReplyDigest other, boolean areWhole) {
     return source == Source.HOST
@@ -121,7 +122,7 @@ public record ReplyDigest(
             || (sum != other.sum && (areWhole || datagrams == other.datagrams)));
   }
 
-  /** This reply under another source, given that some host has sent a different reply. */
+  /** A copy of this digest with {@code verdict} as its source, for a reply that hosts dispute. */
   ReplyDigest disputed(Source verdict) {
     return new ReplyDigest(verdict, first, sum, datagrams, overlap, isLate, isGapless, true);
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record RequestPiece(Whole whole, int index, byte[] bytes) {
 
-  /** Begins a piece, and neither an IPv4 header nor a {@code Note}. */
+  /** The first byte of each fragment of a long request. No IPv4 packet or note begins so. */
   private static final byte MARK = 0x10;
 
   private static final int HEADER_BYTES = 1 + 2 * Long.BYTES + 2 * Short.BYTES;

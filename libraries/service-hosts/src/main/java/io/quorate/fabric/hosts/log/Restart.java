@@ -19,7 +19,7 @@ public record Restart(
     RestartMark.Plan plan, long point, long slot, long storedAt, boolean isStarted) {
   static final int BYTES = RestartMark.Plan.BYTES + 3 * Long.BYTES + 1;
 
-  /** The log's clock after a mark that was ordered at this offset, and in this slot. */
+  /** Applies a restart's Paxos value, ordered at this offset and slot, to the log's clock. */
   public static LogEntry.Clock apply(
       LogEntry.Clock clock, RestartMark mark, long offset, long slot) {
     Restart before = clock.restart();

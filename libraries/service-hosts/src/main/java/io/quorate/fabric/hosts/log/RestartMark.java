@@ -5,12 +5,12 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Paxos value that takes a {@link Restart} one stage further. A mark may be ordered late or
+ * A Paxos value that takes a {@link Restart} one stage further. Such a value may be ordered late or
  * twice. docs/internals/wire-format.md has the layout.
  */
-@SuppressWarnings("EnumOrdinal") // Constants are only added.
+@SuppressWarnings("EnumOrdinal") // The ordinals are stable, since constants are only added.
 public sealed interface RestartMark {
-  /** Begins a mark, and no other value. */
+  /** The first byte of every Paxos value about a restart. No other Paxos value begins so. */
   byte FIRST_BYTE = 0x31;
 
   /**
@@ -51,7 +51,7 @@ public sealed interface RestartMark {
     STORED,
     /** One of the member's servers has started from the files. */
     STARTED,
-    /** The former servers are to go on. */
+    /** The restart is given up, and the former servers go on. */
     CANCELLED
   }
 
@@ -68,7 +68,7 @@ public sealed interface RestartMark {
     };
   }
 
-  /** Null if the value is no mark. */
+  /** Null if the Paxos value is not about a restart. */
   static @Nullable RestartMark decode(byte[] value) {
     if (value.length == 0 || value[0] != FIRST_BYTE) {
       return null;

@@ -22,7 +22,7 @@ public final class Stamps {
   /** Of a value that has no time. */
   static final long NO_TIME = -1;
 
-  /** Begins a tick, and neither an IPv4 header, a {@link RequestPiece} nor a {@code Note}. */
+  /** The first byte of a Paxos value that only moves the clock. No other value begins so. */
   private static final byte TICK = 0x20;
 
   private static final int TICK_BYTES = 1 + Long.BYTES;

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
  * <p>If hosts differ, the client's edge says which reply the client has got. That note may be lost.
  * So the members also count the hosts behind each reply, which repeats the edge's vote.
  *
- * @param leading the edge's word, or else the reply of the most hosts
+ * @param leading the reply that the edge has reported, or else the reply of the most hosts
  * @param rival the strongest reply that contradicts the leading one, if the edge has said nothing
  * @param isVaried true if hosts have given at least three different replies
  */
@@ -39,7 +39,7 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
     }
   }
 
-  /** A digest that names no host. */
+  /** Wraps a reply's digest, without saying which hosts have given the reply. */
   public static Testimony of(ReplyDigest digest) {
     return new Testimony(new Claim(digest, 0), Claim.NONE, false);
   }
@@ -50,7 +50,7 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
   }
 
   /**
-   * What the two say together.
+   * Combines two records of the replies to the same request.
    *
    * @param areWhole true if a host's digest always covers its whole reply, as in deterministic mode
    */
@@ -101,8 +101,8 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
   }
 
   /**
-   * The reply that a replay must give. Three different replies without a majority demand nothing,
-   * because such a reply differs by its nature, as statistics do.
+   * The reply that a replay must give. If hosts have given three different replies and none has a
+   * majority, any reply is accepted. Such a reply varies by its nature, as statistics do.
    */
   public ReplyDigest agreed(int allHosts) {
     if (!isDisputed()) {
@@ -119,7 +119,7 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
     return rival.weight() == leading.weight() ? rival.digest : ReplyDigest.NONE;
   }
 
-  /** The number of hosts behind the rival; 0 once the leading reply has a majority. */
+  /** How many hosts have given the second most common reply; 0 once one reply has a majority. */
   public int dissenters(int allHosts) {
     return hasMajority(allHosts) ? 0 : Math.min(rival.weight(), allHosts / 2);
   }

@@ -22,13 +22,14 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * One host's replies from their arrival to their vote and their digest. A reply votes once the
- * requests before its own are known to be read, and are proved. A draft of its digest is recorded
- * with the vote, and the whole digest after the next look.
+ * Holds one host's replies until they may go to the client's switch as votes. A reply waits until
+ * all earlier requests are known to be read, and their replies are verified. A provisional digest
+ * is recorded with the vote. The final digest follows after the next look, which is an inspection
+ * of the server's socket.
  *
  * <p>A server may restart at any moment, and then answers from an empty state. No vote protects
- * clients if most of the counting hosts do that. So a reply also waits until the keeper has seen
- * the same server <em>after</em> the reply came: by its quick check, or else by a look.
+ * clients if most of the voting hosts do that. So a reply also waits until the keeper has seen the
+ * same server <em>after</em> the reply came: by its quick check, or else by a look.
  */
 final class HeldReplies {
 
@@ -188,7 +189,7 @@ final class HeldReplies {
   /** Drops all replies, because the server's state is wrong. */
   void clear() {
     firstReplies.clear();
-    keepDigests(Long.MAX_VALUE); // Clients may have got the replies that have voted.
+    keepDigests(Long.MAX_VALUE); // Clients may have got the replies that were passed on.
     held.forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
     held.clear();
     retries.forEach(_ -> site.output.count(Count.RETRY_UNANSWERED));

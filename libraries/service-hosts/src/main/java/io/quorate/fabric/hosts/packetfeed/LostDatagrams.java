@@ -9,10 +9,10 @@ final class LostDatagrams {
 
   private long arrived;
 
-  /** The kernel's count at the latest look. */
+  /** How many datagrams the host's kernel had sent at the latest inspection of the host. */
   private long sent;
 
-  /** So many missing datagrams are old losses, which explain no further missing reply. */
+  /** How many lost datagrams are already accounted for, and so cannot excuse a missing reply. */
   private long old = UNKNOWN;
 
   /** When a look last left open whether the link has lost a datagram. */
@@ -26,19 +26,22 @@ final class LostDatagrams {
     return arrived;
   }
 
-  /** Takes the kernel's count from a look, before which so many datagrams had arrived. */
+  /**
+   * Records how many datagrams the host's kernel has sent. {@code arrivedBefore} datagrams had
+   * reached the switch before that count was read.
+   */
   void looked(long kernelCount, long arrivedBefore, long nowNs) {
     sent = kernelCount;
     suspectedNs = old == UNKNOWN || sent - arrivedBefore > old ? nowNs : suspectedNs;
     old = old == UNKNOWN ? total() : Math.min(old, sent - arrivedBefore);
   }
 
-  /** The datagrams that this process of the switch has not seen. */
+  /** How many datagrams the host has sent that this process of the switch has not received. */
   long total() {
     return sent - arrived;
   }
 
-  /** The missing datagrams that are not yet written off. */
+  /** How many lost datagrams are not yet accounted for, and so may explain a missing reply. */
   long recent() {
     return total() > old ? total() - old : 0;
   }

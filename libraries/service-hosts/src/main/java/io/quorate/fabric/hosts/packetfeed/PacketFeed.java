@@ -84,7 +84,7 @@ public final class PacketFeed extends Feed {
   @Override
   public boolean resume() {
     if (registers.isReplaying() || !(counts(registers.get(READ)) || voter().isOriginal())) {
-      return false; // Only a new replay can show the replies that the former process awaited.
+      return false; // The switch has restarted during a replay, so the replay must begin again.
     }
     LogEntry next = log.peek(sent());
     if (next != null && next.kind() == LogEntry.Kind.REQUEST && next.number() == lastSent()) {

@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 final class Proof {
   private static final int EXPECTED_MAX = 1 << 10;
 
-  /** A repeated proof waits so many times as long for a reply that was late the first time. */
+  /** A repeated replay waits so many times as long for a reply that was originally late. */
   private static final int SLOW_WAITS = 10;
 
-  /** A reply that has yet to be found. */
+  /** A recorded reply that the server has yet to repeat. */
   private static final class Expected {
     final SentRequest sent;
     final ReplyDigest digest;
@@ -38,10 +38,10 @@ final class Proof {
     /** When the last request was sent that may be the cause of this reply. */
     long causedNs;
 
-    /** True if the host is only behind, and its link has lost a datagram. */
+    /** True if packet loss excuses this reply. Only for a lagging host, never in a replay. */
     boolean isLost;
 
-    /** The datagram to show if the proof fails. */
+    /** The datagram to show to the user if the reply turns out wrong. */
     byte @Nullable [] suspect;
 
     Expected(SentRequest sent, ReplyDigest digest) {
@@ -71,7 +71,8 @@ final class Proof {
   private final ArrayDeque<Expected> expected = new ArrayDeque<>();
 
   /**
-   * True from a lost datagram to the next arrival. Meanwhile a look judges missing replies at once.
+   * True from a lost datagram until the next one arrives. Meanwhile a missing reply is examined
+   * without the usual delay.
    */
   private boolean isLosing;
 
@@ -175,7 +176,7 @@ final class Proof {
     return !expected.isEmpty() && expected.element().sent.request.offset() <= offset;
   }
 
-  /** The time from which a reply that holds up the feed calls for a look. */
+  /** When to inspect the host, because a missing reply holds up further requests. */
   long doubtNs() {
     for (Expected each : expected) {
       if (each.sent.isAwaited) {
@@ -185,7 +186,10 @@ final class Proof {
     return Long.MAX_VALUE;
   }
 
-  /** Takes a look that was asked for at this time. Returns the first failure, if any. */
+  /**
+   * Checks the outstanding replies after an inspection of the host, which was requested at {@code
+   * askedNs}. Returns the first reply that is wrong or overdue, or null.
+   */
   @Nullable Failure looked(long askedNs) {
     for (Iterator<Expected> all = expected.iterator(); all.hasNext(); ) {
       Expected reply = all.next();
@@ -200,7 +204,8 @@ final class Proof {
         continue;
       }
       if (sent.datagrams > 0 && reply.isShort() && !reply.digest.isBinding()) {
-        // The rest of an unsure reply may be the late reply to an earlier request.
+        // The missing datagrams may belong to an earlier request. Only a repeated replay waits for
+        // those datagrams.
         sent.isAwaited &= range.isSlowAt(sent.request.number());
       }
       boolean isWrong = isChecked(reply) && isContradicted(reply);
@@ -235,7 +240,7 @@ final class Proof {
     return reply.digest.isBinding() && !reply.sent.isUnsure && !reply.isShort() && !mayLackPart;
   }
 
-  /** How long a missing reply is awaited. Each repetition of the proof is more patient. */
+  /** How long a missing reply is awaited. The wait grows after failed replays. */
   private long waitNs(Expected reply) {
     boolean isRepeated = range.isSlowAt(reply.sent.request.number());
     boolean isAnswered = !reply.isShort() && !reply.sent.followsSilence();

@@ -4,10 +4,11 @@ import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.site.Site;
 
 /**
- * The end of a replay, which no new request passes until the {@link Proof} has found all replies.
+ * Holds new requests back until a replaying server has repeated all recorded replies.
  *
  * <p>A replayed request that has had no reply may still get a late one. Without request ids, that
- * reply would count for a new request. So new requests also wait until no such reply is due.
+ * reply would be taken for the reply to a new request. So new requests also wait until no such
+ * reply is due.
  */
 record ReplayEnd(
     Site site,
@@ -24,7 +25,9 @@ record ReplayEnd(
     return !registers.isReplaying();
   }
 
-  /** When the replay ends; {@code Long.MAX_VALUE} while a request is unread or unproved. */
+  /**
+   * When the replay ends; {@code Long.MAX_VALUE} while a request is unread or a reply unchecked.
+   */
   long dueNs() {
     if (!unread.isEmpty() || proof.isOpenAt(Long.MAX_VALUE)) {
       return Long.MAX_VALUE;

@@ -10,11 +10,11 @@ import java.util.List;
  * The hashes of a server's latest datagrams, among which the {@link Proof} finds the agreed
  * replies.
  *
- * <p>A reply uses its datagrams up, so one {@code stored} cannot prove two writes. The exception is
- * a reply that some host has {@linkplain ReplyDigest#isMissed missed}. That host may have recorded
- * the same datagram for a later request, and the edge gives no client that copy. After a silent
- * request the record may just as well be a second reply, so a single datagram then counts only
- * once.
+ * <p>Each datagram matches only one recorded reply, so one acknowledgement cannot confirm two
+ * writes. The exception is a reply that some host has {@linkplain ReplyDigest#isMissed missed}.
+ * That host may have recorded the same datagram for a later request, and the edge gives no client
+ * that copy. After an unanswered request the record may just as well be a second reply, so a single
+ * datagram then matches only once.
  */
 final class SentDatagrams {
   private static final int SOCKETS_MAX = 1 << 12;
@@ -34,7 +34,7 @@ final class SentDatagrams {
     /** True for the first datagram of a reply. A later one may be recorded for the next request. */
     boolean beginsReply = true;
 
-    /** The request for which the datagram has already counted, or 0. */
+    /** The request whose recorded reply this datagram has already matched, or 0. */
     long usedBy;
 
     Datagram(int hash, long after) {
@@ -45,7 +45,7 @@ final class SentDatagrams {
 
   private final ProofRange range;
 
-  /** By client socket, oldest first. */
+  /** The server's latest datagrams for each client socket, oldest first. */
   private final LinkedHashMap<Long, List<Datagram>> bySocket = new LinkedHashMap<>();
 
   private int combinationsLeft;
@@ -59,8 +59,8 @@ final class SentDatagrams {
   }
 
   /**
-   * Takes a datagram that was matched with {@code sent}. The proof awaits no request before {@code
-   * oldestOpen}.
+   * Remembers a datagram that was matched with {@code sent}. {@code oldestOpen} is the oldest
+   * request whose reply is still to be checked.
    */
   void add(SentRequest sent, int hash, long lastSent, long oldestOpen) {
     Datagram datagram = new Datagram(hash, lastSent);
@@ -97,7 +97,8 @@ final class SentDatagrams {
     reply.forEach(each -> each.usedBy = isShared(each) ? each.usedBy : number);
 
     if (!reply.isEmpty() && !digest.isMissed()) {
-      // A sure match shows that no other reply was still due. A host may have matched an equal one.
+      // Drops the used datagrams. After a certain match no earlier reply is due, so older datagrams
+      // go too. Those equal to this reply's first stay, since a host may have confused them.
       all.removeIf(
           each ->
               each.usedBy == number

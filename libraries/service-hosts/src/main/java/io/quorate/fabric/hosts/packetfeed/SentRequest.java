@@ -25,13 +25,13 @@ final class SentRequest {
   /** True if one of its datagrams may belong to another request. */
   boolean isUnsure;
 
-  /** True while the {@link Proof} holds later requests back for its reply. */
+  /** True while later requests wait until this request's reply has been verified. */
   boolean isAwaited;
 
-  /** True once the {@link Proof} has found its whole reply. */
+  /** True once the server has repeated the whole recorded reply to this request. */
   boolean isComplete;
 
-  /** True if the request is in the range of the {@link Proof}. */
+  /** True if this is an old request, whose reply is compared with the recorded reply. */
   boolean isInProof;
 
   /** True if the {@link Proof} has no digest for it. */

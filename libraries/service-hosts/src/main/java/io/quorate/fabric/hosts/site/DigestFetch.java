@@ -10,7 +10,10 @@ import java.util.List;
  */
 public final class DigestFetch {
 
-  /** So many digests before a proof are fetched too, since their replies may have come late. */
+  /**
+   * Digests are also fetched for so many requests before the first request to check, since the
+   * replies to those requests may have come late.
+   */
   public static final int EARLIER = 256;
 
   private static final int NOTES_AHEAD = 16;
@@ -51,9 +54,9 @@ public final class DigestFetch {
    * Returns the present time if the digest of a request is known, and otherwise when to ask again.
    *
    * @param last the last request whose digest will be needed
-   * @param insists true to wait a patience for each member, and without end until one member has
-   *     answered and the digests of half of the hosts are known. Those hosts include one of every
-   *     majority
+   * @param insists true to wait one reply timeout for each member, and without end until one member
+   *     has answered and the digests of half of the hosts are known. Those hosts include one of
+   *     every majority
    * @param dissenters so many hosts have given another reply, and are not counted for that half
    */
   public long knownNs(long number, long last, boolean insists, int dissenters) {

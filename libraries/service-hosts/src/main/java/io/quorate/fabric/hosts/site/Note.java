@@ -47,7 +47,7 @@ public sealed interface Note {
    *
    * @param request its offset in the log
    * @param datagram index within the reply, or {@link #NO_REPLY}
-   * @param mayDiffer as in a {@code Reply}
+   * @param mayDiffer true if the user lets this reply differ between hosts
    * @param isOfStep true if the payload is an {@code Outgoing}
    * @param from where {@code bytes} belong in a payload of {@code length}
    */
@@ -135,10 +135,10 @@ public sealed interface Note {
   record StateWanted(long least, long state, long from, long failed, boolean isSpare)
       implements Note {}
 
-  /** To a member: send the server's files of this point in the log, as {@link StatePart}s. */
+  /** To a member: send the server's files that were saved at this log offset. */
   record FilesWanted(long point, long from) implements Note {}
 
-  /** To every member, repeatedly: the sender still works on the restart of this point. */
+  /** To every member, repeatedly: the sender still works on the restart begun at this offset. */
   record Restarting(long point) implements Note {}
 
   /** Bytes of a state of {@code length}, saved at a log offset after so many requests. */
@@ -157,7 +157,7 @@ public sealed interface Note {
     PAUSED
   }
 
-  /** The answer to {@link TurnWanted}. */
+  /** Tells a member that wants to pause a host how healthy the sender's own hosts are. */
   record Turn(long round, Health health) implements Note {}
 
   /** To every edge: the host is paused for an image, so do not wait for its votes. */

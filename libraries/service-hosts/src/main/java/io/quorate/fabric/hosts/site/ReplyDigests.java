@@ -61,8 +61,9 @@ public final class ReplyDigests {
   }
 
   /**
-   * The switch has restarted, and this host's replies to the requests just up to {@code last} may
-   * still come.
+   * Records that this host's replies to the latest requests up to {@code last} were not seen,
+   * unless they are on record. Call after a restart of the switch, when those replies may still
+   * come.
    */
   public void markUnknownAsMissed(int host, long last) {
     for (long number = Math.max(1, last - DigestFetch.EARLIER); number <= last; number++) {

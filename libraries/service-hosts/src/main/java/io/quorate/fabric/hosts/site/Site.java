@@ -26,7 +26,7 @@ public final class Site {
 
   public static final long MS = 1_000_000;
 
-  /** Two regular looks at a host fit into this time. */
+  /** The shortest reply timeout. Two regular inspections of a host fit into this time. */
   private static final long PATIENCE_MIN_NS = 100 * MS;
 
   private static final int LATE_PATIENCES = 30;
@@ -100,7 +100,7 @@ public final class Site {
     }
   }
 
-  /** The reply timeout of a group's switches; see {@link #patienceNs}. */
+  /** The reply timeout: how long a packet may be under way before the switches take it for lost. */
   public static long patienceNs(PaxosGroup group) {
     return Math.max(PATIENCE_MIN_NS, group.electionTicksMin() * group.tickNs());
   }

@@ -19,7 +19,7 @@ public enum Stance {
   FINISHED(
       "A server has finished this step before, so it is never skipped. Look for a change on the host, such as too little memory");
 
-  /** After so many skips without an answer to a client, the members wait for the operator. */
+  /** After so many fatal requests were skipped with no reply between, the operator must decide. */
   public static final int SKIPS_IN_A_ROW_MAX = 5;
 
   /** True if the members wait for the operator's command to skip the request. */

@@ -28,10 +28,10 @@ public final class Streams implements StreamEdge.Output {
 
   private static final int PIECE_BYTES_MAX = 1 << 11;
 
-  /** Two entries of this length fit the window of a host's feed. */
+  /** The longest log entry of TCP input. Two such entries may be under way to a host at once. */
   private static final int LONG_BYTES_MAX = 32_000;
 
-  /** A short log must still hold so many long entries. */
+  /** The length of entries is limited so that even a small log holds so many. */
   private static final int LONG_ENTRIES_PER_LOG = 32;
 
   private final Site site;

@@ -97,7 +97,7 @@ public final class Retention {
     return upkeep.isOnDisk() ? needed : Math.max(needed, log.end() - memoryBytes());
   }
 
-  /** After a power cut, the entries from this offset on are enough to derive the next one. */
+  /** The oldest offset that is needed to recognize clients' retries after a power cut. */
   private long derivableFrom() {
     return log.synced() - packets.retryReachBytes();
   }

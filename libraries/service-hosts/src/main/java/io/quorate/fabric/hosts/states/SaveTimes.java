@@ -66,7 +66,7 @@ public final class SaveTimes {
     return Math.max(states.newest().offset(), log.base()) < wished && offset >= wished;
   }
 
-  /** As {@code HostKeeper.imageTripNs}, for an image like the newest. */
+  /** About how long it takes to save, copy and load a server's image of the latest size. */
   public long tripNs() {
     return site.setup.keeper().imageTripNs(imageBytes);
   }

@@ -136,8 +136,8 @@ public final class SavedStates {
   }
 
   /**
-   * The state of a server that starts from the files of this point; null if the log lacks that
-   * point.
+   * The state of a server that starts from the files saved at this log offset; null if the log
+   * lacks that offset.
    */
   public @Nullable State atFiles(long point) {
     if (point == 0) {
@@ -221,16 +221,16 @@ public final class SavedStates {
   }
 
   /**
-   * A reply is missing at this offset. That may be the late reply to a request inside the saved
-   * state, which no replay from that state can give. So a state from beyond the offset is tried
-   * first.
+   * Sets the saved states up to this offset aside, after a replay has missed a reply there. The
+   * reply may belong to a request from before the save, which a replay from that state cannot
+   * answer.
    */
   public void setAsideUpTo(long offset) {
     List.copyOf(trusted.headSet(new State(offset, 0), true)).forEach(this::setAside);
     doubtedUpTo = offset;
   }
 
-  /** The least offset of a state that is worth a copy. */
+  /** The least log offset of a saved state that is worth fetching from another member. */
   long usefulFrom() {
     return doubtedUpTo == 0 ? log.start() : Math.max(log.start(), doubtedUpTo + 1);
   }
@@ -262,7 +262,7 @@ public final class SavedStates {
     }
     if (hasUnusedFiles) {
       hasUnusedFiles = false;
-      // Images go too if the fabric has lost its CRIU in a restart.
+      // Deletes all states from before the last restart, even images if CRIU is no longer in use.
       files.names().stream()
           .filter(each -> named(each).offset() > 0 && named(each).offset() <= base)
           .forEach(files::delete);

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 /**
  * A member's copies of the files that a {@link Restart} has saved. All later servers start with
- * those files, so the files replace the log before their point.
+ * those files, so the files replace the log up to the offset at which they were saved.
  */
 public final class ServerFiles {
   private static final String PREFIX = "files1-";
@@ -22,15 +22,15 @@ public final class ServerFiles {
   private final PacketLog log;
   private final FileSync sync;
 
-  /** The points that have a file, and those whose file is durable. */
+  /** The log offsets for which this member has an archive. {@code stored} has the synced ones. */
   private final NavigableSet<Long> present;
 
   private final Set<Long> stored = new TreeSet<>();
 
-  /** The point of the files that could not be unpacked, or 0. */
+  /** The log offset of the archive that could not be unpacked, or 0. */
   private long suspect;
 
-  /** The newest base from which servers are known to work. */
+  /** The log offset of the newest saved files from which servers are known to work. */
   private long proved;
 
   ServerFiles(HostFiles files, OrderedPackets packets) {
@@ -41,7 +41,7 @@ public final class ServerFiles {
     present.forEach(this::storeAfterSync);
   }
 
-  /** Deletes the files of all points from this offset on. */
+  /** Deletes the archives that were saved at this log offset or later. */
   public static void dropFrom(HostFiles files, long offset) {
     NumberedFiles names = new NumberedFiles(files, PREFIX);
     names.list().tailSet(offset).forEach(names::delete);
@@ -52,7 +52,8 @@ public final class ServerFiles {
   }
 
   /**
-   * True if the files of this point would outlast a power cut. The keeper has those of the point 0.
+   * True if the files saved at this log offset would outlast a power cut. The offset 0 stands for
+   * the initial files, which are always there.
    */
   public boolean has(long point) {
     return point == 0 || stored.contains(point);
@@ -62,7 +63,7 @@ public final class ServerFiles {
     return present.stream().mapToLong(each -> names.files().size(file(each))).sum();
   }
 
-  /** Takes a synced file with the files of this point. */
+  /** Renames a synced temporary file, which becomes the archive for this log offset. */
   public void adopt(String draft, long point) {
     names.files().rename(draft, file(point));
     present.add(point);
@@ -84,14 +85,14 @@ public final class ServerFiles {
     suspect = isSuccess ? 0 : point;
   }
 
-  /** The point whose files must be copied from another member, or 0. */
+  /** The log offset of the archive that must be fetched from another member, or 0. */
   long lacked() {
     Restart restart = log.restart();
     long point = restart == null ? log.base() : restart.point();
     return present.contains(point) && point != suspect ? 0 : point;
   }
 
-  /** Nothing before this offset is needed any more. */
+  /** Servers work from the files saved at this log offset, so no replay needs earlier entries. */
   long provedBase() {
     return proved;
   }
@@ -104,7 +105,7 @@ public final class ServerFiles {
     long base = log.base();
     proved = doServersWork && has(base) ? Math.max(proved, base) : proved;
     Restart restart = log.restart();
-    // A power cut may have taken the plan of a stored restart from the log.
+    // Archives beyond the log's end stay, since a power cut may have shortened the log.
     long decidedBelow = log.clock() == null ? 0 : restart == null ? log.end() : restart.point();
     for (Iterator<Long> all = present.iterator(); all.hasNext(); ) {
       long point = all.next();

@@ -11,10 +11,7 @@ import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates.State;
 import java.util.function.Consumer;
 
-/**
- * Copies a saved state or the {@link ServerFiles} from another member, and serves the copies of
- * others.
- */
+/** Fetches a saved state or a server's files from another member, and answers such requests. */
 public final class StateCopy {
 
   private static final int SEARCH_PATIENCES = 5;
@@ -50,10 +47,10 @@ public final class StateCopy {
   /** The copies that were made while other states were set aside. */
   private int tries;
 
-  /** The point of the server's files that are wanted before any state, or 0. */
+  /** The log offset of the server's files to fetch, or 0. Files are fetched before any state. */
   private long point;
 
-  /** How many copies of those files were damaged. */
+  /** How often the server's files have arrived damaged. */
   private int refusals;
 
   StateCopy(
@@ -212,7 +209,7 @@ public final class StateCopy {
   }
 
   public void take(int node, Note.StatePart part) {
-    // Only the parts of a server's files name no request.
+    // A request count of 0 tells a part of a server's files from a part of a saved state.
     boolean isWanted =
         point > 0
             ? part.state() == point && part.requests() == 0

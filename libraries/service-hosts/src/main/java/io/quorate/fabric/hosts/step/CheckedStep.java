@@ -16,7 +16,7 @@ public final class CheckedStep {
 
   private CheckedStep() {}
 
-  /** The step behind its checksum; the bare step if a datagram has no room for both. */
+  /** Prepends a checksum to a step, unless the result would be too long for a datagram. */
   public static byte[] wrap(byte[] step) {
     int length = HEADER_BYTES + step.length;
     return length > Step.UDP_BYTES_MAX
@@ -24,7 +24,7 @@ public final class CheckedStep {
         : ByteBuffer.allocate(length).putInt(MARK).putInt(checksum(step)).put(step).array();
   }
 
-  /** The step of an intact datagram. Any other datagram is returned as it is. */
+  /** Strips a valid checksum from a datagram. Any other datagram is returned as it is. */
   static byte[] unwrap(byte[] datagram) {
     ByteBuffer in = ByteBuffer.wrap(datagram);
     if (datagram.length < HEADER_BYTES || in.getInt() != MARK) {

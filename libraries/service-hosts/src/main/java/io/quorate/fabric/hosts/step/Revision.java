@@ -13,7 +13,7 @@ public final class Revision {
   /** The behaviour of release 0.6.0. */
   public static final int SECOND = 2;
 
-  /** From this revision on, servers read a {@link CheckedStep}, and edges make long entries. */
+  /** From this revision on, TCP input may exceed a frame, and long steps carry a checksum. */
   public static final int LONG_ENTRIES = 3;
 
   /** The library's {@code revisions.h} lists what each revision after the second has changed. */

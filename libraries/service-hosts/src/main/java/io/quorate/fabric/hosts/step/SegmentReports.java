@@ -24,7 +24,7 @@ final class SegmentReports implements ServerStreams.Output {
   private final Consumer<Datagram> output;
   private boolean canJoin;
 
-  /** The flags by which each data segment tells its edge what the log's revision can read. */
+  /** The flags by which each data segment tells the client's switch which formats servers read. */
   private int abilities;
 
   /** Null unless the present step is joined. */

@@ -8,7 +8,7 @@ import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.step.JoinedDatagrams;
 import io.quorate.fabric.hosts.step.Revision;
 
-/** What the feed of a host tells the edges' {@code DatagramGathering}s. */
+/** Tells the clients' switches when they may join several datagrams into one log entry. */
 final class JoinNotes {
 
   private final Site site;

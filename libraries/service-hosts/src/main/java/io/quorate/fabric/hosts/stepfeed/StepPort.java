@@ -52,7 +52,7 @@ final class StepPort {
   boolean flush() {
     Service service = site.fabric.service();
     int udp = service.udpPort();
-    // A bundle fits one frame, because it has no checksum of its own.
+    // Steps are bundled only up to one frame, because a bundle has no CRC to protect fragments.
     for (byte[] datagram : added.isEmpty() ? added : Bundle.join(added, unfragmentedBytes())) {
       byte[] frame =
           Udp.frame(host.mac(), service.mac(), service.ipv4(), host.ipv4(), udp, udp, datagram);

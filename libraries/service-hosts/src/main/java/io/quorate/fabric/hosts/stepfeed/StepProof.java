@@ -60,13 +60,13 @@ final class StepProof {
     return switch (digest.source()) {
       // Release 0.6.0 has marked a step as late if its hosts sent different numbers of datagrams.
       case HOST -> !digest.isLate();
-      // A host is unsure of a whole step only if the user lets the reply differ.
+      // A provisional digest is checked. A final one of this source is of a reply that may differ.
       case UNSURE_HOST -> digest.isDraft();
       default -> digest.hasReply();
     };
   }
 
-  /** A digest that is not binding covers only the first datagrams of its step. */
+  /** True if a step's datagrams match the digest. A digest that is not binding covers a prefix. */
   private static boolean gives(StepVotes.Outcome outcome, ReplyDigest digest) {
     int datagrams = digest.isBinding() ? outcome.replies().size() : digest.datagrams();
     return digest.hasReply()

@@ -45,7 +45,10 @@ final class StepStart {
     this.port = port;
   }
 
-  /** As {@code Feed.prepare}. */
+  /**
+   * Sends a new server its start step if needed, and says whether the server is ready to go on from
+   * this saved state.
+   */
   Readiness prepare(SavedStates.State state, HostKeeper.Look look) {
     if (answer != null) {
       boolean isEmpty =
@@ -84,12 +87,12 @@ final class StepStart {
     return sentNs <= site.nowNs() - LATE_NS;
   }
 
-  /** As {@code Feed.newsNs}. */
+  /** When the new server answered its start step. */
   long newsNs() {
     return answeredNs;
   }
 
-  /** As {@code Feed.awaited}. */
+  /** Why the new server is not ready yet, as text for the host's status. */
   String awaited() {
     if (log.clock() == null) {
       return "its server waits for the first tick";

@@ -77,7 +77,7 @@ public final class StepVotes {
       return sum;
     }
 
-    /** Covers the datagrams before the first lost one, because clients may get those. */
+    /** The digest of the step's datagrams before the first lost one. Clients may get those. */
     ReplyDigest digest() {
       int count = unbroken();
       int first = sum(1);

@@ -14,8 +14,8 @@ import io.quorate.fabric.hosts.site.Site;
 import java.util.function.BooleanSupplier;
 
 /**
- * The state machine of one local host: its {@link Phase}, and the reason why the host does not
- * count. Every change of the phase is a {@link Transition}.
+ * The state machine of one local host: its {@link Phase}, and the reason why the host's replies are
+ * ignored. Every change of the phase is a {@link Transition}.
  */
 final class HostLife {
 
@@ -89,7 +89,9 @@ final class HostLife {
     registers.set(PHASE, phase.stored);
   }
 
-  /** Stores the phase to which a failed proof will lead at the next look. */
+  /**
+   * Stores a failed replay's resulting phase early, so that it outlasts a restart of the switch.
+   */
   private void storeFailure() {
     registers.set(PHASE, (feed.voter().isOriginal() ? Phase.KEPT : Phase.WRONG).stored);
   }
@@ -178,7 +180,7 @@ final class HostLife {
 
   private void endEpoch() {
     take(Transition.DISCARD);
-    feed.range.waive(false); // The operator has trusted only that server.
+    feed.range.waive(false); // The operator's `live trust` does not cover the next server.
     nextEpoch();
     feed.forget();
   }

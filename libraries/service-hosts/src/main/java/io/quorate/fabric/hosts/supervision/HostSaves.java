@@ -105,7 +105,7 @@ final class HostSaves {
     }
   }
 
-  /** False during a restart, and until a new server has left the point of its files. */
+  /** False during a restart from files, and until the new server has been sent a log entry. */
   private boolean isOfPresentServers() {
     return feed.log.restart() == null && (feed.base() == 0 || feed.sent() > feed.base());
   }

@@ -8,7 +8,7 @@ import java.util.Objects;
  *
  * @param packets the requests that the host's present server has got, or has in its loaded state
  * @param behind the requests in the switch's log that it has not got or not handled yet
- * @param reason why it does not count, in one line; empty if it does
+ * @param reason why the host's replies are ignored, in one line; empty if they are used
  * @param revision the {@code Revision} of the switch's log; 0 if the log has none, or the switch
  *     does not say
  * @param halted true if its server waits before a fatal request, and has had all earlier ones

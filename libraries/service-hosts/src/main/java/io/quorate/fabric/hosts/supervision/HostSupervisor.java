@@ -24,12 +24,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks after one local host: feeds it, looks at it and saves it. What it finds changes the host's
- * {@link HostLife}, and a wrong server gets a {@link Replacement}.
+ * Supervises one local host: sends it the log, inspects its server and saves the server's state.
+ * The findings change the {@link HostLife}, and a wrong server gets a {@link Replacement}.
  */
 public final class HostSupervisor {
 
-  /** Ends the status of a host that is kept out, outside deterministic mode. */
+  /** The advice in the status of a host that is kept out of service, outside deterministic mode. */
   private static final String REMEDY =
       "; use --deterministic or --request-id, or accept the host with `quorate live trust`";
 
@@ -57,7 +57,8 @@ public final class HostSupervisor {
   private final StartingFiles starting;
 
   /**
-   * The socket of the last server that has caught up, and of the last one whose proof was waived.
+   * These two sockets identify the last server that has caught up, and the last server that the
+   * operator has accepted unchecked.
    */
   private long caughtUpSocket;
 
@@ -188,15 +189,13 @@ public final class HostSupervisor {
     return dueNs;
   }
 
-  /** True unless the server has started from saved files, and has taken no step since. */
+  /** False during a restart from files, and until the new server has taken its first step. */
   private boolean hasLeftItsFiles() {
     SavedStates.State first = feed.base() == 0 ? null : states.atFiles(feed.base());
     return log.restart() == null && (first == null || feed.read() > first.requests());
   }
 
-  /**
-   * True if the present server has been in step, and has all that earlier servers of its host had.
-   */
+  /** True once the present server has had every request that its host's earlier servers had. */
   public boolean hasCaughtUp() {
     return isFed() && caughtUpSocket == registers.get(SOCKET);
   }
@@ -228,9 +227,7 @@ public final class HostSupervisor {
     }
   }
 
-  /**
-   * A lost reply says nothing about the server, so the replay is repeated without using up a try.
-   */
+  /** Repeats a replay in which the link has lost a reply. The server is not blamed for the loss. */
   private void repeatReplay(Feed.Failure failure) {
     life.spoilOrKeep(Kind.MISSED, failure.describe(), !feed.voter().isOriginal());
     if (feed.range.failures() > QUICK_REPEATS) {

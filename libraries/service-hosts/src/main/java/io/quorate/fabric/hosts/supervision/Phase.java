@@ -8,7 +8,7 @@ enum Phase {
   FED(1),
   /** The server's state is wrong or unknown, so the host needs a new server. */
   WRONG(2),
-  /** The host is kept out. A restart would not help, or might lose writes. */
+  /** The host stays out of service, because a restart would not help or might lose writes. */
   KEPT(3),
   /**
    * The server is being given a saved state. A switch that restarts takes it for {@link #WRONG}.

@@ -38,12 +38,10 @@ final class Replacement {
   private boolean hasFailedToLoad;
   private long readyNs = Long.MIN_VALUE;
 
-  /**
-   * The socket of the server that the keeper has started with the files of the feed's base, or 0.
-   */
+  /** The socket of the server that was started with the required saved files, or 0. */
   private long stockedSocket;
 
-  /** Why the last server from saved files has not started; empty if it has, or may still do so. */
+  /** Why the last start of a server from saved files has failed; empty without a failure. */
   private String startFailure = "";
 
   Replacement(
@@ -95,7 +93,7 @@ final class Replacement {
     } else if (look.socket() != 0 && look.socket() != registers.get(SOCKET)) {
       boolean isUnread = look.received() == seen.received() && !look.hasQueue();
       boolean wasQuiet = seenNs >= drainedNs;
-      // A slow look may have been taken before the last requests arrived.
+      // A slow inspection may have read the server's socket before the last requests arrived.
       if (!wasQuiet && isUnread && askedNs < drainedNs) {
         return;
       }
@@ -130,12 +128,12 @@ final class Replacement {
     return feed.base() == starting.point() ? startFailure : "";
   }
 
-  /** Null if the log does not reach back to any state. */
+  /** The saved state from which a new server begins; null if the log reaches back to no state. */
   SavedStates.@Nullable State origin() {
     return feed.log.restart() == null ? states.origin() : states.atFiles(starting.point());
   }
 
-  /** True if a server that anybody else has started would have the wrong files. */
+  /** True if a new server must be given its files first, because of a restart from saved files. */
   private boolean needsFiles() {
     return starting.point() != 0 || feed.base() != 0;
   }
@@ -178,7 +176,7 @@ final class Replacement {
     calls.after("started from the saved files", why, () -> {});
   }
 
-  /** True if the look shows the server that has got the right files. */
+  /** True if the inspected server is the one that was started with the required files. */
   private boolean hasFiles(Look look) {
     boolean isStocked = stockedSocket != 0 && feed.base() == starting.point();
     if (isStocked && look.socket() != stockedSocket) {

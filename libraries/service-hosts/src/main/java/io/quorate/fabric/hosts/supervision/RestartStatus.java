@@ -3,7 +3,7 @@ package io.quorate.fabric.hosts.supervision;
 /**
  * What a member knows of the restarts from a server's files.
  *
- * @param base the point in the log of the last restart that has ended well, or 0
+ * @param base the log offset of the last restart that has ended well, or 0
  * @param failure why this member has given up the last restart, or why its new servers do not
  *     start; empty if neither holds
  */

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * One member's part in a {@link Restart} of all servers from the files of one host.
  *
  * <ol>
- *   <li>The member that has the operator's order is the <em>source</em>. It has a plan ordered, and
- *       the log takes no further step.
+ *   <li>The member that has the operator's order is the <em>source</em>. The source puts a plan
+ *       into the log, and the log takes no further step.
  *   <li>The source saves the files of a host that has had all steps. Only the process that got the
  *       order does so, and only once. So there is one version of the files.
  *   <li>The other members copy the files. Meanwhile the source starts a server from them, and the
@@ -32,14 +32,14 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>If a stage fails, or nobody works on it, the restart is cancelled and the former servers go
- * on. A held restart has no former servers after the stop, so only the operator cancels it once it
- * is stored.
+ * on. A restart that waits for the fabric's next start has no former servers to return to. Once its
+ * files are stored, only the operator cancels such a restart.
  */
 public final class Restarts {
   private static final String DRAFT = "saving-files";
   private static final int ROUNDS_PER_PATIENCE = 4;
 
-  /** The source stops working on a restart whose server has neither started nor ended by then. */
+  /** How long the member that leads a restart waits for the new server to start or to end. */
   private static final long START_MAX_NS = 3_600_000 * Site.MS;
 
   private final Site site;
@@ -54,7 +54,7 @@ public final class Restarts {
 
   private long expiresNs;
 
-  /** The point of the restart that the following fields describe. */
+  /** The log offset of the restart that the following fields describe. */
   private long point;
 
   /** The host whose files this process saves; null at any other member or process. */
@@ -198,7 +198,7 @@ public final class Restarts {
     }
   }
 
-  /** A save may outlast its restart, so each restart has a draft of its own. */
+  /** The temporary file of a save. Each restart has its own, since a save may outlast a restart. */
   private static String draft(long point) {
     return DRAFT + "-" + point;
   }

@@ -7,7 +7,7 @@ import io.quorate.fabric.hosts.states.ServerFiles;
 
 /** Says with which files a member's new servers start. */
 public final class StartingFiles {
-  /** A held restart goes on after so long, because the stop of the fabric must have failed. */
+  /** How long a restart waits for the fabric to stop. After that, the new servers start anyway. */
   private static final long HELD_NS = 60_000 * Site.MS;
 
   final ServerFiles stored;
@@ -27,14 +27,14 @@ public final class StartingFiles {
     this.openedAt = log.end();
   }
 
-  /** Call after the log has grown. */
+  /** Notes when enough members have stored a restart's files. Call after the log has grown. */
   void follow() {
     Restart restart = log.restart();
     storedNs =
         restart != null && restart.isStored() ? Math.min(storedNs, site.nowNs()) : Long.MAX_VALUE;
   }
 
-  /** The files' point in the log. */
+  /** The log offset at which the files for new servers were saved; 0 for the initial files. */
   long point() {
     Restart restart = log.restart();
     return restart == null ? log.base() : restart.point();
@@ -51,7 +51,7 @@ public final class StartingFiles {
     return !isHeld && stored.has(point());
   }
 
-  /** True if a server that has started with the files of this point may go on. */
+  /** True if a server that has started with the files saved at this log offset may keep running. */
   boolean allow(long base) {
     return base == log.base() || base == point();
   }

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The votes outside deterministic mode. A vote is the payload of one datagram, which the host's
- * switch has matched with a request.
+ * How hosts' replies are encoded for the majority vote outside deterministic mode. Each vote is the
+ * payload of one datagram, which the host's switch has matched with a request.
  */
 final class DatagramFormat implements VoteFormat {
 

@@ -156,7 +156,9 @@ final class Disputes {
         && site.fabric.service().agree() == Service.MAJORITY;
   }
 
-  /** True if the members' own digests may not show what the client has got. */
+  /**
+   * True if the members must be told which reply the client got, since their records may differ.
+   */
   boolean isWorthTelling(Poll poll) {
     return poll.hasDissent() || isKnownToFew(poll) || hasSurplus(poll);
   }
@@ -166,7 +168,9 @@ final class Disputes {
         || (!site.isStepped && poll.isOpen() && site.fabric.service().agree() == Service.MAJORITY);
   }
 
-  /** The client has got datagrams of one of two equal parties, which a replay must give too. */
+  /**
+   * After a tie between hosts, tells the members what the client got, which replays must repeat.
+   */
   void settleTie(Poll poll) {
     settleUnsure(poll, Source.UNSURE_EDGE, poll.passed);
   }
@@ -194,7 +198,8 @@ final class Disputes {
   }
 
   /**
-   * Tells the members what the client has got in the first rounds, for which no sure host vouches.
+   * Tells the members the first {@code rounds} datagrams that the client has got, when the hosts'
+   * own records of that reply are uncertain.
    */
   private void settleUnsure(Poll poll, Source source, int rounds) {
     List<Integer> hashes = new ArrayList<>();
@@ -203,7 +208,7 @@ final class Disputes {
       // Three different datagrams without a majority suggest a reply that differs by its nature.
       Option got = round.agreed != null || round.options.size() > 2 ? round.agreed : round.passed;
       if (got == null && site.isStepped) {
-        break; // The proof of a step compares its first datagrams, without gaps.
+        break; // In deterministic mode, a digest covers only the datagrams before the first gap.
       }
       if (got != null && !round.isRepeated) {
         hashes.add(ReplyDigest.hash(got.payload));
@@ -339,7 +344,7 @@ final class Disputes {
       contest(poll);
       return;
     }
-    // A TCP client gets nothing from a tie.
+    // If the hosts are split evenly, a TCP client gets neither reply.
     poll.isTied =
         round.options.size() == 2
             && !site.hasStreams

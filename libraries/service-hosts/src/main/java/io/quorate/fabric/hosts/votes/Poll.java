@@ -50,7 +50,7 @@ final class Poll {
     /** The option that the client has got. */
     @Nullable Option passed;
 
-    /** True if that option was not sent, because the client had got its datagram before. */
+    /** True if the chosen datagram was not sent, because the client had already got it. */
     boolean isRepeated;
 
     /** The first of those with the most hosts; null if nobody has voted. */
@@ -100,7 +100,7 @@ final class Poll {
   /** True once a round has had no majority, and cannot get one. */
   boolean differs;
 
-  /** True if that round had only two different datagrams of sure hosts. */
+  /** True if the hosts were split between exactly two datagrams, and neither had a majority. */
   boolean isTied;
 
   /** True once some hosts were found to have sent more datagrams than the client has got. */

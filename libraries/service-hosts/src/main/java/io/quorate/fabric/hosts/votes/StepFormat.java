@@ -9,8 +9,9 @@ import java.util.SequencedCollection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The votes in deterministic mode. A vote is an encoded {@link Outgoing}, which names its place in
- * its step.
+ * How hosts' replies are encoded for the majority vote in deterministic mode. Each vote is one
+ * datagram of a server, with its position among the datagrams of the same step: an {@link
+ * Outgoing}.
  */
 final class StepFormat implements VoteFormat {
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SequencedCollection;
 import org.jspecify.annotations.Nullable;
 
-/** What the bytes of a vote mean. Each of the two feeds has its own format. */
+/** How a host's reply is encoded for the majority vote. Deterministic mode has its own format. */
 sealed interface VoteFormat permits DatagramFormat, StepFormat {
 
   /** The datagram for which a vote stands; null if there is none. */
