@@ -33,8 +33,8 @@
 #define WORLD_LIBRARY WORLD "/libquorate-inside.so"
 
 /*
- * The folder with backups of the machine's files that the server has read, which a replay needs. A
- * saved image of the server includes only the backups that the server has open.
+ * The folder with kept copies of the machine's files that the server has read, which a replay
+ * needs. A saved image of the server includes only the kept copies that the server has open.
  */
 #define OUTSIDE_COPIES "/run/quorate-outside"
 

@@ -31,7 +31,8 @@ static char *name_copy(char name[NAME_BYTES], const char *path, const char *endi
   return name;
 }
 
-/* Compares a file's size and time with its backup. A moved backup may have lost its nanoseconds. */
+/* Compares a file's size and time with its kept copy. A moved kept copy may have lost its
+ * nanoseconds. */
 static bool has_changed(const char *path, const struct stat *copy) {
   struct stat file;
   return KERNEL(stat, path, &file) < 0 || file.st_size != copy->st_size ||
@@ -51,7 +52,7 @@ static void tell_init(char order, const char *path) {
   server->outside.bytes = stpcpy(end + 1, path) + 1 - server->outside.notes;
 }
 
-/* The absolute path; null for a file that needs no backup. The next call overwrites the text. */
+/* The absolute path; null for a file that needs no kept copy. The next call overwrites the text. */
 static const char *whole_path(int folder, const char *path) {
   static const char *const others[] = {WORLD, OUTSIDE_COPIES, "/proc", "/sys", "/dev"};
   static char whole[2 * PATH_MAX];
@@ -83,7 +84,7 @@ const char *outside_file(int folder, const char *given, enum use use) {
     return given;
   }
   if (!(use & FOLLOWS) || (exists && !is_input(&file))) return given;
-  /* A program never runs from its backup, where the program would miss the files beside it. */
+  /* A program never runs from its kept copy, where the program would miss the files beside it. */
   if (has_copy) return !(use & RUNS) && has_changed(path, &copy) ? name : given;
   if (exists && file.st_size <= (use & (OPENS | RUNS) ? OPENED_BYTES_MAX : UNOPENED_BYTES_MAX)) {
     tell_init(KEEP, path);
@@ -147,8 +148,8 @@ static void keep_copy(const char *path) {
 }
 
 /*
- * Makes and deletes the backups of files, as noted during this step. All hosts of a machine use one
- * backup folder, so the folder is locked meanwhile.
+ * Makes and deletes the kept copies of files, as noted during this step. All hosts of a machine use
+ * one folder of kept copies, so the folder is locked meanwhile.
  */
 void keep_outside_files(void) {
   char name[NAME_BYTES];
@@ -218,7 +219,7 @@ void mount_outside_files(const char *copies) {
   _Alignas(struct dirent64) char entries[4096];
   KERNEL(mkdir, OUTSIDE_COPIES, 0755); /* If mkdir fails, the mount reports the error. */
   must(KERNEL(mount, copies, OUTSIDE_COPIES, NULL, MS_BIND), "mount " OUTSIDE_COPIES);
-  /* The remount clears noexec, which the disk with the backups may have. */
+  /* The remount clears noexec, which the disk with the kept copies may have. */
   must(KERNEL(mount, NULL, OUTSIDE_COPIES, NULL, MS_BIND | MS_REMOUNT | MS_NODEV),
        "mount " OUTSIDE_COPIES);
   long folder = must(KERNEL(open, OUTSIDE_COPIES, O_RDONLY | O_DIRECTORY), "read " OUTSIDE_COPIES);

@@ -52,16 +52,18 @@ bool await_room(long result);
 
 /* ---------------------------------------------------------------------------------- outside.c */
 
-/* Notes a file for backup. Returns the path, or the backup's path if the file has since changed. */
+/* Notes a file that needs a kept copy. Returns the path, or the kept copy's path if the file has
+ * since changed. */
 const char *outside_file(int folder, const char *path, enum use use);
 
 /* Notes the files that the kernel and the loader have read for a new program. */
 void note_loaded_files(void);
 
-/* Backs up the machine's files that the server has newly read. Init calls this as a step ends. */
+/* Copies the machine's files that the server has newly read. Init calls this as a step ends. */
 void keep_outside_files(void);
 
-/* Mounts its backup over each changed file, for a new server. `copies` is the backup folder. */
+/* Mounts its kept copy over each changed file, for a new server. `copies` is the folder of kept
+ * copies. */
 void mount_outside_files(const char *copies);
 
 /* ---------------------------------------------------------------------------------- own_tmp.c */

@@ -327,7 +327,7 @@ struct server {
   unsigned hidden_count;
   uint64_t hidden[1 << 17];
 
-  /* The paths whose backups init must make or delete at the end of the step. */
+  /* The paths whose kept copies init must make or delete at the end of the step. */
   struct {
     bool is_kept;
     size_t bytes;

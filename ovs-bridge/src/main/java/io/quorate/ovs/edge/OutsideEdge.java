@@ -114,8 +114,7 @@ public final class OutsideEdge implements AutoCloseable {
       sweepNs = nowNs + SWEEP_NS;
       datagrams.countDrops();
       if (connections != null) {
-        connections
-            .acceptAll(); // Epoll reports no new event after accept ran out of descriptors.
+        connections.acceptAll(); // Epoll reports no new event after accept ran out of descriptors.
       }
     }
   }
