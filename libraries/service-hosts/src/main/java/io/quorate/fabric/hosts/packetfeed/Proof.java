@@ -161,7 +161,8 @@ final class Proof {
                 || (tied.hasReply() && datagrams.take(reply.sent, tied, oldestOpen()))
             : !reply.isShort();
     reply.sent.isAwaited &= !isFound;
-    reply.sent.isComplete = isFound && reply.digest.isBinding();
+    // A reply that was found among older, equal datagrams may still be on its way.
+    reply.sent.isComplete = isFound && reply.digest.isBinding() && !reply.isShort();
     return isFound;
   }
 
