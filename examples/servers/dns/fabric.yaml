@@ -1,6 +1,7 @@
 # Three switches with a server each, and two clients behind a fourth.
 fabric: dns
-bfd: 100ms               # frames avoid a link or a switch that has fallen silent
+# Frames avoid a switch that has fallen silent. A shorter interval costs Open vSwitch more processor time.
+bfd: 500ms
 service: {ip: 10.0.0.100, port: 53}
 paxos: {members: [S1, S2, S3], durability: durable, heartbeat: 50 ticks, election: 300..600 ticks}
 switches: [WAN0, S1, S2, S3]

@@ -57,7 +57,7 @@ class Listen(unittest.TestCase):
             self.assertEqual(client.recv(99), b":1\r\n")
             kill_listener()
             self.assertRaises(ConnectionResetError, client.recv, 1)
-        until(lambda: ":6379" in run("ss", "-lnt"))
+        until(lambda: "PONG" in run("sh", "-c", "redis-cli ping || true"))
         self.assertEqual(redis("incr", "count"), "2")
 
         live("stop")

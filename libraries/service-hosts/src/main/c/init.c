@@ -21,6 +21,10 @@ enum { FIRINGS_MAX = 10000 };
 #define LOOK_MIN MS
 #define LOOK_MAX (100 * MS)
 
+/* While nothing comes from outside, init asks at most this many processes for their signals at a
+ * time. */
+enum { ROUTINE_PROCESSES = 4 };
+
 /* A server is refused if it has not bound its port after waiting for so long. */
 #define UNBOUND_MAX (40 * SECOND)
 #define UNBOUND_WITHOUT_TIMER_MAX (10 * SECOND)
@@ -48,12 +52,23 @@ static void run_threads(void) {
   }
 }
 
+/* Asking a process for its signals wakes that process, so many processes are asked in turn. */
+static void expect_signals(unsigned processes_max) {
+  static unsigned next;
+  if (server->binder) server->binder->may_have_signals = true;
+  for (unsigned left = server->processes_used; left > 0 && processes_max > 0; left--) {
+    struct process *process = &server->processes[next++ % server->processes_used];
+    process->may_have_signals = true;
+    processes_max -= process->is_used;
+  }
+}
+
 /* Lets the server see its other sockets and its signals. True if any thread has gone on. */
-static bool look_outside(void) {
+static bool look_outside(unsigned processes_max) {
   uint64_t calls = server->calls;
   forward_signals();
   server->changes++;
-  EACH_PROCESS (each) each->may_have_signals = true;
+  expect_signals(processes_max);
   run_threads();
   return server->calls != calls;
 }
@@ -141,7 +156,7 @@ static ns run_without_port(void) {
     advance(timer);
     resume_busy_threads();
     run_threads();
-  } else if (look_outside()) {
+  } else if (look_outside(PROCESSES_MAX)) {
     waited_for_timer = 0;
   }
   return span;
@@ -279,9 +294,12 @@ static void await_step(void) {
   while (true) {
     ns now = real_now();
     if (now >= look_at) {
-      if (is_held()) stand_still();
+      bool was_held = is_held();
+      if (was_held) stand_still();
+      bool is_routine = has(PARKED_WAITS) && !was_held && look_span == LOOK_MAX;
       bool had_brief_waits = end_brief_waits();
-      bool has_input = look_outside() || had_brief_waits;
+      bool has_input =
+          look_outside(is_routine ? ROUTINE_PROCESSES : PROCESSES_MAX) || had_brief_waits;
       if (!server->binder) outlive_server();
       if (has_input) server->signs |= OUTSIDE_INPUT;
       look_span = has_input ? LOOK_MIN : MIN(2 * look_span, LOOK_MAX);

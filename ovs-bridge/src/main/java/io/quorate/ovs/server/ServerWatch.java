@@ -27,6 +27,7 @@ final class ServerWatch {
   private static final long SEARCH_NS = 250_000_000;
 
   private static final long CALM_SEARCH_NS = 1_000_000_000;
+  private static final long SEARCH_NS_PER_PROCESS = 200_000_000;
   private static final long YOUNG_NS = 5_000_000_000L;
 
   private static final Pattern DUAL_STACK = Pattern.compile("\\bino:(\\d+).*\\bv6only:0");
@@ -45,6 +46,7 @@ final class ServerWatch {
   private Set<Long> inodes = Set.of();
   private long changedNs = System.nanoTime();
   private long searchedNs;
+  private int processes;
   private boolean hasFailed;
 
   /** A server under the log's clock tells of its restarts itself, and its processes may end. */
@@ -82,7 +84,7 @@ final class ServerWatch {
     }
     inodes = bound;
     boolean isYoung = nowNs - changedNs < YOUNG_NS;
-    if (nowNs - searchedNs >= (isYoung ? SEARCH_NS : CALM_SEARCH_NS)) {
+    if (nowNs - searchedNs >= (isYoung ? SEARCH_NS : calmSearchNs())) {
       searchedNs = nowNs;
       findHolders(nowNs);
     }
@@ -102,11 +104,23 @@ final class ServerWatch {
     return isYoung;
   }
 
+  /**
+   * A search reads the descriptors of every process. Only without deterministic mode must it find
+   * restarts.
+   */
+  private long calmSearchNs() {
+    return countsHolders
+        ? CALM_SEARCH_NS
+        : Math.max(CALM_SEARCH_NS, processes * SEARCH_NS_PER_PROCESS);
+  }
+
   private void findHolders(long nowNs) {
     Map<RunningProcess, Long> before = Map.copyOf(holders);
     holders.clear();
     Set<Long> descendants = new TreeSet<>();
-    for (RunningProcess each : RunningProcess.in(live.hostNamespace(port.host().name()))) {
+    List<RunningProcess> all = RunningProcess.in(live.hostNamespace(port.host().name()));
+    processes = all.size();
+    for (RunningProcess each : all) {
       OpenFiles open = OpenFiles.of(each.pid());
       if (inodes.stream().anyMatch(open::hasSocket)) {
         holders.put(each, before.getOrDefault(each, nowNs));
