@@ -16,6 +16,8 @@ import java.util.function.Predicate;
 public final class StreamEdge {
 
   private static final int BEAT_PATIENCES_MIN = 5;
+  private static final int LEAP_MIN = 1 << 20;
+  private static final int LEAP_SPREAD = 1 << 30;
 
   /** A sixth of the time after which the servers give an edge up. */
   private static final long BEAT_NS_MAX = ServerStreams.SILENCE_NS / 6;
@@ -170,9 +172,9 @@ public final class StreamEdge {
   public void take(Segment answer) {
     EdgeConnection connection = connections.get(answer.connection());
     if (answer.kind() != Kind.DATA) {
-      nextNumber = Math.max(nextNumber, answer.offset() + 1);
+      passFormerNumber(answer.offset());
     } else if (answer.connection() >= nextNumber) {
-      nextNumber = answer.connection() + 1; // A former instance's opening was ordered late.
+      passFormerNumber(answer.connection()); // A former instance's opening was ordered late.
       hasSwept = false;
     }
     if (answer.kind() == Kind.BEAT) {
@@ -183,6 +185,17 @@ public final class StreamEdge {
       woken.add(connection);
     } else if (connection != null) {
       closed(connection, answer.has(Segment.REFUSED));
+    }
+  }
+
+  /**
+   * Continues far above a connection number of an earlier instance. The openings of that instance's
+   * next numbers may still be under way, and a new client must not get one of their connections.
+   * Each instance leaps by another distance.
+   */
+  private void passFormerNumber(long used) {
+    if (used >= nextNumber) {
+      nextNumber = used + LEAP_MIN + Math.floorMod(setup.firstNumber(), LEAP_SPREAD);
     }
   }
 

@@ -225,4 +225,19 @@ final class CrowdedEdgeTest implements StreamEdge.Output {
     assertThat(waitMs(quiet)).isLessThan(1_200);
     assertThat(waitMs(quiet)).isLessThan(200);
   }
+
+  @Test
+  void aLateOpeningOfAFormerEdgeBelongsToNoNewClient() {
+    servers.take(Segment.of(Segment.Kind.OPEN, 0, 0, 1, 50, 0), 1, 7, ++steps, nowNs, program);
+    servers.finishStep(nowNs, program);
+    pass(5);
+    servers.take(Segment.of(Segment.Kind.OPEN, 0, 0, 1, 51, 0), 1, 7, ++steps, nowNs, program);
+
+    new Client();
+    edge.pump();
+
+    assertThat(path)
+        .anyMatch(
+            each -> each.segment().kind() == Segment.Kind.DATA && each.segment().connection() > 51);
+  }
 }
