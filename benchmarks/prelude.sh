@@ -36,6 +36,6 @@ redis_rate() {
 
 # A fabric with fewer hosts would be faster.
 require_all_hosts() {
-  "$root/quorate" live status >status
-  [ "$(grep -c '1 of 1 host in step' status)" = 3 ] || { cat status >&2 && false; }
+  "$root/quorate" live status >hosts
+  [ "$(grep -c '1 of 1 host in step' hosts)" = 3 ] || { cat hosts >&2 && false; }
 }
