@@ -13,12 +13,13 @@ from redis_fabric import PATIENCE_SECONDS, ROOT, run
 TREE = Path("/run/tree")
 UNIT = "quorate-server"
 
-# The manual's commands, but the fabric has another name than the recipe.
+# The manual's commands, but the fabric has another name than the recipe, and a setting that a reload can change.
 INSTALL = """
 dpkg -i /quorate_*.deb
 cd /usr/share/quorate
 install -D -t /etc/quorate examples/servers/redis/fabric.yaml examples/servers/redis/serve
 sed -i 's/^fabric: .*/fabric: shop/' /etc/quorate/fabric.yaml
+echo 'sampling: {flows: [{name: votes, match: "dl_type=LEARN", one-in: 1111}]}' >>/etc/quorate/fabric.yaml
 cp tools/systemd/quorate-server.service /etc/systemd/system
 systemctl enable quorate-server
 """
@@ -90,9 +91,7 @@ class Systemd(unittest.TestCase):
         self.until(lambda: self.inside("cat /run/quorate/shop/watchdog.pid") != watchdog)
         self.assertEqual(self.shown("MainPID"), main)
 
-        self.inside("""cp /etc/quorate/fabric.yaml /new.yaml
-            echo 'sampling: {flows: [{name: votes, match: "dl_type=LEARN", one-in: 7777}]}' >>/new.yaml
-            quorate live reload /new.yaml""")
+        self.inside("sed s/1111/7777/ /etc/quorate/fabric.yaml >/new.yaml; quorate live reload /new.yaml")
         self.inside(f"systemctl restart {UNIT}; grep 7777 /run/quorate/shop/fabric.yaml")
         self.assertEqual(self.inside("redis-cli incr count"), "2")
 
