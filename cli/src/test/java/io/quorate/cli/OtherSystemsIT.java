@@ -33,21 +33,29 @@ final class OtherSystemsIT {
   @Test
   void theCasesAndTheServersPassOnThisKernel() throws IOException, InterruptedException {
     runServers();
-    runCases(".*"); }
+    runCases(".*");
+  }
 
   @Test
   void theCasesAndTheServersPassOnTheNewestKernel() throws IOException, InterruptedException {
     var _ = Programs.require("qemu-system-x86_64", "qemu-system-x86");
     assumeTree("newest-kernel");
     runServers("build/kernel-guest", "--newest");
- // Emulation is slow, so only the cases of threads, clocks and random bytes run.
- runCases(".*(thread|random|idle_|clock).*", "build/kernel-guest", "--newest"); }
+    // Emulation is slow, so only the cases of threads, clocks and random bytes run.
+    runCases(".*(thread|random|idle_|clock).*", "build/kernel-guest", "--newest");
+  }
 
- private static void runCases(String pattern, String... machine) throws IOException, InterruptedException {
-   List<String> command = new ArrayList<>(List.of(machine));
-   command.addAll(List.of("build/test-only", "PreloadedCasesTest#aCaseSeesWhatItSeesOnLinuxAndTheSameOnEveryHost", "-Dcases=" + pattern, "-Djunit.jupiter.execution.timeout.mode=disabled"));
-   assertThat(onDebian13(command)).contains(" 0 failed, 0 skipped");
- }
+  private static void runCases(String pattern, String... machine)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(machine));
+    command.addAll(
+        List.of(
+            "build/test-only",
+            "PreloadedCasesTest#aCaseSeesWhatItSeesOnLinuxAndTheSameOnEveryHost",
+            "-Dcases=" + pattern,
+            "-Djunit.jupiter.execution.timeout.mode=disabled"));
+    assertThat(onDebian13(command)).contains(" 0 failed, 0 skipped");
+  }
 
   private static void runServers(String... machine) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(machine));
