@@ -15,7 +15,7 @@ UNIT = "quorate-server"
 
 # The manual's commands, but the fabric has another name than the recipe, and a setting that a reload can change.
 INSTALL = """
-dpkg -i /quorate_*.deb
+dpkg --no-triggers -i /quorate_*.deb
 cd /usr/share/quorate
 install -D -t /etc/quorate examples/servers/redis/fabric.yaml examples/servers/redis/serve
 sed -i 's/^fabric: .*/fabric: shop/' /etc/quorate/fabric.yaml

@@ -39,7 +39,8 @@ final class XdpCacheTest {
   void build() {
     scratch = new Scratch();
     assumeTrue(XdpCache.obstacle().isEmpty(), XdpCache::obstacle);
-    live = scratch.up("wan-three", Scratch.options().withLinks(LinkMode.DIRECT));
+    // This fabric has no BFD, whose frames would add to the counters.
+    live = scratch.up("calm/wan-three", Scratch.options().withLinks(LinkMode.DIRECT));
     tapped = new TappedSwitch(live, "S1");
   }
 
