@@ -42,9 +42,7 @@ final class ShippedRecipes {
         .orElse(null);
   }
 
-  /**
-   * Finds the script in the shipped recipe whose {@code serve} file equals the server's program.
-   */
+  /** Finds the script in the shipped recipe whose start script equals the server's program. */
   private static @Nullable String besideOriginal(String server, String script) {
     Path recipes =
         Path.of(System.getProperty("quorate.home", ""), "examples/servers").toAbsolutePath();

@@ -18,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -132,7 +134,7 @@ final class ListeningMachinesTest {
     start("redis");
     long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
-    StringBuffer history = new StringBuffer();
+    Queue<String> history = new ConcurrentLinkedQueue<>();
     AtomicInteger names = new AtomicInteger();
     AtomicIntegerArray answers = new AtomicIntegerArray(TestMachines.NAMES.size());
     ExecutorService threads = Executors.newCachedThreadPool();
@@ -164,7 +166,7 @@ final class ListeningMachinesTest {
     }
 
     assertThat(clients).allSatisfy(Future::resultNow);
-    Files.writeString(root.resolve("history.edn"), history);
+    Files.writeString(root.resolve("history.edn"), String.join("", history));
     Invocation check = machines.on("m1", "check", "history.edn");
     System.out.print(check.out());
     assertThat(check.exitCode())

@@ -9,6 +9,7 @@ import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -22,7 +23,7 @@ final class MovingClient {
 
   private final int port;
   private final Random random;
-  private final StringBuffer history;
+  private final Queue<String> history;
   private final AtomicInteger names;
   private final AtomicIntegerArray answersByMachine;
 
@@ -30,7 +31,7 @@ final class MovingClient {
   MovingClient(
       int port,
       long seed,
-      StringBuffer history,
+      Queue<String> history,
       AtomicInteger names,
       AtomicIntegerArray answersByMachine) {
     this.port = port;
@@ -78,7 +79,7 @@ final class MovingClient {
   }
 
   private void record(int process, String type, boolean writes, int key, String value) {
-    history.append(
+    history.add(
         "{:process %s, :type :%s, :f :%s, :key %s, :value %s}%n"
             .formatted(process, type, writes ? "write" : "read", key, value));
   }

@@ -24,6 +24,8 @@ public final class SocketEvents implements PortLoop.Source, AutoCloseable {
    */
   public interface Handler {
     /**
+     * Reports that the state of the socket has changed.
+     *
      * @param isUnusual true after an end, an error or urgent data
      */
     void changed(boolean isReadable, boolean isUnusual);

@@ -12,6 +12,11 @@ public final class MacAddress {
 
   private MacAddress() {}
 
+  /** The address of a Paxos process: {@code 02:7a:GG:GG:NN:NN} is node N of group G. */
+  public static long ofPaxosNode(int group, int node) {
+    return 0x027AL << 32 | (long) group << 16 | node;
+  }
+
   /**
    * Reads {@code aa:bb:cc:dd:ee:ff}, upper or lower case, one or two digits between colons.
    *

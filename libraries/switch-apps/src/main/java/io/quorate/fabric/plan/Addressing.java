@@ -1,18 +1,20 @@
 package io.quorate.fabric.plan;
 
+import io.quorate.fabric.packet.MacAddress;
+
 /**
  * MAC addresses of the Paxos processes, locally administered: {@code 02:7a:GG:GG:NN:NN} is node N
  * of group G, and node 0 stands for the current leader.
  */
 public final class Addressing {
 
-  private static final long PREFIX = 0x027AL << 32;
+  private static final long PREFIX = ofNode(0, 0);
 
   private Addressing() {}
 
   /** Address of a member's Paxos process. */
   public static long ofNode(int group, int node) {
-    return PREFIX | (long) group << 16 | node;
+    return MacAddress.ofPaxosNode(group, node);
   }
 
   /** The node of a Paxos address, 0 for the leader; -1 for any other address. */

@@ -3,7 +3,7 @@ package io.quorate.fabric.hosts.site;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
-import io.quorate.fabric.plan.Addressing;
+import io.quorate.fabric.packet.MacAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,9 @@ public final class OutsideClients {
       Optional<Host> client = declaredClient(service, name);
       if (client.isPresent() || node > 0) {
         long mac =
-            client.map(Host::mac).orElseGet(() -> Addressing.ofNode(service.group().id(), node));
+            client
+                .map(Host::mac)
+                .orElseGet(() -> MacAddress.ofPaxosNode(service.group().id(), node));
         all.add(new Host("outside-" + name, Host.Role.CLIENT, name, FIRST_ADDRESS + index, mac));
       }
     }
