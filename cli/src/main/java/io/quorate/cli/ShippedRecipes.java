@@ -1,5 +1,7 @@
 package io.quorate.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
 import java.io.File;
@@ -22,6 +24,8 @@ final class ShippedRecipes {
   private static final Pattern RECIPE =
       Pattern.compile("((?<!\\S)/\\S*/)?(examples/servers/[\\w-]+/)serve\\b");
 
+  private static final int MAX_SCRIPT_BYTES = 64 << 10;
+
   private ShippedRecipes() {}
 
   /**
@@ -29,9 +33,13 @@ final class ShippedRecipes {
    * named script in that recipe's folder, quoted for the shell. Null if there is no such script.
    */
   static @Nullable String beside(String server, String script) {
-    Matcher recipe = RECIPE.matcher(server);
+    String program = scriptText(server);
+    String lastLine = program.substring(program.lastIndexOf('\n') + 1);
+    // A wrapper script ends by running the recipe.
+    Matcher recipe =
+        RECIPE.matcher(lastLine.startsWith("exec ") ? server + " " + lastLine : server);
     if (!recipe.find()) {
-      return besideOriginal(server, script);
+      return besideOriginal(program, script);
     }
     return Stream.of(recipe.group(1), System.getProperty("quorate.home", ""))
         .filter(Objects::nonNull)
@@ -42,19 +50,28 @@ final class ShippedRecipes {
         .orElse(null);
   }
 
-  /** Finds the script in the shipped recipe whose start script equals the server's program. */
-  private static @Nullable String besideOriginal(String server, String script) {
+  /** The text of the script that a command runs; empty if the command names no short file. */
+  private static String scriptText(String command) {
+    return shortText(
+        new File(command.strip().replaceFirst("^(exec +)?((ba)?sh +)?", "").split("\\s", 2)[0]));
+  }
+
+  private static String shortText(File file) {
+    return file.isFile() && file.canRead() && file.length() <= MAX_SCRIPT_BYTES
+        ? new String(UncheckedIo.get(() -> Files.readAllBytes(file.toPath())), UTF_8).strip()
+        : "";
+  }
+
+  /** Finds the named script in the shipped recipe whose start script has the given text. */
+  private static @Nullable String besideOriginal(String text, String script) {
     Path recipes =
         Path.of(System.getProperty("quorate.home", ""), "examples/servers").toAbsolutePath();
-    File program = new File(server.strip().replaceFirst("^exec +", "").split("\\s", 2)[0]);
-    if (!program.isFile() || !program.canRead() || !Files.isDirectory(recipes)) {
+    if (text.isEmpty() || !Files.isDirectory(recipes)) {
       return null;
     }
     return UncheckedIo.get(() -> FileTrees.list(recipes)).stream()
         .filter(each -> Files.exists(each.resolve(script)))
-        .filter(
-            each ->
-                UncheckedIo.get(() -> Files.mismatch(each.resolve("serve"), program.toPath())) < 0)
+        .filter(each -> text.equals(shortText(each.resolve("serve").toFile())))
         .map(each -> ShellText.word(each.resolve(script).toString()))
         .findFirst()
         .orElse(null);
