@@ -26,7 +26,7 @@ compare() { # TITLE COMMAND OTHER
     other=$($3)
     echo "${one:?} ${other:?}"
   done >readings
-  echo "| $1 | $(cut -d' ' -f1 readings | median %.0f) | $(cut -d' ' -f2 readings | median %.0f) | $(awk '{ print $1 / $2 }' readings | median %.2f) |"
+  echo "| $1 | $(cut -d' ' -f1 readings | median %.0f) | $(cut -d' ' -f2 readings | median %.0f) | $(awk '{ print $1 / $2 }' readings | median %.3g) |"
 }
 
 # Reads the output of redis-benchmark --csv.
