@@ -126,6 +126,8 @@ final class LiveFabricTest {
         .runIn(live.names().switchNamespace(), "ss", "-0", "-nlmp")
         .lines()
         .filter(each -> each.contains("ovs-vswitchd"))
+        // A socket of protocol 0 receives nothing. The switch opens one to send its first frame.
+        .filter(each -> !each.contains(" [0]:"))
         .toList();
   }
 
