@@ -21,9 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * The terminal's side of {@code attach}. SIGINT and SIGTERM end the run but not the process, which
- * exits once this is closed: with 1 after a violation, with 4 if Knossos disagrees, and otherwise
- * with 128 plus the signal.
+ * Handles the console output and the signals of {@code attach}. SIGINT and SIGTERM end the run, but
+ * the process exits only when this session is closed. The exit code is then 1 after a violation, 4
+ * if Knossos disagrees, and otherwise 128 plus the signal.
  */
 final class AttachSession implements AttachListener, AutoCloseable {
   private static final long STATUS_NS = 1_000_000_000L;
@@ -34,7 +34,10 @@ final class AttachSession implements AttachListener, AutoCloseable {
   private final ShutdownWork last;
   private volatile boolean interrupted;
 
-  /** The exit code of a failure, which replaces the exit code of a signal. */
+  /**
+   * The exit code if the run has found a violation or a bug, and otherwise 0. After Ctrl-C or
+   * SIGTERM, a nonzero code is used instead of 128 plus the signal.
+   */
   private volatile int failure = ExitCode.FINE;
 
   AttachSession(Console console, boolean json) {

@@ -25,8 +25,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks one file for {@code check}. The model comes from the options, or else from the history's
- * own declaration, or else from its calls.
+ * Checks one history file for {@code quorate check}. The model is the one that the options name, or
+ * else the one that the file names, or else is guessed from the operations.
  */
 final class FileCheck {
 
@@ -89,7 +89,10 @@ final class FileCheck {
     }
   }
 
-  /** Returns null for the history of a run whose model is not at hand. */
+  /**
+   * Chooses the model for a history, and returns the settings with that model. Null if the history
+   * comes from a Quorate run whose model is not available.
+   */
   private @Nullable CheckSettings settingsFor(Path file, History history) {
     if (classPath != null) {
       return settings.withModel(
@@ -102,7 +105,7 @@ final class FileCheck {
     if (name == null) {
       return isOfRun(file) && Recognition.of(history).isEmpty() ? null : settings;
     }
-    // Only the checkers' own kv takes --initial and --reading.
+    // --initial and --reading work only with the kv model of the checkers module.
     boolean hasOptions = settings.initial() != null || settings.reading() != null;
     if (hasOptions || (name.equals("kv") && !DeclaredModels.hasFileRequests(history))) {
       return settings.withModel("kv", null);
@@ -118,7 +121,10 @@ final class FileCheck {
         : application.model();
   }
 
-  /** Gives the verdict that the run has saved, unless Knossos is asked, which needs the model. */
+  /**
+   * Handles a history whose model is not available, by returning the verdict that its run has
+   * saved. Throws if there is no saved verdict, or if Knossos needs the model.
+   */
   private static CheckResult withoutModel(Path file, History history, boolean needsModel) {
     CheckResult saved = needsModel ? null : SavedVerdict.of(file);
     if (saved != null) {

@@ -34,7 +34,9 @@ final class KnossosOption {
     return isAsked;
   }
 
-  /** Refuses before the run begins, if Knossos is missing or will have nothing to check. */
+  /**
+   * Rejects {@code --knossos} before the run begins, if Knossos is missing or the run has no model.
+   */
   void requireUsable(boolean hasModel) {
     if (!isAsked) {
       return;
@@ -63,7 +65,8 @@ final class KnossosOption {
   }
 
   /**
-   * Asks about a live run after it is saved, so that Knossos cannot delay or lose the recordings.
+   * Adds Knossos's verdict to the report of a live run. Knossos reads the saved run, so a hang or
+   * crash in Knossos cannot delay or lose the recordings.
    *
    * @param ownModel is called only if a history declares a user's model
    */

@@ -10,7 +10,10 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where a live fabric takes clients that are not in its file. */
+/**
+ * The option {@code --listen}: the address at which ordinary programs can connect to the replicated
+ * server.
+ */
 final class ListenOption {
   @Option(
       names = "--listen",

@@ -128,7 +128,8 @@ final class LiveJoinVerb implements Callable<Integer> {
               options.up().runDirectory(fabric.name()), launch, console::complain);
           Agent agent = new Agent(options, console::complain);
           if (launch.listen() != null) {
-            // The processes of a killed agent would still hold the port.
+            // If an earlier "live join" was killed, its leftover processes may still hold the
+            // --listen port. Stop them before checking that the port is free.
             LiveFabric.stop(options.up().runDirectory(fabric.name()));
             ListenOption.check(launch, console);
           }

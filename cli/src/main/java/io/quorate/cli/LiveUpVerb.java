@@ -139,8 +139,8 @@ final class LiveUpVerb implements Callable<Integer> {
     if (staysInForeground) {
       onSignal = () -> stop(lasting);
     }
-    // From here on another command can stop the fabric. Without --foreground, Ctrl-C ends only the
-    // wait.
+    // Wait for the servers to replay the log. Meanwhile another command can stop the fabric.
+    // Without --foreground, Ctrl-C ends this wait and leaves the fabric running.
     ReplayWait.await(
         new FabricProcesses(live, launch),
         launch.hosts().start().timeout(),

@@ -17,7 +17,10 @@ final class SavedVerdict {
 
   private SavedVerdict() {}
 
-  /** Null unless the file is the history of a run. */
+  /**
+   * Returns the verdict that a run has saved for this history file; null if the file belongs to no
+   * run.
+   */
   static @Nullable CheckResult of(Path file) {
     Path directory = HistoryFiles.directoryOf(file);
     if (!HistoryFiles.isRun(directory)) {

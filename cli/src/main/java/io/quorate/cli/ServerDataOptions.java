@@ -13,8 +13,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The options for the servers that Quorate starts: their start, their first files, and their
- * images.
+ * The options for the servers that Quorate starts: how they start, which files they begin with, and
+ * how their state is saved.
  */
 final class ServerDataOptions {
 

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options for the start of a real server, wherever the server runs. */
+/** The command-line options that control a real server's startup, in simulated and live runs. */
 final class ServerStartOptions {
 
   @Option(
@@ -30,7 +30,7 @@ final class ServerStartOptions {
     return over(StartOptions.DEFAULT);
   }
 
-  /** The options that were not given keep their saved values. */
+  /** Returns {@code saved}, overridden by the options that were given on the command line. */
   StartOptions over(StartOptions saved) {
     StartOptions options = ignoresSeccomp ? saved.ignoringSeccomp() : saved;
     try {
@@ -45,7 +45,7 @@ final class ServerStartOptions {
     return timeoutNs != null;
   }
 
-  /** The options that were given. */
+  /** Returns the options that the user has given, as command-line arguments. */
   List<String> words() {
     List<String> words = new ArrayList<>();
     if (timeoutNs != null) {

@@ -35,7 +35,7 @@ final class ShippedRecipes {
   static @Nullable String beside(String server, String script) {
     String program = scriptText(server);
     String lastLine = program.substring(program.lastIndexOf('\n') + 1);
-    // A wrapper script ends by running the recipe.
+    // If the command is a user's wrapper script, its final "exec" line may name the recipe.
     Matcher recipe =
         RECIPE.matcher(lastLine.startsWith("exec ") ? server + " " + lastLine : server);
     if (!recipe.find()) {

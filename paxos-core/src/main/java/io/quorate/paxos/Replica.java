@@ -274,9 +274,9 @@ public final class Replica {
   }
 
   /**
-   * True if the given node's snapshot may replace the stored state, which may hold the only copy of
-   * some writes. False until that node has checked this replica's store, and after two logs were
-   * found to differ.
+   * True if a snapshot from the given node may overwrite this replica's stored state, which may
+   * hold the only copy of some writes. That node must first have checked the stored state for a
+   * rollback or a diverged log. Always false once such a problem was found.
    */
   public boolean mayInstallSnapshotOf(int node) {
     return !isDisowned()

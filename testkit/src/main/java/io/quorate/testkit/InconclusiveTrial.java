@@ -3,8 +3,9 @@ package io.quorate.testkit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A trial has found no wrong reply, but has not checked what it was asked to check. jqwik shrinks a
- * failure only to errors of the same class, so an inconclusive trial cannot replace a real failure.
+ * Thrown if a trial has found no wrong reply, but has tested too little to pass. It is a separate
+ * class so that jqwik, which shrinks only to errors of the same class, cannot shrink a real failure
+ * to this one.
  */
 public final class InconclusiveTrial extends AssertionError {
   private static final long serialVersionUID = 1L;

@@ -12,7 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Asks Knossos about each run of a trial, and keeps the opinions that do not agree. Thread-safe.
+ * Checks each run of a trial with Knossos, and remembers the runs for which Knossos does not
+ * confirm Quorate's verdict. Thread-safe.
  */
 final class KnossosOpinions {
 
@@ -37,7 +38,10 @@ final class KnossosOpinions {
     }
   }
 
-  /** Throws if the engines have disagreed, which is a bug in Quorate and not a failed test. */
+  /**
+   * Throws if Knossos and Quorate's checker have disagreed. That is a bug in Quorate, not in the
+   * code under test.
+   */
   synchronized void requireNoDispute(String trial) {
     if (!disputed.isEmpty()) {
       throw new IllegalStateException(trial + ": " + first(disputed));

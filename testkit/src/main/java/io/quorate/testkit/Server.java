@@ -85,8 +85,8 @@ public final class Server {
   }
 
   /**
-   * Tells a server that its seccomp filter is installed, although it is not. By default the call
-   * fails.
+   * Makes the server's call to install a seccomp filter report success without installing the
+   * filter. By default that call fails.
    */
   public Server ignoreSeccomp() {
     start = start.ignoringSeccomp();

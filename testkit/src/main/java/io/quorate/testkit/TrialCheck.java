@@ -46,7 +46,7 @@ final class TrialCheck {
   private final SavedRuns saved;
   private final KnossosOpinions knossos = new KnossosOpinions(BUDGET);
 
-  /** The requests of the user's file that some run has sent. */
+  /** The requests from the user's request file that at least one run has sent. */
   private final Set<String> sent = Collections.synchronizedSet(new TreeSet<>());
 
   /** The result of the first seed; null until it is known. */
@@ -269,7 +269,8 @@ final class TrialCheck {
     if (report.total(Figure.HISTORIES_CHECKED) == 0) {
       throw inconclusive("the model checked no reply, because its answer was always null");
     }
-    // With a model, the replies of a service without state are tested too.
+    // Decide whether the replies have tested anything. With a model, any two different replies
+    // suffice. Without a model, the replies must show that the service has state.
     Predicate<RunResult> isTelling = trial.model == null ? Replies::showState : Replies::differ;
     if (trial.sendsDefaultRequests() && !anyRun(report, isTelling)) {
       String text =

@@ -36,7 +36,10 @@ public record CheckSettings(
         model, ownModel, initial, reading, answers, fields, other, budget, terms, modelOptions);
   }
 
-  /** The same settings with another model; {@code own} is null for a model of the checkers. */
+  /**
+   * Returns a copy with another model. {@code own} is the model object, or null if {@code name}
+   * selects a built-in model.
+   */
   public CheckSettings withModel(String name, @Nullable Model<?> own) {
     return new CheckSettings(
         name, own, initial, reading, answers, fields, engine, budget, terms, modelOptions);

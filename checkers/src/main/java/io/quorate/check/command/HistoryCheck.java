@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Checks histories, and rejects a verdict that depends on how one was read. */
+/**
+ * Checks histories. A history is rejected if its file has several plausible interpretations with
+ * different verdicts.
+ */
 public final class HistoryCheck {
   private final CheckSettings settings;
   private final ModelChoice models;

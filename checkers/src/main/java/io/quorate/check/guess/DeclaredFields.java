@@ -15,12 +15,18 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the fields of a {@link Declaration}, and finishes such a history without any guess. */
+/**
+ * Parses the extra fields that Quorate's own runs write into a history file. The fields name the
+ * model and say what each reply means, so nothing has to be guessed; see {@link Declaration}.
+ */
 final class DeclaredFields {
 
   private final String file;
 
-  /** The {@link ReplyClaims} that the file has, by the index of each claim's event. */
+  /**
+   * What each reply says about its key, such as the key's old value. The map's key is the index of
+   * the reply's event.
+   */
   private final Map<Long, Tagged> claims = new HashMap<>();
 
   private @Nullable String model;
@@ -29,7 +35,10 @@ final class DeclaredFields {
     this.file = file;
   }
 
-  /** Reads and removes an event's Quorate fields. Call after its standard fields are read. */
+  /**
+   * Reads and removes an event's {@code :quorate} and {@code :quorate-claim} fields. Call after the
+   * standard fields are read.
+   */
   void take(RawEvent raw) {
     raw.unknown.removeIf(field -> take(field, raw));
   }
@@ -83,8 +92,9 @@ final class DeclaredFields {
   }
 
   /**
-   * Completes a parsed history. An excerpt that has lost its declaration gets the model kv, because
-   * only key-value histories have {@link ReplyClaims}.
+   * Adds the model's name and the {@code :quorate-claim} fields to a parsed history. An excerpt of
+   * a file may lack the first line, which names the model. The model is then kv, because only
+   * key-value histories have such fields.
    */
   History finish(History parsed, Keying keying) {
     return Declaration.with(

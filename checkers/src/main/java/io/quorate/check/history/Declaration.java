@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how the history of a run must be read. Such a history is read literally, without the guesses
- * that the histories of other tools need. Its file has two further fields, which other tools
- * ignore:
+ * The metadata in the history file of a Quorate run, which names the model that checks the history.
+ * With this metadata, the parser needs none of the guesses that it makes for other tools' files.
+ * The metadata has two fields, which other tools ignore:
  *
  * <pre>
  *   :quorate {:format 2, :model "kv"}    in the first invocation
@@ -23,13 +23,15 @@ public final class Declaration {
   public static final String FIELD = "quorate";
   public static final String CLAIM_FIELD = "quorate-claim";
 
-  /** Format 1 stands for the histories that have no declaration. */
+  /**
+   * The version of the history file format. A file without a {@code :quorate} field is version 1.
+   */
   public static final long FORMAT = 2;
 
-  /** The name of every model that consists of a user's classes. */
+  /** The model name that a history file has if the user has supplied the model. */
   public static final String OWN_MODEL = "own";
 
-  /** The name for a history that no model can check. */
+  /** The model name that a history file has if no model can check the history. */
   public static final String NO_MODEL = "none";
 
   private Declaration() {}
@@ -44,7 +46,10 @@ public final class Declaration {
     return history.model();
   }
 
-  /** Visits the events as a file has them, and passes the further fields of each client event. */
+  /**
+   * Visits the events in the form in which they are written to a file. Each client event comes with
+   * its {@code :quorate} or {@code :quorate-claim} field, if it has one.
+   */
   static void forEachWritten(
       History history,
       BiConsumer<Event, Map<String, Object>> onEvent,

@@ -61,7 +61,7 @@ public final class HistoryInternals {
     return outcome.eventType();
   }
 
-  /** Returns a copy in which each client event is rewritten. The copy has no declaration. */
+  /** Returns a copy in which each client event is rewritten. The copy does not name a model. */
   public static History withEvents(History history, UnaryOperator<Event> rewriting) {
     HistoryBuilder builder = new HistoryBuilder();
     history.forEachEvent(

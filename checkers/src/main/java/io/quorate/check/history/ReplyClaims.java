@@ -9,19 +9,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplyClaims {
 
-  /** The value before the call. */
+  /** Tags a reply that reports the value that the key had before the update. */
   public static final String OLD = "old";
 
-  /** The value after the call, or the length of that value. */
+  /** Tags a reply that reports the key's value after the update, or the length of that value. */
   public static final String NEW = "new";
 
-  /** Whether the key had a value before the call. */
+  /** Tags a reply that reports whether the key had a value before the update. */
   public static final String EXISTED = "existed";
 
-  /** A cas did not find the value that it expected. If true, the key had some other value. */
+  /**
+   * Tags the reply of a compare-and-set that did not find the expected value. The tagged value is
+   * true if the reply also shows that the key exists.
+   */
   public static final String MISMATCH = "mismatch";
 
-  /** The text of a reply that the protocol does not allow in any state. */
+  /** Tags the text of a reply that is wrong whatever value the key has. */
   public static final String IMPOSSIBLE = "impossible";
 
   private static final Set<String> TAGS = Set.of(OLD, NEW, EXISTED, MISMATCH, IMPOSSIBLE);

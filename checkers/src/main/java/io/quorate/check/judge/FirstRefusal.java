@@ -17,16 +17,18 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the first wrong reply in the order in which a system is known to have run its operations.
- * The longest order that a model accepts may pass that reply by, and end at an innocent one.
+ * Finds the first wrong reply by running the operations through the model in the order of the
+ * replicated log. A linearizability search may reorder the operations, and then blame a later,
+ * correct reply.
  */
 final class FirstRefusal {
 
   private FirstRefusal() {}
 
   /**
-   * Returns the first reply that the model refuses in log order. Null if there is none, or if a
-   * successful operation has no position in the log.
+   * Runs the operations through the model in log order, and returns the first whose reply is wrong.
+   * Returns null if all replies are right, or if the log position of a successful operation is
+   * unknown.
    */
   static <S> @Nullable DeadEnd in(History history, Model<S> model) {
     Partitions partitions = new Partitions(history, model);

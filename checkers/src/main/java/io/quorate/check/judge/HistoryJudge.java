@@ -27,12 +27,15 @@ public final class HistoryJudge {
 
   private HistoryJudge() {}
 
-  /** Judges with the cheapest engine that applies. */
+  /** Checks the history for linearizability with the cheapest algorithm that applies. */
   public static Verdict verdict(History history, Model<?> model, Budget budget) {
     return judge(history, model, Engine.AUTO, budget).verdict();
   }
 
-  /** Judges the history with the given engine. Exceptions of {@link Checker#judge} pass through. */
+  /**
+   * Checks the history for linearizability with the given algorithm. The verdict is unknown if the
+   * history has no reply that could have been wrong.
+   */
   public static <S> Answer judge(History history, Model<S> model, Engine engine, Budget budget) {
     Answer answer = Checker.judge(history, model, engine, budget);
     if (answer.verdict() instanceof Verdict.Valid valid) {
@@ -59,7 +62,10 @@ public final class HistoryJudge {
     return verdict instanceof Verdict.Unknown unknown && unknown.why() == Exhaustion.UNSUITED;
   }
 
-  /** Says why a valid history has tested nothing; null if some reply was checked. */
+  /**
+   * Returns the reason why a history is only trivially linearizable, such as "no operation
+   * succeeded". Null if some reply was really checked.
+   */
   private static <S> @Nullable String whyEmpty(
       History history, Model<S> model, Verdict.Valid valid, Budget budget) {
     if (history.calls().stream().noneMatch(HistoryJudge::hasResult)) {
@@ -75,7 +81,7 @@ public final class HistoryJudge {
     if (!(model instanceof PartialModel<S> partial)) {
       return null;
     }
-    // Knossos does not report the order that it has found.
+    // Knossos does not report its linearization, so Quorate's own checker has to find one.
     Verdict ordered = valid.orders().isEmpty() ? Checker.check(history, model, budget) : valid;
     return ordered instanceof Verdict.Valid found
             && found.orders().stream().noneMatch(order -> checksReply(partial, order))

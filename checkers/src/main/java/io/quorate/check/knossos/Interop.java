@@ -109,7 +109,8 @@ final class Interop {
         yield initial == null ? constructor.invoke() : constructor.invoke(toClojure(initial));
       }
       case Query.InJava given -> {
-        // Memoizing tries every call in every state, and a user's model may be slow.
+        // Turn off Knossos's precomputation of state transitions. It tries every call in every
+        // state, and a user's model may be slow.
         boundExploration(0);
         yield new ModelAdapter<>(given.model(), given.calls()).initial();
       }

@@ -24,7 +24,9 @@ final class Queries {
   private final History history;
   private final Model<?> model;
 
-  /** The name of the equivalent model of Knossos; empty if there is none. */
+  /**
+   * The name of Knossos's built-in equivalent of the model being checked; empty if there is none.
+   */
   private final String name;
 
   private final Translator translator;
@@ -36,7 +38,10 @@ final class Queries {
     this.translator = new Translator(name, !name.isEmpty() && InitialState.nilSaysNothing(model));
   }
 
-  /** A user's model may have the name of a built-in model, and yet behave differently. */
+  /**
+   * Returns the name of Knossos's equivalent of a model, or an empty string. A user's model never
+   * has an equivalent, even if it has the name of a built-in model.
+   */
   private static String nameOf(Model<?> model) {
     if (model.getClass().getPackage() != Models.class.getPackage()) {
       return "";
@@ -56,7 +61,8 @@ final class Queries {
   }
 
   /**
-   * Leaves out partitions with only crashed operations, which are always valid. May throw {@link
+   * Translates a history into one Knossos query for each independent partition, such as a key. A
+   * partition in which no operation completed is always valid, and is left out. May throw {@link
    * ModelMismatch}.
    */
   static List<Query> of(History history, Model<?> model) {
@@ -69,7 +75,10 @@ final class Queries {
         .toList();
   }
 
-  /** A model of Knossos is preferred, because the opinion then depends on none of our models. */
+  /**
+   * Builds the Knossos query for one partition of the history. The query uses Knossos's own model
+   * if possible, so that a bug in Quorate's models cannot affect the second opinion.
+   */
   private Query query(@Nullable Object partition, int[] ids) {
     int completed =
         (int) IntStream.of(ids).filter(id -> history.returnedAt(id) != History.NEVER).count();

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition, translated for Knossos.
+ * One independent part of a history, such as the operations on one key, translated for Knossos.
  *
  * @param completed the number of operations that did not crash
  */
@@ -16,9 +16,15 @@ record Query(
   /** The model against which Knossos checks a partition. */
   sealed interface Specification {}
 
-  /** A function in {@code knossos.model}, with {@code initial} as its argument if it takes one. */
+  /**
+   * One of Knossos's built-in models. {@code name} is its constructor in {@code knossos.model}, and
+   * {@code initial} is the initial state, if the constructor takes one.
+   */
   record OfKnossos(String name, @Nullable Object initial) implements Specification {}
 
-  /** A model in Java. The value of each event is an index into {@code calls}. */
+  /**
+   * A Java model that Knossos calls through an adapter. The events given to Knossos carry an index
+   * into {@code calls} as their value.
+   */
   record InJava(Model<?> model, List<Call> calls) implements Specification {}
 }

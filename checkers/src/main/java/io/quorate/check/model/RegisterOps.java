@@ -136,7 +136,10 @@ final class RegisterOps {
     return equal ? new Held(pair.get(1)) : null;
   }
 
-  /** Checks an answer that is one of the {@link ReplyClaims}, and accepts any other answer. */
+  /**
+   * True if what a reply says about the register fits the register's values before and after the
+   * call. An answer that is none of the {@link ReplyClaims} always fits.
+   */
   static boolean allowsReply(Held before, Held after, @Nullable Object answer) {
     if (!(answer instanceof Tagged claim)) {
       return true;

@@ -22,12 +22,18 @@ public final class Order extends AbstractList<Operation> implements RandomAccess
     this.isRecorded = isRecorded;
   }
 
-  /** The order in which a system is known to have run these operations. */
+  /**
+   * Returns the order in which the system under test really ran the operations {@code ids}, for
+   * example according to its log.
+   */
   public static Order recorded(History history, int[] ids) {
     return new Order(history, ids, true);
   }
 
-  /** True for a system's own order, which need not be the longest order that a model accepts. */
+  /**
+   * True if the system under test really ran the operations in this order. False if the checker's
+   * search has found the order.
+   */
   public boolean isRecorded() {
     return isRecorded;
   }

@@ -52,7 +52,8 @@ public non-sealed interface ProvidedStore extends Application {
   }
 
   /**
-   * Loads the store. Throws a {@link BadFile} naming {@code subject} if the class path lacks it.
+   * Loads the etcd-compatible store through {@link ServiceLoader}. Throws a {@link BadFile} naming
+   * {@code subject} if the store is not on the class path.
    */
   static ProvidedStore load(String subject) {
     return ServiceLoader.load(ProvidedStore.class, ProvidedStore.class.getClassLoader())

@@ -111,7 +111,10 @@ public record RealServer(
     return workload != null && script == null ? builtIn : besideScript(builtIn);
   }
 
-  /** A model that checks the built-in protocol's calls, and ignores the user's requests. */
+  /**
+   * Wraps a model so that it checks the requests of the built-in workload, and ignores those from
+   * the user's request file.
+   */
   public static Model<?> besideScript(Model<?> builtIn) {
     return new BesideScript<>(builtIn);
   }

@@ -7,12 +7,16 @@ import io.quorate.fabric.app.Protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records all that a reply says about its key, so that the model can check it. Replies have the
- * form of the protocol {@code kv}, into which the channels translate those of memcached and Redis.
+ * Records key-value replies in the history, with all that each reply says about its key. The
+ * replies must be in the text protocol {@code kv}; memcached and Redis replies are translated
+ * before they get here.
  */
 public final class KeyValueReplies {
 
-  /** Memcached has the key of a cas, but the client did not know which version to send. */
+  /**
+   * The reply to a memcached cas if the key exists, but the client knew no version (cas token) to
+   * send.
+   */
   static final String EXISTS = "exists";
 
   private final Protocol protocol;
@@ -32,12 +36,18 @@ public final class KeyValueReplies {
     this.reportsAbsentKeys = protocol != Protocol.KEY_VALUE;
   }
 
-  /** True if the reply to a call of {@code f} has the new value's length, and not that value. */
+  /**
+   * True if the reply to the operation {@code f} gives only the length of the new value, as Redis's
+   * APPEND does.
+   */
   boolean isLength(String f) {
     return protocol == Protocol.REDIS && f.equals("append");
   }
 
-  /** Completes the pending call of {@code f}, and returns false if that call has failed. */
+  /**
+   * Records the reply to a client's pending operation {@code f} in the history. Returns false if
+   * the operation has failed.
+   */
   boolean record(String f, String answer, HistoryRecorder history, int process, long nowNs) {
     boolean isNil = answer.equals("nil");
     if (f.equals("get") && (isNil || begins(answer, "ok"))) {
@@ -85,7 +95,10 @@ public final class KeyValueReplies {
     return claim == null ? new Tagged(ReplyClaims.IMPOSSIBLE, answer) : claim;
   }
 
-  /** What the reply to a cas claims; null if the reply does not report a comparison. */
+  /**
+   * Returns what the reply to a failed compare-and-set says about the key: that it is absent, that
+   * it did not match, or its value. Null for any other reply.
+   */
   public static @Nullable Tagged ofFailedCas(String answer) {
     if (answer.equals("nil")) {
       return new Tagged(ReplyClaims.EXISTED, false);

@@ -16,7 +16,10 @@ final class MemcachedChannel extends NumberedChannel {
 
   private static final String NEVER = "18446744073709551615";
 
-  /** The reply to {@code gets}, with key, length, version and value. Clients store the flags 0. */
+  /**
+   * Matches the reply to {@code gets}, and captures key, length, version and value. The flags field
+   * must be 0, because the clients always store 0.
+   */
   private static final Pattern ITEM =
       Pattern.compile("VALUE (\\S+) 0 (\\d{1,9}) (\\d{1,20})\r\n(.*)\r\nEND\r\n", Pattern.DOTALL);
 

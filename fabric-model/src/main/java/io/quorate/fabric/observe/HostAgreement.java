@@ -76,8 +76,8 @@ public final class HostAgreement implements Observer {
   private boolean hasSeed;
 
   /**
-   * Tracks the servers' restarts from saved files. Slot numbers stand in for log offsets, and the
-   * clock's time is unused.
+   * The log's clock, used here only to track whether the servers are restarting from saved files.
+   * It is given Paxos slot numbers in place of log offsets.
    */
   private LogEntry.Clock clock = new LogEntry.Clock(0, new Step.Seed(0, 0), 0);
 
@@ -136,7 +136,9 @@ public final class HostAgreement implements Observer {
     }
   }
 
-  /** True while the log takes no step, because the servers restart from their files. */
+  /**
+   * True while the servers restart from their saved files. The log accepts no requests meanwhile.
+   */
   public boolean isRestarting() {
     return clock.restart() != null;
   }

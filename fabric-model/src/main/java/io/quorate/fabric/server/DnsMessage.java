@@ -100,8 +100,8 @@ public record DnsMessage(int id, int flags, Question question, List<Answer> answ
   }
 
   /**
-   * A query's question, or a reply's response code and answers. Wrong flags and a wrong question
-   * are named too.
+   * Formats a query's question, or a reply's response code and answers. The text also shows
+   * unexpected flags, and a question that does not match the answers.
    */
   public String text() {
     if (!isReply()) {

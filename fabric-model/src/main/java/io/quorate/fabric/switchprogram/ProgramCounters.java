@@ -16,15 +16,15 @@ public final class ProgramCounters {
   }
 
   /**
-   * Repeats the count of {@code NO_RECIPIENT} under the key that it had until release 0.5.0,
-   * because scripts may use either key.
+   * Returns the counters with {@code NO_RECIPIENT} listed twice: under its present name, and under
+   * its name of release 0.5.0. Users' scripts may read either name.
    */
   public static Map<String, Long> withFormerKey(Map<String, Long> counts) {
     List<String> keys =
         List.of(
             Reason.NO_RECIPIENT.meaning(),
             "datagrams of servers' timers for an address that is no client's");
-    // The saved counts of an upgraded fabric may have a part under each key.
+    // After an upgrade, the saved counters may have both the old and the new name, so add them up.
     long total = keys.stream().mapToLong(key -> counts.getOrDefault(key, 0L)).sum();
     Map<String, Long> all = new LinkedHashMap<>(counts);
     if (total > 0) {

@@ -58,7 +58,9 @@ public interface Registers {
     return own != 0 && own != clusterId;
   }
 
-  /** The id that {@link #joinCluster} has set, or 0. */
+  /**
+   * The id of the cluster whose packets this switch delivers to its hosts; 0 if none is set yet.
+   */
   static int clusterOf(Registers registers) {
     return (int) registers.get(Places.CLUSTER);
   }

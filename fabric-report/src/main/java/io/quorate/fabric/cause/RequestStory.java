@@ -48,7 +48,10 @@ final class RequestStory {
         : "request " + request.sent.event.requestName();
   }
 
-  /** The name of a request, with the number by which a run's summary and {@code check} call it. */
+  /**
+   * Returns a request's name with its operation id, which is the id that a run's summary and {@code
+   * check} print.
+   */
   String numbered(int id) {
     String name = name(id);
     return name.startsWith("operation ") ? name : name + " (operation " + id + ")";

@@ -166,8 +166,8 @@ public final class SavedRun {
   }
 
   /**
-   * {@code fine}, {@code violation} or {@code unknown}: the summary's word, unless a history is
-   * wrong.
+   * Returns the run's outcome: {@code fine}, {@code violation} or {@code unknown}. An invalid
+   * history always gives {@code violation}. Otherwise the outcome comes from the saved summary.
    */
   public String outcome() {
     return histories.stream().anyMatch(each -> each.findings().isInvalid()) ? "violation" : outcome;

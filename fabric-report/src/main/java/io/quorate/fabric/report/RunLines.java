@@ -18,7 +18,7 @@ public final class RunLines {
   /** Labels what a verdict does not cover. */
   public static final String NOT_CHECKED = Label.NOT_CHECKED.word();
 
-  /** Says why a run without a violation has not passed. */
+  /** The message for a run whose outcome is unknown because no reply could be checked. */
   public static final String NOTHING_CHECKED =
       "the clients got no reply that could have been wrong, so the outcome is unknown";
 
@@ -107,7 +107,10 @@ public final class RunLines {
     return Line.each(Label.VIOLATION, texts);
   }
 
-  /** The verdict on a history, and then {@code details}. */
+  /**
+   * Builds the summary line that says whether the history is linearizable, followed by {@code
+   * details}.
+   */
   public static Line history(Verdict verdict, String details) {
     String words =
         switch (verdict) {

@@ -8,7 +8,7 @@ public enum RunOutcome {
   /** Nothing was found wrong, but something could not be checked. */
   UNKNOWN,
   VIOLATION,
-  /** Two engines have given different verdicts on one history. */
+  /** Knossos and Quorate's own checker have given different verdicts on one history. */
   BUG;
 
   /** For a run that differs from its recording: another version may legitimately differ. */

@@ -4,8 +4,8 @@
  *
  * <p>The lines {@code long wait} name the three worst causes, which are derived from the faults and
  * the topology. A cut path or a missing quorum is reported if a client has waited for two of the
- * longest election timeouts. Suspects are reported if a wait exceeds the bound with a healthy
- * leader.
+ * longest election timeouts. Causes that are only possible are reported if a client has waited
+ * longer than is allowed under a healthy leader.
  *
  * <p>Internal: may change in any version. Scripts depend on the labels and the JSON keys.
  */

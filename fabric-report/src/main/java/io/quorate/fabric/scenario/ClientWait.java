@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A client's wait for an answer. It includes the waits for the requests just given up. */
+/**
+ * An interval in which a client got no answer. If the client gives up a request and sends another,
+ * the waiting times add up.
+ */
 public record ClientWait(long fromNs, long toNs) {
 
   /** Receives the beginnings and ends of the faults that a history has noted. */
@@ -19,10 +22,9 @@ public record ClientWait(long fromNs, long toNs) {
   }
 
   /**
-   * All waits of a history.
+   * Returns the intervals in which the history's clients waited for answers.
    *
-   * @param endNs a request that is open at the end has waited until this time, if it was sent
-   *     earlier
+   * @param endNs the end of the run, until which the requests that are still pending have waited
    */
   public static List<ClientWait> in(History history, long endNs, FaultMarks faults) {
     List<ClientWait> waits = new ArrayList<>();

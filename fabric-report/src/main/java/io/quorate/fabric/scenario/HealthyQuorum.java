@@ -48,8 +48,8 @@ public final class HealthyQuorum {
   }
 
   /**
-   * With {@code acceptsLossyLinks}, a way may cross links that have a {@code loss} in the fabric
-   * file.
+   * Prepares to check whether a quorum is reachable under the given conditions. With {@code
+   * acceptsLossyLinks}, paths may use links that have a {@code loss} in the fabric file.
    */
   HealthyQuorum(Fabric fabric, Conditions now, boolean acceptsLossyLinks) {
     this.acceptsLossyLinks = acceptsLossyLinks;

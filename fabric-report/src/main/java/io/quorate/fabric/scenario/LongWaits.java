@@ -27,10 +27,13 @@ import org.jspecify.annotations.Nullable;
 public final class LongWaits {
   private static final int LINES_MAX = 3;
 
-  /** An ordinary fail-over takes less than so many of the longest election timeouts. */
+  /**
+   * The time allowed for a normal fail-over, as a multiple of the maximum election timeout. Shorter
+   * client waits are not reported.
+   */
   private static final long ELECTIONS = 2;
 
-  /** The part of one wait that has one cause. */
+  /** The part of a client's waiting time that is attributed to one cause. */
   private record Share(long fromNs, long ns) {}
 
   private final Fabric fabric;
@@ -38,11 +41,12 @@ public final class LongWaits {
   private final long failOverNs;
   private final long boundNs;
 
-  /** By the time at which each period begins. */
+  /** The periods of the run in which the active faults stay the same, keyed by start time. */
   private final TreeMap<Long, WaitCauses.Period> periods = new TreeMap<>();
 
   /**
-   * Each instance serves one call of {@link #explain}. {@code fabric} is the service's own view.
+   * Creates an instance for a single call of {@link #explain}. If the network has several services,
+   * {@code fabric} must describe the service whose waits are explained.
    */
   public LongWaits(Fabric fabric, Workload workload, WaitCauses.Setting setting) {
     this.fabric = fabric;
@@ -53,7 +57,8 @@ public final class LongWaits {
   }
 
   /**
-   * A line for each of the worst causes, with the longest that one client waited for that cause.
+   * Returns a summary line for each of the worst causes of client waits. Each line gives the
+   * longest wait with that cause.
    */
   public List<String> explain(FaultSchedule played, History history) {
     Map<String, Fault> faults = new TreeMap<>();
@@ -104,8 +109,8 @@ public final class LongWaits {
   }
 
   /**
-   * Divides a wait by cause, and keeps the long parts. With {@code needsALine}, the longest part is
-   * kept even if it is short.
+   * Splits a client's waiting time by cause, and returns the parts that are long enough to report.
+   * With {@code needsALine}, the longest part is returned even if it is short.
    */
   private Map<WaitCauses.Cause, Share> notableShares(
       ClientWait wait, boolean needsALine, Map<Long, WaitCauses.Cause> known) {

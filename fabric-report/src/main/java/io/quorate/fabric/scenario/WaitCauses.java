@@ -18,21 +18,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says what keeps the clients of one service waiting while certain faults act. The answer follows
- * from the faults and the topology alone: a fault is blamed only if the obstacle is gone without
- * that fault, and {@code bfd} is advised only if routes around the silent links remove the
- * obstacle.
+ * Explains from the active faults and the topology why a service's clients get no answers. A fault
+ * is blamed only if removing that fault would unblock the clients. BFD (link failure detection) is
+ * recommended only if routing around the failed links would unblock them.
  */
 public final class WaitCauses {
 
   /** The kind of run, which decides what effect a fault has. */
   public enum Setting {
     SIMULATED,
-    /** The bridge of a paused switch keeps forwarding. */
+    /**
+     * A run on real switches. An Open vSwitch bridge keeps forwarding while its Paxos process is
+     * paused.
+     */
     LIVE,
-    /** The bridge of a crashed switch keeps forwarding too, and no link has BFD. */
+    /**
+     * A run attached to an existing network, such as Mininet. A bridge keeps forwarding while its
+     * Paxos process is paused or has crashed. No link has BFD.
+     */
     ATTACHED,
-    /** Clients call the members directly, so the paths of the flow tables do not matter. */
+    /**
+     * A run with Paxos in ordinary processes instead of switches. Clients call the members
+     * directly, so flow tables do not matter.
+     */
     NODES
   }
 
@@ -44,7 +52,10 @@ public final class WaitCauses {
    */
   record Period(List<TimedFault> active, Configuration configuration, String latest) {}
 
-  /** {@code isCertain} is false if clients can also be served under these faults. */
+  /**
+   * An explanation of why clients waited. {@code isCertain} is false if the explanation is only a
+   * guess, because the faults need not have blocked the clients.
+   */
   record Cause(String text, boolean isCertain) {}
 
   /** A condition for serving clients, and the text that is printed if the condition fails. */
@@ -64,8 +75,8 @@ public final class WaitCauses {
           new Need("too few service hosts could answer", this::hasServers));
 
   /**
-   * The condition that clients reach every possible leader. A history does not record who has led,
-   * so a failure of this condition may have been harmless.
+   * The condition that a client can reach every member that might be the leader. The history does
+   * not record the real leader, so an unreachable member is only a possible cause of a wait.
    */
   private final Need anyLeader =
       new Need(
@@ -83,7 +94,10 @@ public final class WaitCauses {
     return BFD_INTERVALS * link.bfdIntervalNs();
   }
 
-  /** True for an instant fault after which a member cannot vote until an operator acts. */
+  /**
+   * True if the fault is a lost disk that keeps a member from voting in Paxos until an operator
+   * acts.
+   */
   boolean takesAVoteAway(Fault fault) {
     return fault instanceof Fault.DiskLost && setting != Setting.NODES;
   }
@@ -135,7 +149,10 @@ public final class WaitCauses {
                 true));
   }
 
-  /** An obstacle that BFD cannot remove comes first, because advice on BFD would then mislead. */
+  /**
+   * Looks for a cut network path that explains why clients wait. Cuts that no rerouting can avoid
+   * are reported first, so that the report does not recommend BFD in vain.
+   */
   private Optional<Cause> cutPath(Period period, long nowNs, List<Need> needs, boolean isCertain) {
     List<TimedFault> cuts = those(period.active(), WaitCauses::isTotal);
     BiPredicate<TimedFault, Link> always = (_, _) -> true;
@@ -214,7 +231,10 @@ public final class WaitCauses {
         false);
   }
 
-  /** {@code noticed} tells whether the switches know that a fault has silenced a link. */
+  /**
+   * True if a condition for serving clients holds under these faults. {@code noticed} tells whether
+   * the switches have detected that a fault has cut a link.
+   */
   private boolean isMet(
       Need need, Period period, List<TimedFault> faults, BiPredicate<TimedFault, Link> noticed) {
     List<Fault> onPaths = new ArrayList<>();

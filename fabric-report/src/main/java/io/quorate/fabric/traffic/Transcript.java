@@ -61,7 +61,7 @@ final class Transcript {
     ok(exchange, new Invocation("get", call.key(), null), value);
   }
 
-  /** The reply says that the call succeeded, and that its key had a value. */
+  /** Records a successful operation whose reply shows that the key existed. */
   void found(Exchange exchange, Invocation call) {
     ok(exchange, call, new Tagged(ReplyClaims.EXISTED, true));
   }

@@ -17,7 +17,9 @@ import io.quorate.fabric.traffic.UnknownStart;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Translates between the models of runs and the names in their histories' {@link Declaration}s. */
+/**
+ * Converts between a consistency model and the name under which a history file records that model.
+ */
 public final class DeclaredModels {
 
   private DeclaredModels() {}
@@ -41,7 +43,10 @@ public final class DeclaredModels {
     return Declaration.with(isOwn ? Declaration.OWN_MODEL : model.name(), history);
   }
 
-  /** The built-in model that the history declares; null if it declares no such model. */
+  /**
+   * Returns the built-in model, such as kv, that the history's file names. Null if the file names a
+   * user's model or no model.
+   */
   public static @Nullable Model<?> of(History history) {
     Supplier<Model<?>> model = builtIn(Declaration.modelOf(history));
     if (model == null) {
@@ -50,14 +55,14 @@ public final class DeclaredModels {
     return hasFileRequests(history) ? RealServer.besideScript(model.get()) : model.get();
   }
 
-  /** True if clients have sent lines of a user's file, which no model checks. */
+  /** True if the history has requests from a user's request file. No model checks such requests. */
   public static boolean hasFileRequests(History history) {
     return history.calls().stream().anyMatch(call -> call.f().equals(ScriptLine.SEND));
   }
 
   /**
-   * Adds the {@code ReplyClaims} to a history of the old format 1. Such a file has the reply to a
-   * failed cas only as the text of an error.
+   * Converts a history of the old file format 1, which has the reply to a failed compare-and-set
+   * only as error text. The text is parsed so that the model can check the reply.
    */
   public static History upgraded(History history) {
     return Declaration.modelOf(history) != null

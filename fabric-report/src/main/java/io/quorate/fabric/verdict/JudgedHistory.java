@@ -66,7 +66,7 @@ public record JudgedHistory(History history, @Nullable Model<?> model, Verdict v
     return outcome(history, verdict);
   }
 
-  /** What a history adds to the outcome of its run. */
+  /** Maps the verdict on a history to a run's outcome: fine, violation or unknown. */
   public static RunOutcome outcome(History history, Verdict verdict) {
     return switch (verdict) {
       case Verdict.Valid _ -> RunOutcome.FINE;
@@ -83,7 +83,8 @@ public record JudgedHistory(History history, @Nullable Model<?> model, Verdict v
     Path file = directory.resolve("history" + suffix + ".edn");
     HistoryWriter.writeEdn(history, file);
     HistoryWriter.writeJsonLines(history, directory.resolve("history" + suffix + ".jsonl"));
-    // The checkers' own models need no verdict.json, because their check can be repeated.
+    // Save verdict.json only if the model is from outside the checkers module. Otherwise the
+    // history can simply be checked again.
     if (model != null && model.getClass().getPackage() != Models.class.getPackage()) {
       VerdictFile.write(file, Findings.of(verdict, null, model));
     }

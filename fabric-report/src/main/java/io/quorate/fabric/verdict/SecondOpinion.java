@@ -31,7 +31,10 @@ public record SecondOpinion(RunOutcome own, RunOutcome knossos, String explanati
     return on(judged.history(), judged.model(), judged.outcome(), budget);
   }
 
-  /** Asks Knossos. Calls take turns, because Knossos has global settings. */
+  /**
+   * Checks the history with Knossos. The method is synchronized because Knossos has global
+   * settings.
+   */
   public static synchronized SecondOpinion on(
       History history, @Nullable Model<?> model, RunOutcome own, Budget budget) {
     if (model == null) {
@@ -43,7 +46,10 @@ public record SecondOpinion(RunOutcome own, RunOutcome knossos, String explanati
         own, JudgedHistory.outcome(history, answer.verdict()), text.lines().findFirst().orElse(""));
   }
 
-  /** Fine if both engines have decided alike, and a bug if they have decided differently. */
+  /**
+   * Returns {@code FINE} if Knossos and Quorate agree, {@code BUG} if they disagree, and {@code
+   * UNKNOWN} if either has no verdict.
+   */
   public RunOutcome outcome() {
     if (own == RunOutcome.UNKNOWN || knossos == RunOutcome.UNKNOWN) {
       return RunOutcome.UNKNOWN;
@@ -51,7 +57,7 @@ public record SecondOpinion(RunOutcome own, RunOutcome knossos, String explanati
     return own == knossos ? RunOutcome.FINE : RunOutcome.BUG;
   }
 
-  /** The value of the JSON key {@code knossos}. */
+  /** Returns "agrees", "disagrees" or "unknown", for the key {@code knossos} of a JSON report. */
   public String word() {
     return switch (outcome()) {
       case FINE -> "agrees";
@@ -60,7 +66,10 @@ public record SecondOpinion(RunOutcome own, RunOutcome knossos, String explanati
     };
   }
 
-  /** Completes a sentence that begins with "Knossos". */
+  /**
+   * Describes the comparison for the user. The text, such as "agrees", is printed after the word
+   * "Knossos".
+   */
   public String text() {
     return switch (outcome()) {
       case FINE -> "agrees";
@@ -73,7 +82,10 @@ public record SecondOpinion(RunOutcome own, RunOutcome knossos, String explanati
     };
   }
 
-  /** Adds a line for each opinion to a report, and lets the worst opinion count in its outcome. */
+  /**
+   * Adds a line for each of Knossos's verdicts to a report. A disagreement or a missing verdict
+   * also worsens the report's outcome.
+   */
   public static Report addTo(Report report, List<SecondOpinion> opinions) {
     SecondOpinion worst = Collections.max(opinions, Comparator.comparing(SecondOpinion::outcome));
     RunOutcome outcome = report.outcome().worse(worst.outcome());

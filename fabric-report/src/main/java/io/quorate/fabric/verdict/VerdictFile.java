@@ -24,9 +24,9 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * The findings on a run's history. A user's model is not available when the run is opened, so the
- * run saves its findings as {@code verdict.json} beside {@code history.edn}. A history without that
- * file is checked again, with the model that it declares.
+ * Saves and loads {@code verdict.json}, the result of checking a run's history. The file is needed
+ * because a user's model is not available when a saved run is opened. A history without this file
+ * is checked again, with the model that the history names.
  */
 public final class VerdictFile {
 
@@ -93,7 +93,8 @@ public final class VerdictFile {
         word.startsWith("not") ? "invalid" : word.startsWith("linearizable") ? "valid" : "unknown";
     Model<?> declared = DeclaredModels.of(history);
     if (declared != null) {
-      // If either check has run out of budget, the verdict in the run's summary stands.
+      // Keep the verdict of the run's summary if the original check or this new check has run out
+      // of time or memory.
       Findings found = word.startsWith("unknown") ? null : check(history, declared);
       return found == null || (found.verdict().equals("unknown") && !word.isEmpty())
           ? Findings.bare(expected, word.replace('-', ' '))

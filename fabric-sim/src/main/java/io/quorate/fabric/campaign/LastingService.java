@@ -22,9 +22,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A scenario of what a service on disks meets in a year: power cuts of all machines, trimmed logs,
- * lost disks, damaged files, failed syncs, fatal requests and restarts from files. Half of these
- * scenarios have the usual random faults as well.
+ * Generates scenarios with the failures that a long-running service on disks meets: power cuts of
+ * all machines, trimmed logs, lost disks, damaged files, failed syncs, requests that crash the
+ * server, and restarts from saved files. Half of these scenarios have the usual random faults as
+ * well.
  */
 final class LastingService {
 

@@ -60,7 +60,7 @@ public final class SameSteps implements HostAgreement.Listener {
   /** By step, the first ruling. */
   private final Map<Long, Ruling> rulings = new TreeMap<>();
 
-  /** The seeds of all restarts from files, and the number of those that have ended well. */
+  /** The random seeds that the servers were given at their restarts from saved files. */
   private final List<Step.Seed> restartSeeds = new ArrayList<>();
 
   private long restarts;

@@ -95,7 +95,7 @@ public final class NodeCluster {
     return targets;
   }
 
-  /** The present roles, as the voters that are up report them. */
+  /** Returns the current leader and followers, according to the running nodes that may vote. */
   public GroupRoles roles() {
     Map<Integer, Integer> trusted = new LinkedHashMap<>();
     for (Computer each : computers) {

@@ -5,8 +5,8 @@
  * that still takes steps, but serves nobody.
  *
  * <p>A server counts as hung if it ignores a new client for a minute of its own clock, although a
- * newly started server serves that client. Answers may never differ, since that would change the
- * digest.
+ * newly started server serves that client. The two processes must always give the same answers, or
+ * the run would not be reproducible.
  *
  * <p>A short run without faults comes before the first seed. The server is bad input if it answers
  * no request, or if no answer fits the workload's protocol. A greeting is not an answer. By

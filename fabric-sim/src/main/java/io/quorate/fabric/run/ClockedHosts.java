@@ -57,7 +57,8 @@ final class ClockedHosts {
   private static final int STRAY_ONE_IN = 64;
 
   /**
-   * For this many reply timeouts after a fault, a client's switch may still think a host silent.
+   * How long a client's switch may still treat a host as unresponsive after a fault has ended, in
+   * reply timeouts.
    */
   private static final int RECOVERY_PATIENCES = 10;
 
@@ -275,8 +276,8 @@ final class ClockedHosts {
   }
 
   /**
-   * True if, when one server diverged, a fault or a loss may have kept the other hosts' replies
-   * from the client's switch.
+   * True if the reply of a diverged server may have been the only one to reach the client's switch,
+   * because faults or frame loss held back the correct hosts' replies.
    */
   private boolean mayStrayVoteAlone() {
     long sinceNs = strayedNs - RECOVERY_PATIENCES * ServiceHosts.patienceNs(fabric.group());

@@ -40,7 +40,8 @@ final class HabitsOfHosts implements Observer {
   private static final int OVERLAPS_MAX = 100;
 
   /**
-   * A server that executes this many requests twice is expected to give at least one wrong reply.
+   * A server that keeps its state across a restart executes the replayed requests twice. With at
+   * least this many requests, a wrong reply is expected to reveal that.
    */
   private static final int TELLING_REQUESTS = 32;
 
@@ -55,7 +56,10 @@ final class HabitsOfHosts implements Observer {
 
   final WrongReplays replays;
 
-  /** True once a server has refused a request, drawn a random bit, or kept its files. */
+  /**
+   * True once a simulated server has misbehaved on purpose: it has refused a request as expired,
+   * put a random bit into a reply, or kept its state across a restart.
+   */
   private boolean hasDeviated;
 
   /** By index, the requests that some host's first server has had, and that overlapped one. */
@@ -95,8 +99,8 @@ final class HabitsOfHosts implements Observer {
   }
 
   /**
-   * The service of a server that starts now; {@code number} tells the number of its present
-   * request.
+   * Wraps a starting server's service to add the scenario's misbehaviour, such as random replies.
+   * {@code number} supplies the sequence number of the request being handled.
    */
   UdpService started(String host, UdpService service, LongSupplier number) {
     boolean hasClock = habits.contains(ServerHabit.CLOCK);
@@ -144,7 +148,10 @@ final class HabitsOfHosts implements Observer {
     };
   }
 
-  /** True once some server has broken the conditions of replication. */
+  /**
+   * True once some simulated server has misbehaved on purpose, so that replicas may give different
+   * replies to the same requests.
+   */
   boolean hasDeviated() {
     return hasDeviated || replays.hasSpoiled();
   }

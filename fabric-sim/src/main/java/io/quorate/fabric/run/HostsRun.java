@@ -43,8 +43,8 @@ final class HostsRun {
   private static final long DATAGRAM_NS = 100_000;
 
   /**
-   * In reply timeouts: a replay whose replies differ from the original ones is repeated twice, and
-   * each repetition waits 300 timeouts for a late reply.
+   * The extra time, in reply timeouts, for a restarted host whose log replay does not reproduce the
+   * original replies. The replay is retried twice, and each retry may wait 300 timeouts.
    */
   private static final int DOUBT_PATIENCES = 600;
 
@@ -238,9 +238,9 @@ final class HostsRun {
   }
 
   /**
-   * The hosts that must return to service. A host is excused if its state cannot be saved and the
-   * log was trimmed, if a server has broken the conditions of replication, or if the check of its
-   * replay can stay undecided.
+   * The hosts that must be serving again at the end of the run. A host is exempt if the log was
+   * trimmed and no state can be saved, if a server was nondeterministic, or if the replies of the
+   * host's log replay may be impossible to verify.
    */
   private Stream<ServedPort> awaited() {
 
@@ -259,8 +259,8 @@ final class HostsRun {
   }
 
   /**
-   * True if the check of a replay can stay undecided. That takes a server whose replies have no
-   * ids, and are irregular in number, timing or content.
+   * True if a switch may be unable to verify the replies of a restarted server's log replay. This
+   * happens if replies have no request ids, and vary in number, timing or content.
    */
   private boolean mayLeaveDoubt() {
     return clocked == null
@@ -274,7 +274,10 @@ final class HostsRun {
             .anyMatch(habits::contains);
   }
 
-  /** How long the slow repetitions of a mismatching replay may take before the host is excluded. */
+  /**
+   * The extra time that the run allows for retrying a host's log replay whose replies could not be
+   * verified; 0 if no such retry is expected.
+   */
   long doubtNs() {
     return mayLeaveDoubt() && count(HostEvent.Kind.UNPROVEN) > 0
         ? DOUBT_PATIENCES * ServiceHosts.patienceNs(serviceFabric.group())

@@ -27,13 +27,19 @@ final class LeaderWatch {
   /** The node that came to lead last, in the highest ballot; 0 once it has stopped. */
   private int leading;
 
-  /** The node that has led in the highest ballot. It may lead again after a pause. */
+  /**
+   * The node that became leader with the highest ballot so far. It is remembered while the node is
+   * paused, because the node may resume as leader.
+   */
   private int latest;
 
-  /** A user's protocol has no ballots, so this is the node that was last named as a new leader. */
+  /**
+   * The node that was most recently reported as a new leader. This identifies the current leader in
+   * a user's protocol, which has no ballots to compare.
+   */
   private int lastNamed;
 
-  /** By node, the leader that the node has named last. */
+  /** Maps each node to the node that it last reported as its leader. */
   private final Map<Integer, Integer> named = new TreeMap<>();
 
   private long leadingBallot = Ballot.NONE;
@@ -72,8 +78,8 @@ final class LeaderWatch {
   }
 
   /**
-   * A deposed leader may still claim to lead. The claim is ignored while the new leader has a
-   * follower.
+   * Records that {@code node} regards {@code leader} as the leader. A deposed leader's repeated
+   * claim to lead is ignored while the new leader has a follower.
    */
   private void noteNaming(int node, int leader) {
     boolean isRepeated = Objects.equals(named.put(node, leader), leader);
@@ -92,7 +98,10 @@ final class LeaderWatch {
     }
   }
 
-  /** The present roles of the members. A deposed leader that still claims to lead has no role. */
+  /**
+   * Returns the current leader and followers. A deposed leader that still claims to lead is
+   * neither.
+   */
   GroupRoles roles(List<SimulatedInstance> members, Configuration configuration) {
     String leader = null;
     List<String> followers = new ArrayList<>();

@@ -16,7 +16,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Schedules random restarts from files and failed syncs for one service, and acts as its operator.
+ * Injects two kinds of event at random times in a simulation: restarts of all servers from saved
+ * files, and failed disk syncs. Also simulates the operator's commands for those restarts.
  */
 final class Maintenance {
   private static final int EVENTS_MAX = 3;
@@ -24,10 +25,13 @@ final class Maintenance {
   private static final int CANCELLED_ONE_IN = 8;
   private static final long OPERATOR_NS = 50_000_000;
 
-  /** About the time that a restart takes. */
+  /** The approximate duration of a restart of all servers from saved files. */
   private static final long RESTART_NS = 400_000_000;
 
-  /** The members cancel a restart on which nobody has worked for so many reply timeouts. */
+  /**
+   * The switches cancel a restart of the servers that has stalled for this number of reply
+   * timeouts.
+   */
   private static final int ABANDONED_PATIENCES = 30;
 
   private final RunContext context;
@@ -35,7 +39,10 @@ final class Maintenance {
   private final long abandonedNs;
   private final SeededRandom random;
 
-  /** The members whose processes were started again for the present restart. */
+  /**
+   * The switches whose processes the simulated operator has already restarted during the current
+   * restart of the servers.
+   */
   private final Set<String> startedAgain = new TreeSet<>();
 
   private boolean wasAnyHeld;
@@ -80,7 +87,7 @@ final class Maintenance {
         .toList();
   }
 
-  /** Members may share a disk, so all of them fail. */
+  /** Makes the next disk sync fail on every running switch, as if the switches shared one disk. */
   private void failSyncs() {
     running()
         .forEach(each -> each.failNextSync(() -> context.setbacks.add(context.simulator.nowNs())));
@@ -105,14 +112,15 @@ final class Maintenance {
             .toList();
     if (!fit.isEmpty()) {
       fit.get(random.nextInt(fit.size())).restartServers(order);
-      // A fault may delay the restart order until all faults end. The order and a duplicate may
-      // then time out one after the other.
+      // Extend the run's liveness deadline. Faults may delay the restart command until the last
+      // fault ends, and the command and a duplicate of it may then time out in turn.
       context.setbacks.add(context.scenario.durationNs() + 2 * abandonedNs);
     }
   }
 
   /**
-   * Acts as the operator: restarts each member whose new server waits for the member's next start.
+   * Simulates the operator. A restart of the servers can be deferred until each switch's process
+   * next starts, so this periodic task restarts those processes.
    */
   private void attend() {
     for (SimulatedInstance each : running()) {

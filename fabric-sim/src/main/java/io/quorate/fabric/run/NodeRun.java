@@ -129,7 +129,8 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
   }
 
   /**
-   * Runs the scenario again, because the model needs the time and the seed that each command got.
+   * Rebuilds the model for checking the history by running the scenario again. The model needs each
+   * command's timestamp and random seed, which the history lacks.
    */
   Model<?> model() {
     new RunLoop(this, Progress.NONE, Long.MAX_VALUE).run(scenario.durationNs());

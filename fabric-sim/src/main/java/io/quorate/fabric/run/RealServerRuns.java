@@ -192,7 +192,9 @@ public final class RealServerRuns {
     return sent(calls).count();
   }
 
-  /** The different requests of a user's file that the clients of a run have sent. */
+  /**
+   * Returns the distinct requests from the user's request file that the run's clients have sent.
+   */
   public static List<String> sentBy(RunResult run) {
     return sent(calls(run.services())).toList();
   }

@@ -202,7 +202,10 @@ final class RunContext {
     return faults.begunCount() <= habits && !losesFramesWithoutFaults();
   }
 
-  /** True if a lossy link, a full queue or a setback outside the schedule may have cost a frame. */
+  /**
+   * True if frames may have been lost for a reason outside the fault schedule: a lossy link, a full
+   * queue, or a disruption such as a restart of the servers.
+   */
   boolean losesFramesWithoutFaults() {
     return !setbacks.isEmpty()
         || scenario.fabric().links().stream().anyMatch(link -> link.loss() > 0)

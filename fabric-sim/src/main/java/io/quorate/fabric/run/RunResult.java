@@ -134,8 +134,8 @@ public record RunResult(
 
   public enum Outcome {
     /**
-     * Nothing was found wrong. Faults may leave one run of a campaign without any reply, so a
-     * report also asks whether anything was checked.
+     * No violation was found. This includes a run in which no client got a reply, so reports test
+     * separately that some reply was checked.
      */
     FINE,
     /** An invariant did not hold or the history is not linearizable. */

@@ -45,7 +45,10 @@ public record SavedServer(
   private static final String REQUESTS = "requests.txt";
   private static final int FORMAT = 1;
 
-  /** The file format for non-default {@link StartOptions}, which release 0.6.0 does not know. */
+  /**
+   * The format version of a file that has non-default startup options for the server. Release 0.6.0
+   * cannot read this version.
+   */
   private static final int FORMAT_WITH_START = 2;
 
   private static final List<String> KEYS =

@@ -7,7 +7,10 @@ import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.node.StampedStateMachine;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the model with which a finished run was judged, since a result does not keep its model. */
+/**
+ * Rebuilds the model against which a finished run's history was checked. The run's result does not
+ * keep the model.
+ */
 public final class ScenarioModels {
 
   private ScenarioModels() {}
@@ -21,7 +24,7 @@ public final class ScenarioModels {
         && own.machine() instanceof StampedStateMachine;
   }
 
-  /** Null if the scenario's application has no model. */
+  /** Returns the model that checks the scenario's history, or null if the application has none. */
   public static @Nullable Model<?> of(Scenario scenario) {
     Application application = scenario.application();
     if (needsReplay(application)) {

@@ -1,9 +1,9 @@
 package io.quorate.fabric.run;
 
 /**
- * The times at which fatal requests or {@link Maintenance} have struck. No schedule has these
- * times, and they may follow the healing. A run without a setback is held to the usual checks and
- * bounds.
+ * Tracks disruptions that are not in the fault schedule: requests that crash a server, restarts of
+ * the servers, and failed syncs. These may come after the last scheduled fault, so they extend the
+ * run's liveness deadlines.
  */
 final class Setbacks {
 

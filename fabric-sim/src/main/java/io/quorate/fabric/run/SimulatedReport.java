@@ -104,15 +104,18 @@ public final class SimulatedReport {
     };
   }
 
-  /** The outcome of one run or many: unknown in place of fine, if no reply was checked. */
+  /**
+   * Returns the outcome to report for one or more runs. If no reply was checked, a passing outcome
+   * becomes unknown.
+   */
   public static RunOutcome outcome(RunResult.Outcome found, Map<Figure, Long> figures) {
     boolean isEmpty = RealServerRuns.hasTestedNothing(figures) || hasCheckedNothing(figures);
     return outcome(found).worse(isEmpty ? RunOutcome.UNKNOWN : RunOutcome.FINE);
   }
 
   /**
-   * True if no history had a checked reply. False for runs that record no history: those of plain
-   * networks and of the controller.
+   * True if the runs have recorded client histories, but no reply in them could be checked. False
+   * for runs that record no history, such as simulations of the controller.
    */
   public static boolean hasCheckedNothing(Map<Figure, Long> figures) {
     return figures.getOrDefault(Figure.HISTORIES_CHECKED, 1L) == 0;

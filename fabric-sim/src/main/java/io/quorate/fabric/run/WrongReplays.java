@@ -20,12 +20,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a host returns to service only if its replay has reproduced every reply that clients
- * have got. With {@link ServerHabit#WRONG_REPLAY}, this class also spoils a single reply of most
- * replays.
+ * Checks that a restarted host serves again only if its replay of the log has reproduced every
+ * reply that clients received. With {@link ServerHabit#WRONG_REPLAY}, this class also corrupts or
+ * drops one reply in most replays.
  */
 final class WrongReplays implements Observer {
-  /** Each server spoils one reply in 2^n, where n is drawn from 0 up to this number. */
+  /**
+   * A replayed reply is corrupted or dropped with a probability of 1 in 2^n. Each server picks n at
+   * random, from 0 to this limit.
+   */
   private static final int RARITY_BITS_MAX = 9;
 
   private final Simulator simulator;
@@ -34,13 +37,18 @@ final class WrongReplays implements Observer {
   private final ViolationSink report;
   private final Reassembly fragments = new Reassembly();
 
-  /** By datagram, when a client first got it. */
+  /** Maps the bytes of each reply datagram to the time at which a client first received them. */
   private final Map<String, Long> gotNs = new LinkedHashMap<>();
 
-  /** By request, the datagrams of the first server that had the request. */
+  /**
+   * Maps each request to its original reply: the datagrams of the first server that executed the
+   * request.
+   */
   private final Map<String, List<String>> firstReplies = new LinkedHashMap<>();
 
-  /** By host, its present server. */
+  /**
+   * Maps each host's name to the record of the replies of the server that now runs on that host.
+   */
   private final Map<String, Replay> replays = new TreeMap<>();
 
   private boolean hasSpoiled;
@@ -69,7 +77,7 @@ final class WrongReplays implements Observer {
     return hasSpoiled;
   }
 
-  /** Watches the server that starts now on this host. */
+  /** Begins to record the replies of a server that has just started on this host. */
   Replay started(String host, UdpService service) {
     Replay replay = new Replay(service);
     replays.put(host, replay);
@@ -77,8 +85,9 @@ final class WrongReplays implements Observer {
   }
 
   /**
-   * Call when a host returns to service after this many requests. Reports each reply that a client
-   * has got and that the host's replay has failed to reproduce.
+   * Reports a violation for each reply that a client received, but that the host did not reproduce
+   * when it replayed the log. Call when the host serves again, with the number of requests
+   * replayed.
    */
   void cameBack(String host, long requests) {
     Replay replay = replays.get(host);
@@ -108,7 +117,10 @@ final class WrongReplays implements Observer {
     return new String(bytes, StandardCharsets.ISO_8859_1);
   }
 
-  /** What one server has answered. */
+  /**
+   * Records one server's replies since its start, and compares them with the replies that clients
+   * received earlier.
+   */
   final class Replay {
     private final UdpService service;
     private final long startNs = simulator.nowNs();
@@ -128,7 +140,8 @@ final class WrongReplays implements Observer {
     }
 
     /**
-     * Takes the server's answer to the request with this number, and returns the answer to send.
+     * Records the server's reply {@code own} to a request, and returns the reply to send. The
+     * returned reply may be corrupted on purpose, or null to drop it.
      */
     byte @Nullable [] answer(
         long number, byte[] request, byte @Nullable [] own, boolean isLoading) {

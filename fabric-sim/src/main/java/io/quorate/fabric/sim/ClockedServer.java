@@ -47,11 +47,15 @@ public final class ClockedServer implements SimulatedServer {
   private Fate fate = Fate.RUNS;
 
   /**
-   * The start of the log and the steps after it, with a further start for each restart from files.
+   * The server's state, represented as all log entries that it has executed. The list begins with a
+   * START entry, and has another for each restart from saved files.
    */
   private final List<Step> state = new ArrayList<>();
 
-  /** The log's steps whose effects are stored in the server's files. */
+  /**
+   * The simulated server's data files, represented as the log entries whose effects the files
+   * contain.
+   */
   private List<Step> files = List.of();
 
   /**
@@ -100,8 +104,8 @@ public final class ClockedServer implements SimulatedServer {
   }
 
   /**
-   * Runs one step. A new server reads its files only if they end at the step at which it starts. A
-   * server that starts later will be given a saved state instead.
+   * Executes one log entry. A new server first loads its data files, if they were saved at exactly
+   * this position in the log. A server that starts at a later position gets a snapshot instead.
    */
   private List<StepReport> run(Step step) {
     if (!state.isEmpty() || files.isEmpty() || files.getLast().number() != step.number()) {
@@ -121,7 +125,7 @@ public final class ClockedServer implements SimulatedServer {
     return loader;
   }
 
-  /** Gives a server that has not started what another server has saved. */
+  /** Installs the data files that another server has saved. Call before this server starts. */
   void giveFiles(byte[] saved) {
     files = decode(saved);
   }

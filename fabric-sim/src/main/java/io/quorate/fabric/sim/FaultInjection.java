@@ -40,8 +40,9 @@ public final class FaultInjection implements EventTarget {
     final TimedFault written;
 
     /**
-     * The fault and its time. The time moves on while no member has a role that the fault names,
-     * such as {@code leader}. Members' names replace the roles when the fault begins.
+     * The fault and its start time. A fault that targets a role, such as {@code leader}, is
+     * postponed while no member has that role. When the fault begins, the member's name replaces
+     * the role.
      */
     TimedFault timed;
 
@@ -69,7 +70,10 @@ public final class FaultInjection implements EventTarget {
   private final Moments moments;
   private final List<Fault> begun = new ArrayList<>();
 
-  /** Every fault ever scheduled, by its index. Healing clears only {@link #entries}. */
+  /**
+   * Every fault ever scheduled, in the schedule's order. Unlike {@link #entries}, this list is kept
+   * when the run ends all faults.
+   */
   private final List<Entry> scheduled = new ArrayList<>();
 
   /** Finds the member for a role such as {@code leader}. Null in a network without Paxos. */
@@ -118,7 +122,7 @@ public final class FaultInjection implements EventTarget {
     switches.forEach((name, faults) -> this.switches.put(name, new SwitchCondition(faults)));
   }
 
-  /** Enables faults that name roles; call it before {@link #schedule}. */
+  /** Enables faults that target a role such as {@code leader}. Call before {@link #schedule}. */
   public void resolveRolesBy(RoleResolver resolver) {
     roles = resolver;
   }
@@ -217,7 +221,7 @@ public final class FaultInjection implements EventTarget {
     entries.sort(Comparator.comparingLong(entry -> entry.timed.atNs()));
   }
 
-  /** Starts and ends the faults that these moments trigger. */
+  /** Schedules the start or end of each fault that has one of these events as its trigger. */
   private void reached(List<Moment> come) {
     for (Entry entry : entries) {
       if (entry.stage == Stage.AWAITED && come.contains(entry.timed.after())) {
@@ -246,7 +250,10 @@ public final class FaultInjection implements EventTarget {
     moments.decided(group, slot);
   }
 
-  /** The moments so far, up to a limit, and then what became of the faults with roles. */
+  /**
+   * Returns the recorded events that can trigger faults, up to a limit. Further entries follow,
+   * which say how each fault's roles, such as {@code leader}, were resolved.
+   */
   public List<TimedMoment> moments() {
     List<TimedMoment> all = new ArrayList<>(moments.log());
     for (Entry entry : scheduled) {
@@ -320,9 +327,11 @@ public final class FaultInjection implements EventTarget {
   }
 
   /**
-   * Lets a fault try again in the next millisecond. The saved schedule will have that time from the
-   * start, and must give the same run. So the time is one at which nothing else is due, and at
-   * which no slice of the run ends. The entries are also put in the order of the saved schedule.
+   * Retries a fault in the next millisecond, because no member has the role that the fault targets.
+   *
+   * <p>A replay schedules the fault directly at its final time, and must order all events the same
+   * way. So the retry avoids times at which another event is due or the simulator's loop pauses.
+   * The faults are also sorted as in the saved schedule.
    */
   private void postpone(Entry entry) {
     long nowNs = simulator.nowNs();

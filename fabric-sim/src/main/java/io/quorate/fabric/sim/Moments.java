@@ -16,7 +16,7 @@ final class Moments {
   /** Beyond so many moments, only the beginnings of faults are logged. */
   private static final int LOGGED_MAX = 10_000;
 
-  /** Is called when a simulator event brings moments that faults wait for as their triggers. */
+  /** Is notified of events that trigger the start or end of a fault. */
   interface Listener {
     void reached(List<Moment> moments);
   }
@@ -38,7 +38,8 @@ final class Moments {
   private record Described(String written, String played) {}
 
   /**
-   * Maps each trigger that has fired and names a role to the same trigger with the member's name.
+   * Maps each fault trigger that has fired and mentions a role, such as {@code leader}, to the same
+   * trigger with the member's name.
    */
   private final Map<Moment, Moment> renamed = new LinkedHashMap<>();
 
@@ -121,7 +122,8 @@ final class Moments {
   }
 
   /**
-   * The trigger that fires at the same instant in a schedule that names members instead of roles.
+   * Returns a fault's trigger with members' names in place of roles such as {@code leader}. In a
+   * replay, the result fires at the same instant as the original.
    */
   @Nullable Moment withoutRoles(@Nullable Moment trigger) {
     return renamed.getOrDefault(trigger, trigger);

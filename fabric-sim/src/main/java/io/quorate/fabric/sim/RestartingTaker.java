@@ -9,21 +9,27 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's processes one after the other. Each has the data of the one before, but none of its
- * connections.
+ * Feeds log entries to a simulated server, and replaces the server's process at each restart. The
+ * new process keeps the data, but loses all connections.
  */
 public final class RestartingTaker {
   private final Supplier<StepTaker> processes;
   private StepTaker present;
   private @Nullable Step last;
 
-  /** All {@code processes} share one service. */
+  /**
+   * Starts the server's first process. All processes that the supplier creates must share the same
+   * application state.
+   */
   public RestartingTaker(Supplier<StepTaker> processes) {
     this.processes = processes;
     this.present = processes.get();
   }
 
-  /** Takes the next step. A start after other steps begins a new process. */
+  /**
+   * Executes the next log entry on the server. A START entry in the middle of the log is a restart,
+   * and goes to a new server process.
+   */
   public List<StepReport> take(Step step) {
     if (step.kind() == Step.Kind.START && last != null) {
       if (step.port() != 0) {

@@ -86,9 +86,7 @@ public final class ServedPort implements DatagramHandler {
   /** The images that are being taken of the server. */
   int images;
 
-  /**
-   * The socket of the last server that has caught up, and the steps in the files that it has left.
-   */
+  /** The socket id of the most recent server on this host that has caught up with the log. */
   long caughtUpSocket;
 
   long lastFiles;

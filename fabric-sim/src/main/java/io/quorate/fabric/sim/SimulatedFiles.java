@@ -38,7 +38,10 @@ final class SimulatedFiles implements HostFiles {
   private long changes;
   private int fills;
 
-  /** Set while the next sync is to fail. Ends the process, and returns false if none is running. */
+  /**
+   * The callback that kills the switch's process when an injected sync failure occurs. It returns
+   * false if no process is running. Null while no failure is pending.
+   */
   private @Nullable BooleanSupplier failure;
 
   /**

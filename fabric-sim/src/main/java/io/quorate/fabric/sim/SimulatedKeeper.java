@@ -81,7 +81,10 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
 
   private int powerCuts;
 
-  /** The log offset of the saved files with which a server's start was last attempted. */
+  /**
+   * The highest log offset at which a server has tried to restart from saved files. A random
+   * failure is injected only into the first attempt at each offset.
+   */
   private long triedPoint;
 
   private SimulatedKeeper(

@@ -91,7 +91,10 @@ public final class HostFaults {
     return someKinds(List.of(Kind.DUPLICATION, Kind.REORDERING), others);
   }
 
-  /** Restarts of servers, and delays on their links, which shift replies to later requests. */
+  /**
+   * Generates host reboots, which force replays of the log, and delays on the hosts' links. A
+   * delayed reply can appear to answer a later request.
+   */
   List<TimedFault> replaysBeside(List<TimedFault> others) {
     if (!services.isEmpty()) {
       addRounds(Kind.DELAY, 2, others);

@@ -7,9 +7,10 @@
  * HandOver} transfers leadership, at the request of an operator, of {@code Retirement} or of {@code
  * PreferredLeader}. {@code SharedRules} keeps out members that have other settings.
  *
- * <p>A change comes into force one window later, so that a replica knows the acceptors of every
- * slot that it handles. Old and new quorums need not intersect. A leader without enough requests
- * fills that window with no-ops, 256 in each round trip.
+ * <p>A membership change takes effect one window of slots after it is decided. The window is the
+ * number of slots that a replica holds in memory. So a replica knows the acceptors of every slot
+ * that it handles. Old and new quorums need not intersect. A leader without enough requests fills
+ * that window with no-ops, 256 in each round trip.
  *
  * <p>Internal: may change in any version.
  */

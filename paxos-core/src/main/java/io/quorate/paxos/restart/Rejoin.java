@@ -170,7 +170,8 @@ public final class Rejoin {
   }
 
   /**
-   * True once this node, and every other reachable node, has found nothing wrong with the store.
+   * True once the peer with this index, and every other reachable peer, has checked this restarted
+   * replica's stored state and found nothing wrong.
    */
   public boolean isStoreAcceptedBy(int index) {
     Peer peer = peer(index);

@@ -153,8 +153,8 @@ public final class CatchUpClient implements SnapshotDownload.Listener {
   }
 
   public void onChunk(int peer, NodeFrame.SnapshotChunk chunk) {
-    // While this member's store is unverified or disputed, the download is left to expire. The
-    // operator may need the stored snapshot.
+    // Ignore snapshot chunks unless the peers have accepted this member's stored state. The
+    // download would overwrite the local snapshot, which the operator may need for recovery.
     if (download != null && peer == source && replica.mayInstallSnapshotOf(peer)) {
       sourceUntil = group.now() + PATIENCE_TICKS;
       download.onChunk(chunk);

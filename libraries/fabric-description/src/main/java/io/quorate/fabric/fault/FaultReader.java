@@ -206,7 +206,10 @@ final class FaultReader {
     }
   }
 
-  /** Refuses a fault whose roles could never be filled, or could not be replayed by names. */
+  /**
+   * Rejects a fault if no member could ever have its roles, such as {@code leader}. Also rejects a
+   * fault that could not be replayed with members' names in place of the roles.
+   */
   private void requirePossibleRoles(Fault fault, Entry entry, List<TimedFault> faults) {
     RoleChoices choices = new RoleChoices(names.fabric(), fault);
     if (choices.words().isEmpty()) {

@@ -16,7 +16,10 @@ final class FaultTargets {
     this.fabric = fabric;
   }
 
-  /** The names and roles in a fault. A link's ends are listed only if one of them is a role. */
+  /**
+   * Lists the node names and roles that a fault targets. A link's two ends are listed only if one
+   * is a role, as in {@code leader-S2}.
+   */
   List<String> of(Fault fault) {
     return switch (fault) {
       case Fault.OfSwitch each -> List.of(each.node());
@@ -56,8 +59,8 @@ final class FaultTargets {
   }
 
   /**
-   * The fault with these names in place of those that {@link #of} lists. Empty if no fault file
-   * could have the result, for example because no link joins the two names.
+   * Returns the fault with {@code names} as its targets, in the order of {@link #of}. Empty if that
+   * fault would be invalid, for example because no link joins the two names.
    */
   Optional<Fault> replace(Fault fault, List<String> names) {
     return switch (fault) {

@@ -15,15 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record GroupRoles(@Nullable String leader, List<String> followers) {
 
-  /** No member is running. */
+  /** The value for a group with no running member: no leader and no followers. */
   public static final GroupRoles NONE = new GroupRoles(null, List.of());
 
   /**
-   * Derives the roles from what the members report. A deposed leader that is cut off may still
-   * claim to lead. So a claim counts only if a quorum of phase 2, or most of the running voters,
-   * agree.
+   * Determines the leader and the followers from the members' own views. A deposed leader that is
+   * cut off may still claim to lead. So a leader must be recognized by a phase 2 quorum, or by most
+   * of the running voters.
    *
-   * @param trusted by the node id of each running voter, the node that it takes for the leader
+   * @param trusted maps each running voter's node id to the id of the node that it regards as
+   *     leader
    * @param phase2 the number of votes that decide a slot
    */
   public static GroupRoles reported(PaxosGroup group, Map<Integer, Integer> trusted, int phase2) {

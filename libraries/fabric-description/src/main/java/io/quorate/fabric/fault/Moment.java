@@ -84,8 +84,8 @@ public sealed interface Moment {
   }
 
   /**
-   * Records how a run has resolved a fault that names roles such as {@code leader}. This moment
-   * cannot trigger a fault.
+   * Records which members a fault has hit, if the fault targets roles such as {@code leader}.
+   * Unlike other events of a run, this record cannot trigger a fault.
    *
    * @param place the fault's index in the schedule
    * @param played the fault with members in place of roles, also in its triggers, delayed by its

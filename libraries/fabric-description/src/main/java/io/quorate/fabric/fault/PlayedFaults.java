@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A fault schedule as written, and as a run has played it.
+ * A fault schedule as the user wrote it, together with the faults that a run really injected.
  *
  * @param played each fault with members in place of roles such as {@code leader}, delayed by its
  *     wait for those members
@@ -16,7 +16,7 @@ public record PlayedFaults(FaultSchedule written, List<TimedFault> played) {
     played = List.copyOf(played);
   }
 
-  /** Derives the played faults from the moments that a simulated run has recorded. */
+  /** Derives the faults that were really injected from a simulated run's recorded events. */
   public static PlayedFaults of(FaultSchedule written, List<TimedMoment> moments) {
     List<TimedFault> played = new ArrayList<>(written.faults());
     for (TimedMoment each : moments) {
@@ -27,14 +27,20 @@ public record PlayedFaults(FaultSchedule written, List<TimedFault> played) {
     return new PlayedFaults(written, played);
   }
 
-  /** The schedule that names who was hit. In the simulator, it gives the same run again. */
+  /**
+   * Returns the schedule with members' names in place of roles such as {@code leader}. In the
+   * simulator, this schedule reproduces the run.
+   */
   public FaultSchedule schedule() {
     return played.equals(written.faults())
         ? written
         : FaultSchedule.keeping(FaultSchedule.inOrder(played).faults());
   }
 
-  /** A line for each fault with roles that was due, such as {@code leader at 1s: crash S1}. */
+  /**
+   * Returns summary lines that say which member each fault with a role has hit, such as {@code
+   * leader at 1s: crash S1}.
+   */
   public List<String> describe(Fabric fabric) {
     List<String> lines = new ArrayList<>();
     for (int place = 0; place < played.size(); place++) {

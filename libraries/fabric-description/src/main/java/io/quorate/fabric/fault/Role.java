@@ -10,9 +10,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A word that stands in a fault where a member's name could, such as {@code leader in group 2}.
+ * A placeholder for a member in a fault's target, such as {@code leader in group 2}.
  *
- * @param groups those whose members can have the role; several only for {@code previous}
+ * @param groups the Paxos groups whose members can have the role. Only the role {@code previous},
+ *     the member that the previous fault has hit, can span several groups
  */
 record Role(Kind kind, List<PaxosGroup> groups) {
 
@@ -27,7 +28,10 @@ record Role(Kind kind, List<PaxosGroup> groups) {
   private static final Pattern SYNTAX =
       Pattern.compile("(leader|follower)(?: in group (\\d{1,5}))?|previous");
 
-  /** Returns null if the text is no role in this fabric. A node's name is never a role. */
+  /**
+   * Parses a role such as {@code leader}. Returns null for any other text, and if the fabric has a
+   * node of that name.
+   */
   static @Nullable Role parse(String text, Fabric fabric) {
     return fabric.hasPaxos() ? parse(text, fabric, fabric.group().id()) : null;
   }
@@ -52,7 +56,10 @@ record Role(Kind kind, List<PaxosGroup> groups) {
         : new Role(Kind.valueOf(found.group(1).toUpperCase(Locale.ROOT)), named);
   }
 
-  /** True if the text has a role's form, whether or not a fabric has that group. */
+  /**
+   * True if the text has the syntax of a role, such as {@code leader in group 2}. The group need
+   * not exist.
+   */
   static boolean isSpelled(String text) {
     return SYNTAX.matcher(text).matches();
   }
@@ -62,7 +69,7 @@ record Role(Kind kind, List<PaxosGroup> groups) {
         || fabric.hosts().stream().anyMatch(each -> each.name().equals(name));
   }
 
-  /** All who can have this role at some time. */
+  /** The names of all Paxos members that could ever have this role. */
   List<String> members() {
     return groups.stream().flatMap(each -> each.members().stream()).distinct().toList();
   }

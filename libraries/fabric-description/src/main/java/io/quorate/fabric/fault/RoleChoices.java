@@ -30,7 +30,10 @@ public final class RoleChoices {
     this.written = targets.of(fault);
   }
 
-  /** The roles in the fault, as they are written. */
+  /**
+   * Returns the fault's targets that are roles, such as {@code leader}, as the schedule spells
+   * them.
+   */
   public List<String> words() {
     return written.stream().filter(name -> role(name) != null).toList();
   }
@@ -42,7 +45,7 @@ public final class RoleChoices {
         .anyMatch(role -> role.kind() == kind);
   }
 
-  /** The members that the fault calls by their names. */
+  /** Returns the Paxos members that the fault targets by name, such as S1, rather than by role. */
   List<String> namedMembers() {
     return written.stream()
         .filter(
@@ -58,8 +61,8 @@ public final class RoleChoices {
   }
 
   /**
-   * Faults that together act on every switch and link that this fault may hit, for a run that must
-   * prepare them. A fault without roles gives only itself.
+   * Expands roles such as {@code leader} into faults that cover every switch and link that might be
+   * hit, so that a run can prepare these in advance. A fault without roles is returned unchanged.
    */
   public List<Fault> reach() {
     if (words().isEmpty()) {
@@ -80,14 +83,17 @@ public final class RoleChoices {
     return all;
   }
 
-  /** The ways to fill the roles, in the order in which {@code holders} lists their members. */
+  /**
+   * Lists the valid assignments of members to the fault's roles, such as {@code follower}. {@code
+   * holders} gives each role's candidates in order of preference, and the result keeps that order.
+   */
   List<Choice> among(Function<Role, List<String>> holders) {
     Search search = new Search(holders);
     search.extend();
     return search.found;
   }
 
-  /** Fills the fault's names from left to right, and backtracks. */
+  /** A backtracking search that assigns a member to each role in the fault, from left to right. */
   private final class Search {
     final List<Choice> found = new ArrayList<>();
     private final Function<Role, List<String>> holders;

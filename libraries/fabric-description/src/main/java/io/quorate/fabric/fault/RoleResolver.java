@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whom the faults of one run hit. The simulator and the live runs pass every fault through
- * this class when the fault is due.
+ * Decides which member a fault hits if its target is a role, such as {@code leader}. Simulated and
+ * live runs pass every fault through this class when the fault is due.
  */
 public final class RoleResolver {
   private final Fabric fabric;
@@ -24,7 +24,8 @@ public final class RoleResolver {
   private final Function<PaxosGroup, GroupRoles> observer;
 
   /**
-   * The schedule indexes of the faults that wait until some member has their role, oldest first.
+   * The faults that are postponed because their target, such as {@code leader}, does not exist yet.
+   * Holds their indexes in the schedule, oldest first.
    */
   private final SequencedSet<Integer> waiting = new LinkedHashSet<>();
 
@@ -34,7 +35,7 @@ public final class RoleResolver {
   private @Nullable String previous;
 
   /**
-   * A resolver before the first fault.
+   * Creates the resolver for one run.
    *
    * @param seed chooses among the followers
    * @param observer tells a group's present roles; only called for a fault that names a role
@@ -103,7 +104,10 @@ public final class RoleResolver {
     return found.isEmpty() ? null : found.getFirst();
   }
 
-  /** Puts those followers last that the fault names anyway, or that another fault has hit. */
+  /**
+   * Orders the followers by preference as a fault's target. A follower comes last if the fault
+   * already names it, or if another active fault has hit it.
+   */
   private List<String> ranked(List<String> followers, List<String> named) {
     List<String> ranked = new ArrayList<>(followers);
     Collections.rotate(ranked, Long.hashCode(seed));

@@ -106,16 +106,21 @@ public enum ServerHabit {
   /** On disks, one member's packet log and any of its images are damaged now and then. */
   BAD_DISK,
 
-  /** In a replay, most servers change or omit a single reply that a client has got. */
+  /**
+   * Most restarted servers corrupt or omit one reply while they replay the log. The reply is one
+   * that a client has already received.
+   */
   WRONG_REPLAY,
 
   /**
-   * On disks, the operator now and then restarts the built-in servers from the files of one host.
+   * The servers keep their data on disk, and a simulated operator now and then restarts them all
+   * from one host's files. Only for the built-in servers.
    */
   RESTARTS,
 
   /**
-   * On disks, a sync of the packet log fails now and then, and its bytes stay in the cache only.
+   * The packet log is on disk, and its sync fails now and then. The unsynced bytes stay readable in
+   * the page cache, but never reach the disk.
    */
   FAILED_SYNCS;
 
