@@ -5,7 +5,7 @@ import io.quorate.fabric.hosts.supervision.RestartStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member keeps for its service hosts.
+ * The status of one Paxos member's packet log and saved server states.
  *
  * @param bytes the size of the packet log
  * @param stateBytes the size of the saved states

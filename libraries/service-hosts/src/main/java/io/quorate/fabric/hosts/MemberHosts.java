@@ -166,7 +166,8 @@ final class MemberHosts {
     if (!usesStates()) {
       shelf.states().deleteUnused();
     }
-    // Replies' digests are written in the same pass that sends the replies, so a crash loses none.
+    // The digests of replies are written to their files in the same pass that sends the replies, so
+    // a crash of the switch loses no digest.
     digests.keep();
     shelf.files().deleteUnused(doServersWork());
     retention.pump(!local.isEmpty(), isHeldUp());

@@ -4,33 +4,36 @@ import io.quorate.base.text.Printable;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** How the preloaded library begins the lines that it prints among a server's output. */
+/** The prefixes of the messages that the preloaded library prints into a server's output. */
 public final class LibraryLines {
 
   /** Begins every line of the library. The texts of the other constants come after this prefix. */
   public static final String PREFIX = "quorate: ";
 
-  /** The server does something that the library cannot run. */
+  /** Begins the message that the server does something which deterministic mode cannot run. */
   public static final String REFUSED_SERVER = "cannot run the server: ";
 
-  /** The machine lacks something, and the server is not at fault. */
+  /** Begins the message that the machine lacks something which deterministic mode needs. */
   public static final String FAILED_SET_UP = "cannot set up deterministic mode: ";
 
-  /** The server runs, but its memory addresses differ from host to host. */
+  /** Begins the warning that the server's memory addresses will differ from host to host. */
   public static final String RANDOM_ADDRESSES = "addresses in memory stay random";
 
   public static final String SLOW_START = "the server has not started yet";
 
   private LibraryLines() {}
 
-  /** The library's lines without their prefix, fit for a terminal. */
+  /** Extracts the preloaded library's messages from a server's output, escaped for a terminal. */
   public static Stream<String> in(Stream<String> output) {
     return output
         .filter(each -> each.startsWith(PREFIX))
         .map(each -> Printable.line(each.substring(PREFIX.length()).strip()));
   }
 
-  /** True if a line is about a call that fails, or is ignored, on all hosts alike. */
+  /**
+   * True if this message of the library reports a system call that is refused or ignored on every
+   * host, and so cannot make servers diverge.
+   */
   public static boolean isAlikeOnAllHosts(String line) {
     return line.startsWith("refused ")
         || line.startsWith("unshare makes no ")
@@ -38,8 +41,8 @@ public final class LibraryLines {
   }
 
   /**
-   * An addition to a server's last line: the last refused call before that line, which may name an
-   * option that helps.
+   * Returns a clause for a failed server's error message, which quotes the last system call that
+   * the library refused before the output's final line. Empty if there was no refusal.
    */
   public static String earlierRefusal(List<String> output) {
     return in(output.stream().limit(Math.max(0, output.size() - 1)))

@@ -60,8 +60,8 @@ public final class PreloadedLibrary {
   private PreloadedLibrary() {}
 
   /**
-   * For a live fabric: the library of the checkout or the package, with all revisions. The path is
-   * fit for LD_PRELOAD.
+   * Returns the LD_PRELOAD path of the library in the checkout or package, compiling it if needed.
+   * Live fabrics use this build, which also supports the logs of all earlier releases.
    */
   public static synchronized Path installed() {
     if (compiled == null || !Files.exists(compiled)) {
@@ -98,7 +98,7 @@ public final class PreloadedLibrary {
     return System.getProperty("os.name").equals("Linux") && newestRevision() != Revision.FIRST;
   }
 
-  /** The script {@code server-image}, which needs no compiler. */
+  /** The path of the script that saves and restores process images. This call compiles nothing. */
   public static Path imageScript() {
     return near(code()).imageScript();
   }
@@ -174,7 +174,7 @@ public final class PreloadedLibrary {
             .formatted(library, Printable.line(why)));
   }
 
-  /** A link can stand in for a path that LD_PRELOAD does not accept. */
+  /** Returns the library's path, or a symlink to it if LD_PRELOAD cannot take that path. */
   static Path loadable(Path library, Path temporary) {
     if (!UNLOADABLE.matcher(library.toString()).find()) {
       return library;

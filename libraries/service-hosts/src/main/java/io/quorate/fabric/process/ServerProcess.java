@@ -22,10 +22,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One running instance of a real server in deterministic mode. The instance takes steps as a {@link
- * io.quorate.fabric.hosts.step.SteppedServer} does, through pipes that lose nothing. All its
- * processes and files go when the pipe of steps is closed, and so also when this JVM is killed.
- * {@code piped.h} is the other side.
+ * One running instance of a real server in deterministic mode. The instance takes requests and
+ * clock ticks (steps) as a {@link io.quorate.fabric.hosts.step.SteppedServer} does, through pipes
+ * that lose nothing. All its processes and files go when the pipe of steps is closed, and so also
+ * when this JVM is killed. {@code piped.h} is the other side.
  *
  * <p>One thread uses an instance, and any thread may close it.
  */

@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a user allows a server at its start.
+ * The user's options for starting a server in deterministic mode.
  *
  * @param timeoutSeconds how long the server may take until it listens
  * @param ignoresSeccomp true if a seccomp filter is accepted without being installed
@@ -20,7 +20,7 @@ public record StartOptions(long timeoutSeconds, boolean ignoresSeccomp) {
   public static final Duration TIMEOUT_MIN = Duration.ofSeconds(1);
   public static final Duration TIMEOUT_MAX = Duration.ofHours(12);
 
-  /** Rounds up to whole seconds. */
+  /** Returns these options with another start timeout, rounded up to whole seconds. */
   public StartOptions withTimeout(Duration limit) {
     if (limit.compareTo(TIMEOUT_MIN) < 0 || limit.compareTo(TIMEOUT_MAX) > 0) {
       throw new IllegalArgumentException("a start timeout is from 1 second to 12 hours");
@@ -36,7 +36,7 @@ public record StartOptions(long timeoutSeconds, boolean ignoresSeccomp) {
     return Duration.ofSeconds(timeoutSeconds);
   }
 
-  /** The variables from which the preloaded library reads these options. A default needs none. */
+  /** The environment variables that pass the non-default options to the preloaded library. */
   public SortedMap<String, String> variables() {
     SortedMap<String, String> variables = new TreeMap<>();
     if (timeoutSeconds != DEFAULT.timeoutSeconds) {
@@ -48,7 +48,7 @@ public record StartOptions(long timeoutSeconds, boolean ignoresSeccomp) {
     return variables;
   }
 
-  /** The message for a server whose start has timed out, without the sentence's subject. */
+  /** The message for a start that has timed out. The caller puts the server's name in front. */
   public String overdue() {
     return "has not finished its start within %d s (%s raises that limit)"
         .formatted(timeoutSeconds, TIMEOUT_OPTION);

@@ -56,12 +56,12 @@ final class Findings {
     return hasFault;
   }
 
-  /** An experiment has shown this cause. */
+  /** Reports a reason why the server cannot be replicated, which an experiment has confirmed. */
   void cause(Cause cause, String evidence) {
     add("cause", cause, evidence);
   }
 
-  /** This cause would fit what was seen, but no experiment has shown it. */
+  /** Reports a possible reason why the server cannot be replicated, which is unconfirmed. */
   void suspect(Cause cause, String evidence) {
     say("cause", "not found");
     add("perhaps", cause, evidence);

@@ -8,14 +8,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection at its edge. It reads from the client only while the servers take that, and
- * acknowledges only parcels that the client's socket has taken, so either side slows the other.
+ * One TCP connection at the client's switch. The switch reads from the client only while the
+ * servers accept input. It acknowledges a parcel (a numbered chunk of server output) only once the
+ * client's socket has taken the parcel. So either side slows the other.
  *
- * <p>Once its latest segment is answered, whatever is still missing is lost, or the server does not
- * read. It is sent, or asked for, again: at once after progress, and otherwise after a timeout.
+ * <p>If data is still missing after the latest segment is answered, that data is lost or the server
+ * does not read. The data is sent or requested again: at once after progress, and otherwise after a
+ * timeout.
  *
  * <p>Input is kept in pieces that fit one frame. New input may travel as one long segment of
- * several pieces, but each piece is repeated alone.
+ * several pieces, but each piece is retransmitted alone.
  */
 final class EdgeConnection {
 
@@ -106,7 +108,10 @@ final class EdgeConnection {
   private boolean doServersJoin;
   private boolean doServersTakeLong;
 
-  /** How many frames of input this connection has under way, beyond one for each segment. */
+  /**
+   * The extra frames that this connection's long segments have in flight. A segment that spans n
+   * Ethernet frames adds n - 1.
+   */
   private int furtherPieces;
 
   /** True from a repair until the next segment. */
@@ -145,7 +150,7 @@ final class EdgeConnection {
     return doServersJoin && phase == Kind.DATA && !wasRepetition && !mayDiffer;
   }
 
-  /** True if new input may go into an entry that is longer than a frame. */
+  /** True if the client's new input may go into a log entry longer than one Ethernet frame. */
   boolean mayBeLong(long nowNs) {
     return doServersTakeLong && pace.allowsLongEntries(nowNs);
   }

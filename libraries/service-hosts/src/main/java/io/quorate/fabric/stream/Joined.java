@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class Joined {
 
-  /** The first byte of a joined request. */
+  /** The type byte that begins a datagram in which several TCP segments are batched. */
   private static final byte MARK = 0x15;
 
   private static final int START_BYTES = 3;

@@ -27,7 +27,10 @@ final class Pace {
   private int underWay;
   private int allowed;
 
-  /** How many frames of input are under way, beyond one for each segment. */
+  /**
+   * The extra frames that long segments of TCP input have in flight. A segment that spans n
+   * Ethernet frames adds n - 1.
+   */
   private int furtherPieces;
 
   private long lossyUntilNs;
@@ -47,7 +50,10 @@ final class Pace {
     return room() > 0;
   }
 
-  /** How many more frames of input may be sent. Each takes about one Paxos value at the leader. */
+  /**
+   * The free part of the switch's send window for TCP clients' input, in Ethernet frames. Each
+   * frame costs the leader about one Paxos value.
+   */
   int room() {
     return allowed - underWay - furtherPieces;
   }
@@ -57,8 +63,8 @@ final class Pace {
   }
 
   /**
-   * A segment is lost. Entries stay short for a while, because one lost frame costs its whole
-   * entry.
+   * Records the loss of a segment. Log entries are then limited to one frame for a while, because
+   * losing any frame of a long entry loses the whole entry.
    */
   void lost(long nowNs) {
     lossyUntilNs = nowNs + longestNs();

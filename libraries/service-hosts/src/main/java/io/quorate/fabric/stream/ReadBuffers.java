@@ -10,7 +10,10 @@ import java.util.List;
 final class ReadBuffers {
   private final List<byte[]> byPieces = new ArrayList<>();
 
-  /** The sizes are the multiples of {@code pieceBytes} up to {@code bytesMax}, at least one. */
+  /**
+   * Allocates a buffer for each multiple of {@code pieceBytes} up to {@code bytesMax}, and at least
+   * one buffer.
+   */
   ReadBuffers(int pieceBytes, int bytesMax) {
     for (int bytes = pieceBytes; bytes <= Math.max(pieceBytes, bytesMax); bytes += pieceBytes) {
       byPieces.add(new byte[bytes]);

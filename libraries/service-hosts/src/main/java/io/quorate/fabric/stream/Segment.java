@@ -71,8 +71,8 @@ public record Segment(
   public static final int JOINS = 1 << 6;
 
   /**
-   * A flag in the servers' data segments, from revision 3 on: the servers accept steps that are
-   * longer than a frame.
+   * A flag in the servers' data segments, from revision 3 on: the servers accept log entries of TCP
+   * input that are longer than one Ethernet frame.
    */
   public static final int TAKES_LONG = 1 << 7;
 

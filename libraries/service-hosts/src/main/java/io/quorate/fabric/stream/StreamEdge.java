@@ -26,9 +26,9 @@ public final class StreamEdge {
   private static final int BEATS_PER_IDLE_TIME = 4;
 
   /**
-   * What an edge is made from.
+   * The settings of an edge, which is the switch at which clients' TCP connections end.
    *
-   * @param edge as in a {@link Segment}
+   * @param edge the index that identifies this switch in each {@link Segment}
    * @param address a client's, which leads the answers to heartbeats here
    * @param firstNumber that of the first connection, such as the time of day; it should be above
    *     those of former instances, or their connections are closed later
@@ -116,9 +116,10 @@ public final class StreamEdge {
   }
 
   /**
-   * A leader can order {@code leaderRoom} segments at a time, and drops further segments. A
-   * datagram of joined segments has at most {@code joinedBytesMax}, or {@code longBytesMax} if the
-   * servers take long steps. One segment may fill half of a long datagram.
+   * Creates an edge that batches its TCP clients' segments. The Paxos leader can order {@code
+   * leaderRoom} segments at a time, and drops further segments. A batch has at most {@code
+   * joinedBytesMax} bytes, or {@code longBytesMax} if the servers accept input longer than a frame.
+   * One segment may fill half of a long batch.
    */
   public StreamEdge(
       Setup setup, Output output, long leaderRoom, int joinedBytesMax, int longBytesMax) {
@@ -189,9 +190,9 @@ public final class StreamEdge {
   }
 
   /**
-   * Continues far above a connection number of an earlier instance. The openings of that instance's
-   * next numbers may still be under way, and a new client must not get one of their connections.
-   * Each instance leaps by another distance.
+   * Moves the next connection number far above a number that this switch used before it restarted.
+   * Requests to open the numbers just above {@code used} may still be in flight, and a new client
+   * must not get one of those connections. The distance differs with each restart.
    */
   private void passFormerNumber(long used) {
     if (used >= nextNumber) {

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  * {@code file} is one of the switch's {@link HostFiles}.
  */
 public interface FilesKeeper {
-  /** The result of a start: the id of the new server's socket, or else why the start has failed. */
+  /** The result of starting a server: the id of its socket, or else why the start has failed. */
   record Started(long socket, String failure) {}
 
   /**

@@ -50,8 +50,8 @@ public record HostEvent(Kind kind, String host, String text, List<String> dump) 
     /** For the first time, a request was dropped because the server has no socket on its port. */
     NO_SOCKET,
     /**
-     * For the first time, a datagram of the server was dropped. The server has sent the datagram
-     * between two steps, or has sent too many datagrams in one step.
+     * For the first time, a datagram of a server in deterministic mode was dropped. The server sent
+     * the datagram while handling no request or clock tick, or sent too many for a single one.
      */
     DROPPED_DATAGRAM,
     /** For the first time, the server has made a call that deterministic mode does not cover. */

@@ -91,7 +91,10 @@ public interface HostKeeper {
    */
   void load(Host host, String file, Consumer<String> done);
 
-  /** Null unless servers can start from the files of another server. */
+  /**
+   * Returns the object that saves a server's files and starts other servers from those files.
+   * Returns null if that is not supported.
+   */
   default @Nullable FilesKeeper filesKeeper() {
     return null;
   }

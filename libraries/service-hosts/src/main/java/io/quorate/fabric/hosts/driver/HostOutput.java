@@ -2,7 +2,10 @@ package io.quorate.fabric.hosts.driver;
 
 import io.quorate.fabric.Host;
 
-/** The switch in which {@code ServiceHosts} runs. No method may call back. */
+/**
+ * What {@code ServiceHosts} needs from its switch: a clock, ways to send, and persistent numbers.
+ * No method may call back into {@code ServiceHosts}.
+ */
 public interface HostOutput {
 
   /** What is dropped, or otherwise worth counting. */

@@ -59,15 +59,15 @@ public abstract class Feed {
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   public record Failure(Failure.Kind kind, Request request, byte @Nullable [] sent) {
     public enum Kind {
-      /** The server has given another reply, or none. */
+      /** The server's reply to a replayed request is absent, or differs from the recorded reply. */
       WRONG,
       /**
-       * The reply has not come. It may be very late, or may have come when the switch could not see
-       * it.
+       * The reply to a replayed request has not arrived, but the server may be correct. The reply
+       * may be very late, or may have come when the switch could not see it.
        */
       MISSING,
       /**
-       * The host has sent something that did not reach the switch, which may have been the reply.
+       * A datagram from the host was lost on its way to the switch, and may have been the reply.
        */
       LOST
     }
@@ -233,8 +233,9 @@ public abstract class Feed {
   }
 
   /**
-   * Extends a replay over the log entries that this member is still copying from other members.
-   * Call before entries are sent.
+   * Moves the end of the host's replay past the log entries that this switch is still copying from
+   * other switches. Replies to those old entries must not reach clients. Call before entries are
+   * sent.
    */
   protected final void extendReplayOverGap() {
     if (packets.hasGap() && !counts(sent())) {
@@ -341,7 +342,10 @@ public abstract class Feed {
   /** The time from which a look is needed; {@code Long.MAX_VALUE} if none is. */
   public abstract long lookNs();
 
-  /** Ends a sentence about a host whose reply has differed; empty if no cause is known. */
+  /**
+   * Returns the likely reason why this host's reply differed from other hosts' replies, as a clause
+   * to append to the error message. Empty if no reason is known.
+   */
   public String likelyCause() {
     return "";
   }

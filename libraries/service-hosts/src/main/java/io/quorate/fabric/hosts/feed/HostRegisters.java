@@ -8,7 +8,7 @@ import java.util.Arrays;
 public final class HostRegisters {
 
   public enum Field {
-    /** The phase of the host's life. */
+    /** The host's {@code Phase}, such as receiving the log or waiting for a new server. */
     PHASE,
     /** Counts the times that the host's state was found wrong. */
     EPOCH,
@@ -28,7 +28,10 @@ public final class HostRegisters {
     REPLIES,
     /** 1 if a reply was seen to have several datagrams. */
     HAS_LONG_REPLIES,
-    /** 0 while a request that the server has read may still get a reply; else the largest long. */
+    /**
+     * Whether the server may still answer a request that it has already read: 0 for yes, {@code
+     * Long.MAX_VALUE} for no.
+     */
     UNANSWERED,
     /**
      * The state of the link to the host. Bit 0 says that a resent request may arrive twice. The top
@@ -40,10 +43,16 @@ public final class HostRegisters {
   /** In deterministic mode, this register holds the time of the server's next timer. */
   public static final Field TIMER = Field.UNANSWERED;
 
-  /** In deterministic mode, this register holds the last finished step. */
+  /**
+   * In deterministic mode, this register holds the number of the last request or clock tick that a
+   * server on the host has finished.
+   */
   public static final Field FINISHED = Field.SURPLUS;
 
-  /** In deterministic mode, the last step that may have been finished before a power cut. */
+  /**
+   * In deterministic mode, an upper bound on the number of the last request or clock tick that a
+   * local server has finished. A power cut may have lost the exact number.
+   */
   public static final Field PERHAPS_FINISHED = Field.REPLIES;
 
   /** In deterministic mode, the log offset at which the server's starting files were saved. */
@@ -78,7 +87,9 @@ public final class HostRegisters {
     set(Field.LINK, (get(Field.LINK) & ~1L) | (fearsCopy ? 1 : 0));
   }
 
-  /** How many ICMP echoes the host will have counted once all echoes under way have arrived. */
+  /**
+   * The value that the host's ICMP echo counter will have once all of the switch's pings arrive.
+   */
   public long expectedProbes() {
     return (get(Field.LINK) & ~REPLAYING) >>> 1;
   }

@@ -15,7 +15,10 @@ import io.quorate.fabric.hosts.site.Site;
  */
 public final class ProofRange {
 
-  /** After a failed replay, so many requests before and after the failure are sent one by one. */
+  /**
+   * When a replay fails at a request, the next replay sends this many requests on either side of
+   * that request one at a time.
+   */
   private static final int SLOW_REQUESTS = 64;
 
   private final Site site;
@@ -31,7 +34,10 @@ public final class ProofRange {
 
   private boolean isWaived;
 
-  /** The request whose reply was wrong or missing in the last replay; 0 once the host is back. */
+  /**
+   * The number of the request whose reply was wrong or missing in the last replay. Reset to 0 when
+   * the host is back in service.
+   */
   private long failedAt;
 
   private int failures;
@@ -55,7 +61,10 @@ public final class ProofRange {
     return isWaived;
   }
 
-  /** Records a failed replay. The next replay sends the requests near this one singly. */
+  /**
+   * Records that a replay has failed at this request. The next replay sends the nearby requests one
+   * at a time.
+   */
   public void failAt(long number) {
     isAllSlow |= failedAt > 0 && !isSlowAt(number);
     failedAt = number;
@@ -67,7 +76,9 @@ public final class ProofRange {
     return failures;
   }
 
-  /** True if a replay must send this request alone. */
+  /**
+   * True if a replay must send this request with no other in flight, because of an earlier failure.
+   */
   public boolean isSlowAt(long number) {
     return isAllSlow || (failedAt > 0 && Math.abs(number - failedAt) <= SLOW_REQUESTS);
   }
@@ -135,12 +146,18 @@ public final class ProofRange {
     return number <= last ? digests.of(number) : ReplyDigest.NONE;
   }
 
-  /** If the hosts were split evenly over a request: the second reply, which a replay may give. */
+  /**
+   * If equally many hosts gave two different replies to this request, returns the second reply's
+   * digest. A replay may give either reply.
+   */
   public ReplyDigest tied(long number) {
     return digests.testimony(number).tied();
   }
 
-  /** False if the operator has accepted any reply to this request. */
+  /**
+   * True if the replayed reply to this request must match the recorded reply. The operator can
+   * waive that check for a host, or for requests whose replies may differ.
+   */
   public boolean checks(Request request) {
     return !isWaived && !site.mayDiffer(request);
   }

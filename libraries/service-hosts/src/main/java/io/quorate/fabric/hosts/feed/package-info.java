@@ -1,6 +1,6 @@
 /**
- * What the two feeds share. A {@code Feed} sends the log to one host, and makes votes of the
- * replies.
+ * The common code for sending the log to a host, in and outside deterministic mode. A {@code Feed}
+ * sends the log to one host, and submits the host's replies to the majority vote.
  *
  * <p>The feed's position is in the {@code HostRegisters}. {@code ProofRange} says which replies the
  * host must repeat. A feed only reports what is wrong with its host; the package {@code

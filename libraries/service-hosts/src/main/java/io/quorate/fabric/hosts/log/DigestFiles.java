@@ -20,8 +20,9 @@ public final class DigestFiles {
   public static final int PER_FILE = 1 << 16;
 
   /**
-   * Formats 1 and 2 hold a single {@link ReplyDigest}, and format 1 has no checksums. The files of
-   * an older format are read where those of a newer format have nothing.
+   * The version of the file format that is written. A record of versions 1 and 2 holds a single
+   * {@link ReplyDigest}, and version 1 has no checksums. Older files are read for the requests that
+   * newer files lack.
    */
   private static final int FORMAT = 3;
 
@@ -31,7 +32,7 @@ public final class DigestFiles {
   private final HostFiles files;
   private final NumberedFiles parts;
 
-  /** The formats that may have files, oldest first. */
+  /** The file format versions to read: older ones found on disk, and then the current one. */
   private final int[] formats;
 
   private final Consumer<Count> counts;
@@ -78,7 +79,10 @@ public final class DigestFiles {
     }
   }
 
-  /** Makes the next sync cover the digests from this request on; see {@link HostFiles#rewrite}. */
+  /**
+   * Writes the digest files from this request on again, so that the next sync covers them. Linux
+   * does not retry the writes of a failed sync.
+   */
   public void rewriteFrom(long number) {
     parts.list().tailSet(number - PER_FILE, false).forEach(each -> files.rewrite(parts.name(each)));
   }

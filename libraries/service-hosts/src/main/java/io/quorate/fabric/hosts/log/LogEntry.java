@@ -53,7 +53,7 @@ public record LogEntry(
   private static final int CHECKED_FROM = 2 * Integer.BYTES;
 
   public enum Kind {
-    /** A no-op, a {@link RestartMark}, or a value that was not executed. */
+    /** An entry that no host gets: a no-op, a {@link RestartMark}, or an unexecuted Paxos value. */
     NOTHING,
     /** Part of a long request that is not complete yet. */
     PIECE,
@@ -68,8 +68,8 @@ public record LogEntry(
   }
 
   /**
-   * The log's time, which is the latest that any step so far has had, its seed and its {@link
-   * Revision}.
+   * What all servers share in deterministic mode: the time, the random seed and the preloaded
+   * library's {@link Revision}. The time is the highest timestamp in the log so far.
    *
    * @param base the log offset at which the servers' starting files were saved; 0 for the initial
    *     files
@@ -77,7 +77,7 @@ public record LogEntry(
    */
   public record Clock(
       long timeNs, Step.Seed seed, int revision, long base, @Nullable Restart restart) {
-    /** The clock of a log that has had no restart. */
+    /** Creates the clock for a log whose servers have never restarted from saved files. */
     public Clock(long timeNs, Step.Seed seed, int revision) {
       this(timeNs, seed, revision, 0, null);
     }
@@ -103,7 +103,7 @@ public record LogEntry(
       return revision == Revision.FIRST ? out : out.put((byte) revision);
     }
 
-    /** Reads the rest of the buffer, for an entry with these flags. */
+    /** Decodes an entry's clock from the rest of the buffer. The flags say which fields exist. */
     static Clock get(ByteBuffer in, int flags) {
       long base = (flags & HAS_BASE) == 0 ? 0 : in.getLong();
       Restart restart = (flags & HAS_RESTART) == 0 ? null : Restart.get(in);

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Makes a member's deliveries a log without gaps.
+ * Writes the values that a switch's Paxos replica delivers into a packet log without gaps.
  *
  * <p>A replica that goes on from a snapshot skips slots. What it delivers then waits in a second
  * log, until {@code LogRepair} has filled the gap. That log is on disk too, because this member may

@@ -234,7 +234,7 @@ public final class PacketLog {
     return clock == null ? 0 : clock.base();
   }
 
-  /** The restart that is under way at the end of the log, if any. */
+  /** The servers' restart from saved files that is under way at the log's end, or null. */
   public @Nullable Restart restart() {
     LogEntry.Clock clock = clock();
     return clock == null ? null : clock.restart();

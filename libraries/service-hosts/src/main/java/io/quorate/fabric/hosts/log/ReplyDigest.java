@@ -50,7 +50,7 @@ public record ReplyDigest(
   public static final int OVERLAP_UNKNOWN = 0x3fff;
   public static final ReplyDigest NONE = new ReplyDigest(Source.NOBODY, 0, 0, 0, 0, false);
 
-  /** A host has gone on without a reply to the request. */
+  /** The digest which records that a host has moved on with no reply seen for the request. */
   public static final ReplyDigest MISSED =
       new ReplyDigest(Source.UNSURE_HOST, 0, 0, 0, OVERLAP_UNKNOWN, false, false, true);
 
@@ -80,7 +80,10 @@ public record ReplyDigest(
     return (int) crc.getValue() + datagram.length;
   }
 
-  /** True if a replay must give these datagrams, though perhaps for an earlier request. */
+  /**
+   * True if this digest describes datagrams that a replaying server must send again. The server may
+   * send them in answer to an earlier request.
+   */
   public boolean hasReply() {
     return switch (source) {
       case NOBODY, SEVERAL_HOSTS -> false;
@@ -89,12 +92,15 @@ public record ReplyDigest(
     };
   }
 
-  /** True if a replay must give this reply for this very request. */
+  /** True if the reply certainly belongs to this request, so a replay must give it for no other. */
   public boolean isBinding() {
     return source == Source.HOST || source == Source.EDGE;
   }
 
-  /** A provisional digest of a reply's datagrams so far, recorded before they are passed on. */
+  /**
+   * Creates a provisional digest of a reply that may be incomplete. The digest is recorded before
+   * the reply's datagrams travel on to the client.
+   */
   public static ReplyDigest draft(int first, int sum, int datagrams) {
     return new ReplyDigest(Source.UNSURE_HOST, first, sum, datagrams, OVERLAP_UNKNOWN, false);
   }
@@ -122,7 +128,7 @@ public record ReplyDigest(
             || (sum != other.sum && (areWhole || datagrams == other.datagrams)));
   }
 
-  /** A copy of this digest with {@code verdict} as its source, for a reply that hosts dispute. */
+  /** Returns this digest flagged as a reply that not all hosts gave, with a new {@link Source}. */
   ReplyDigest disputed(Source verdict) {
     return new ReplyDigest(verdict, first, sum, datagrams, overlap, isLate, isGapless, true);
   }

@@ -35,8 +35,8 @@ public record Request(
   private static final int PORT_BITS = 16;
 
   /**
-   * The words behind which common protocols send a password, and the beginning of PostgreSQL's
-   * message with one.
+   * Matches text after which a request may contain a password: keywords of common protocols, and
+   * the start of PostgreSQL's password message.
    */
   private static final Pattern BEFORE_SECRET =
       Pattern.compile(
@@ -140,8 +140,8 @@ public record Request(
   }
 
   /**
-   * Some bytes around an offset, in quotes and fit for a terminal. They end where a password may
-   * begin.
+   * Quotes the payload's bytes around an offset, escaped for a terminal. The excerpt stops where a
+   * password may begin.
    */
   public static String excerpt(byte[] payload, int around) {
     Matcher secret = BEFORE_SECRET.matcher(new String(payload, StandardCharsets.ISO_8859_1));

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record RequestPiece(Whole whole, int index, byte[] bytes) {
 
-  /** The first byte of each fragment of a long request. No IPv4 packet or note begins so. */
+  /**
+   * The type byte that begins each fragment of a long request. IPv4 packets and messages between
+   * switches begin with other bytes.
+   */
   private static final byte MARK = 0x10;
 
   private static final int HEADER_BYTES = 1 + 2 * Long.BYTES + 2 * Short.BYTES;

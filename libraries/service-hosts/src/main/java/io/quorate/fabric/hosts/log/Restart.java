@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A restart of all servers from the files of one host, while that restart is under way. Meanwhile
- * the log takes no step, so the files have every request that a client has seen answered.
+ * the log accepts no request or clock tick, so the files have every request that a client has seen
+ * answered.
  *
  * <p>Each entry of the log carries this state. So all members agree on it, even those whose logs
  * begin later.
@@ -19,7 +20,10 @@ public record Restart(
     RestartMark.Plan plan, long point, long slot, long storedAt, boolean isStarted) {
   static final int BYTES = RestartMark.Plan.BYTES + 3 * Long.BYTES + 1;
 
-  /** Applies a restart's Paxos value, ordered at this offset and slot, to the log's clock. */
+  /**
+   * Returns the log's clock after a Paxos value that begins, advances or cancels a restart. The
+   * clock carries the restart's state. The value was ordered at this log offset and slot.
+   */
   public static LogEntry.Clock apply(
       LogEntry.Clock clock, RestartMark mark, long offset, long slot) {
     Restart before = clock.restart();
@@ -44,7 +48,7 @@ public record Restart(
     };
   }
 
-  /** The clock with which the new servers start. */
+  /** The time, random seed and library revision with which the restarted servers begin. */
   public LogEntry.Clock firstClock(long timeNs) {
     return new LogEntry.Clock(timeNs, plan.seed(), plan.revision(), point, null);
   }
@@ -53,7 +57,7 @@ public record Restart(
     return (storedAt & (1L << node)) != 0;
   }
 
-  /** True if enough members have the files. */
+  /** True once the required number of switches have stored the files for the new servers. */
   public boolean isStored() {
     return Long.bitCount(storedAt) >= plan.copies();
   }

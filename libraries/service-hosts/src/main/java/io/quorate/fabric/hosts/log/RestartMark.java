@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("EnumOrdinal") // The ordinals are stable, since constants are only added.
 public sealed interface RestartMark {
-  /** The first byte of every Paxos value about a restart. No other Paxos value begins so. */
+  /** The type byte that begins every Paxos value about a restart of the servers, and no other. */
   byte FIRST_BYTE = 0x31;
 
   /**
@@ -41,15 +41,15 @@ public sealed interface RestartMark {
     }
   }
 
-  /** What a member reports on the restart whose plan was ordered in this slot. */
+  /** A switch's progress report on the server restart that began in this Paxos slot. */
   record Progress(long slot, int node, Stage stage) implements RestartMark {
     private static final int BYTES = Long.BYTES + Short.BYTES + 1;
   }
 
   enum Stage {
-    /** The member has synced its copy of the files. */
+    /** The reporting switch has the saved server files safely on its disk. */
     STORED,
-    /** One of the member's servers has started from the files. */
+    /** A server at the reporting switch has started from the saved files. */
     STARTED,
     /** The restart is given up, and the former servers go on. */
     CANCELLED
@@ -68,7 +68,7 @@ public sealed interface RestartMark {
     };
   }
 
-  /** Null if the Paxos value is not about a restart. */
+  /** Parses a Paxos value about a restart of the servers; returns null for any other value. */
   static @Nullable RestartMark decode(byte[] value) {
     if (value.length == 0 || value[0] != FIRST_BYTE) {
       return null;

@@ -22,7 +22,10 @@ public final class SnapshotGate {
     this.packets = packets;
   }
 
-  /** True if the replica may skip to this slot. Otherwise {@code LogRepair} copies the packets. */
+  /**
+   * True if the packet log has synced all slots below this one, so the replica may install a
+   * snapshot up to there. Otherwise the missing packets are first fetched from other switches.
+   */
   public boolean allows(long slot) {
     offered = Math.max(offered, slot);
     packets.reached(new LogEntry.Position(slot, 0));

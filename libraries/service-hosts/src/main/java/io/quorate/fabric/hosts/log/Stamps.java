@@ -22,7 +22,7 @@ public final class Stamps {
   /** Of a value that has no time. */
   static final long NO_TIME = -1;
 
-  /** The first byte of a Paxos value that only moves the clock. No other value begins so. */
+  /** The type byte that begins a tick, which is a Paxos value that only advances the clock. */
   private static final byte TICK = 0x20;
 
   private static final int TICK_BYTES = 1 + Long.BYTES;

@@ -16,7 +16,10 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
   public static final int BYTES = 2 * (ReplyDigest.BYTES + Short.BYTES);
   public static final Testimony NONE = of(ReplyDigest.NONE);
 
-  /** Hosts whose indexes differ by a multiple of this number share a bit, and count as one. */
+  /**
+   * The width of the bit mask of the hosts that gave a reply. A host's bit is its index modulo this
+   * width, and hosts that share a bit count as one.
+   */
   private static final int HOST_BITS = 15;
 
   private static final int VARIED = 1 << HOST_BITS;
@@ -44,7 +47,7 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
     return new Testimony(new Claim(digest, 0), Claim.NONE, false);
   }
 
-  /** The reply of the service host with this index. */
+  /** Creates the record that the host with this index has given the reply with this digest. */
   public static Testimony of(ReplyDigest digest, int host) {
     return new Testimony(new Claim(digest, bitOf(host)), Claim.NONE, false);
   }
@@ -114,7 +117,10 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
             : ReplyDigest.Source.HOST);
   }
 
-  /** A second reply with as many hosts as the agreed reply, or else {@link ReplyDigest#NONE}. */
+  /**
+   * The digest of a different reply that as many hosts gave as gave the winning reply. {@link
+   * ReplyDigest#NONE} if there is no such tie.
+   */
   public ReplyDigest tied() {
     return rival.weight() == leading.weight() ? rival.digest : ReplyDigest.NONE;
   }

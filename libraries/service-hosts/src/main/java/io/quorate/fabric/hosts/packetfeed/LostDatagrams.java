@@ -12,7 +12,10 @@ final class LostDatagrams {
   /** How many datagrams the host's kernel had sent at the latest inspection of the host. */
   private long sent;
 
-  /** How many lost datagrams are already accounted for, and so cannot excuse a missing reply. */
+  /**
+   * The number of the host's datagrams that were lost earlier. Only losses beyond this baseline can
+   * explain a reply that is missing now.
+   */
   private long old = UNKNOWN;
 
   /** When a look last left open whether the link has lost a datagram. */
@@ -41,7 +44,7 @@ final class LostDatagrams {
     return sent - arrived;
   }
 
-  /** How many lost datagrams are not yet accounted for, and so may explain a missing reply. */
+  /** The number of the host's datagrams that are newly lost, and may explain a missing reply. */
   long recent() {
     return total() > old ? total() - old : 0;
   }

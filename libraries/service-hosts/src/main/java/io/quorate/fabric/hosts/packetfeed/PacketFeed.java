@@ -59,7 +59,10 @@ public final class PacketFeed extends Feed {
 
   private long answered;
 
-  /** How many of the host's datagrams were missing when its last server began. */
+  /**
+   * The datagrams that the host had sent minus those that the switch had received, when the host's
+   * latest server started. A change means that old replies may still be in flight.
+   */
   private long unseenAtBegin = Long.MIN_VALUE;
 
   /** The next entry if it was read and had to wait, and its offset. */

@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In a replay, each reply that does not arrive is a {@link Failure}, whatever the cause. A host
  * that has merely fallen behind is checked too. But its link may lose a reply, as the link of any
- * host in step may.
+ * up-to-date host may.
  */
 final class Proof {
   private static final int EXPECTED_MAX = 1 << 10;
 
-  /** A repeated replay waits so many times as long for a reply that was originally late. */
+  /**
+   * Multiplies the timeout for a reply that was slow originally, when a failed replay is retried.
+   */
   private static final int SLOW_WAITS = 10;
 
   /** A recorded reply that the server has yet to repeat. */
@@ -35,10 +37,13 @@ final class Proof {
     final SentRequest sent;
     final ReplyDigest digest;
 
-    /** When the last request was sent that may be the cause of this reply. */
+    /** When the switch sent the latest request that could trigger the expected reply. */
     long causedNs;
 
-    /** True if packet loss excuses this reply. Only for a lagging host, never in a replay. */
+    /**
+     * True if the expected reply is presumed lost on the link, so its absence is no failure. That
+     * is allowed for a host that merely lags, and never in a replay.
+     */
     boolean isLost;
 
     /** The datagram to show to the user if the reply turns out wrong. */
@@ -50,7 +55,10 @@ final class Proof {
       this.causedNs = sent.sentNs;
     }
 
-    /** True if this later request was ordered before the reply came the first time. */
+    /**
+     * True if the later request with this number was already in the log when the original reply
+     * came. The reply may then depend on that request.
+     */
     boolean overlaps(long number) {
       return digest.overlap() != ReplyDigest.OVERLAP_UNKNOWN
           && number - sent.request.number() <= digest.overlap();
@@ -132,7 +140,10 @@ final class Proof {
     }
   }
 
-  /** Takes a datagram that the {@link ReplyMatcher} has matched with this request. */
+  /**
+   * Checks a datagram from the server against the recorded replies that are still expected. {@code
+   * sent} is the request that the datagram seems to answer.
+   */
   void replied(SentRequest sent, byte[] datagram) {
     isLosing = false;
     int hash = ReplyDigest.hash(datagram);
@@ -161,13 +172,15 @@ final class Proof {
                 || (tied.hasReply() && datagrams.take(reply.sent, tied, oldestOpen()))
             : !reply.isShort();
     reply.sent.isAwaited &= !isFound;
-    // A reply that was found among older, equal datagrams may still be on its way.
+    // The recorded reply may have matched equal datagrams of an earlier request. This request's own
+    // reply may then still be on its way.
     reply.sent.isComplete = isFound && reply.digest.isBinding() && !reply.isShort();
     return isFound;
   }
 
   private boolean isChecked(Expected reply) {
-    // The edge may have reported meanwhile that the hosts had no majority.
+    // Read the recorded reply again: the client's switch may since have reported that no reply had
+    // a majority.
     boolean stillHolds = range.agreed(reply.sent.request.number()).hasReply();
     return reply.digest.hasReply() && stillHolds && range.checks(reply.sent.request);
   }
@@ -205,8 +218,8 @@ final class Proof {
         continue;
       }
       if (sent.datagrams > 0 && reply.isShort() && !reply.digest.isBinding()) {
-        // The missing datagrams may belong to an earlier request. Only a repeated replay waits for
-        // those datagrams.
+        // The rest of this reply may have been an earlier request's datagrams. Later requests wait
+        // for that rest only when a failed replay is retried.
         sent.isAwaited &= range.isSlowAt(sent.request.number());
       }
       boolean isWrong = isChecked(reply) && isContradicted(reply);
@@ -234,7 +247,10 @@ final class Proof {
     return null;
   }
 
-  /** True if the server has given another reply, which no loss and no late datagram explains. */
+  /**
+   * True if the server's reply differs from the recorded reply, and neither packet loss nor a late
+   * datagram can explain the difference.
+   */
   private boolean isContradicted(Expected reply) {
     boolean mayLackPart =
         registers.get(HAS_LONG_REPLIES) != 0 && (reply.isLost || losses.recent() > 0);

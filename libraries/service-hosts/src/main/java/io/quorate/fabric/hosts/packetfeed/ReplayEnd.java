@@ -17,7 +17,7 @@ record ReplayEnd(
     Proof proof,
     ReplyMatcher matcher,
     LostDatagrams losses) {
-  /** Call before a new request; false while the replay lasts. */
+  /** Ends the host's replay if no reply is still due. Returns true if new requests may be sent. */
   boolean tryToPass() {
     if (registers.isReplaying() && dueNs() <= site.nowNs()) {
       registers.setReplaying(false);

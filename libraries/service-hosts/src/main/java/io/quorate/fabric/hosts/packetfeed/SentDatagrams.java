@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * The hashes of a server's latest datagrams, among which the {@link Proof} finds the agreed
- * replies.
+ * The hashes of a server's latest datagrams, which a replay searches for the replies that clients
+ * originally got.
  *
  * <p>Each datagram matches only one recorded reply, so one acknowledgement cannot confirm two
  * writes. The exception is a reply that some host has {@linkplain ReplyDigest#isMissed missed}.
@@ -20,7 +20,10 @@ final class SentDatagrams {
   private static final int SOCKETS_MAX = 1 << 12;
   private static final int SPARE_PER_SOCKET_MAX = 128;
 
-  /** The search for a reply with gaps is limited to so many datagrams and combinations. */
+  /**
+   * A recorded reply may lack lost datagrams, so subsets of the server's datagrams are tried
+   * against its hash. These two limits bound the reply's length and the number of tries.
+   */
   private static final int GAPPED_DATAGRAMS_MAX = 64;
 
   private static final int COMBINATIONS_MAX = 1 << 14;
@@ -28,10 +31,13 @@ final class SentDatagrams {
   private static final class Datagram {
     final int hash;
 
-    /** The last request that the server had been sent when the datagram came. */
+    /** The number of the latest request sent to the server before this datagram arrived. */
     final long after;
 
-    /** True for the first datagram of a reply. A later one may be recorded for the next request. */
+    /**
+     * True if this datagram is the first of its reply. Other hosts may have attributed a reply's
+     * later datagrams to the next request.
+     */
     boolean beginsReply = true;
 
     /** The request whose recorded reply this datagram has already matched, or 0. */
@@ -77,7 +83,10 @@ final class SentDatagrams {
     }
   }
 
-  /** True if the server has sent the reply with this digest, whose datagrams are then used up. */
+  /**
+   * True if the server has sent the reply with this digest. The matching datagrams are then flagged
+   * as used for this request.
+   */
   boolean take(SentRequest sent, ReplyDigest digest, long oldestOpen) {
     long number = sent.request.number();
     List<Datagram> all = bySocket.getOrDefault(sent.request.socket(), new ArrayList<>());
@@ -97,8 +106,9 @@ final class SentDatagrams {
     reply.forEach(each -> each.usedBy = isShared(each) ? each.usedBy : number);
 
     if (!reply.isEmpty() && !digest.isMissed()) {
-      // Drops the used datagrams. After a certain match no earlier reply is due, so older datagrams
-      // go too. Those equal to this reply's first stay, since a host may have confused them.
+      // Forget the matched datagrams. If the reply certainly belongs to this request, forget older
+      // datagrams too. Keep those equal to the reply's first datagram, since a host may have
+      // confused the two.
       all.removeIf(
           each ->
               each.usedBy == number
@@ -140,7 +150,8 @@ final class SentDatagrams {
           && pick(others, 0, digest.datagrams() - 1, digest.sum() - digest.first(), reply)) {
         return reply;
       }
-      // No host has seen all of this long reply, and only its first datagram can be identified.
+      // The recorded reply lacks some datagrams, and there are too many subsets to try. Accept the
+      // reply because its first datagram matches.
       if (combinationsLeft <= 0 && !digest.isGapless() && sent.datagrams > digest.datagrams()) {
         return reply;
       }
@@ -148,7 +159,10 @@ final class SentDatagrams {
     return List.of();
   }
 
-  /** Adds {@code count} datagrams with this sum to the reply; false if it finds none. */
+  /**
+   * Searches for {@code count} datagrams whose hashes add up to {@code sum}, and appends them to
+   * {@code reply}. Returns false if the search fails.
+   */
   private boolean pick(List<Datagram> among, int from, int count, int sum, List<Datagram> reply) {
     for (int at = from; count > 0 && at + count <= among.size() && combinationsLeft-- > 0; at++) {
       if (pick(among, at + 1, count - 1, sum - among.get(at).hash, reply)) {

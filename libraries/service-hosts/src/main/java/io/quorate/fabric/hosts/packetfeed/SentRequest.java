@@ -54,7 +54,7 @@ final class SentRequest {
     this.activeNs = sentNs;
   }
 
-  /** True if an earlier request could still get its reply when this one was sent. */
+  /** True if this request was sent while a late reply to an earlier request was still possible. */
   boolean followsSilence() {
     return sentNs < doubtfulNs;
   }

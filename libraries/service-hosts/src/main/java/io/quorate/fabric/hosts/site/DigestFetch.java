@@ -11,8 +11,8 @@ import java.util.List;
 public final class DigestFetch {
 
   /**
-   * Digests are also fetched for so many requests before the first request to check, since the
-   * replies to those requests may have come late.
+   * How many requests before the first replayed request also have their reply digests fetched. The
+   * replies to those earlier requests may have come late.
    */
   public static final int EARLIER = 256;
 

@@ -95,8 +95,8 @@ public sealed interface Note {
   record KeepsFiles() implements Note {}
 
   /**
-   * To every member: hosts differed over the request with this number, and this reply holds. The
-   * edge also sends this note if only a few hosts have voted.
+   * From a client's switch to every Paxos member: the digest of the reply that was chosen for this
+   * request. Sent if the hosts' replies differed, or if only a few hosts answered.
    */
   record Settled(long number, ReplyDigest digest) implements Note {}
 
@@ -107,7 +107,7 @@ public sealed interface Note {
    */
   record DigestsWanted(long from, long below, boolean hasHosts) implements Note {}
 
-  /** The answer to {@link DigestsWanted}, from the request with this number on. */
+  /** Carries the reply digests that another switch has asked for, from request {@code from} on. */
   record DigestsPart(long from, boolean hasHosts, byte[] bytes) implements Note {
     int count() {
       return bytes.length / (hasHosts ? Testimony.BYTES : ReplyDigest.BYTES);
@@ -138,7 +138,10 @@ public sealed interface Note {
   /** To a member: send the server's files that were saved at this log offset. */
   record FilesWanted(long point, long from) implements Note {}
 
-  /** To every member, repeatedly: the sender still works on the restart begun at this offset. */
+  /**
+   * A heartbeat to the other Paxos members: the sender is still working on the server restart that
+   * began at this log offset.
+   */
   record Restarting(long point) implements Note {}
 
   /** Bytes of a state of {@code length}, saved at a log offset after so many requests. */
@@ -164,7 +167,8 @@ public sealed interface Note {
   record Paused(Voter voter) implements Note {}
 
   /**
-   * To every other member, repeatedly while some host fails at a step; see {@code FatalSteps}.
+   * To every other member, repeatedly while a server crashes or hangs at a step (a request or clock
+   * tick); see {@code FatalSteps}.
    *
    * @param hosts how many hosts the sender feeds
    * @param hanging how many of them hang, or were restarted for that

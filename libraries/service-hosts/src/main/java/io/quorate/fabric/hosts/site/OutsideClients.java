@@ -28,8 +28,8 @@ public final class OutsideClients {
   }
 
   /**
-   * A host that stands for the outside clients, for each switch that is a member or has clients.
-   * The host borrows an Ethernet address that the flows already lead to its switch.
+   * Returns one placeholder host for the outside clients of each switch that runs Paxos or has
+   * clients. The placeholder reuses a MAC address that is already routed to that switch.
    */
   public static List<Host> of(Fabric service) {
     List<Host> all = new ArrayList<>();

@@ -61,9 +61,8 @@ public final class ReplyDigests {
   }
 
   /**
-   * Records that this host's replies to the latest requests up to {@code last} were not seen,
-   * unless they are on record. Call after a restart of the switch, when those replies may still
-   * come.
+   * Records "no reply seen" for each recent request up to {@code last} that has no recorded reply
+   * from this host. Call after a restart of the switch, when those replies may still come.
    */
   public void markUnknownAsMissed(int host, long last) {
     for (long number = Math.max(1, last - DigestFetch.EARLIER); number <= last; number++) {

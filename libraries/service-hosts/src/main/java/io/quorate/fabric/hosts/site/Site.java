@@ -20,7 +20,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all parts of one switch's {@code ServiceHosts} share: the fabric, and ways to the others.
+ * The context shared by the code that manages one switch's service hosts: the topology, the
+ * options, the timeouts, and methods that send messages to other switches.
  */
 public final class Site {
 

@@ -19,7 +19,10 @@ public enum Stance {
   FINISHED(
       "A server has finished this step before, so it is never skipped. Look for a change on the host, such as too little memory");
 
-  /** After so many fatal requests were skipped with no reply between, the operator must decide. */
+  /**
+   * How many requests that crash or hang the servers are skipped automatically in a row. A further
+   * skip needs the operator's command.
+   */
   public static final int SKIPS_IN_A_ROW_MAX = 5;
 
   /** True if the members wait for the operator's command to skip the request. */

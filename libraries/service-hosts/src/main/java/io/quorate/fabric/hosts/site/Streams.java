@@ -31,7 +31,10 @@ public final class Streams implements StreamEdge.Output {
   /** The longest log entry of TCP input. Two such entries may be under way to a host at once. */
   private static final int LONG_BYTES_MAX = 32_000;
 
-  /** The length of entries is limited so that even a small log holds so many. */
+  /**
+   * The least number of TCP input entries that must fit into the packet log. An entry's length is
+   * capped at the log's size divided by this number.
+   */
   private static final int LONG_ENTRIES_PER_LOG = 32;
 
   private final Site site;

@@ -4,12 +4,11 @@ import io.quorate.fabric.hosts.driver.HostOutput;
 import java.util.Arrays;
 
 /**
- * A member's latest proposal without which no client gets an answer: the first tick, the tick of a
- * {@link Barrier}, or a {@code Ruling}. Each may be ordered more than once.
+ * Repeats a Paxos proposal that all clients are waiting for: the log's first clock tick, the tick
+ * of a {@link Barrier}, or a decision to skip a request or not. Each may be ordered more than once.
  *
- * <p>Meanwhile the clients' retries can fill the leader's window, so that every regular try is
- * refused. A delivery after a pause shows that the leader has room, and the proposal is repeated
- * then.
+ * <p>The clients' retries can fill the leader's window, so that every regular try is refused. A
+ * delivery after a pause shows that the leader has room, and the proposal is repeated then.
  */
 public final class UrgentProposal {
 

@@ -127,7 +127,10 @@ public final class SavedStates {
     return aside.isEmpty() ? State.EMPTY : aside.last();
   }
 
-  /** Where a new server can begin; null if the log does not reach back to any state. */
+  /**
+   * The state from which a new server starts its replay: the newest saved state, or else the
+   * starting files. Null if the log no longer reaches back to either.
+   */
   public @Nullable State origin() {
     if (canSave() && newest().offset() > log.base() && newest().offset() >= log.start()) {
       return newest();
@@ -147,7 +150,7 @@ public final class SavedStates {
     return plan == null ? null : new State(point, plan.number());
   }
 
-  /** Forgets the states of the servers that a restart has replaced. */
+  /** Forgets the states that were saved before the servers' latest restart from files. */
   public void dropBeforeBase() {
     if (base != log.base()) {
       base = log.base();
@@ -221,9 +224,9 @@ public final class SavedStates {
   }
 
   /**
-   * Sets the saved states up to this offset aside, after a replay has missed a reply there. The
-   * reply may belong to a request from before the save, which a replay from that state cannot
-   * answer.
+   * Stops using the states saved up to this log offset, where a replay has failed to give a reply.
+   * That reply may answer a request from before the save, which a replay from such a state never
+   * sends.
    */
   public void setAsideUpTo(long offset) {
     List.copyOf(trusted.headSet(new State(offset, 0), true)).forEach(this::setAside);

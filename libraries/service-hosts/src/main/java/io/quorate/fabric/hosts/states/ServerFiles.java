@@ -22,12 +22,18 @@ public final class ServerFiles {
   private final PacketLog log;
   private final FileSync sync;
 
-  /** The log offsets for which this member has an archive. {@code stored} has the synced ones. */
+  /**
+   * The log offsets at which this switch's archives of server files were saved. {@code stored}
+   * lists the archives that are also synced to disk.
+   */
   private final NavigableSet<Long> present;
 
   private final Set<Long> stored = new TreeSet<>();
 
-  /** The log offset of the archive that could not be unpacked, or 0. */
+  /**
+   * Identifies, by its log offset, an archive of server files that failed to unpack and must be
+   * fetched again; 0 for none.
+   */
   private long suspect;
 
   /** The log offset of the newest saved files from which servers are known to work. */
@@ -80,7 +86,10 @@ public final class ServerFiles {
         });
   }
 
-  /** Files that cannot be unpacked stay until another member's copy has replaced them. */
+  /**
+   * Records whether the archive saved at this log offset could be unpacked. A bad archive stays on
+   * disk until a copy from another switch replaces it.
+   */
   public void unpacked(long point, boolean isSuccess) {
     suspect = isSuccess ? 0 : point;
   }
@@ -92,7 +101,10 @@ public final class ServerFiles {
     return present.contains(point) && point != suspect ? 0 : point;
   }
 
-  /** Servers work from the files saved at this log offset, so no replay needs earlier entries. */
+  /**
+   * The log offset of the newest archive from which servers have run successfully. No replay needs
+   * the log before this offset.
+   */
   long provedBase() {
     return proved;
   }
@@ -105,7 +117,8 @@ public final class ServerFiles {
     long base = log.base();
     proved = doServersWork && has(base) ? Math.max(proved, base) : proved;
     Restart restart = log.restart();
-    // Archives beyond the log's end stay, since a power cut may have shortened the log.
+    // Keep any archive that was saved at an offset beyond the log's present end. A power cut may
+    // have cut off the log entries that refer to the archive.
     long decidedBelow = log.clock() == null ? 0 : restart == null ? log.end() : restart.point();
     for (Iterator<Long> all = present.iterator(); all.hasNext(); ) {
       long point = all.next();

@@ -73,11 +73,11 @@ public final class StateCopy {
   }
 
   /**
-   * Returns when to call again.
+   * Asks other switches for a saved state or server files, if needed. Returns when to call again.
    *
    * @param isAwaited true if a local host needs a new server
    * @param savesItself true if a local host is fit to be saved
-   * @param wantsFresh true if a local host wants a {@code Shortcut}
+   * @param wantsFresh true if a local host wants a newer image, to shorten a long replay
    */
   public long pump(boolean isAwaited, boolean savesItself, boolean wantsFresh) {
     if (!wantsFresh) {
@@ -149,7 +149,10 @@ public final class StateCopy {
     return searchNs <= site.nowNs() - SEARCH_PATIENCES * site.patienceNs;
   }
 
-  /** True while the server's files arrive, unless damaged copies keep coming. */
+  /**
+   * True while a download of server files from another switch is making progress. False once too
+   * many downloads have arrived damaged.
+   */
   public boolean isReceivingFiles() {
     return point > 0
         && refusals < site.members
@@ -209,7 +212,8 @@ public final class StateCopy {
   }
 
   public void take(int node, Note.StatePart part) {
-    // A request count of 0 tells a part of a server's files from a part of a saved state.
+    // Chunks of server files and of saved states use the same message. A chunk of server files has
+    // a request count of 0.
     boolean isWanted =
         point > 0
             ? part.state() == point && part.requests() == 0
@@ -247,7 +251,10 @@ public final class StateCopy {
             .formatted(site.switchName, part.length()));
   }
 
-  /** Clients wait for a server's files, so members on one machine copy those from disk to disk. */
+  /**
+   * Starts a direct disk copy of the server files if the sending switch is on this machine, and
+   * returns true if so. Speed matters, because clients wait during the transfer.
+   */
   private boolean copiesNearby(int node, Note.StatePart part) {
     FilesKeeper keeper = site.setup.keeper().filesKeeper();
     String member = site.fabric.group().members().get(node - 1);

@@ -5,11 +5,12 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * A step with a CRC-32C, for a step that travels in fragments. UDP's checksum is too weak there:
- * damage in two fragments can cancel out, and a host can join fragments of different steps.
+ * Adds a CRC-32C to a step (a request as sent to a deterministic server) that travels in IP
+ * fragments. UDP's checksum is too weak there: damage in two fragments can cancel out, and a host
+ * can join fragments of different steps.
  */
 public final class CheckedStep {
-  /** "QC" and the format's number. */
+  /** The magic number that begins the header: the letters "QC" and the format's version. */
   private static final int MARK = 0x5143_0100;
 
   private static final int HEADER_BYTES = 2 * Integer.BYTES;

@@ -10,13 +10,19 @@ public final class Revision {
   /** The behaviour of release 0.5.0. */
   public static final int FIRST = 1;
 
-  /** The behaviour of release 0.6.0. */
+  /** The revision in which deterministic mode behaves as in release 0.6.0. */
   public static final int SECOND = 2;
 
-  /** From this revision on, TCP input may exceed a frame, and long steps carry a checksum. */
+  /**
+   * The first revision in which a log entry of TCP input may exceed one Ethernet frame. From this
+   * revision on, fragmented requests to a server also carry a CRC.
+   */
   public static final int LONG_ENTRIES = 3;
 
-  /** The library's {@code revisions.h} lists what each revision after the second has changed. */
+  /**
+   * The latest revision of deterministic mode's behaviour. {@code revisions.h} lists the changes
+   * since revision 2.
+   */
   public static final int NEWEST = 3;
 
   private Revision() {}

@@ -24,7 +24,10 @@ final class SegmentReports implements ServerStreams.Output {
   private final Consumer<Datagram> output;
   private boolean canJoin;
 
-  /** The flags by which each data segment tells the client's switch which formats servers read. */
+  /**
+   * The capability flags set in each outgoing data segment. They tell the client's switch whether
+   * the server accepts batched segments, and input longer than a frame.
+   */
   private int abilities;
 
   /** Null unless the present step is joined. */

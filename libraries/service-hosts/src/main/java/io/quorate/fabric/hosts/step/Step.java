@@ -121,7 +121,7 @@ public record Step(
     return out.put(payload).array();
   }
 
-  /** Null if the bytes are no step, or a damaged {@link CheckedStep}. */
+  /** Parses a datagram as a step; returns null if the datagram is malformed or its CRC is wrong. */
   public static @Nullable Step decode(byte[] received) {
     byte[] datagram = CheckedStep.unwrap(received);
     ByteBuffer in = ByteBuffer.wrap(datagram);

@@ -23,7 +23,7 @@ public record StepReport(
 
   public static final int HEADER_BYTES = 32;
 
-  /** A step or a request may cause so many datagrams. Further datagrams are dropped. */
+  /** The most datagrams that a server may send for one request or clock tick. More are dropped. */
   public static final int DATAGRAMS_MAX = 1 << 13;
 
   /** The longest datagram that such a server can send, since its report must fit one. */

@@ -25,11 +25,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the log as {@code Step}s to a server that runs under the log's clock.
+ * Sends the log to a server in deterministic mode, as steps: numbered requests and clock ticks.
  *
  * <p>Such a server takes only its next step, so sending one twice does no harm. A window of steps
- * is under way. If no report comes and no queue stands, all of them are sent again. A report also
- * shows that the steps before its own are done, even if their reports were lost.
+ * is under way. If no report comes from the server and its socket has no queue, all those steps are
+ * sent again. A report also shows that the steps before its own are done, even if their reports
+ * were lost.
  */
 public final class StepFeed extends Feed {
 

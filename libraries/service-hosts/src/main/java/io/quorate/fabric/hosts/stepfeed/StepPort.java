@@ -37,7 +37,10 @@ final class StepPort {
     added.add(step.encode());
   }
 
-  /** Adds a step of a log with this revision. */
+  /**
+   * Queues a request or clock tick for the host. One that needs IP fragments gets a CRC, if the
+   * log's revision supports that.
+   */
   void add(Step step, int revision) {
     byte[] bytes = step.encode();
     boolean needsChecksum = bytes.length > unfragmentedBytes() && revision >= Revision.LONG_ENTRIES;
@@ -52,7 +55,8 @@ final class StepPort {
   boolean flush() {
     Service service = site.fabric.service();
     int udp = service.udpPort();
-    // Steps are bundled only up to one frame, because a bundle has no CRC to protect fragments.
+    // Requests share a datagram only up to the size of one frame. A shared datagram has no CRC, so
+    // it must not be fragmented.
     for (byte[] datagram : added.isEmpty() ? added : Bundle.join(added, unfragmentedBytes())) {
       byte[] frame =
           Udp.frame(host.mac(), service.mac(), service.ipv4(), host.ipv4(), udp, udp, datagram);

@@ -10,11 +10,11 @@ import io.quorate.fabric.hosts.step.Outgoing;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a host which gets old steps sends exactly the datagrams that were agreed for them, or
- * none. The {@link ProofRange} says which steps are old.
+ * Checks that a host which replays old steps (requests and clock ticks) sends exactly the datagrams
+ * that were recorded for each step. The {@link ProofRange} says which steps are old.
  *
- * <p>A lost reply fails a replay too. The next replay sends that step alone, so the server can
- * repeat its last report until that report arrives.
+ * <p>A reply that the link loses also fails the replay. The next replay sends that step alone, so
+ * the server can repeat its last report until that report arrives.
  */
 final class StepProof {
 
@@ -58,15 +58,20 @@ final class StepProof {
 
   private static boolean demandsReply(ReplyDigest digest) {
     return switch (digest.source()) {
-      // Release 0.6.0 has marked a step as late if its hosts sent different numbers of datagrams.
+      // A recorded reply flagged as late is not compared. Release 0.6.0 set that flag when the
+      // hosts sent different numbers of datagrams.
       case HOST -> !digest.isLate();
-      // A provisional digest is checked. A final one of this source is of a reply that may differ.
+      // A draft digest covers the start of a partly lost reply, which a replay must repeat. Any
+      // other UNSURE_HOST digest is of a reply that the user allows to differ between hosts.
       case UNSURE_HOST -> digest.isDraft();
       default -> digest.hasReply();
     };
   }
 
-  /** True if a step's datagrams match the digest. A digest that is not binding covers a prefix. */
+  /**
+   * True if the datagrams that the server sent in a replay match the recorded digest. If the digest
+   * may be incomplete, only as many datagrams as it covers are compared.
+   */
   private static boolean gives(StepVotes.Outcome outcome, ReplyDigest digest) {
     int datagrams = digest.isBinding() ? outcome.replies().size() : digest.datagrams();
     return digest.hasReply()

@@ -46,8 +46,8 @@ final class StepStart {
   }
 
   /**
-   * Sends a new server its start step if needed, and says whether the server is ready to go on from
-   * this saved state.
+   * Sends a new server the message that lets it run, if needed. Returns whether the server is ready
+   * to go on from this saved state.
    */
   Readiness prepare(SavedStates.State state, HostKeeper.Look look) {
     if (answer != null) {
@@ -71,7 +71,8 @@ final class StepStart {
   }
 
   /**
-   * A new server has the seed and the revision of the latest restart, and the time of its state.
+   * The clock for a new server that begins at this log offset, or null if not known yet. The time
+   * is that of the offset. The random seed and the revision are those of the latest restart.
    */
   private LogEntry.@Nullable Clock clockAt(long offset) {
     LogEntry.Clock then = log.clockAt(offset);
@@ -87,7 +88,7 @@ final class StepStart {
     return sentNs <= site.nowNs() - LATE_NS;
   }
 
-  /** When the new server answered its start step. */
+  /** When the new server first answered the switch's start message. */
   long newsNs() {
     return answeredNs;
   }

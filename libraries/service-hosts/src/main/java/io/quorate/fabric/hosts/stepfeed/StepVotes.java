@@ -59,7 +59,7 @@ public final class StepVotes {
               .anyMatch(sent -> sent != null && sent.content().length > 0);
     }
 
-    /** How many of the step's first datagrams have come without a gap. */
+    /** The number of the reply's datagrams that arrived before the first lost one. */
     int unbroken() {
       int count = 0;
       while (count < replies.size() && replies.get(count).datagram() == count) {
@@ -68,7 +68,7 @@ public final class StepVotes {
       return count;
     }
 
-    /** The sum of the hashes of the first datagrams. */
+    /** The sum of the hashes of the reply's first {@code datagrams} datagrams. */
     int sum(int datagrams) {
       int sum = 0;
       for (Reply each : replies.subList(0, Math.min(datagrams, replies.size()))) {
@@ -77,7 +77,7 @@ public final class StepVotes {
       return sum;
     }
 
-    /** The digest of the step's datagrams before the first lost one. Clients may get those. */
+    /** The digest of the reply up to its first lost datagram. Clients may receive that part. */
     ReplyDigest digest() {
       int count = unbroken();
       int first = sum(1);

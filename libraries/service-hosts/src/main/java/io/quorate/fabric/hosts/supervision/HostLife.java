@@ -35,7 +35,10 @@ final class HostLife {
   /** While it is silent, the last request that it had read; otherwise -1. */
   private long silentAt = -1;
 
-  /** A host that is kept out is restarted once this is false. */
+  /**
+   * The condition for leaving an out-of-service host's server untouched. Once the condition is
+   * false, the server is replaced.
+   */
   private BooleanSupplier staysKept = () -> true;
 
   /** {@code setback} is called when the host falls silent or stops counting. */
@@ -83,14 +86,16 @@ final class HostLife {
   void take(Transition transition) {
     assert transition.mayLeave(phase) : host.name() + " is " + phase + ", and cannot " + transition;
     phase = transition.to;
-    // After a failed load, the server has been unusable since the load began.
+    // If loading a saved state fails, keep the load's start time as the start of the new phase. The
+    // server has been unusable since then.
     phaseNs = transition == Transition.LOAD_FAILS ? phaseNs : site.nowNs();
     silentAt = -1;
     registers.set(PHASE, phase.stored);
   }
 
   /**
-   * Stores a failed replay's resulting phase early, so that it outlasts a restart of the switch.
+   * Persists that the host is out of service, as soon as its replay fails. The switch may restart
+   * before it handles the failure.
    */
   private void storeFailure() {
     registers.set(PHASE, (feed.voter().isOriginal() ? Phase.KEPT : Phase.WRONG).stored);

@@ -65,7 +65,7 @@ final class HostSaves {
     return stage != Stage.NONE;
   }
 
-  /** True from a failed save until one succeeds. */
+  /** True if the latest attempt to save the server's state has failed. */
   boolean hasFailed() {
     return hasFailed;
   }
@@ -105,7 +105,10 @@ final class HostSaves {
     }
   }
 
-  /** False during a restart from files, and until the new server has been sent a log entry. */
+  /**
+   * True if a state saved now would be newer than the latest restart from files. False during such
+   * a restart, and until the new server has been sent a log entry.
+   */
   private boolean isOfPresentServers() {
     return feed.log.restart() == null && (feed.base() == 0 || feed.sent() > feed.base());
   }

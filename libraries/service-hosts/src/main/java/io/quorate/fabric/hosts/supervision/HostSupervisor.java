@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supervises one local host: sends it the log, inspects its server and saves the server's state.
- * The findings change the {@link HostLife}, and a wrong server gets a {@link Replacement}.
+ * Supervises one local host: sends it the log, inspects its server and saves the server's state. If
+ * the server ends or diverges, the host is taken out of service and normally gets a new server.
  */
 public final class HostSupervisor {
 
@@ -33,7 +33,7 @@ public final class HostSupervisor {
   private static final String REMEDY =
       "; use --deterministic or --request-id, or accept the host with `quorate live trust`";
 
-  /** After so many replays with lost replies, the pauses between restarts grow. */
+  /** How many failed replays are retried without backoff, if packet loss is the cause. */
   private static final int QUICK_REPEATS = 20;
 
   public final Host host;
@@ -57,8 +57,8 @@ public final class HostSupervisor {
   private final StartingFiles starting;
 
   /**
-   * These two sockets identify the last server that has caught up, and the last server that the
-   * operator has accepted unchecked.
+   * Servers are identified by their socket ids. These two fields name the host's last server that
+   * caught up with the log, and the last server whose replay checks the operator has waived.
    */
   private long caughtUpSocket;
 
@@ -189,7 +189,10 @@ public final class HostSupervisor {
     return dueNs;
   }
 
-  /** False during a restart from files, and until the new server has taken its first step. */
+  /**
+   * True if the server has moved on from any saved files that it started with. False during a
+   * restart from files, and until the new server has handled a request or clock tick.
+   */
   private boolean hasLeftItsFiles() {
     SavedStates.State first = feed.base() == 0 ? null : states.atFiles(feed.base());
     return log.restart() == null && (first == null || feed.read() > first.requests());
@@ -397,7 +400,10 @@ public final class HostSupervisor {
 
   // ---------------------------------------------------------------- restarts from files
 
-  /** Saves the files of a server that has had the whole log; false if that must wait. */
+  /**
+   * Starts to archive the server's files. Returns false, and does nothing, while the server is busy
+   * or has not handled the whole log.
+   */
   boolean tryToSaveFiles(FilesKeeper filesKeeper, String file, Consumer<String> done) {
     boolean isReady =
         feed.isIdle() && feed.read() == log.requests() && !calls.isBusy() && !saves.isPaused();
@@ -408,7 +414,7 @@ public final class HostSupervisor {
     return isReady;
   }
 
-  /** Gives up a server that has not started with the newest files. */
+  /** Has the host's server replaced if the server did not start from the newest saved files. */
   void renew() {
     if (feed.base() != starting.point() && !awaitsState()) {
       life.discard(Kind.RENEWED, "gets a new server, because of a restart from files");

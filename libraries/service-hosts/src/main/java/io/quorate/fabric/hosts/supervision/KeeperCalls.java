@@ -8,7 +8,10 @@ import io.quorate.fabric.hosts.site.Site;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
-/** One host's calls to the {@code HostKeeper}, one at a time, and the pause after a failed one. */
+/**
+ * Serializes the calls that inspect, restart, save or load one host's server, and backs off after a
+ * failed call.
+ */
 final class KeeperCalls {
 
   final Backoff backoff;

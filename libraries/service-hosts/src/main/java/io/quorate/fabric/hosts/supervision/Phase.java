@@ -1,6 +1,9 @@
 package io.quorate.fabric.hosts.supervision;
 
-/** The states of a host's life. The package's documentation has the diagram. */
+/**
+ * The stages that a host passes through as its server is started, sent the log and replaced. The
+ * package's documentation has the diagram.
+ */
 enum Phase {
   /** The server, once it listens, has had no request. */
   EMPTY(0),
@@ -11,11 +14,12 @@ enum Phase {
   /** The host stays out of service, because a restart would not help or might lose writes. */
   KEPT(3),
   /**
-   * The server is being given a saved state. A switch that restarts takes it for {@link #WRONG}.
+   * The server is loading a saved state. This phase is persisted as {@link #WRONG}, so the server
+   * is replaced if the switch restarts during the load.
    */
   LOADING(2);
 
-  /** The value in the host's register. */
+  /** The number under which this phase is persisted across restarts of the switch. */
   final int stored;
 
   Phase(int stored) {

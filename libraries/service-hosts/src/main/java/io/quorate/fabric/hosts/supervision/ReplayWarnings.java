@@ -27,12 +27,18 @@ public final class ReplayWarnings {
     keepsFilesUntilNs = Long.MIN_VALUE;
   }
 
-  /** True while some host is out because its replay has failed. A restart may then lose data. */
+  /**
+   * True while some host is out of service because its replay has failed. Restarting another host's
+   * server may then lose data.
+   */
   boolean doesReplayFail() {
     return site.nowNs() < replayFailsUntilNs;
   }
 
-  /** True while the server of some host is known to keep files across its restarts. */
+  /**
+   * True while some restarted server is known to have read files that its predecessor wrote. Such a
+   * server does not begin its replay empty.
+   */
   boolean areFilesKept() {
     return site.nowNs() < keepsFilesUntilNs;
   }

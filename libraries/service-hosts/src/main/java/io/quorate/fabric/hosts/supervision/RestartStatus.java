@@ -10,9 +10,9 @@ package io.quorate.fabric.hosts.supervision;
 public record RestartStatus(long base, Stage stage, String failure) {
   public enum Stage {
     NONE,
-    /** The files are being saved and copied. */
+    /** One server's files are being archived and copied to the other switches. */
     STORING,
-    /** Enough members have the files, and no server has started from them yet. */
+    /** Enough switches have stored the saved files, but no server has started from them yet. */
     STARTING
   }
 }

@@ -49,7 +49,10 @@ public final class Restarts {
   private final StartingFiles starting;
   private final List<HostSupervisor> local;
 
-  /** The operator's order until the log has it, and when that order expires. */
+  /**
+   * The restart that the operator has requested and Paxos has not yet ordered, or null. The request
+   * is given up at {@code expiresNs}.
+   */
   private @Nullable Plan order;
 
   private long expiresNs;
@@ -57,7 +60,10 @@ public final class Restarts {
   /** The log offset of the restart that the following fields describe. */
   private long point;
 
-  /** The host whose files this process saves; null at any other member or process. */
+  /**
+   * The local host whose files all servers will restart from. Set only in the switch process that
+   * received the operator's command.
+   */
   private @Nullable HostSupervisor source;
 
   private boolean hasBegunSave;
@@ -198,7 +204,10 @@ public final class Restarts {
     }
   }
 
-  /** The temporary file of a save. Each restart has its own, since a save may outlast a restart. */
+  /**
+   * The name of the temporary archive of a server's files. Each restart has its own name, since the
+   * archiving may still be running after its restart was cancelled.
+   */
   private static String draft(long point) {
     return DRAFT + "-" + point;
   }

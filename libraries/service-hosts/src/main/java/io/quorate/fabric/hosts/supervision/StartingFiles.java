@@ -5,9 +5,12 @@ import io.quorate.fabric.hosts.log.Restart;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.ServerFiles;
 
-/** Says with which files a member's new servers start. */
+/** Decides which archive of saved data files a switch's new servers start from, and when. */
 public final class StartingFiles {
-  /** How long a restart waits for the fabric to stop. After that, the new servers start anyway. */
+  /**
+   * How long a server restart that is planned for the fabric's next start waits for the fabric to
+   * stop. After this time, the new servers start anyway.
+   */
   private static final long HELD_NS = 60_000 * Site.MS;
 
   final ServerFiles stored;
@@ -17,7 +20,10 @@ public final class StartingFiles {
   /** The log's end when this process began. */
   private final long openedAt;
 
-  /** Since when the present restart has had enough copies of its files. */
+  /**
+   * When enough switches had stored the files for the current restart; {@code Long.MAX_VALUE} until
+   * then.
+   */
   private long storedNs = Long.MAX_VALUE;
 
   public StartingFiles(Site site, PacketLog log, ServerFiles stored) {
@@ -40,7 +46,10 @@ public final class StartingFiles {
     return restart == null ? log.base() : restart.point();
   }
 
-  /** False while new servers must wait for the files, or for the fabric's next start. */
+  /**
+   * True if new servers may start: this switch has their files, and the restart is not deferred to
+   * the fabric's next start.
+   */
   boolean areReady() {
     Restart restart = log.restart();
     boolean isHeld =

@@ -6,12 +6,14 @@ enum Transition {
   NEW_SERVER(Phase.EMPTY),
   LOAD(Phase.LOADING),
   LOAD_FAILS(Phase.WRONG),
-  /** The server has its first state, which is empty or loaded. */
+  /** The switch begins to send the log to a new server, which is empty or has loaded a state. */
   FEED(Phase.FED),
   /** The server has ended, or must be replaced. */
   DISCARD(Phase.WRONG),
   KEEP_OUT(Phase.KEPT),
-  /** The operator accepts the server as it is. */
+  /**
+   * The operator puts an excluded host back into service, without a restart or check of its server.
+   */
   TRUST(Phase.FED);
 
   final Phase to;

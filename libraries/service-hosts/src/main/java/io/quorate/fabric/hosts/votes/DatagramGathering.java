@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * At an edge, gathers the datagrams of UDP clients into {@link JoinedDatagrams}, and keeps their
+ * At the clients' switch (the edge), batches UDP datagrams into shared log entries, and keeps their
  * order. An entry has at most one datagram of a socket. A datagram waits for others only while the
  * servers have earlier work of this edge, so one or two clients never wait.
  *

@@ -169,7 +169,8 @@ final class Disputes {
   }
 
   /**
-   * After a tie between hosts, tells the members what the client got, which replays must repeat.
+   * Tells the Paxos members which reply the client got after the hosts were split between two
+   * replies. Later replays must give that reply.
    */
   void settleTie(Poll poll) {
     settleUnsure(poll, Source.UNSURE_EDGE, poll.passed);
@@ -205,7 +206,8 @@ final class Disputes {
     List<Integer> hashes = new ArrayList<>();
     for (Round round :
         poll.rounds.subList(0, site.fabric.service().agree() == Service.MAJORITY ? rounds : 0)) {
-      // Three different datagrams without a majority suggest a reply that differs by its nature.
+      // If the hosts sent three or more different datagrams and none has a majority, record no
+      // hash. Such a reply probably varies by nature, as statistics do.
       Option got = round.agreed != null || round.options.size() > 2 ? round.agreed : round.passed;
       if (got == null && site.isStepped) {
         break; // In deterministic mode, a digest covers only the datagrams before the first gap.
@@ -344,7 +346,7 @@ final class Disputes {
       contest(poll);
       return;
     }
-    // If the hosts are split evenly, a TCP client gets neither reply.
+    // A tie between two replies is broken only for a UDP service. A TCP client gets neither reply.
     poll.isTied =
         round.options.size() == 2
             && !site.hasStreams

@@ -50,7 +50,9 @@ final class Poll {
     /** The option that the client has got. */
     @Nullable Option passed;
 
-    /** True if the chosen datagram was not sent, because the client had already got it. */
+    /**
+     * True if the datagram that won this vote was withheld as a duplicate of one the client has.
+     */
     boolean isRepeated;
 
     /** The first of those with the most hosts; null if nobody has voted. */
