@@ -47,7 +47,8 @@
 /* Quorate's options for the library, which the server does not see. */
 #define TIMEOUT_VARIABLE "QUORATE_START_TIMEOUT"
 #define SECCOMP_VARIABLE "QUORATE_SECCOMP"
-#define OUTSIDE_VARIABLE "QUORATE_OUTSIDE" /* the real folder of OUTSIDE_COPIES */
+/* Names the machine's folder with the copies of the files that the server has read. */
+#define OUTSIDE_VARIABLE "QUORATE_OUTSIDE"
 #define TMP_VARIABLE "QUORATE_SHARED_TMP"
 
 /* ------------------------------------------------------------------------------------ calls.c */
@@ -115,7 +116,10 @@ char **inside_environment(char *const arguments[], char *const environment[], bo
 
 /* ------------------------------------------------------------------------------------- loader.c */
 
-/* Runs the static program of the calling process. `arguments` lie where the kernel has put them. */
+/*
+ * Loads and starts a statically linked program in the calling process. `arguments` must be the
+ * original argv on the stack.
+ */
 _Noreturn void run_static_program(char **arguments, char **environment);
 
 /* The real path of a static program if `link` is its /proc/PID/exe; otherwise null. */
@@ -233,7 +237,10 @@ bool inherit_timers(struct process *child);
 void forget_timers(unsigned first_fd, unsigned last_fd);
 void forget_timers_at_exec(void);
 
-/* Adds to the processor time that the calling process is shown, and fires its profiling timers. */
+/*
+ * Advances the simulated CPU time of the calling process, and fires the profiling timers that are
+ * due.
+ */
 void spend_processor_time(ns span);
 
 long on_alarm(unsigned seconds);
@@ -372,10 +379,13 @@ bool was_created(struct file_id file);
 /* True if the server has created or changed the file. */
 bool was_changed(struct file_id file);
 
-/* True for the devices of /proc and /sys. */
+/* True if the device number is that of /proc or /sys. */
 bool is_of_kernel(dev_t device);
 
-/* A twin is a private folder with the files that the server adds to a folder below /tmp. */
+/*
+ * When the server creates a file in a folder of the machine's /tmp, the file goes to a private
+ * folder instead. That private folder is called a twin.
+ */
 void note_twin(struct file_id folder);
 bool is_twin(struct file_id folder);
 

@@ -1,4 +1,7 @@
-/* The CRC-32C of RFC 3720, which protects long steps. */
+/*
+ * The CRC-32C of RFC 3720. It detects damage to the server's input when that input travels in IP
+ * fragments.
+ */
 #include <cpuid.h>
 #include <nmmintrin.h>
 

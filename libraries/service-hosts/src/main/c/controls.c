@@ -1,4 +1,7 @@
-/* Control messages: those that the server sends to a client, and those that the server receives. */
+/*
+ * Control messages (cmsg) of sockets. Checks those that the server passes to sendmsg, and makes
+ * those from recvmsg equal on all hosts.
+ */
 #include "calls.h"
 #include "piped.h"
 #include "sockets.h"

@@ -1,6 +1,7 @@
 /*
- * Keeps the faults of one host's disk out of the server's history, because no replay would meet
- * them again. On a full disk a call waits for room. On a failing disk the server ends.
+ * Hides disk errors from the server, because other replicas and later replays would not get the
+ * same errors. On a full disk, a system call waits for free space. After an I/O error, the server
+ * is ended.
  */
 #include <sys/resource.h>
 
@@ -8,7 +9,7 @@
 
 #define ROOM_PAUSE (100 * MS)
 
-/* Linux moves at most so many bytes in one call. */
+/* Linux reads or writes at most this many bytes in one system call. */
 enum { CALL_BYTES_MAX = 0x7ffff000 };
 
 static bool is_lack_of_room(long result) {
@@ -63,7 +64,10 @@ static bool uses_disk(const struct call *call) {
   }
 }
 
-/* True if RLIMIT_FSIZE is set. A short write may then be no disk fault, but equal on all hosts. */
+/*
+ * True if RLIMIT_FSIZE is set. A short write may then be caused by that limit rather than by a full
+ * disk.
+ */
 static bool has_size_limit(void) {
   struct rlimit limit = {0};
   KERNEL(getrlimit, RLIMIT_FSIZE, &limit);

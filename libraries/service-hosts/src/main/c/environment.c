@@ -69,7 +69,10 @@ char **without_options(char *const environment[]) {
   return without(options, COUNT(options), environment);
 }
 
-/* Leaves out what describes the caller's terminal, login or unit, and sorts the rest. */
+/*
+ * Removes the variables that describe the caller's terminal, login or systemd unit, and sorts the
+ * other variables.
+ */
 static void fix_variables(void) {
   static const char *const of_session[] = {"_",
                                            "COLORTERM",

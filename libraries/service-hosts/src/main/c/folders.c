@@ -51,8 +51,9 @@ static void add_to_batch(const struct dirent64 *entry) {
 }
 
 /*
- * Adds a folder's entries to the batch. `shared` is the path of a folder in the machine's /tmp, and
- * `twin` is the status of such a folder's twin; both are null for any other folder.
+ * Reads a folder's entries into the buffer for the server's next listing. For a folder in the
+ * machine's /tmp, `shared` is the folder's path. For the server's private counterpart of such a
+ * folder, `twin` is the counterpart's stat. Otherwise both are null.
  */
 static long read_entries(int fd, off_t from, const char *shared, const struct stat *twin) {
   static _Alignas(struct dirent64) char entries[BATCH_BYTES];

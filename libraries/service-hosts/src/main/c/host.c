@@ -1,4 +1,6 @@
-/* What the server sees of its host: the same machine everywhere, and no counters. */
+/*
+ * Makes every host look like the same machine to the server, and hides the host's usage counters.
+ */
 #include <dlfcn.h>
 #include <linux/rseq.h>
 #include <net/if_arp.h>
@@ -122,7 +124,10 @@ static const char MEMORY[] =
     "Shmem:                 0 kB\n"
     "Hugepagesize:       2048 kB\n";
 
-/* The text of a file that describes the machine; null for another path. */
+/*
+ * The fixed contents that the server reads from a file such as /proc/meminfo; null if the file has
+ * no fixed contents.
+ */
 static const char *fixed_text(const char *path) {
   static const struct {
     const char *path, *text;

@@ -21,11 +21,10 @@ enum { FIRINGS_MAX = 10000 };
 #define LOOK_MIN MS
 #define LOOK_MAX (100 * MS)
 
-/* While nothing comes from outside, init asks at most this many processes for their signals at a
- * time. */
+/* Init's periodic check for pending signals covers at most this many processes at a time. */
 enum { ROUTINE_PROCESSES = 4 };
 
-/* A server is refused if it has not bound its port after waiting for so long. */
+/* The longest times that a starting server may sit idle before it binds its port. */
 #define UNBOUND_MAX (40 * SECOND)
 #define UNBOUND_WITHOUT_TIMER_MAX (10 * SECOND)
 
@@ -52,7 +51,10 @@ static void run_threads(void) {
   }
 }
 
-/* Asking a process for its signals wakes that process, so many processes are asked in turn. */
+/*
+ * Selects the processes that must check for pending signals. The check wakes a process, so at most
+ * `processes_max` are selected, round-robin, besides the process that has bound the port.
+ */
 static void expect_signals(unsigned processes_max) {
   static unsigned next;
   if (server->binder) server->binder->may_have_signals = true;

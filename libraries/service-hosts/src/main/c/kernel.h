@@ -47,8 +47,9 @@ ns ns_of_timeval(const struct timeval *time);
 bool is_valid(const struct timespec *time);
 
 /*
- * The C library's snprintf reads thread-local variables, and a static program has its own thread
- * pointer. These two put back the pointer that keep_thread_pointer has seen, while they work.
+ * Replacements for snprintf and vsnprintf that also work in a statically linked program. glibc's
+ * formatting needs glibc's thread pointer, which such a program overwrites. So these functions
+ * temporarily restore the pointer that keep_thread_pointer has saved.
  */
 __attribute__((format(printf, 3, 4))) int format_text(char *text, size_t room, const char *format,
                                                       ...);

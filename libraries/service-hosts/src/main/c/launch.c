@@ -30,7 +30,10 @@ enum { STATE_KEY = 0x51554f52 };
 /* Revision 1 is loaded through this descriptor if LD_PRELOAD cannot take its path. */
 enum { FORMER_LIBRARY_FD = STEPS_FD - 1 };
 
-/* build/clock-library places this section, and so gives the library a fixed size. */
+/*
+ * The build puts this section at a fixed address, which fixes the library's size in memory. The
+ * server's other libraries then keep their addresses from release to release.
+ */
 __asm__(".pushsection .last_page, \"aw\", @progbits; .zero 1; .popsection");
 
 /* The program as it was started. */
@@ -82,7 +85,10 @@ static void check_revision(int revision) {
   if (revision < OLDEST_REVISION) give_up("revision %d runs only on a live fabric", revision);
 }
 
-/* Follows links, since Quorate may have put one in the library's place. */
+/*
+ * Finds the real paths of this library and of the running program. The library's path may be a
+ * symbolic link.
+ */
 static void find_paths(void) {
   Dl_info own;
   char link[40];
@@ -303,9 +309,15 @@ static _Noreturn void launch(uint16_t port) {
   run_program(program.environment);
 }
 
-/* `padding` is the value of INSIDE_VARIABLE. */
+/*
+ * Attaches a newly executed program to the server's shared state and scheduler. `padding` is the
+ * value of the environment variable that identifies that state.
+ */
 static void enter_server(char *padding) {
-  /* A dynamic loader that runs as a static program loads the library a second time. */
+  /*
+   * Skips a second initialization in the same process. The library is loaded twice if the server
+   * executes the dynamic loader (ld.so) directly.
+   */
   if (!*padding) return;
   long state = read_number(&(const char *){padding}, UINT_MAX, '\0');
   *padding = '\0'; /* It has placed the stack. A copy of it would shift the heap. */

@@ -1,14 +1,15 @@
 /*
- * Resource limits. Servers size their tables and stacks by them, and a shell, sudo and systemd each
- * give other limits. So the server begins with fixed limits, and each process keeps what it is
- * shown. The kernel's limits follow as far as the machine allows.
+ * Resource limits. Servers size their tables and stacks by these limits, which differ between a
+ * shell, sudo and systemd. So the library reports the same initial limits on all hosts, and tracks
+ * each process's changes. The real limits in the kernel match the reported ones as far as the
+ * machine allows.
  */
 #include "calls.h"
 
 #define NONE RLIM_INFINITY
 
 static const struct resource {
-  const char *name, *unit; /* as in /proc/PID/limits */
+  const char *name, *unit; /* the limit's labels in /proc/PID/limits */
   struct rlimit first;
 } RESOURCES[RLIM_NLIMITS] = {
     [RLIMIT_CPU] = {"cpu time", "seconds", {NONE, NONE}},
@@ -34,7 +35,10 @@ static rlim_t real_limit(unsigned resource, rlim_t shown) {
   return resource == RLIMIT_AS && shown < NONE - sizeof *server ? shown + sizeof *server : shown;
 }
 
-/* The real hard limit rises only if the soft limit needs that, and if the caller has the right. */
+/*
+ * Sets a limit in the kernel. The hard limit is raised only if the new soft limit exceeds it and
+ * the caller has the privilege.
+ */
 static long apply(pid_t id, unsigned resource, struct rlimit shown) {
   struct rlimit present;
   long error = KERNEL(prlimit64, id, resource, NULL, &present);

@@ -13,7 +13,7 @@ enum { PAGE = 4096, PARTS_MAX = 256 };
 
 #define LOADING "load a static program"
 
-/* This section and the next function make the library's file a program. */
+/* This .interp section and the entry point below let execve run the shared library as a program. */
 __attribute__((section(".interp"), used)) static const char INTERPRETER[] =
     "/lib64/ld-linux-x86-64.so.2";
 
@@ -26,7 +26,7 @@ struct image {
   int fd;
   Elf64_Ehdr header;
   Elf64_Phdr parts[PARTS_MAX];
-  uintptr_t base; /* is added to each address in the file */
+  uintptr_t base; /* the load offset, which is added to each address in the ELF file */
 };
 
 #define EACH_LOADED(each, image)                                                                   \

@@ -18,12 +18,17 @@
 
 #define LINK_ENDING ".path"
 
-/* A file of which the server reads only the status is copied if the file is small. */
+/*
+ * The size limits for files that are copied for replays. The lower limit is for files that the
+ * server examines, as with stat, but does not open.
+ */
 enum { OPENED_BYTES_MAX = 256 << 20, UNOPENED_BYTES_MAX = 1 << 20 };
 
 enum { NAME_BYTES = 64, COVERS_MAX = 256 };
 
-/* The first byte of each note for init; the path follows. */
+/*
+ * Commands that ask init to copy a file, or to delete the copy. The file's path follows this byte.
+ */
 enum { KEEP = 'k', DROP = 'd' };
 
 static char *name_copy(char name[NAME_BYTES], const char *path, const char *ending) {
@@ -31,8 +36,10 @@ static char *name_copy(char name[NAME_BYTES], const char *path, const char *endi
   return name;
 }
 
-/* Compares a file's size and time with its kept copy. A moved kept copy may have lost its
- * nanoseconds. */
+/*
+ * True if a file is gone, or differs in size or mtime from the copy saved for replays. Nanoseconds
+ * are ignored if the copy has none, since moving the copy can lose them.
+ */
 static bool has_changed(const char *path, const struct stat *copy) {
   struct stat file;
   return KERNEL(stat, path, &file) < 0 || file.st_size != copy->st_size ||
@@ -52,7 +59,7 @@ static void tell_init(char order, const char *path) {
   server->outside.bytes = stpcpy(end + 1, path) + 1 - server->outside.notes;
 }
 
-/* The absolute path; null for a file that needs no kept copy. The next call overwrites the text. */
+/* Returns a file's absolute path in a static buffer; null if replays need no copy of the file. */
 static const char *whole_path(int folder, const char *path) {
   static const char *const others[] = {WORLD, OUTSIDE_COPIES, "/proc", "/sys", "/dev"};
   static char whole[2 * PATH_MAX];
@@ -84,7 +91,10 @@ const char *outside_file(int folder, const char *given, enum use use) {
     return given;
   }
   if (!(use & FOLLOWS) || (exists && !is_input(&file))) return given;
-  /* A program never runs from its kept copy, where the program would miss the files beside it. */
+  /*
+   * A changed file is read from its saved copy. But a program is executed at its original path, so
+   * that the program finds the files beside it.
+   */
   if (has_copy) return !(use & RUNS) && has_changed(path, &copy) ? name : given;
   if (exists && file.st_size <= (use & (OPENS | RUNS) ? OPENED_BYTES_MAX : UNOPENED_BYTES_MAX)) {
     tell_init(KEEP, path);
@@ -148,8 +158,8 @@ static void keep_copy(const char *path) {
 }
 
 /*
- * Makes and deletes the kept copies of files, as noted during this step. All hosts of a machine use
- * one folder of kept copies, so the folder is locked meanwhile.
+ * Creates and deletes the file copies for replays, as the server's threads have requested. Locks
+ * the folder of copies, which all hosts of a machine share.
  */
 void keep_outside_files(void) {
   char name[NAME_BYTES];
@@ -200,7 +210,8 @@ static long make_place(char *path, bool is_folder) {
   if (!error) error = cover(path);
   *slash = '/';
   if (error) return error;
-  KERNEL(unlink, path); /* A dangling symbolic link may be in the way. */
+  /* Removes any dangling symbolic link at the place of the new mount point. */
+  KERNEL(unlink, path);
   error = is_folder ? KERNEL(mkdir, path) : KERNEL(mknod, path, S_IFREG);
   return error ? error : KERNEL(chmod, path, 0755);
 }

@@ -22,14 +22,14 @@ enum layer { NOT_TMP, MISSING, OWN, SHARED };
 
 /* The result of the latest path lookup by `walk`. */
 static struct {
-  char path[ROOM]; /* as the server knows it, without links */
+  char path[ROOM]; /* the resolved path, as the server sees it */
   enum layer layer;
   struct stat file;
-  const char *rest;  /* the part of the wanted path that the walk has not reached */
-  size_t own_bytes;  /* the length of the path's first folder that is the server's own, or 0 */
-  long error;        /* of a link that the walk must not follow */
-  bool has_met_own;  /* the kernel would not find the same place by the wanted path */
-  bool stays_in_own; /* the wanted path only leads down from a folder of the own layer */
+  const char *rest;  /* the part of the path that is still unresolved */
+  size_t own_bytes;  /* length of the shortest path prefix that is private to the server, or 0 */
+  long error;        /* ELOOP or EACCES, negated, if a symbolic link could not be followed */
+  bool has_met_own;  /* the lookup has passed through the server's private /tmp */
+  bool stays_in_own; /* the path is relative to a private folder, and has no ".." or links */
 } place;
 
 /* The next call overwrites the text. */
@@ -41,7 +41,7 @@ static const char *in_own_layer(const char *path) {
 
 /* ------------------------------------------------------------------------------- hidden names */
 
-/* The slot that has this hash, or else a free one. */
+/* Finds a hash's slot in the hash set of hidden paths, or the free slot where the hash belongs. */
 static uint64_t *slot_of(uint64_t hash) {
   for (size_t at = hash >> 32;; at++) {
     uint64_t *slot = &server->hidden[at % COUNT(server->hidden)];
@@ -70,7 +70,7 @@ static enum layer find_layer(void) {
   struct stat own;
   place.file = (struct stat){0};
   if (!below(TMP, path)) {
-    /* A link in /proc need not lead where its text says. */
+    /* Links in /proc are left to the kernel, since their text may not be their real target. */
     if (!below("/proc", path)) KERNEL(lstat, real_path(*path ? path : "/"), &place.file);
     return NOT_TMP;
   }
@@ -235,7 +235,8 @@ static long copy_to_own_layer(void) {
   long error = make_twins_above();
   const char *path = in_own_layer(place.path);
   if (!error) error = copy_entry(path);
-  KERNEL(lchown, path, place.file.st_uid, place.file.st_gid); /* Only root can keep the owner. */
+  /* Gives the copy the original file's owner, which works only for root. */
+  KERNEL(lchown, path, place.file.st_uid, place.file.st_gid);
   if (!error && !S_ISLNK(place.file.st_mode)) error = KERNEL(chmod, path, place.file.st_mode);
   if (!error) error = KERNEL(lstat, path, &copy);
   if (!error) error = hide(place.path);
@@ -284,7 +285,7 @@ static long prepare(enum use use) {
   bool is_new = place.layer == MISSING;
   bool has_own_parent = place.own_bytes && place.own_bytes < strlen(place.path);
   if (place.layer == NOT_TMP || has_own_parent || !is_last_name()) return 0;
-  /* The kernel names the error for a file out of reach, and for a slash behind a file's name. */
+  /* An inaccessible file, or a file name with a trailing slash, gets its error from the kernel. */
   if (!is_new && (!place.file.st_mode || (place.rest[0] && !S_ISDIR(place.file.st_mode)))) return 0;
   if (use & (is_new ? CREATES : MOVES | REMOVES_FILE | REMOVES_FOLDER)) {
     long error = change_shared_parent();

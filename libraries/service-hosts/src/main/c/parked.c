@@ -14,7 +14,10 @@
  */
 #include "scheduler.h"
 
-/* Init keeps so many descriptors free for the connections and the listeners. */
+/*
+ * Init reserves this many descriptors for connections and listeners, and may use the rest to poll
+ * for idle threads.
+ */
 enum { RESERVED_FDS = 2048 };
 
 #define LOANS (server->loans)

@@ -137,7 +137,10 @@ static long answer(struct call *call) {
   return server->is_translated ? dispatch_translated(call) : dispatch(call);
 }
 
-/* For a call that returns a socket's address. `with` has the address and its length. */
+/*
+ * Runs a system call that returns a socket address, and translates a Unix socket's real path to the
+ * path that the server knows. `with` points to the call's address and length arguments.
+ */
 static long answer_with_name(struct call *call, const long *with) {
   struct sockaddr_un *address = (struct sockaddr_un *)with[0];
   socklen_t *length = (socklen_t *)with[1];
@@ -177,8 +180,9 @@ static long reveal(int folder, const char **path, enum use use) {
 }
 
 /*
- * Translates a Unix socket's address for the kernel. `with` has the address and its length. Without
- * a network namespace, an abstract name gets a suffix that is unique to this server.
+ * Translates a Unix socket address from the server's view to the real address. `with` points to the
+ * system call's address and length arguments. Without a network namespace, an abstract socket name
+ * gets a suffix, so that replicas on one machine do not collide.
  */
 static long reveal_address(long *with, struct sockaddr_un *real, enum use use) {
   size_t length = (socklen_t)with[1];

@@ -12,8 +12,8 @@ enum use {
   MOVES = 1 << 4, /* the call renames the file, or replaces it */
   REMOVES_FILE = 1 << 5,
   REMOVES_FOLDER = 1 << 6,
-  FOR_NEW_FILES = 1 << 7, /* the call concerns the files that the folder will get */
-  LINK_TARGET = 1 << 8,   /* the path is only stored */
+  FOR_NEW_FILES = 1 << 7, /* a folder that is watched by inotify, or opened with O_TMPFILE */
+  LINK_TARGET = 1 << 8,   /* the path is the target of a new symbolic link */
   FOLDER_FD = 1 << 9,     /* the next argument is relative to this descriptor */
   OPEN_FLAGS = 1 << 10,
   PATH_FLAGS = 1 << 11,
@@ -24,7 +24,7 @@ enum use {
 /* The rest of a path that leads to the folder or below it; null for another path. */
 const char *below(const char *folder, const char *path);
 
-/* The hash is never 0. */
+/* Hashes a path. The result is never 0, so 0 can mean an empty slot. */
 uint64_t hash_of_path(const char *path);
 
 /* True if the system call with this number has a path among its arguments. */
@@ -47,23 +47,30 @@ long dispatch_with_paths(struct call *call);
 /* Answers any system call. On a full disk the call waits, and on a failing disk the server ends. */
 long dispatch_on_sound_disk(struct call *call);
 
-/* True, after a pause, if the result says that a disk is full. */
+/*
+ * If a system call's result means a full disk, sleeps briefly and returns true, so that the caller
+ * retries.
+ */
 bool await_room(long result);
 
 /* ---------------------------------------------------------------------------------- outside.c */
 
-/* Notes a file that needs a kept copy. Returns the path, or the kept copy's path if the file has
- * since changed. */
+/*
+ * Has a file outside the server's folders copied for later replays. Returns the path to use: the
+ * copy's path if the file has changed since it was copied, and otherwise `path`.
+ */
 const char *outside_file(int folder, const char *path, enum use use);
 
-/* Notes the files that the kernel and the loader have read for a new program. */
+/* Has a newly started program's executable and shared libraries copied for later replays. */
 void note_loaded_files(void);
 
 /* Copies the machine's files that the server has newly read. Init calls this as a step ends. */
 void keep_outside_files(void);
 
-/* Mounts its kept copy over each changed file, for a new server. `copies` is the folder of kept
- * copies. */
+/*
+ * Lets a new server see the original version of each file that has changed, by mounting the saved
+ * copy over the file. `copies` is the folder of those copies.
+ */
 void mount_outside_files(const char *copies);
 
 /* ---------------------------------------------------------------------------------- own_tmp.c */
@@ -74,15 +81,19 @@ void make_own_tmp(void);
 enum { ANSWERED = 1 };
 
 /*
- * Prepares a use of the path, and replaces the path if it leads to the server's own /tmp. The next
- * call overwrites that text. Returns 0, an error, or ANSWERED if the system call has no work left.
+ * Redirects a path to the server's private /tmp where needed. A file of the machine's /tmp is
+ * copied there before its first change. The new path is in a static buffer. Returns 0, an error, or
+ * ANSWERED if the system call has no work left.
  */
 long redirect_tmp(int folder, const char **path, enum use use);
 
 /* The path of an open folder of the machine's /tmp; null for any other folder. */
 const char *shared_folder(int fd);
 
-/* Opens the folder that has the server's own entries of a shared folder; -ENOENT without any. */
+/*
+ * Opens the private folder with the files that the server has added to a folder of the machine's
+ * /tmp. Returns -ENOENT if there is no such private folder.
+ */
 long open_twin(const char *folder);
 
 /* True if the server sees this file of the machine when it lists a folder below /tmp. */

@@ -65,7 +65,7 @@ static const char *in_folder(const char *name) {
   return path;
 }
 
-/* Returns 0 or an error. */
+/* Writes the text to a file, which is created if needed. Returns 0 or a negative errno. */
 static long write_file(const char *path, const char *text) {
   long fd = KERNEL(open, path, O_WRONLY | O_CREAT, 0644);
   if (fd < 0) return fd;

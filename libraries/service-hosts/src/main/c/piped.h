@@ -65,7 +65,10 @@ long dispatch_with_ids(struct call *call);
 /* Where a path below WORLD really is. The next call overwrites the text. */
 const char *real_path(const char *shown);
 
-/* Answers any system call of a server without namespaces. The call's paths are already real. */
+/*
+ * Handles a system call of a server that runs without namespaces. The caller has already translated
+ * the call's paths.
+ */
 long dispatch_translated(struct call *call);
 
 /* ----------------------------------------------------------------------- translated_sockets.c */

@@ -9,7 +9,7 @@
 #include "piped.h"
 #include "scheduler.h"
 
-/* Linux reads so many bytes of a script's first line. */
+/* Linux reads at most this many bytes of a script's #! line. */
 enum { INTERPRETERS_MAX = 4, LINE_BYTES = 256, SCRIPT_WORDS_MAX = 4096 };
 
 static const char IS_STATIC[] = "is linked statically";
@@ -17,7 +17,7 @@ static const char IS_STATIC[] = "is linked statically";
 /* The chain of #! interpreters of the program that was last examined. The last one is a binary. */
 static struct interpreter {
   char path[LINE_BYTES];
-  char *option; /* lies behind the path, and may be empty */
+  char *option; /* the interpreter's argument on the #! line; may be empty */
 } interpreters[INTERPRETERS_MAX + 1];
 static int interpreter_count;
 
@@ -111,7 +111,7 @@ ino_t program_of(const struct process *process) {
   return file.st_ino;
 }
 
-/* Returns only after an error. */
+/* Executes a new program in the calling process. Like execve, returns only after an error. */
 static long replace_program(int folder, const char *path, char *const arguments[],
                             char *const environment[], int flags, bool is_unreachable) {
   struct process *process = ME->process;
@@ -146,7 +146,10 @@ static char **script_arguments(const char *script, char *const arguments[]) {
   return words;
 }
 
-/* Runs the library's own file, which then loads the program; see loader.c. */
+/*
+ * Executes a statically linked program, which ignores LD_PRELOAD. So execve runs this library as a
+ * program, and the library then loads the static program (loader.c).
+ */
 static long replace_by_static(int folder, const char *path, char *const arguments[],
                               char *const environment[]) {
   struct process *process = ME->process;

@@ -49,22 +49,34 @@ void time_out(struct thread *thread);
 /* Copies the descriptors of a thread's new wait to the shared state, where init can read them. */
 void publish_wait(const struct thread *self);
 
-/* Lets init poll for threads that have waited through a whole step. Init calls this each step. */
+/*
+ * Hands the polling for long-idle threads to init. A thread is long-idle once it has stayed blocked
+ * while the server handled a whole input. Init calls this for each input.
+ */
 void park_old_waits(void);
 
 /* Stops init from polling for a thread. Call when the thread is woken, or has ended. */
 void unpark(struct thread *thread);
 
-/* Call when the calling process closes these descriptors. Init then closes its copies too. */
+/*
+ * Call when a process closes this range of descriptors. Init then closes the duplicates that it
+ * polls for the process's idle threads.
+ */
 void unpark_waits_for(unsigned first_fd, unsigned last_fd);
 
-/* Makes init close its duplicates of a process's descriptors. Call before exit or execve. */
+/*
+ * Call before a process exits or calls execve. Init then closes the duplicate descriptors that it
+ * polls for the process's idle threads.
+ */
 void unpark_process(const struct process *process);
 
 /* Makes epoll report a signalfd again. Call when the calling process has a pending signal. */
 void renew_signal_events(void);
 
-/* The thread that must poll next for the long-idle threads; null if nothing has changed. */
+/*
+ * Chooses the thread that next polls the descriptors of long-idle threads; null if no poll is
+ * needed.
+ */
 struct thread *next_sweeper(void);
 void sweep(void);
 

@@ -59,10 +59,10 @@ struct thread {
   pid_t id;
   atomic_int bell; /* the futex on which it sleeps until it gets the turn */
   bool can_run, has_timed_out, may_have_signals;
-  bool is_parked; /* idle for a whole step, and so polled together with other idle threads */
+  bool is_parked; /* the thread is long idle, and is polled together with others */
   bool is_ready;  /* a poll has found a ready descriptor for this idle thread */
-  enum loan { NO_LOAN, LENT, NOT_LENDABLE } loan; /* whether init has copies of its descriptors */
-  uint64_t call_step;    /* the step in which its latest trapped call began */
+  enum loan { NO_LOAN, LENT, NOT_LENDABLE } loan; /* whether init polls for this thread */
+  uint64_t call_step;    /* number of the input during which the thread's last system call began */
   bool dies_with_parent; /* it has asked for SIGKILL when the parent thread ends */
   uint64_t ticket;       /* orders the threads that can run */
   uint64_t looked;       /* the count of changes at which its wait was last found not to be over */
@@ -70,7 +70,7 @@ struct thread {
   struct effort effort;
   unsigned restores; /* those that the thread has caught up with */
   struct call *call;
-  struct iovec freed_stack; /* the stack that the thread has unmapped just before its end */
+  struct iovec freed_stack; /* the thread's stack, whose munmap is delayed until it exits */
   long call_number;         /* -1 while it runs the server's own code */
   signal_set hidden_mask;   /* the library's signals that the server believes it has blocked */
   struct futex_wait {
@@ -148,12 +148,12 @@ struct process {
   unsigned restores;                  /* those that the process has caught up with */
   struct descriptor descriptors[256]; /* a cache; see descriptors.c */
 
-  uint32_t ending_word;     /* cleared at the end of a thread that has set no TID address */
+  uint32_t ending_word;     /* the word for set_tid_address, if an exiting thread has set none */
   struct iovec freed_stack; /* the stack to unmap once the ending thread is gone */
   struct profiling_timer {
     ns left, interval;
   } profiling_timers[2];
-  struct rlimit limits[RLIM_NLIMITS]; /* as the server sees them; see limits.c */
+  struct rlimit limits[RLIM_NLIMITS]; /* the resource limits reported to the server */
   bool loads_static;                  /* the program that execve is loading is static */
   int program_fd;                     /* the open file of the static program to load */
   char started_as[PATH_MAX];          /* the path that execve got for the static program */
@@ -222,8 +222,8 @@ struct inode {
 
 struct server {
   unsigned revision;
-  ns start_timeout;     /* --start-timeout */
-  bool ignores_seccomp; /* --ignore-seccomp */
+  ns start_timeout;     /* how long the server may take to start (--start-timeout) */
+  bool ignores_seccomp; /* the server's seccomp filters are ignored rather than refused */
   bool shares_tmp;      /* no private /tmp, since --save and --load may need the files there */
   bool has_failed;      /* the library has failed in some process, and has named the cause */
 
@@ -303,16 +303,16 @@ struct server {
   struct reader readers[STREAMS_MAX];
 
   unsigned parked;                                    /* the number of long-idle threads */
-  uint64_t swept;                                     /* `changes` at idle threads' last poll */
-  struct pollfd awaited[THREADS_MAX][PARKED_FDS_MAX]; /* a copy of each thread's wait.fds */
+  uint64_t swept;                                     /* change count at idle threads' last poll */
+  struct pollfd awaited[THREADS_MAX][PARKED_FDS_MAX]; /* the descriptors each thread waits for */
   struct {
     unsigned count;
-    bool have_ended; /* init must close some descriptors, which keep the server's files open */
+    bool have_ended; /* init has duplicate descriptors that it no longer polls and must close */
     struct pollfd fds[LOANS_MAX];
     struct thread *owners[LOANS_MAX];
   } loans;
 
-  /* The entries that a folder lists next, each with its place in d_off; see folders.c. */
+  /* The next entries of a folder listing. Each d_off holds the entry's position in the listing. */
   struct {
     struct dirent64 entries[BATCH_ENTRIES + 1], *sorted[BATCH_ENTRIES + 1];
     size_t count;
@@ -327,7 +327,10 @@ struct server {
   unsigned hidden_count;
   uint64_t hidden[1 << 17];
 
-  /* The paths whose kept copies init must make or delete at the end of the step. */
+  /*
+   * The files that init must copy for replays, or whose copies init must delete, once the server
+   * has handled the current input.
+   */
   struct {
     bool is_kept;
     size_t bytes;

@@ -63,9 +63,10 @@ static void handle_calls(unsigned long flags) {
 static bool runs_go;
 
 /*
- * A goroutine's stack is too small for a trap, but Go gives each thread a large signal stack. The
- * signal stacks of other programs may be small. Go's runtime shows itself by its handler of SIGURG,
- * which blocks all signals. That sign also holds for a stripped program and for a library.
+ * Detects a Go program, whose system calls must be handled on the signal stack because a
+ * goroutine's stack is too small. Go gives each thread a large signal stack; other programs may
+ * not. Go is recognized by its SIGURG handler, which blocks all signals. That also works for a
+ * stripped program and for a library.
  */
 static void notice_go(int number, const struct action *action) {
   enum { FIRST_SIGNALS = INT_MAX };
@@ -236,7 +237,7 @@ bool is_stop_signal(int number) {
   return number == SIGSTOP || number == SIGTSTP || number == SIGTTIN || number == SIGTTOU;
 }
 
-/* Null if the id is that of a group, of a further thread, or of nothing in the server. */
+/* Finds the server's process with this PID; null if there is none, as for a process group's id. */
 static const struct process *process_with_id(pid_t id) {
   EACH_PROCESS (each) {
     if (id > 0 && each->id == id) return each;

@@ -209,7 +209,10 @@ long refuse_option(int level, int name) {
   return refuse(what, ENOPROTOOPT);
 }
 
-/* On any socket, these options would show a number or the clock of the host. */
+/*
+ * True for socket options that would reveal a value that differs between hosts: the socket's cookie
+ * or the kernel's timestamps.
+ */
 static bool is_hosts_own(int level, int name) {
   return has(CHECKED_OPTIONS) && level == SOL_SOCKET &&
          (name == SO_COOKIE || name == SO_TIMESTAMPING || name == SO_TIMESTAMPING_NEW);
@@ -225,7 +228,10 @@ static bool may_become_listener(int fd) {
 long on_setsockopt(int fd, int level, int name, const void *value, socklen_t length) {
   if (descriptor_of(fd)->stream) return set_stream_option(fd, level, name, value, length);
   if (kind_of(fd) == UDP_SOCKET) return set_udp_option(fd, level, name, value, length);
-  /* TCP signatures are refused, because a client's connection ends at the edge. */
+  /*
+   * TCP MD5 signatures are refused, because a client's TCP connection ends at the client's switch
+   * and not at the server.
+   */
   if (server->has_streams && level == IPPROTO_TCP &&
       (name == TCP_MD5SIG || name == TCP_MD5SIG_EXT)) {
     return refuse("TCP_MD5SIG", ENOPROTOOPT);

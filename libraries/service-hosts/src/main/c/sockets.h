@@ -45,12 +45,18 @@ long refuse_option(int level, int name);
 
 /* ----------------------------------------------------------------------------------- controls.c */
 
-/* Honours or refuses each control message for a client. `datagram` is null on a connection. */
+/*
+ * Applies or refuses each control message (cmsg) of a sendmsg to a client. `datagram` is the
+ * outgoing UDP datagram, or null for TCP.
+ */
 long take_controls(const struct msghdr *message, struct report *datagram);
 
 long refuse_control(const struct cmsghdr *control);
 
-/* Makes the control messages that the server has received equal on all hosts. */
+/*
+ * Rewrites the timestamps, addresses and PIDs in the control messages from recvmsg, so that all
+ * replicas see the same values.
+ */
 void show_controls(struct msghdr *message);
 
 /* -------------------------------------------------------------------------------------- udp.c */

@@ -167,7 +167,10 @@ static bool is_start(const struct step *step) {
   return (ntohl(step->kind) & START_MASK) == START;
 }
 
-/* Verifies the checksum of a received step. A damaged step is skipped; the switch resends it. */
+/*
+ * Verifies the checksum of an input from the switch. A damaged input is dropped, and the switch
+ * resends it.
+ */
 static void check_step(void) {
   uint32_t header[2];
   memcpy(header, incoming.bytes, sizeof header);

@@ -120,7 +120,10 @@ static bool is_usual(int trial, int level, int name, const void *value, socklen_
          bytes == sizeof usual && length == bytes && memcmp(value, &usual, bytes) == 0;
 }
 
-/* These options matter only for the bind itself, or for the host's own TCP. */
+/*
+ * True for socket options that affect only bind or the host's local TCP stack, and so are safe to
+ * allow.
+ */
 static bool is_for_host(int level, int name) {
   if (level == SOL_SOCKET) {
     return name == SO_BINDTODEVICE || name == SO_BINDTOIFINDEX || name == SO_SNDBUFFORCE ||

@@ -77,7 +77,10 @@ static long refuse_namespaces(void) {
   return refuse("a new PID or IPC namespace", EINVAL);
 }
 
-/* A start script's new PID or IPC namespace is left out, since the server is already isolated. */
+/*
+ * Handles unshare. A start script's request for a PID or IPC namespace is ignored, since the server
+ * is already isolated.
+ */
 long on_unshare(int flags) {
   if (!(flags & HIDING_NAMESPACES)) return forward();
   if (!has(EARLY_UNSHARE) || server->was_bound || server->is_translated) return refuse_namespaces();
@@ -172,7 +175,10 @@ long on_munmap(char *address, size_t bytes) {
   return 0;
 }
 
-/* The next thread may free the stack of the ending thread, and so must be able to await its end. */
+/*
+ * Records the word that the kernel clears when the calling thread has exited. The next thread waits
+ * on that word, because it may free the exiting thread's stack.
+ */
 static void announce_end(struct process *process) {
   must(KERNEL(prctl, PR_GET_TID_ADDRESS, &process->ending_thread),
        "end a thread, which needs a kernel with CONFIG_CHECKPOINT_RESTORE");

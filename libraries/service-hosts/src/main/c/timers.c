@@ -134,7 +134,10 @@ void deliver_expirations(void) {
 
 /* ------------------------------------------------------------------------------------- alarms */
 
-/* Null unless the kind is a timer of processor time that the library keeps. */
+/*
+ * The calling process's emulated ITIMER_VIRTUAL or ITIMER_PROF timer. Null for other kinds of
+ * timer, and in revisions that lack this emulation.
+ */
 static struct profiling_timer *profiling_timer(int kind) {
   if (!has(PROFILING_TIMERS) || (kind != ITIMER_VIRTUAL && kind != ITIMER_PROF)) return NULL;
   return &ME->process->profiling_timers[kind == ITIMER_PROF];

@@ -16,8 +16,9 @@ enum { ROOMY_BUFFER_BYTES = 1 << 16 };
 enum { TTL = 64 };
 
 /*
- * The kernel's socket does what these options ask, or they concern only the host's own queues and
- * routes, or multicast. An option of a later kernel is refused until it is added here.
+ * The socket options that a server may use on a UDP socket. Each either works on the real socket,
+ * or affects only local queues, routes or multicast. Options that later kernels add are refused
+ * until they are listed here.
  */
 static const uint8_t OF_SOCKET[] = {SO_DEBUG,           SO_REUSEADDR,        SO_TYPE,
                                     SO_ERROR,           SO_DONTROUTE,        SO_BROADCAST,
@@ -59,7 +60,9 @@ static bool is_supported(int level, int name) {
   return is_multicast || (is_small && memchr(OF_IP, name, sizeof OF_IP));
 }
 
-/* Returns 0, or refuses the option. */
+/*
+ * Returns 0 if a UDP socket supports the option. Otherwise reports the option and returns an error.
+ */
 static long check_option(int level, int name) {
   if (level == SOL_UDP) return refuse("an option of UDP, such as UDP_GRO", ENOPROTOOPT);
   if (level == SOL_SOCKET && name == SO_TIMESTAMPING) return refuse("SO_TIMESTAMPING", ENOPROTOOPT);
@@ -70,13 +73,15 @@ static long check_option(int level, int name) {
   return !has(CHECKED_OPTIONS) || is_supported(level, name) ? 0 : refuse_option(level, name);
 }
 
-/* The options of IP take an int or a byte. INT_MIN stands for neither. */
+/*
+ * Reads the value of an IP socket option, which may be an int or a byte; INT_MIN if it is missing.
+ */
 static int number_in(const void *value, size_t bytes) {
   if (!value || !bytes) return INT_MIN;
   return bytes >= sizeof(int) ? *(const int *)value : *(const uint8_t *)value;
 }
 
-/* -1 asks for the usual TTL. */
+/* A TTL of -1 selects the default TTL. */
 static long check_ttl(int ttl) {
   return ttl == TTL || ttl == -1 ? 0 : refuse("a TTL other than 64", EINVAL);
 }

@@ -9,7 +9,10 @@
 
 enum { DATAGRAM_MAX = 65507, BUNDLE = 0x51420100, BUNDLE_MAX = 1400 };
 
-/* This magic number and a CRC-32C come before a step that travels in IP fragments. */
+/*
+ * This magic number and a CRC-32C precede a server's input that is long enough to travel in IP
+ * fragments.
+ */
 enum { CHECKED = 0x51430100 };
 
 /* A start has the log's revision in its third byte. */

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives the servers of all machines the same variables and working directory: those with which some
- * server has run, or else those of the first machine in the fabric file that answers.
+ * Gives the servers of all machines the same environment variables and working directory. If a
+ * server has already run, its environment is chosen. Otherwise the environment comes from the first
+ * machine in the fabric file that answers.
  */
 record SharedEnvironment(AgentOptions options, Peers peers) {
   private FirstEnvironment own() {

@@ -21,7 +21,10 @@ public record ListenAddress(int ipv4, int port) {
   private static final int PORT_MAX = 65_535;
   private static final int LOOPBACK_NETWORK = 127;
 
-  /** A bare port means loopback. Throws {@link BadFile}. */
+  /**
+   * Parses {@code [ADDRESS:]PORT}; the default address is loopback. Throws {@link BadFile} for
+   * invalid text.
+   */
   public static ListenAddress parse(String text) {
     Matcher parts = FORM.matcher(text.strip());
     int port = parts.matches() ? Integer.parseInt(parts.group(2)) : 0;
@@ -52,7 +55,10 @@ public record ListenAddress(int ipv4, int port) {
     return ipv4 >>> (Integer.SIZE - Byte.SIZE) == LOOPBACK_NETWORK;
   }
 
-  /** Throws {@link BadFile} unless this process can bind the port, for UDP and perhaps for TCP. */
+  /**
+   * Checks that the port is free by binding it for UDP, and also for TCP if {@code needsTcp}.
+   * Throws {@link BadFile} if a bind fails.
+   */
   public void requireFree(boolean needsTcp) {
     try {
       if (needsTcp) {

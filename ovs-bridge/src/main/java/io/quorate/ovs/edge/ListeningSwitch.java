@@ -11,9 +11,9 @@ import io.quorate.fabric.packet.Ipv4Address;
 import java.util.Optional;
 
 /**
- * Chooses the switch that takes a machine's outside clients. On several machines that is a member,
- * because only a member knows whether it reaches a majority. On one machine, clients have nowhere
- * else to go, and enter where the first client of the fabric file does.
+ * Chooses the switch that serves a machine's {@code --listen} port. In a fabric of several
+ * machines, the switch must be a Paxos member, because only a member knows whether it reaches a
+ * majority. On a single machine, the switch of the fabric file's first client is chosen.
  */
 public final class ListeningSwitch {
   private ListeningSwitch() {}
@@ -25,7 +25,10 @@ public final class ListeningSwitch {
         .findFirst();
   }
 
-  /** Throws {@link BadFile} if this part of the fabric cannot listen. */
+  /**
+   * Returns the name of the switch that serves {@code --listen} on this machine. Throws {@link
+   * BadFile} if no switch can.
+   */
   public static String of(Fabric fabric, Part part) {
     if (!fabric.hasPaxos() || fabric.service().delivery() != Service.Delivery.PACKETS) {
       throw BadFile.whole(

@@ -21,7 +21,7 @@ final class OutsideConnections {
   /** The connections, by the client port that the server sees. */
   private final Map<Integer, Connection> connections = new LinkedHashMap<>();
 
-  /** Null while connections are refused. */
+  /** Carries the accepted connections into the fabric. Null while new connections are refused. */
   private @Nullable StreamEdge streams;
 
   OutsideConnections(
@@ -38,8 +38,8 @@ final class OutsideConnections {
   }
 
   /**
-   * Gives new connections to this edge, or refuses them if it is null. Resets those of a former
-   * edge.
+   * Sets the handler of new client connections; null refuses them. A change of handler resets all
+   * open connections.
    */
   void serve(@Nullable StreamEdge next) {
     if (next == streams) {

@@ -53,7 +53,10 @@ final class OutsideDatagrams {
     return mayHaveInput;
   }
 
-  /** Passes on some of the datagrams that wait, each as a frame. */
+  /**
+   * Reads a limited batch of datagrams from the socket, and gives each to {@code ingress} as a
+   * frame.
+   */
   void read(Consumer<byte[]> ingress) {
     for (int count = 0; mayHaveInput && count < TURN_DATAGRAMS_MAX; count++) {
       mayHaveInput = socket.receive((from, payload) -> pass(from, payload, ingress));

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * in the network namespace of the command that has started the fabric. For the loop's thread only.
  */
 public final class OutsideEdge implements AutoCloseable {
-  /** How many registers {@link #keepPortsIn} needs. */
+  /** The number of persistent registers needed to store which UDP client has which port. */
   public static final int REGISTERS = PeerPorts.REGISTERS;
 
   /**
@@ -35,7 +35,7 @@ public final class OutsideEdge implements AutoCloseable {
   private final SocketEvents events = new SocketEvents();
   private final OutsideDatagrams datagrams;
 
-  /** Null without {@code --tcp}. */
+  /** The TCP listener and its client connections. Null without {@code --tcp}. */
   private final @Nullable OutsideConnections connections;
 
   /**
@@ -79,12 +79,18 @@ public final class OutsideEdge implements AutoCloseable {
         () -> new OutsideEdge(site, switchName, at, hasTcp));
   }
 
-  /** Call once, before the first turn. */
+  /**
+   * Sets the registers that store the UDP clients' ports across restarts. Call once, before the
+   * switch's loop starts.
+   */
   public void keepPortsIn(Registers registers) {
     datagrams.keepPortsIn(registers);
   }
 
-  /** Call before the first turn, and whenever the first service gets a new instance. */
+  /**
+   * Sets the service instance that gets the clients' traffic. Call before the switch's loop starts,
+   * and whenever that instance is replaced.
+   */
   public void serve(SwitchInstance next) {
     instance = next;
   }
@@ -93,14 +99,14 @@ public final class OutsideEdge implements AutoCloseable {
     return events;
   }
 
-  /** True if the last turn has left datagrams unread. */
+  /** True if the UDP socket may still have unread datagrams. */
   public boolean hasWork() {
     return datagrams.mayHaveInput();
   }
 
   /**
-   * Call in each turn of the switch, before the turn is finished. {@code ingress} takes the
-   * clients' datagrams.
+   * Handles pending socket events, and gives the clients' datagrams to {@code ingress}. Call in
+   * each iteration of the switch's loop, before that iteration is finished.
    */
   public void tend(long nowNs, Consumer<byte[]> ingress) {
     SwitchInstance own = Objects.requireNonNull(instance);
@@ -131,7 +137,10 @@ public final class OutsideEdge implements AutoCloseable {
         && member.damage().isEmpty();
   }
 
-  /** Takes a frame that the switch sends, if the frame is for an outside client. */
+  /**
+   * Sends a frame's datagram to its {@code --listen} client. False if the frame is for someone
+   * else.
+   */
   public boolean take(byte[] frame) {
     return datagrams.take(frame);
   }

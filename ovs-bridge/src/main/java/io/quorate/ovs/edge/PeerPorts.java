@@ -22,12 +22,12 @@ final class PeerPorts {
   static final int COUNT = (1 << Short.SIZE) - FIRST;
 
   /**
-   * Each port has one register for the client's socket, and one for the local address and the
-   * second of its last use.
+   * The size of the port table, at two registers for each port. One holds the client's address and
+   * port. The other holds the local address and the time of last use, in seconds.
    */
   static final int REGISTERS = 2 * COUNT;
 
-  /** A port goes to another client only after this time without a datagram. */
+  /** How long a client must be idle before its port may be reassigned to another client. */
   static final long IDLE_NS = 30_000_000_000L;
 
   private static final long SECOND_NS = 1_000_000_000;
@@ -36,7 +36,7 @@ final class PeerPorts {
 
   private final Registers registers;
 
-  /** The least recently used lease comes first. */
+  /** The port assigned to each UDP client, with the least recently used first. */
   private final SequencedMap<UdpSocket.Peer, Lease> leases = new LinkedHashMap<>();
 
   private final BitSet taken = new BitSet();

@@ -113,7 +113,8 @@ final class HostClients {
 
   private void write() {
     for (int serviceIndex = 0; serviceIndex < histories.size(); serviceIndex++) {
-      // No model can check one host's part, which lacks the writes of the other hosts.
+      // One host's history is saved without a model to check it against, because that history lacks
+      // the other hosts' writes.
       HistoryWriter.writeJsonLines(
           DeclaredModels.declare(histories.get(serviceIndex).history(), null),
           directory.resolve(host.name() + "-" + serviceIndex + ".jsonl"));

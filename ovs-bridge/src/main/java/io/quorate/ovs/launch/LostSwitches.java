@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Lets a fabric on one machine start although some switches have lost their registers. Each of them
- * becomes its own {@link Succession}, and keeps any other files that it has.
+ * Lets a fabric on one machine start although some switches have lost their register files. Each
+ * such switch gets new counters that repeat no earlier number, as on a replaced machine ({@link
+ * Succession}). The switch keeps its other files.
  */
 final class LostSwitches {
   /**
@@ -78,7 +79,8 @@ final class LostSwitches {
   }
 
   /**
-   * Numbers this loss of registers. An empty file records the number, so that it is never reused.
+   * Returns how often switches have lost their registers, including this time. An empty file
+   * records each number, so that no number is reused.
    */
   private static int countLoss(Deployment live) throws IOException {
     Path kept = RunFile.KEPT.in(live.runDirectory());

@@ -55,7 +55,9 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
     return members.values().stream().flatMap(each -> each.hosts().stream());
   }
 
-  /** The hosts of the members that have their Paxos logs. */
+  /**
+   * The status of the service hosts, except those at members whose Paxos log is lost or damaged.
+   */
   Stream<HostStatus> hostsOfSoundMembers() {
     return members.values().stream()
         .filter(each -> !each.lacksLog())
@@ -83,7 +85,7 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
         .map(Map.Entry::getKey);
   }
 
-  /** False if the service has hosts, and none of them gets requests. */
+  /** True if some host is up to date and gets requests, or if the service needs no hosts. */
   boolean canAnswer() {
     return hosts().findAny().isEmpty()
         || (!isRestarting()
@@ -101,7 +103,10 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
         .toList();
   }
 
-  /** If every new server has failed to start from the saved files, the first reason. */
+  /**
+   * The first error message, if all new servers have failed to start from the saved files;
+   * otherwise empty.
+   */
   private Optional<String> failedStart() {
     List<String> failures =
         members.values().stream()

@@ -23,8 +23,8 @@ public final class ReplayWait {
   private ReplayWait() {}
 
   /**
-   * Returns when all hosts are in step, or with a warning when the rest cannot come. Throws if no
-   * host can answer.
+   * Waits until all hosts have replayed the log. Only warns if some hosts cannot catch up. Throws
+   * if no host can answer requests.
    */
   public static void await(
       SwitchProcesses processes,
@@ -43,7 +43,10 @@ public final class ReplayWait {
     }
   }
 
-  /** A member that lacks its log or does not answer never follows the leader. */
+  /**
+   * True if all members follow a leader. After a while it suffices that each service has a leader,
+   * because a member that is down or has lost its log would never follow.
+   */
   private static boolean isLed(
       SwitchProcesses processes, List<PacketLogs> services, long waitedNs) {
     return processes.isLed()

@@ -96,9 +96,10 @@ final class Servers {
   }
 
   /**
-   * True if mounts suffice to give servers their folders. Otherwise a server or command that
-   * changes its user needs access to the folder's real path. That is so without deterministic mode,
-   * with --save, and with the library's revision 1, which an old log may have.
+   * True if servers reach their folders through mounts alone. Otherwise a server or command that
+   * changes its user needs access to the folder's real path. The real path is needed without
+   * deterministic mode, with --save, and with an old log that uses revision 1 of the preloaded
+   * library.
    */
   private static boolean reachFoldersByMounts(Deployment live, LaunchOptions options) {
     return !live.isShared()

@@ -50,8 +50,8 @@ public sealed interface MachineRequest {
   }
 
   /**
-   * Answered with the machine's {@code FirstEnvironment.Offer}. Refused without keys, since
-   * variables may be secret.
+   * Asks for the environment variables and working directory that a machine proposes for the
+   * servers. Refused if the fabric has no keys, since variables may be secret.
    */
   record Environment() implements MachineRequest {}
 

@@ -42,7 +42,10 @@ public final class PortLoop implements AutoCloseable {
       return Source.NONE;
     }
 
-    /** The task's ordinary sockets. Asked once, when the task is added. */
+    /**
+     * The task's TCP and UDP sockets, which the loop watches besides the raw ports. The loop calls
+     * this once, when the task is added.
+     */
     default Source sockets() {
       return Source.NONE;
     }

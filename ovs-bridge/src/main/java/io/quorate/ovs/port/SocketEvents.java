@@ -38,12 +38,15 @@ public final class SocketEvents implements PortLoop.Source, AutoCloseable {
       arena.allocate((long) Epoll.EVENT_BYTES * EVENTS_MAX, Long.BYTES);
   private final int descriptor = Libc.epollCreate(state, Epoll.CLOSE_ON_EXEC);
 
-  /** By descriptor. A closed socket's handler stays until another socket gets that descriptor. */
+  /**
+   * Each socket's handler, by file descriptor. An entry stays after a close, until the descriptor
+   * is reused.
+   */
   private final LongMap<Handler> handlers = new LongMap<>();
 
   private int undelivered;
 
-  /** False if the kernel cannot watch a further socket. */
+  /** Registers a handler for the socket's events. False if epoll refuses the socket. */
   public boolean watch(int socket, Handler handler) {
     handlers.put(socket, handler);
     wanted.set(Native.INT, 0, PollSet.READABLE | URGENT | WRITABLE | INPUT_ENDED | EDGE_TRIGGERED);

@@ -62,8 +62,8 @@ public final class TcpSocket {
   private static final int BUFFER_BYTES = 1 << 17;
 
   /**
-   * Limits a socket's unsent bytes. Otherwise the log would carry the work of filling a whole send
-   * buffer for a client that does not read.
+   * Limits a socket's unsent bytes. Otherwise a client that never reads would cause enough log
+   * entries to fill a whole send buffer.
    */
   private static final int UNSENT_BYTES_MAX = 1 << 14;
 
@@ -139,16 +139,15 @@ public final class TcpSocket {
   }
 
   /**
-   * The kernel refuses this listener's connections until {@link #resume}. No other program can take
-   * the port. Call it only while the socket listens, or later connections would inherit an ended
-   * input.
+   * Refuses new connections until {@link #resume}, but keeps the port bound. Call only while the
+   * socket listens; otherwise later connections would begin with their input shut down.
    */
   public void pause() {
     var _ = set(SOL_SOCKET, SO_REUSEADDR, 0);
     var _ = Native.call(() -> (int) SHUTDOWN.invokeExact(state, descriptor, SHUT_RD));
   }
 
-  /** Listens; false if the kernel refuses. */
+  /** Starts or resumes listening for connections; false if listen(2) fails. */
   public boolean resume(int backlog) {
     return set(SOL_SOCKET, SO_REUSEADDR, 1)
         && Native.call(() -> (int) LISTEN.invokeExact(state, descriptor, backlog)) == 0;

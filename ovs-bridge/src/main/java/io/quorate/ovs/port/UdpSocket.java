@@ -38,7 +38,7 @@ public final class UdpSocket implements AutoCloseable {
   /** A client's address and port, and the address of this machine to which the client sends. */
   public record Peer(int address, int port, int localAddress) {}
 
-  /** Takes a datagram. */
+  /** A callback for each received datagram. */
   public interface Receiver {
     void received(Peer from, byte[] payload);
   }
@@ -66,7 +66,7 @@ public final class UdpSocket implements AutoCloseable {
         set(
             SOL_SOCKET,
             SO_RCVBUFFORCE,
-            QUEUE_BYTES); // Without the privilege, the default size stays.
+            QUEUE_BYTES); // Without CAP_NET_ADMIN, the receive buffer keeps its default size.
     vector.set(ValueLayout.ADDRESS, 0, bytes);
     message.set(ValueLayout.ADDRESS, 0, name);
     message.set(Native.INT, NAME_LENGTH_AT, SocketName.BYTES);
@@ -98,7 +98,7 @@ public final class UdpSocket implements AutoCloseable {
     return true;
   }
 
-  /** False if the kernel has not taken the datagram. */
+  /** Sends a datagram to a client without blocking; false if the send fails. */
   public boolean send(Peer to, byte[] payload) {
     SocketName.set(name, to.address(), to.port());
     bytes.copyFrom(MemorySegment.ofArray(payload));

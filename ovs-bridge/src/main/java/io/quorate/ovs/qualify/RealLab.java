@@ -46,10 +46,11 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
   private static final long LINGER_NS = 200 * MS;
 
   /**
-   * What to qualify, and for which options of a fabric.
+   * The server and client commands to test, and the fabric's options to test them for.
    *
-   * @param budgetNs the real time for all; a run of the client has a third, a start a quarter
-   * @param startNsMin the time that a start gets even if the budget is small
+   * @param budgetNs the time limit of the whole test; one run of the client may take a third of it,
+   *     and one start of the server a quarter
+   * @param startNsMin the least time allowed for a server's start, however small the budget
    */
   public record Subject(
       String server,
@@ -90,7 +91,7 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
     Qualification qualification =
         new Qualification(this, subject.port(), subject.mayDiffer(), subject.budgetNs() / 20);
     qualification.recordTo(recordings);
-    var _ = PreloadedLibrary.find(); // Both modes need this preparation.
+    var _ = PreloadedLibrary.find(); // The library is needed even without deterministic mode.
     prepare();
     return subject.isDeterministic() ? qualification.underLibrary() : qualification.plain();
   }

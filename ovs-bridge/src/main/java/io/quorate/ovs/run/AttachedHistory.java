@@ -64,8 +64,9 @@ final class AttachedHistory {
   }
 
   /**
-   * The built-in clients' own history is never cut short. But it lacks the writes of other clients,
-   * and takes only the first reply to a request, which matters if the server is the user's.
+   * True if the built-in clients' own history should be checked instead of the packet recording.
+   * The clients' history is never truncated, but lacks the writes of other clients. It also has
+   * only the first reply to each request, which could hide differing replies of a user's server.
    */
   private boolean isClientsHistoryBetter(PortRecorder.Recorded recorded, Workload workload) {
     boolean doubted = plan.ownServers() && workload.protocol() == Protocol.KEY_VALUE;

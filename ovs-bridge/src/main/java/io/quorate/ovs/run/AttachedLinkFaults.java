@@ -50,7 +50,10 @@ final class AttachedLinkFaults implements AutoCloseable {
     this.relay = new ReflectingRelay(lanes, attached.fabric().mtuBytes(), seed);
   }
 
-  /** The links on which a fault acts, or may act if it names a role. */
+  /**
+   * The links that a fault affects. If the fault targets a role such as leader, all links that it
+   * could affect.
+   */
   static List<Link> struck(Fabric fabric, Fault fault) {
     List<Fault> reach = new RoleChoices(fabric, fault).reach();
     return fabric.links().stream()

@@ -37,7 +37,10 @@ final class FaultPlayer {
   private final List<MergedHistory.FaultMark> marks = new ArrayList<>();
   private final List<TimedFault> begun = new ArrayList<>();
 
-  /** The faults that have begun, at the times of the schedule plus their waits for roles. */
+  /**
+   * The faults that have begun. Each has its scheduled time, plus any time spent waiting for a
+   * member to take a role such as leader.
+   */
   private final List<TimedFault> begunAsScheduled = new ArrayList<>();
 
   private FaultSchedule written = FaultSchedule.NONE;
@@ -149,12 +152,17 @@ final class FaultPlayer {
     return begunAsScheduled;
   }
 
-  /** The whole schedule, with the members that its roles have hit. */
+  /**
+   * The fault schedule, with the actual member for each fault that targeted a role such as leader.
+   */
   PlayedFaults played() {
     return new PlayedFaults(written, played);
   }
 
-  /** The report's lines about roles, by their label; empty if no fault with a role was due. */
+  /**
+   * The report's lines that say which member was hit by each fault on a role such as leader. Empty
+   * if no such fault was due.
+   */
   Map<String, String> figures(Fabric fabric) {
     List<String> lines = played().describe(fabric);
     return lines.isEmpty() ? Map.of() : Map.of(Label.ROLES.word(), String.join("\n", lines));

@@ -92,7 +92,10 @@ final class LiveOperators {
         .toList();
   }
 
-  /** Asks the members of a group who leads. A member that does not answer has no role. */
+  /**
+   * Asks the members of a Paxos group for their current roles, such as leader. A member that does
+   * not answer gets no role.
+   */
   GroupRoles roles(PaxosGroup group) {
     int serviceIndex = groups.stream().map(each -> each.group.id()).toList().indexOf(group.id());
     List<InstanceStatus> running =

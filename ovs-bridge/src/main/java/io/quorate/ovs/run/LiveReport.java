@@ -106,13 +106,13 @@ public final class LiveReport {
         Line.field("logs", logs(replayed)));
   }
 
-  /** Adds what the run itself has found to the report of its replay. */
+  /** Adds the verdict that was saved with a live run to the report about replaying that run. */
   public static Report withVerdict(Report replay, SavedRun run, boolean hasWorkload) {
     RunOutcome recorded =
         switch (run.outcome()) {
           case "fine" -> RunOutcome.FINE;
           case "violation" -> RunOutcome.VIOLATION;
-          // Without built-in clients, attach itself exits with 0 unless it finds a violation.
+          // Without built-in clients, an undecided run passes, as it does in the attach command.
           default -> hasWorkload ? RunOutcome.UNKNOWN : RunOutcome.FINE;
         };
     List<String> histories =

@@ -123,7 +123,7 @@ public final class LiveRunDirectory implements AutoCloseable {
     }
   }
 
-  /** False if the clients of a saved run were the user's. */
+  /** True if a saved run used Quorate's built-in clients rather than the user's own. */
   public static boolean hasWorkload(Path directory) {
     return !field(directory, "workload", "").isEmpty();
   }

@@ -20,7 +20,10 @@ import java.util.function.Consumer;
  * may be repeated.
  */
 public record MemberRepair(LiveFabric live, String member, Consumer<String> logger) {
-  /** Returns false if the member has its log and its vote, so that nothing was changed. */
+  /**
+   * Repairs the member. Returns false, and changes nothing, if the member already has its Paxos log
+   * and its configured roles.
+   */
   public boolean execute() {
     try (LiveFabric.RunLock _ = live.take()) {
       FabricProcesses processes =

@@ -23,9 +23,9 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of the groups that bring back members without logs. Such members have made promises
- * that nobody knows, so they leave their groups first. They then learn the log, and vote only after
- * that.
+ * Reconfigures the Paxos groups to bring back members that have lost their logs. Such a member has
+ * forgotten its Paxos promises, so it is first removed from its groups. The member then learns the
+ * log, and only afterwards votes again.
  */
 final class MemberReturn {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);

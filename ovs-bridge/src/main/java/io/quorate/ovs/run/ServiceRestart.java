@@ -21,12 +21,12 @@ import java.util.Optional;
 public record ServiceRestart(RunningService service) {
   private static final long POLL_MS = 50;
 
-  /** The wait for a leader, and for a host that is catching up. */
+  /** How long a restart waits for a leader to be elected, or for a host to catch up. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /**
-   * Returns when the new servers take requests or, for {@link RestartOrder#AT_NEXT_START}, when the
-   * files are stored.
+   * Orders the servers' restart, and waits until the new servers take requests. With {@link
+   * RestartOrder#AT_NEXT_START}, waits only until the server's files are stored.
    */
   public void order(RestartOrder order) {
     if (!service.options().hosts().ownFiles().holdData()) {
@@ -133,7 +133,7 @@ public record ServiceRestart(RunningService service) {
                 memberWithHost(HostStatus.State.IN_STEP).isPresent()
                     || memberWithHost(HostStatus.State.CATCHING_UP).isEmpty());
     Map<String, InstanceStatus> members = members();
-    members.keySet().forEach(this::statusOf); // Refuses a member of an earlier release.
+    members.keySet().forEach(this::statusOf); // Throws if a member's release is too old.
     boolean isOldLog =
         members.values().stream()
             .flatMap(each -> each.hosts().stream())

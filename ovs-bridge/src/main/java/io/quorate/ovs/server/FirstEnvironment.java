@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FirstEnvironment(Path runDirectory) {
 
-  /** A member has one of these files once a server has finished a step. */
+  /** Matches the names of files whose existence shows that a server has already processed input. */
   private static final Pattern TRACE_OF_A_SERVER =
       Pattern.compile("(replies\\d+|files\\d+|image\\d+|state)-.*");
 
@@ -56,10 +56,10 @@ public record FirstEnvironment(Path runDirectory) {
   }
 
   /**
-   * What one machine proposes for all machines.
+   * The server environment that one machine proposes for all machines.
    *
-   * @param record the text of the file; empty for a log without a record
-   * @param isFinal true if a server has run with it
+   * @param record the text of the stored environment; empty for an old log that has none
+   * @param isFinal true if a server has already run with this environment
    */
   public record Offer(String record, boolean isFinal) {}
 
@@ -68,8 +68,8 @@ public record FirstEnvironment(Path runDirectory) {
   }
 
   /**
-   * True if the stored environment must stay, because a server has finished a step with it. A
-   * pending restart from files allows a change again.
+   * True if the stored environment may no longer change, because a server has processed input with
+   * it. A pending restart of the servers from their files allows a change again.
    */
   public boolean isFinal() {
     return hasServed() && !Files.exists(DataFolder.restartMark(runDirectory));
@@ -108,8 +108,8 @@ public record FirstEnvironment(Path runDirectory) {
   }
 
   /**
-   * A command has the locale C, unless a JVM could not read the command's words or folder in that
-   * locale.
+   * Sets LC_ALL=C for a command, unless the command or the working directory has non-ASCII
+   * characters, which a JVM cannot read in that locale.
    */
   static void chooseLocale(String command, Map<String, String> variables) {
     if (isAscii(command + here())) {
@@ -131,7 +131,7 @@ public record FirstEnvironment(Path runDirectory) {
     variables
         .keySet()
         .removeIf(name -> !name.equals(Shell.MARK) && !first.variables().containsKey(name));
-    // A value that is left alone keeps its bytes, even if they are not text.
+    // Sets only the variables that differ, since Java would corrupt a value that is not valid text.
     first
         .variables()
         .forEach(
@@ -145,13 +145,19 @@ public record FirstEnvironment(Path runDirectory) {
     return withProgramFrom(folder, command);
   }
 
-  /** A command beside the server may need the server's variables, such as its password. */
+  /**
+   * Adds the server's stored variables that a helper command's environment lacks. The command may
+   * need them, for example for the server's password.
+   */
   void addMissing(Map<String, String> variables) {
     Optional.ofNullable(read())
         .ifPresent(first -> first.variables().forEach(variables::putIfAbsent));
   }
 
-  /** A program that the first working directory lacks is taken from the present one. */
+  /**
+   * Resolves a command's relative program path against the current directory, if the program is
+   * missing from the servers' original working directory.
+   */
   private static String withProgramFrom(File folder, String command) {
     Matcher program = RELATIVE_PROGRAM.matcher(command);
     return program.lookingAt() && !new File(folder, program.group()).exists()
@@ -229,7 +235,7 @@ public record FirstEnvironment(Path runDirectory) {
             .anyMatch(FirstEnvironment::hasTrace);
   }
 
-  /** Up to release 0.6.0, a server got its command in this form. */
+  /** Replaces each non-ASCII byte of a server's command with "?", as releases up to 0.6.0 did. */
   private static String withQuestionMarks(String command) {
     return new String(command.getBytes(StandardCharsets.UTF_8), StandardCharsets.US_ASCII)
         .replaceAll("\\P{ASCII}", "?");

@@ -98,7 +98,8 @@ final class KeptServer {
   }
 
   synchronized void restart() {
-    // In deterministic mode a start seems to succeed at once, so a failure is only found here.
+    // Finds out whether the previous server failed to start. In deterministic mode, the start
+    // itself returns before such a failure shows.
     String obstacle = server.isAlive() ? "" : server.obstacle();
     var _ = restartWith(starter);
     if (!obstacle.isEmpty()) {
@@ -123,8 +124,8 @@ final class KeptServer {
   }
 
   /**
-   * Works on the files of the server with this socket, and keeps faults from replacing that server
-   * meanwhile. False if the server is gone.
+   * Runs {@code work} while no injected fault can replace the server. Returns false instead if the
+   * server that {@code socket} identifies is gone.
    */
   synchronized boolean withServer(long socket, Work work) throws IOException {
     boolean isThere = sockets.look().socket() == socket;

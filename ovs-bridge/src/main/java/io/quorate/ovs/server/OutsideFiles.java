@@ -12,9 +12,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The copies of the files that servers have read outside their own folders. The library's {@code
- * outside.c} makes and uses the copies. Each restart from files begins a new folder of them, which
- * is named after the restart's point in the log.
+ * Copies of the files that servers have read outside their own folders, kept so that a replay reads
+ * the same contents. The preloaded library ({@code outside.c}) makes and uses the copies. Each
+ * restart of the servers from their files begins a new folder of copies, named after the restart's
+ * log offset.
  */
 public record OutsideFiles(Path runDirectory) {
   private static final String PREFIX = "outside1-";
@@ -40,7 +41,10 @@ public record OutsideFiles(Path runDirectory) {
     return Files.exists(folder(point).resolve(PROVED));
   }
 
-  /** The folder for a new server, which may run as any user. */
+  /**
+   * Creates the folder of file copies for a server that starts at this log offset. Any user may
+   * enter the folder.
+   */
   Path open(long point) throws IOException {
     return Files.setPosixFilePermissions(
         Files.createDirectories(folder(point)), PosixFilePermissions.fromString("rwx--x--x"));
@@ -73,7 +77,7 @@ public record OutsideFiles(Path runDirectory) {
     }
   }
 
-  /** The files of which the servers still use a former version. */
+  /** The files that have changed on the machine, while the servers still read the old copies. */
   public List<Path> changed() {
     return points().reversed().stream()
         .filter(this::isProved)

@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's folder as one sealed tar file, from which a restart begins. The seal depends on the
- * restart's point in the log, so no other file can pass for this one.
+ * Packs a server's folder into an authenticated tar file, from which the servers can restart. The
+ * authentication covers the restart's log offset, so the archive of another restart is rejected.
  *
- * @param sharedKey null on a single machine
+ * @param sharedKey the key that the machines share; null on a single machine
  */
 record PackedFiles(SwitchFileAccess files, @Nullable Path sharedKey) {
   private static final int BUFFER_BYTES = 1 << 18;
@@ -30,7 +30,7 @@ record PackedFiles(SwitchFileAccess files, @Nullable Path sharedKey) {
     }
   }
 
-  /** Throws if the file is damaged. */
+  /** Verifies the archive of server files for this log offset. Throws if the archive is damaged. */
   void check(long point, Path file) throws IOException {
     open(point, file, OutputStream.nullOutputStream());
   }

@@ -105,8 +105,9 @@ final class ServerWatch {
   }
 
   /**
-   * A search reads the descriptors of every process. Only without deterministic mode must it find
-   * restarts.
+   * The usual interval between scans of all processes' descriptors for the server's socket. In
+   * deterministic mode the interval grows with the number of processes, because the server reports
+   * its restarts itself.
    */
   private long calmSearchNs() {
     return countsHolders

@@ -32,7 +32,7 @@ final class UserServer {
   /** The log offset at which the present server's starting files were saved. */
   private volatile long point;
 
-  /** When the present server got its files. */
+  /** When the current server's folder was filled with its starting files. */
   private volatile Instant startedAt = Instant.MIN;
 
   UserServer(
@@ -93,7 +93,7 @@ final class UserServer {
    * operator has waived the check of the replay ({@code isProved} is false).
    */
   void caughtUp(boolean isProved) throws IOException {
-    synchronized (UserServer.class) { // The hosts of a machine share the outside files.
+    synchronized (UserServer.class) { // All hosts of a machine share one folder of file copies.
       Files.deleteIfExists(DataFolder.restartMark(live.runDirectory()));
       outside.prove(point);
     }
@@ -105,7 +105,10 @@ final class UserServer {
     run("--flush", options.ownFiles().flush());
   }
 
-  /** Brings the files into the state from which new servers start, and returns their folder. */
+  /**
+   * Runs the user's flush and shutdown commands, so that new servers can start from this server's
+   * files. Returns the folder of those files.
+   */
   Path finish() throws IOException {
     String kib =
         new Shell(live.runDirectory())

@@ -129,7 +129,8 @@ final class DesiredTables {
   }
 
   /**
-   * A member without clients must still learn that the session of an outside client has expired.
+   * Adds a flow that delivers refusals to a member that may serve {@code --listen}. The member
+   * learns from a refusal that a client's session has expired.
    */
   private FlowBook.Entries withRefusals(FlowBook.Entries entries) {
     if (!mayListenAsMember) {

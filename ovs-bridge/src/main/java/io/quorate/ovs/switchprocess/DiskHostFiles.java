@@ -187,7 +187,10 @@ final class DiskHostFiles implements HostFiles, AutoCloseable {
     }
   }
 
-  /** Rewrites the file in place, which also works on a full disk. */
+  /**
+   * Writes the file's contents over themselves, so that the next sync writes them to disk again.
+   * Writing in place also works on a full disk.
+   */
   @Override
   public void rewrite(String name) {
     for (ByteBuffer rest = ByteBuffer.wrap(read(name, 0, Integer.MAX_VALUE));

@@ -241,7 +241,10 @@ public final class SwitchFiles {
     return MappedRegisters.open(registers(serviceIndex), count);
   }
 
-  /** The file is written in full first, because a mapped hole cannot be filled on a full disk. */
+  /**
+   * Maps the file that stores the ports of {@code --listen}'s UDP clients. A new file is filled
+   * with zeros first, because a write to a sparse mapping fails on a full disk.
+   */
   MappedRegisters openOutsidePorts() {
     Path file = own().resolve("outside-ports1");
     int bytes = OutsideEdge.REGISTERS * Long.BYTES;

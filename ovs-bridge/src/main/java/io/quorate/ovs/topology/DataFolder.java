@@ -49,7 +49,10 @@ public record DataFolder(Path path) {
   private static final String UNFINISHED = "quorate-unfinished";
   private static final String RUNNING = "running";
 
-  /** These options may change when the servers are about to start from their files. */
+  /**
+   * The command-line options that the user may change when the servers restart from their saved
+   * files, instead of replaying the log.
+   */
   private static final List<String> OF_ONE_START = List.of("--server", "--ignore-seccomp");
 
   /** A start writes sockets and a few small files. */
@@ -201,7 +204,10 @@ public record DataFolder(Path path) {
         });
   }
 
-  /** Stores the changes that {@link #requireFit} has allowed. */
+  /**
+   * Stores a changed fabric description and changed options. {@link #requireFit} must first have
+   * checked that they suit the stored data.
+   */
   public void update(Fabric fabric, Map<String, String> options, boolean mayRestart) {
     Manifest stored = manifest();
     Manifest next =

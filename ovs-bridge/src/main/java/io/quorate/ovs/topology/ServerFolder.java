@@ -25,7 +25,9 @@ public record ServerFolder(Path runDirectory, String host) {
   /** The mode 1777. */
   private static final int LIKE_TMP = 0b1_111_111_111;
 
-  /** Deletes all that belongs to one life of the servers' process, which must have ended. */
+  /**
+   * Deletes the temporary files of the process that ran the servers. That process must have ended.
+   */
   static void clean(Path servers) throws IOException {
     for (Path each : FileTrees.list(servers)) {
       if (!LASTING.matcher(String.valueOf(each.getFileName())).matches()) {
@@ -47,9 +49,10 @@ public record ServerFolder(Path runDirectory, String host) {
   }
 
   /**
-   * Gives the next server a new folder, in which it may write as any user.
+   * Creates a fresh folder for the next server, writable by any user.
    *
-   * @param keepsLast false for a fabric whose files are in memory
+   * @param keepsLast whether to keep the files of the last server that had caught up; false for a
+   *     fabric whose files are in memory
    */
   public void renew(boolean keepsLast, Consumer<Path> filler) throws IOException {
     if (keepsLast && !Files.exists(entry(".unproved"))) {
@@ -71,7 +74,9 @@ public record ServerFolder(Path runDirectory, String host) {
   }
 
   /**
-   * The present server has caught up, so its files replace the last ones once they are on the disk.
+   * Syncs the current server's files, and deletes the previous server's. Call once the current
+   * server has caught up. If its replay was not verified ({@code isProved} is false), the previous
+   * files are renamed and kept instead.
    */
   public void replaceLast(boolean isProved) throws IOException {
     if (Files.exists(last()) && isProved) {

@@ -51,7 +51,7 @@ public final class StoredKeys {
     List<String> servers = new ArrayList<>();
     for (Host each : fabric.hosts()) {
       if (each.role() == Host.Role.CLIENT) {
-        // The recorded replies depend on which addresses are clients'.
+        // A client's IP address must stay the same, because the recorded replies depend on it.
         keys.put("hosts: the client with the ip " + each.ip(), each.attachedTo());
       } else if (fabric.perService().stream().anyMatch(service -> service.serves(each))) {
         keys.put("hosts: " + each.name(), List.of(each.attachedTo(), each.group()));
