@@ -15,8 +15,8 @@
  *   <li><b>They are withdrawn</b> before the process changes the tables, and before another one
  *       does for a redirect or a {@code flow-wipe}. They are also withdrawn when a port changes or
  *       the connection to the switch is lost, and 50 ms after the process has stopped running. A
- *       change by hand with {@code ovs-ofctl} reaches the cache only at the next check, within half
- *       a second; use {@code --datapath userspace} for such experiments.
+ *       change by hand with {@code ovs-ofctl} reaches the cache only at the next check, within two
+ *       seconds; use {@code --datapath userspace} for such experiments.
  *   <li><b>They are counted</b> with their flows in {@code flows.txt}. {@code ovs-ofctl dump-flows}
  *       shows only the switch's share; the cache's is in {@code switches/S1/cache.counts} (which
  *       leaves out the actions, so each line says {@code drop}), and a killed process loses the
