@@ -276,10 +276,11 @@ final class HostsRun {
 
   /**
    * The extra time that the run allows for retrying a host's log replay whose replies could not be
-   * verified; 0 if no such retry is expected.
+   * verified; 0 if no such retry is expected. A reply that a faulty server omits is awaited like a
+   * late one.
    */
   long doubtNs() {
-    return mayLeaveDoubt() && count(HostEvent.Kind.UNPROVEN) > 0
+    return (mayLeaveDoubt() || ofHosts.replays.hasSpoiled()) && count(HostEvent.Kind.UNPROVEN) > 0
         ? DOUBT_PATIENCES * ServiceHosts.patienceNs(serviceFabric.group())
         : 0;
   }
