@@ -40,6 +40,9 @@ public interface HostSide {
   /** The replica goes on at this slot; {@code hasSkipped} if it never delivered some before it. */
   default void reached(long slot, boolean hasSkipped) {}
 
+  /** The replica has fetched slots below this one from another member, so they may be old. */
+  default void fetchedBelow(long slot) {}
+
   /**
    * False while the replica must ignore a snapshot, because the packet log lacks slots below this
    * one.

@@ -99,6 +99,22 @@ final class ServerHabitsTest {
     assertThat(run.count(Figure.HOSTS_BACK)).isZero();
   }
 
+  @Test
+  void aHostThatRestartsWhileItsMemberIsCutOffMustRepeatTheRepliesOfThatTime() {
+    RunResult run =
+        with("clock")
+            .speaking("kv:clients=1,think=20ms")
+            .at("0s", "partition: {from: [S3], to: [S1, S2]}", "for: 400ms")
+            .at("200ms", "reboot: h3")
+            .at("350ms", "reboot: h1")
+            .at("350ms", "reboot: h2")
+            .at("360ms", "reboot: S1")
+            .lasting("1s")
+            .isFine();
+
+    assertThat(run.count(Figure.HOSTS_KEPT_OUT)).isEqualTo(3);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"quiet", "late", "deterministic"})
   void aSingleWrongReplyFailsAReplayAlthoughTheSwitchRestarts(String habit) {

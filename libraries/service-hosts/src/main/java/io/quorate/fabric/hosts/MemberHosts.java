@@ -7,6 +7,7 @@ import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.feed.FatalStepSearch;
 import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.feed.HostRegisters;
+import io.quorate.fabric.hosts.feed.MissedSlots;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.OrderedPackets;
 import io.quorate.fabric.hosts.log.PacketLog;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 final class MemberHosts {
 
   final OrderedPackets packets;
+  final MissedSlots missed;
   final SnapshotGate snapshots;
   final Restarts restarts;
   private final Site site;
@@ -78,6 +80,7 @@ final class MemberHosts {
     this.urgent = new UrgentProposal(site.output, site.patienceNs);
     this.warnings = new ReplayWarnings(site);
     this.packets = new OrderedPackets(site.setup, site.output, wake);
+    this.missed = new MissedSlots(site.patienceNs);
     this.snapshots = new SnapshotGate(packets);
     this.repair = new LogRepair(site, packets);
     this.shelf = Shelf.of(site, packets, wake);
@@ -99,7 +102,7 @@ final class MemberHosts {
       FatalStepSearch fatalSearch = new FatalStepSearch(site, site.hosts.get(index));
       Feed.Parts parts =
           new Feed.Parts(site, index, packets, registers, votes, digests, fatalSearch);
-      Feed feed = site.isStepped ? new StepFeed(parts, signs) : new PacketFeed(parts);
+      Feed feed = site.isStepped ? new StepFeed(parts, signs) : new PacketFeed(parts, missed);
       byIndex[index] = new HostSupervisor(feed, warnings, shelf, starting, wake);
       local.add(byIndex[index]);
     }
@@ -119,6 +122,7 @@ final class MemberHosts {
   }
 
   void delivered(LogEntry.Position position, boolean isLast, byte[] value) {
+    missed.delivered(site.nowNs());
     packets.delivered(position, isLast, value);
     if (barrier != null) {
       barrier.delivered(position, value);

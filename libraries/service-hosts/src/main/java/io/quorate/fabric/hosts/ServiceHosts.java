@@ -147,6 +147,13 @@ public final class ServiceHosts {
     }
   }
 
+  /** The replica has fetched slots below this one from another member, so they may be old. */
+  public void fetchedBelow(long slot) {
+    if (member != null) {
+      member.missed.fetchedBelow(slot, site.nowNs());
+    }
+  }
+
   /** The slots below this one are chosen, whether or not they were delivered here. */
   public void reached(long slot) {
     if (member != null) {

@@ -13,6 +13,7 @@ import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.feed.HostPort;
+import io.quorate.fabric.hosts.feed.MissedSlots;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
@@ -44,6 +45,7 @@ public final class PacketFeed extends Feed {
 
   private final LostDatagrams losses = new LostDatagrams();
   private final ReplyDigests digests;
+  private final MissedSlots missed;
   private final Proof proof;
   private final HeldReplies held;
   private final ReplyMatcher matcher;
@@ -71,8 +73,9 @@ public final class PacketFeed extends Feed {
   private long waitingAt;
   private boolean isBlocked;
 
-  public PacketFeed(Parts parts) {
+  public PacketFeed(Parts parts, MissedSlots missed) {
     super(parts);
+    this.missed = missed;
     this.digests = parts.digests();
     this.proof = new Proof(site, range, registers, losses);
     this.matcher = new ReplyMatcher(site, registers);
@@ -285,6 +288,9 @@ public final class PacketFeed extends Feed {
   private long send(long offset, LogEntry entry, long nowNs) {
     Request request = Request.of(offset, entry.number(), entry.packet());
     range.lag();
+    if (missed.contains(entry.position().slot()) && !range.covers(entry.number())) {
+      range.fallBehind();
+    }
     if (!port.isFull()) {
       boolean goesAlone = !counts(offset) && range.isSlowAt(request.number());
       boolean isFull =
