@@ -6,16 +6,13 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.fastpath.FastPath;
 import io.quorate.fabric.fastpath.LoadedProgram;
 import io.quorate.fabric.flow.Verdict;
-import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.driver.HostSetup;
-import io.quorate.fabric.hosts.driver.RestartOrder;
-import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.program.LogDisk;
-import io.quorate.fabric.stream.StreamEdge;
 import io.quorate.fabric.switchprogram.Directory;
+import io.quorate.fabric.switchprogram.HostSide;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.MemberProgram;
 import io.quorate.fabric.switchprogram.PaxosProcess;
@@ -30,7 +27,6 @@ import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.wire.EtherType;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
@@ -312,7 +308,7 @@ public final class SwitchInstance {
       return Verdict.STOP;
     }
     // Nor can a replay decide which datagrams wait, so the recorded program says that.
-    boolean waits = program == Programs.INGRESS && programs.gathers(frame.bytes());
+    boolean waits = program == Programs.INGRESS && hostSide().gathers(frame.bytes());
     return run(waits ? Programs.GATHER : program, frame);
   }
 
@@ -399,61 +395,22 @@ public final class SwitchInstance {
 
   /** Feeds the hosts and passes on replies. The driver sees segments as inputs, like datagrams. */
   public void pump() {
-    programs.pump();
-    for (byte[] frame = programs.nextSegment(); frame != null; frame = programs.nextSegment()) {
+    hostSide().pump();
+    for (byte[] frame = hostSide().nextSegment(); frame != null; frame = hostSide().nextSegment()) {
       var _ = run(Programs.STREAM, new Frame(frame));
     }
   }
 
-  /** Takes clients' connections until {@link #forget}; null unless they may use TCP here. */
-  public @Nullable StreamEdge streams() {
-    return programs.streams();
-  }
-
-  /** Packets that were sent to hosts may not have left the switch. */
-  public void doubt() {
-    programs.doubt();
-  }
-
-  /** True if a port has refused a packet for a host. */
-  public boolean isWaiting() {
-    return programs.isWaiting();
-  }
-
-  public List<HostStatus> hosts() {
-    return programs.hosts();
-  }
-
-  /** Feeds a host anew from an empty server; false if it is not a service host of this switch. */
-  public boolean resync(String host) {
-    return programs.resync(host);
-  }
-
-  /** Lets a host count without a proof; false if it is not a service host of this switch. */
-  public boolean trust(String host) {
-    return programs.trust(host);
-  }
-
-  /** Null unless the switch is a member that keeps a packet log. */
-  public @Nullable LogStatus logStatus() {
-    return programs.logStatus();
-  }
-
-  /** Lets the request be skipped at which the servers fail; false if this switch knows of none. */
-  public boolean skip() {
-    return programs.skip();
-  }
-
-  /** Passes on the operator's command to restart the servers from their files. */
-  public void restartServers(RestartOrder order) {
-    programs.restartServers(order);
+  /** The service hosts and TCP connections of this switch, for their status and for commands. */
+  public HostSide hostSide() {
+    return programs.hostSide();
   }
 
   // ---------------------------------------------------------------- ticks
 
   /** Returns the nanoseconds until the next tick or time-out that may have an effect. */
   long sleep(long nowNs) {
-    long hostsNs = Math.max(nowNs, programs.dueNs()) - nowNs;
+    long hostsNs = Math.max(nowNs, hostSide().dueNs()) - nowNs;
     if (node == 0) {
       return hostsNs;
     }

@@ -157,7 +157,7 @@ public final class SwitchTurn {
       SwitchInstance instance = instances.get(i);
       instance.sync();
       sleepNs = Math.min(sleepNs, instance.sleep(nowNs));
-      sleepNs = instance.isWaiting() ? Math.min(sleepNs, RETRY_NS) : sleepNs;
+      sleepNs = instance.hostSide().isWaiting() ? Math.min(sleepNs, RETRY_NS) : sleepNs;
     }
     isAsleep = true;
     return nowNs + sleepNs;

@@ -72,8 +72,10 @@ public interface HostSide {
     return Verdict.STOP;
   }
 
+  /** Feeds the hosts and passes on replies. Call it after frames, and at {@link #dueNs}. */
   default void pump() {}
 
+  /** The time at which {@link #pump} has work, which may be in the past. */
   default long dueNs() {
     return Long.MAX_VALUE;
   }
@@ -96,6 +98,7 @@ public interface HostSide {
     return null;
   }
 
+  /** True if a port has refused a packet for a host. */
   default boolean isWaiting() {
     return false;
   }
@@ -107,21 +110,26 @@ public interface HostSide {
     return List.of();
   }
 
+  /** Replays the log to a new server of this host; false if the switch has no such host. */
   default boolean resync(String host) {
     return false;
   }
 
+  /** Accepts a host's replies without checking its replay; false if the switch has no such host. */
   default boolean trust(String host) {
     return false;
   }
 
+  /** The state of the packet log; null if this switch keeps none. */
   default @Nullable LogStatus logStatus() {
     return null;
   }
 
+  /** Skips the request at which the servers fail; false if this switch knows of none. */
   default boolean skip() {
     return false;
   }
 
+  /** Passes on the operator's command to restart the servers from their files. */
   default void restartServers(RestartOrder order) {}
 }

@@ -4,20 +4,15 @@ import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.Verdict;
-import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.driver.HostSetup;
-import io.quorate.fabric.hosts.driver.RestartOrder;
-import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
-import io.quorate.fabric.stream.StreamEdge;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.EtherType;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -157,69 +152,8 @@ public final class SwitchPrograms {
     return member == null ? Verdict.STOP : member.run(frame, expected);
   }
 
-  /** Feeds the hosts and passes on replies. Call it after frames, and at {@link #dueNs}. */
-  public void pump() {
-    hosts.pump();
-  }
-
-  /** True if this frame for {@link Programs#INGRESS} must go to {@link Programs#GATHER}. */
-  public boolean gathers(byte[] frame) {
-    return hosts.gathers(frame);
-  }
-
-  /** Removes the next frame that {@link #pump} has left for {@link Programs#STREAM}, or null. */
-  public byte @Nullable [] nextSegment() {
-    return hosts.nextSegment();
-  }
-
-  /** Null unless clients of this switch may use TCP. */
-  public @Nullable StreamEdge streams() {
-    return hosts.streams();
-  }
-
-  /** The time at which {@link #pump} has work, which may be in the past. */
-  public long dueNs() {
-    return hosts.dueNs();
-  }
-
-  /** Packets that were sent to hosts may not have left the switch. */
-  public void doubt() {
-    hosts.doubt();
-  }
-
-  /** True if a port has refused a packet for a host. */
-  public boolean isWaiting() {
-    return hosts.isWaiting();
-  }
-
-  /** The service hosts of this switch. */
-  public List<HostStatus> hosts() {
-    return hosts.hosts();
-  }
-
-  /** Feeds a host anew from an empty server; false if it is not a service host of this switch. */
-  public boolean resync(String host) {
-    return hosts.resync(host);
-  }
-
-  /** Lets a host count without a proof; false if it is not a service host of this switch. */
-  public boolean trust(String host) {
-    return hosts.trust(host);
-  }
-
-  /** Null unless the switch is a member that keeps a packet log. */
-  public @Nullable LogStatus logStatus() {
-    return hosts.logStatus();
-  }
-
-  /** Lets the request be skipped at which the servers fail; false if this switch knows of none. */
-  public boolean skip() {
-    return hosts.skip();
-  }
-
-  /** Passes on the operator's command to restart the servers from their files. */
-  public void restartServers(RestartOrder order) {
-    hosts.restartServers(order);
+  public HostSide hostSide() {
+    return hosts;
   }
 
   /** The ordering program; null if the switch is not a member of the group. */

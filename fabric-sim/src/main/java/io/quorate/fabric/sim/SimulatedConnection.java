@@ -177,7 +177,7 @@ public final class SimulatedConnection implements WatchedStream {
       if (isClosed) {
         return;
       }
-      StreamEdge edge = Objects.requireNonNull(instance.logic().streams());
+      StreamEdge edge = Objects.requireNonNull(instance.logic().hostSide().streams());
       down.signal(
           () -> {
             if (!isClosed) {

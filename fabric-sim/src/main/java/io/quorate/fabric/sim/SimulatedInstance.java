@@ -126,21 +126,21 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
 
   /** The service hosts of this switch. */
   public List<HostStatus> hosts() {
-    return logic.hosts();
+    return logic.hostSide().hosts();
   }
 
   /** Null unless the switch is a member that keeps a packet log. */
   public @Nullable LogStatus logStatus() {
-    return logic.logStatus();
+    return logic.hostSide().logStatus();
   }
 
   /** The operator's command to skip a fatal request. */
   public void skip() {
-    act(logic::skip);
+    act(logic.hostSide()::skip);
   }
 
   public void restartServers(RestartOrder order) {
-    act(() -> logic.restartServers(order));
+    act(() -> logic.hostSide().restartServers(order));
   }
 
   /** Ends the switch's process, and starts another; false if the switch does not run. */

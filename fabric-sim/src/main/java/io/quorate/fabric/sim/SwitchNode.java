@@ -385,7 +385,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     planeDown = on;
     if (on) {
       pipeline.clear();
-      act(() -> instances.forEach(instance -> instance.logic().doubt()));
+      act(() -> instances.forEach(instance -> instance.logic().hostSide().doubt()));
       control.cut(this, true);
       control.wiped(this);
       cables.forEach(Cable::takeDown);

@@ -59,7 +59,7 @@ final class Listener {
   }
 
   private void followInstance() {
-    StreamEdge current = Objects.requireNonNull(instance).streams();
+    StreamEdge current = Objects.requireNonNull(instance).hostSide().streams();
     if (current != streams) {
       resetAll();
       streams = current;

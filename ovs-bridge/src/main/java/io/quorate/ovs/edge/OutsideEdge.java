@@ -112,7 +112,7 @@ public final class OutsideEdge implements AutoCloseable {
     SwitchInstance own = Objects.requireNonNull(instance);
     boolean isCutOff = contact != null && contact.isCutOff(hasLeader(own), nowNs);
     if (connections != null) {
-      connections.serve(isCutOff ? null : own.streams());
+      connections.serve(isCutOff ? null : own.hostSide().streams());
     }
     events.deliver();
     datagrams.read(isCutOff ? _ -> count(Reason.OUTSIDE_CUT_OFF) : ingress);

@@ -139,7 +139,7 @@ final class InstanceReplay implements AutoCloseable {
       case Input.Synced synced -> disk.synced();
       case Input.Pumped pumped -> running().instance().pump();
       case Input.Stopped stopped -> running().instance().stop();
-      case Input.Doubted doubted -> running().instance().doubt();
+      case Input.Doubted doubted -> running().instance().hostSide().doubt();
     }
     boolean counts = !(input instanceof Input.Digest || input instanceof Input.Ended);
     inputs += counts ? 1 : 0;

@@ -93,12 +93,12 @@ public record InstanceStatus(
         machine.answered(),
         refusal == null ? null : refusal.reason(),
         refusal == null ? null : refusal.horizon(),
-        logic.isWaiting(),
+        logic.hostSide().isWaiting(),
         logic.stamped(),
-        givenUp(logic.hosts()),
-        logic.hosts(),
+        givenUp(logic.hostSide().hosts()),
+        logic.hostSide().hosts(),
         ProgramCounters.withFormerKey(drops),
-        logic.logStatus());
+        logic.hostSide().logStatus());
   }
 
   private static List<String> givenUp(List<HostStatus> hosts) {

@@ -1,8 +1,8 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.hosts.driver.RestartOrder;
-import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchcontrol.TickClock;
+import io.quorate.fabric.switchprogram.HostSide;
 import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Event;
@@ -126,13 +126,13 @@ final class LiveInstances {
   }
 
   void restartServers(RestartOrder order) {
-    instances.forEach(each -> each.logic().restartServers(order));
+    instances.forEach(each -> each.logic().hostSide().restartServers(order));
   }
 
   boolean skip() {
     boolean isKnown = false;
     for (LiveInstance instance : instances) {
-      isKnown |= instance.logic().skip();
+      isKnown |= instance.logic().hostSide().skip();
     }
     return isKnown;
   }
@@ -142,9 +142,9 @@ final class LiveInstances {
   }
 
   /** {@code command} returns false for an instance that lacks the host. */
-  void command(String host, BiPredicate<SwitchInstance, String> command) {
+  void command(String host, BiPredicate<HostSide, String> command) {
     for (LiveInstance instance : instances) {
-      if (command.test(instance.logic(), host)) {
+      if (command.test(instance.logic().hostSide(), host)) {
         return;
       }
     }

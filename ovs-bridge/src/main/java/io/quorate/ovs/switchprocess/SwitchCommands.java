@@ -1,7 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.hosts.driver.RestartOrder;
-import io.quorate.fabric.switchcontrol.SwitchInstance;
+import io.quorate.fabric.switchprogram.HostSide;
 import io.quorate.net.socket.ControlSocket;
 import java.util.function.Supplier;
 
@@ -28,8 +28,8 @@ record SwitchCommands(
         return new SwitchRequest.Skip.Answer(instances.skip());
       }
       case SwitchRequest.RestartServers(RestartOrder order) -> instances.restartServers(order);
-      case SwitchRequest.Resync(String host) -> instances.command(host, SwitchInstance::resync);
-      case SwitchRequest.Trust(String host) -> instances.command(host, SwitchInstance::trust);
+      case SwitchRequest.Resync(String host) -> instances.command(host, HostSide::resync);
+      case SwitchRequest.Trust(String host) -> instances.command(host, HostSide::trust);
       case SwitchRequest.HandOver(String to) -> instances.handOver(to);
       case SwitchRequest.Notice() -> notice.run();
       case SwitchRequest.SaveCounts() -> cache.saveCounts();

@@ -342,7 +342,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
 
   private void hostsInDoubt() {
     logger.accept("the switch has not confirmed some packets for service hosts");
-    instances.all().forEach(instance -> instance.logic().doubt());
+    instances.all().forEach(instance -> instance.logic().hostSide().doubt());
   }
 
   // ---------------------------------------------------------------- frames
