@@ -74,7 +74,7 @@ public final class PreloadedLibrary {
 
   /**
    * The library's path for LD_PRELOAD. Without a usable installation, a temporary library is
-   * compiled, which lacks revision 1.
+   * compiled from the jar's sources. That library cannot replay the logs of release 0.5.0.
    */
   public static synchronized Path find() {
     String other = System.getProperty(PROPERTY);

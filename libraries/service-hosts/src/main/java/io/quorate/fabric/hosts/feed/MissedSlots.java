@@ -5,7 +5,8 @@ package io.quorate.fabric.hosts.feed;
  * member, but other hosts may have answered them long ago. So the replies of this member's hosts
  * must be compared with the recorded replies.
  *
- * <p>A slot that is fetched during steady traffic is recent, and the votes check its replies.
+ * <p>A slot that is fetched during steady traffic is recent. The client's switch still compares the
+ * hosts' replies to such a request.
  */
 public final class MissedSlots {
   private final long silenceNs;

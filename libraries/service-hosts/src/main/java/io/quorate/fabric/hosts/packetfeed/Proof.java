@@ -257,7 +257,10 @@ final class Proof {
     return reply.digest.isBinding() && !reply.sent.isUnsure && !reply.isShort() && !mayLackPart;
   }
 
-  /** How long a missing reply is awaited. The wait grows after failed replays. */
+  /**
+   * How long the switch waits for a replaying server to repeat a recorded reply. The wait grows
+   * each time that the host fails a replay.
+   */
   private long waitNs(Expected reply) {
     boolean isRepeated = range.isSlowAt(reply.sent.request.number());
     boolean isAnswered = !reply.isShort() && !reply.sent.followsSilence();
