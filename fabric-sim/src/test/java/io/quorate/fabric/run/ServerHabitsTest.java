@@ -110,8 +110,9 @@ final class ServerHabitsTest {
             .at("350ms", "reboot: h2")
             .at("360ms", "reboot: S1")
             .lasting("1s")
-            .isFine();
+            .run();
 
+    assertThat(run.violations()).isEmpty();
     assertThat(run.count(Figure.HOSTS_KEPT_OUT)).isEqualTo(3);
   }
 
