@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fixture.OutsideTmp;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import java.io.IOException;

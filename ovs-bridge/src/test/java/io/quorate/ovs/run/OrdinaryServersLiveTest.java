@@ -8,6 +8,7 @@ import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.supervision.HostStatus.State;
+import io.quorate.fixture.OutsideTmp;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -59,7 +60,9 @@ final class OrdinaryServersLiveTest {
       TestFabric.SHIPPED.resolveSibling("ovs-bridge/src/test/python/habits.py").toAbsolutePath();
   private static final List<String> HOSTS = List.of("h1", "h2", "h3");
 
-  @TempDir private Path folder;
+  @TempDir(factory = OutsideTmp.class)
+  private Path folder;
+
   private @Nullable TestFabric started;
   private final List<DatagramSocket> sockets = new ArrayList<>();
   private int requests;
