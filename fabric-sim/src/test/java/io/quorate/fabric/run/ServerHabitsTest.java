@@ -29,17 +29,20 @@ final class ServerHabitsTest {
   /** So many that the writers are still busy when the power fails. */
   private static final int WRITES = 1_000;
 
-  private static final Fabric SMALL =
-      TestFabrics.parse(
-          "fabric: small",
-          "paxos: {members: [S1, S2, S3]}",
-          "switches: [S1, S2, S3]",
-          "hosts:",
-          "  - {client: c1, on: S1}",
-          "  - {service-host: h1, on: S1}",
-          "  - {service-host: h2, on: S2}",
-          "  - {service-host: h3, on: S3}",
-          "links: [{between: [S1, S2]}, {between: [S2, S3]}, {between: [S1, S3]}]");
+  private static final Fabric SMALL = small("");
+
+  private static Fabric small(String moreOfPaxos) {
+    return TestFabrics.parse(
+        "fabric: small",
+        "paxos: {members: [S1, S2, S3]" + moreOfPaxos + "}",
+        "switches: [S1, S2, S3]",
+        "hosts:",
+        "  - {client: c1, on: S1}",
+        "  - {service-host: h1, on: S1}",
+        "  - {service-host: h2, on: S2}",
+        "  - {service-host: h3, on: S3}",
+        "links: [{between: [S1, S2]}, {between: [S2, S3]}, {between: [S1, S3]}]");
+  }
 
   private static Story with(String habit) {
     return scenario(SMALL).lasting("0.3s").at("0s", "servers: " + habit);
@@ -110,6 +113,25 @@ final class ServerHabitsTest {
             .at("350ms", "reboot: h2")
             .at("360ms", "reboot: S1")
             .lasting("1s")
+            .run();
+
+    assertThat(run.violations()).isEmpty();
+    assertThat(run.count(Figure.HOSTS_KEPT_OUT)).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"clients=1,think=20ms", "clients=2,think=1ms"})
+  void aReplayIncludesTheAnsweredRequestsThatAreStillOnASlowLink(String load) {
+    RunResult run =
+        scenario(small(", tick: 5ms"))
+            .speaking("kv:" + load)
+            .at("0s", "servers: clock")
+            .at("0s", "delay: {link: S1-S3, extra: 800ms}", "for: 2500ms")
+            .at("0s", "delay: {link: S2-S3, extra: 800ms}", "for: 2500ms")
+            .at("600ms", "reboot: h3")
+            .at("700ms", "reboot: h1")
+            .at("700ms", "reboot: h2")
+            .lasting("3s")
             .run();
 
     assertThat(run.violations()).isEmpty();

@@ -7,6 +7,7 @@ import io.quorate.fabric.hosts.site.DigestFetch;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests for which one host must repeat the agreed replies. These are the requests that other
@@ -25,6 +26,7 @@ public final class ProofRange {
   private final OrderedPackets packets;
   private final ReplyDigests digests;
   private DigestFetch fetch;
+  private @Nullable AnsweredElsewhere elsewhere;
 
   /** The number of the last request to check. */
   private long last;
@@ -99,6 +101,25 @@ public final class ProofRange {
     last = 0;
     behindNs = Long.MAX_VALUE;
     fetch = new DigestFetch(site);
+    elsewhere = null;
+  }
+
+  /** Begins to ask the other members how far the host's replay must reach. */
+  public void beginReplay() {
+    elsewhere = new AnsweredElsewhere(site, packets.log, digests);
+  }
+
+  /**
+   * Returns the present time if the replay's last request is known, and otherwise when to ask
+   * again.
+   */
+  public long replayKnownNs() {
+    return elsewhere == null || isWaived ? site.nowNs() : elsewhere.knownNs();
+  }
+
+  /** True if the replay is known to go on after the request with this number. */
+  public boolean replaysAfter(long number) {
+    return elsewhere != null && number < elsewhere.last();
   }
 
   /** The host may have been away for any time. */
@@ -118,6 +139,9 @@ public final class ProofRange {
 
   public void received(int node, Note.DigestsPart part) {
     fetch.received(node, part);
+    if (elsewhere != null) {
+      elsewhere.received(node, part);
+    }
   }
 
   /** Call before a request is sent. An old request extends the range to the end of the log. */

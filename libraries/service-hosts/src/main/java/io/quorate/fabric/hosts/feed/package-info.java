@@ -6,6 +6,10 @@
  * host must repeat. A feed only reports what is wrong with its host; the package {@code
  * supervision} acts on the report.
  *
+ * <p>A member's log may lag, so a request that is new to the member may have been answered long
+ * ago. Outside deterministic mode, {@code AnsweredElsewhere} extends a replay over such requests.
+ * {@code MissedSlots} has them checked for a host that has not restarted.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

@@ -135,7 +135,10 @@ public final class PacketFeed extends Feed {
     if (!isFirst || startsLate()) {
       range.fallBehind();
     }
-    registers.setReplaying(!counts(sent()));
+    if (!isFirst) {
+      range.beginReplay();
+    }
+    registers.setReplaying(!isFirst);
     return registers.get(COUNTS_FROM) > 0;
   }
 
@@ -253,8 +256,14 @@ public final class PacketFeed extends Feed {
     if (nowNs >= doubtNs()) {
       return Long.MAX_VALUE;
     }
+    long knownNs = registers.isReplaying() ? range.replayKnownNs() : nowNs;
     for (int step = 0; step < ENTRIES_MAX; step++) {
       long offset = sent();
+      if (counts(offset) && range.replaysAfter(lastSent())) {
+        registers.set(COUNTS_FROM, offset + 1);
+      } else if (counts(offset) && knownNs > nowNs) {
+        return knownNs;
+      }
       if (counts(offset) && !replayEnd.tryToPass()) {
         return replayEnd.dueNs();
       }
@@ -347,7 +356,10 @@ public final class PacketFeed extends Feed {
 
   @Override
   public boolean awaitsLateReply() {
-    return registers.isReplaying() && counts(sent()) && unread.isEmpty();
+    return registers.isReplaying()
+        && counts(sent())
+        && unread.isEmpty()
+        && replayEnd.dueNs() > site.nowNs();
   }
 
   @Override
