@@ -3,12 +3,12 @@ package io.quorate.ovs.agent;
 import io.quorate.fabric.machines.Founding;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.machine.MachineRequest;
 import io.quorate.ovs.run.PartRun;
 import io.quorate.ovs.switchprocess.MachineSwitches;
 import io.quorate.ovs.switchprocess.PowerFailure;
 import io.quorate.ovs.topology.AgentFiles;
-import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunUser;
@@ -30,9 +30,6 @@ final class KeptPart {
   /** A run that is silent for this long has been killed; its faults end. */
   private static final long HOLD_NS = 60_000_000_000L;
 
-  /** Keeps a process that cannot start from taking the whole processor. */
-  private static final long REPAIR_NS = 3_000_000_000L;
-
   /** A part that is built. */
   record Built(LiveFabric live, FabricProcesses processes, MachineSwitches switches) {}
 
@@ -47,6 +44,7 @@ final class KeptPart {
   private volatile long runId;
   private long endedRunId;
   private volatile long heardNs;
+  private String obstacle = "";
   private long repairedNs = System.nanoTime();
 
   /** See {@link OuterEnds#indexes}; as they were when the part was built. */
@@ -112,35 +110,36 @@ final class KeptPart {
       logger.accept("the live run has been silent for a minute; its faults end");
       endRun();
     }
-    if (run == null && System.nanoTime() - repairedNs > REPAIR_NS) {
-      repair(now);
+    if (run == null && System.nanoTime() - repairedNs > Repair.PAUSE_MS * 1_000_000) {
+      try {
+        repair(now);
+        obstacle = "";
+      } catch (Repair.Postponed e) {
+        String line = "cannot repair the part: " + e.getMessage();
+        if (!line.equals(obstacle)) {
+          logger.accept(line);
+        }
+        obstacle = line;
+      }
     }
     PowerFailure.prepare(now.live());
     ProcessLogs.trim(files.runDirectory());
   }
 
-  private void repair(Built now) throws IOException {
+  private void repair(Built now) throws IOException, Repair.Postponed {
     repairedNs = System.nanoTime();
+    Repair repair =
+        new Repair(now.live(), now.processes(), () -> new JoinedFabric(files.runDirectory()));
     Map<String, Integer> present = options.outerEnds().indexes();
     if (present.size() == interfaces.size() && !present.equals(interfaces)) {
+      repair.requireOtherCopy();
       logger.accept(
           "building the part again, because one of " + present.keySet() + " was replaced");
-      tearDown();
-      build();
+    } else if (repair.restartEnded(files.runDirectory(), logger)) {
       return;
     }
-    List<String> ended = now.live().ended();
-    // A start on a full disk would fail, and end the agent with all that still runs.
-    if (ended.isEmpty() || !DataFolder.hasRoomToStart(files.runDirectory())) {
-      return;
-    }
-    logger.accept(
-        "starting again what has ended: %s (see %s)"
-            .formatted(String.join(", ", ended), RunFile.LOGS.in(files.runDirectory())));
-    if (!now.processes().restart(ended)) {
-      tearDown();
-      build();
-    }
+    tearDown();
+    build();
   }
 
   private void build() throws IOException {

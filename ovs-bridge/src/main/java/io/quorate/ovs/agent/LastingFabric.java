@@ -173,7 +173,7 @@ public record LastingFabric(DataFolder data) {
     var _ = remove(runDirectory);
   }
 
-  static void requireReplay(SwitchProcesses processes) {
+  private static void requireReplay(SwitchProcesses processes) {
     if (PacketLogs.ofAllServices(processes).stream().anyMatch(PacketLogs::areServersTheOnlyCopy)) {
       throw new TopologyException(
           "no member of %s can replay its log, so the data would end with the servers; take the data out through a client, and only then delete it with `quorate live down`"

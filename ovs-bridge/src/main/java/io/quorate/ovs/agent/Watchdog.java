@@ -11,7 +11,6 @@ import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.PowerFailure;
 import io.quorate.ovs.topology.DataFolder;
-import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -35,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Watchdog {
   private static final long ROUND_MS = 1_000;
-
-  /** Keeps a process that cannot start from taking the whole processor. */
-  private static final long REPAIR_MS = 3_000;
 
   private record Orders(
       UpOptions up, LaunchOptions launch, @Nullable String metricsHost, int metricsPort) {}
@@ -86,7 +82,7 @@ public final class Watchdog {
   /** Starts the process again whenever it has ended. Returns when the fabric has been stopped. */
   public static void keepRunning(
       DataFolder data, UpOptions up, @Nullable InetSocketAddress metrics, Consumer<String> logger) {
-    for (; data.runDirectory().isPresent(); Wait.sleep(REPAIR_MS)) {
+    for (; data.runDirectory().isPresent(); Wait.sleep(Repair.PAUSE_MS)) {
       if (unwatched(data).isPresent()) {
         // The lock keeps this loop from restarting a watchdog that a stop command is ending.
         try (LiveFabric.RunLock _ = data.lock()) {
@@ -138,7 +134,11 @@ public final class Watchdog {
         repairInTurn(data);
       }
       lastFailure = "";
-    } catch (IOException | UncheckedIOException | TopologyException | BadFile e) {
+    } catch (IOException
+        | UncheckedIOException
+        | TopologyException
+        | BadFile
+        | Repair.Postponed e) {
       String failure = "cannot keep the fabric: " + e.getMessage();
       if (!failure.equals(lastFailure)) {
         log(failure);
@@ -148,28 +148,22 @@ public final class Watchdog {
   }
 
   /** A rebuild or a reload holds the lock while it restarts processes. */
-  private void repairInTurn(DataFolder data) {
+  private void repairInTurn(DataFolder data) throws Repair.Postponed {
     try (LiveFabric.RunLock turn = LiveFabric.tryToTake(directory).orElse(null)) {
       if (turn != null) {
         repair(data);
       }
     } finally {
-      Wait.sleep(REPAIR_MS - ROUND_MS);
+      Wait.sleep(Repair.PAUSE_MS - ROUND_MS);
     }
   }
 
-  private void repair(DataFolder data) {
-    if (!DataFolder.hasRoomToStart(data.path())) {
-      throw new TopologyException("the disk of " + data.path() + " is full or missing");
-    }
-    if (!isHalfBuilt) {
+  private void repair(DataFolder data) throws Repair.Postponed {
+    if (isHalfBuilt) {
+      Repair.requireRoom(data.path());
+    } else {
       live = LiveFabric.open(directory);
-      List<String> ended = live.ended();
-      if (!ended.stream().allMatch(each -> each.startsWith(Deployment.SWITCH_PROCESS_PREFIX))) {
-        LastingFabric.requireReplay(processes());
-      }
-      log("starting again what has ended: " + String.join(", ", ended));
-      if (processes().restart(ended)) {
+      if (new Repair(live, processes(), this::processes).restartEnded(data.path(), Watchdog::log)) {
         return;
       }
       processes().endSwitches();

@@ -124,10 +124,12 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
 
   /** A member without hosts, or one that has not caught up, may have an empty log. */
   private boolean cannotReplay() {
-    return most(LogStatus::bytes) > 0
-        && !isRestarting()
-        && logs().stream()
-            .noneMatch(each -> each.canReplay() && each.bytes() + each.stateBytes() > 0);
+    return most(LogStatus::bytes) > 0 && !isRestarting() && !hasReplay();
+  }
+
+  private boolean hasReplay() {
+    return logs().stream()
+        .anyMatch(each -> each.canReplay() && each.bytes() + each.stateBytes() > 0);
   }
 
   /** True if a server has data that no member could bring back. */
@@ -135,6 +137,15 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
     return cannotReplay()
         && hosts()
             .anyMatch(each -> each.packets() > 0 || each.state() == HostStatus.State.KEPT_OUT);
+  }
+
+  /** True if a member that is not one of these can replay its log, or has a server in step. */
+  public boolean hasCopyOutside(PacketLogs these) {
+    Map<String, InstanceStatus> rest = new LinkedHashMap<>(members);
+    rest.keySet().removeAll(these.members.keySet());
+    PacketLogs others = new PacketLogs(rest);
+    return others.hasReplay()
+        || others.hostsOfSoundMembers().anyMatch(each -> each.state() == HostStatus.State.IN_STEP);
   }
 
   public long skipped() {

@@ -1,0 +1,39 @@
+package io.quorate.ovs.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.hosts.LogStatus;
+import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.ovs.switchprocess.InstanceStatus;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class PacketLogsTest {
+  @ParameterizedTest
+  @CsvSource({
+    "false, IN_STEP, true",
+    "true, KEPT_OUT, true",
+    "false, KEPT_OUT, false",
+    "false, CATCHING_UP, false"
+  })
+  void anotherMachineHasACopyIfItCanReplayOrHasAServerInStep(
+      boolean canReplay, HostStatus.State host, boolean hasCopy) {
+    InstanceStatus own = member(false, HostStatus.State.IN_STEP);
+    PacketLogs here = new PacketLogs(Map.of("S1", own));
+    PacketLogs all = new PacketLogs(Map.of("S1", own, "S2", member(canReplay, host)));
+
+    assertThat(here.areServersTheOnlyCopy()).isTrue();
+    assertThat(here.hasCopyOutside(here)).isFalse();
+    assertThat(all.hasCopyOutside(here)).isEqualTo(hasCopy);
+  }
+
+  private static InstanceStatus member(boolean canReplay, HostStatus.State state) {
+    List<HostStatus> hosts = List.of(new HostStatus("h", state, 1, 0, ""));
+    LogStatus log = new LogStatus(100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, null);
+    return new InstanceStatus(
+        0, 1, 1, false, 0, false, "", 0, false, false, 1, 0, false, "", null, null, null, 0, null,
+        null, false, 0, List.of(), hosts, Map.of(), log);
+  }
+}
