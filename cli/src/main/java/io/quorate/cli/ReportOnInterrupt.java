@@ -17,8 +17,10 @@ final class ReportOnInterrupt implements AutoCloseable {
   private void interrupt() {
     worker.interrupt();
     try {
-      boolean inTime = printed.await(REPORT_S_MAX, TimeUnit.SECONDS);
-      assert inTime : "the report was printed";
+      if (!printed.await(REPORT_S_MAX, TimeUnit.SECONDS)) {
+        System.err.println(
+            "quorate: interrupted; no report was ready after " + REPORT_S_MAX + " s");
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
