@@ -185,7 +185,7 @@ final class LiveMachinesTest {
     // Commands run on the test's monotonic clock, which only m1 shares.
     Files.writeString(
         root.resolve("roles.yaml"),
-        "faults: [{at: 1s, crash: leader, for: 9s}, {at: 1s, pause: leader, for: 1s}]");
+        "faults: [{at: 1s, crash: leader, for: 9s}, {at: 1s, pause: leader, for: 4s}]");
     Invocation run =
         machines.on(
             "m1",
