@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The client of a case in {@code src/test/c/cases}. The case sends a script in a datagram, and gets
- * back what the client has seen. Verbs for TCP concern the latest connection.
+ * The client of a case of {@link PreloadedCasesTest}. The case sends a script in a datagram, and
+ * gets back what the client has seen. Verbs for TCP concern the latest connection.
  */
 interface CaseClient {
 

@@ -32,9 +32,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the cases of {@code src/test/c/cases} once on plain Linux and twice under the library. With
- * {@code -Dcases=PATTERN} it runs only some cases, and prints their output. The cases load the
- * libraries of OpenSSL and Redis.
+ * Runs the cases of {@code service-hosts/src/test/c/cases} once on plain Linux and twice under the
+ * library. With {@code -Dcases=PATTERN} it runs only some cases, and prints their output. The cases
+ * load the libraries of OpenSSL and Redis.
  */
 @Live(programs = {"cc", "unshare", "nsenter", "openssl", "redis-server"})
 final class PreloadedCasesTest {

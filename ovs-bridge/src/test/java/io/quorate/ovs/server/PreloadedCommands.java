@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /** Runs commands under the library that end without binding a port, and returns their output. */
 record PreloadedCommands(Path folder) {
 
-  /** Compiles a program of {@code src/test/c}. */
+  /** Compiles a program of {@link PreloadedServer#SOURCES}. */
   Path compile(String name, String options) throws IOException {
     Path program = folder.resolve(name);
     var _ =

@@ -22,8 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Live(programs = {"unshare", "nsenter", "python3"})
 final class PreloadedSendersTest {
 
-  private static final String PYTHON =
-      "exec /usr/bin/python3 -S " + PreloadedServer.SOURCES.resolveSibling("python");
+  private static final String PYTHON = "exec /usr/bin/python3 -S " + PreloadedServer.SCRIPTS;
   private static final Step.Seed SEED = new Step.Seed(1, 0);
 
   @TempDir private Path folder;

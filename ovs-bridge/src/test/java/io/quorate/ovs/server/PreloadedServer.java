@@ -38,7 +38,9 @@ final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
   static final Path ROOT = Path.of(System.getProperty("quorate.root", "..")).toAbsolutePath();
 
   /** The tests' C and Python. */
-  static final Path SOURCES = ROOT.resolve("ovs-bridge/src/test/c");
+  static final Path SOURCES = ROOT.resolve("libraries/service-hosts/src/test/c");
+
+  static final Path SCRIPTS = ROOT.resolve("ovs-bridge/src/test/python");
 
   /** Whoever hunts a hang can shorten the wait with {@code -DpatienceMs}. */
   static final int PATIENCE_MS = Integer.getInteger("patienceMs", Patience.LIMIT_MS);

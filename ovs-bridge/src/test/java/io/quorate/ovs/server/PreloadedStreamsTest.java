@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Live(programs = {"cc", "unshare", "nsenter", "redis-server"})
 class PreloadedStreamsTest {
 
-  private static final String PYTHON = "/usr/bin/python3 -S " + SOURCES + "/streams.py";
+  private static final String PYTHON =
+      "/usr/bin/python3 -S " + PreloadedServer.SCRIPTS + "/streams.py";
 
   private static final String REDIS = "exec redis-server --port 7000 --protected-mode no --save ''";
 
