@@ -86,6 +86,7 @@ nav:
       - internals/raw-ports.md
       - internals/fast-path.md
       - internals/controller-simulator.md
+      - internals/commit-cost.md
       - internals/testing.md
       - internals/extending.md
   - Reference:

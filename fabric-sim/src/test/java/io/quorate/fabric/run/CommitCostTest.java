@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Counts what one client's commit costs on three switches in a row, as
- * docs/guarantees/replication.md lists it. Heartbeats are so rare here that they are lost in the
+ * docs/internals/commit-cost.md lists it. Heartbeats are so rare here that they are lost in the
  * rounding.
  */
 @Tag("slow")
@@ -35,7 +35,7 @@ final class CommitCostTest {
         run(durability, delivery, 2 * SYNC_US).latency().p50Ns() - run.latency().p50Ns();
 
     Recorded.line(
-        TestFabrics.root().resolve("docs/guarantees/replication.md"),
+        TestFabrics.root().resolve("docs/internals/commit-cost.md"),
         "| " + row + " | ",
         "%s | %s | %s | %s |"
             .formatted(

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /**
  * What it costs that members store before they speak, and that the busier they are, the more
  * records share a sync. The figures are of virtual time and the same everywhere; the table of
- * docs/guarantees/replication.md is made here.
+ * docs/internals/commit-cost.md is made here.
  */
 @Tag("slow")
 final class GroupCommitTest {
@@ -56,7 +56,7 @@ final class GroupCommitTest {
   @Tag("recorded")
   void theDocumentationTellsTheFigures() {
     Recorded.parts(
-        TestFabrics.root().resolve("docs/guarantees/replication.md"),
+        TestFabrics.root().resolve("docs/internals/commit-cost.md"),
         "\\| records in a sync .*\n.*\n((?:\\|.*\n)+)",
         _ -> row(1) + row(10) + row(40));
   }
