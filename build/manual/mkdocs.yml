@@ -87,6 +87,7 @@ nav:
       - internals/fast-path.md
       - internals/controller-simulator.md
       - internals/commit-cost.md
+      - internals/service-hosts.md
       - internals/testing.md
       - internals/extending.md
   - Reference:
