@@ -88,6 +88,7 @@ nav:
       - internals/controller-simulator.md
       - internals/commit-cost.md
       - internals/service-hosts.md
+      - internals/older-releases.md
       - internals/testing.md
       - internals/extending.md
   - Reference:
