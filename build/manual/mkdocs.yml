@@ -89,6 +89,7 @@ nav:
       - internals/commit-cost.md
       - internals/service-hosts.md
       - internals/older-releases.md
+      - internals/live-runs.md
       - internals/testing.md
       - internals/extending.md
   - Reference:

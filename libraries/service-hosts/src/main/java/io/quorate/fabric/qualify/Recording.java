@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /**
  * What a user's real client has sent to a server. {@code qualify --record} saves a recording, and
- * simulated clients play it. docs/run/qualify.md has the format.
+ * simulated clients play it. docs/internals/live-runs.md has the format.
  */
 public record Recording(boolean isTcp, List<Event> events) {
 
