@@ -25,7 +25,7 @@ final class SparedTest {
   @Tag("recorded")
   void theManualListsEveryConstant() {
     Recorded.parts(
-        Invocation.ROOT.resolve("docs/files/fault-file.md"),
+        Invocation.ROOT.resolve("docs/internals/extending.md"),
         "\\| not drawn \\| why \\|\n.*\n((?:\\|.*\n)*)",
         _ ->
             Stream.of(Spared.values())

@@ -94,11 +94,17 @@
  * <p><b>Reloads.</b> A reload gives a plain network a changed fabric file. The remaining switches
  * and hosts keep their port numbers and addresses, and traffic goes on unless it crosses a removed
  * link. The new file's {@code expect} rules apply as soon as all switches have their new entries.
+ * The new file may add and remove switches, links and hosts, unless the fabric has {@code sampling}
+ * or {@code paxos}.
  *
  * <p><b>Drawn schedules.</b> Each kind of fault is first turned on or off for the whole run. A run
  * with few kinds can reach states that a run with all kinds misses (swarm testing; Groce et al.,
  * 2012). When a crash, pause or isolation hits a single switch, that switch is usually the first
  * leader. Half of the faults that are drawn one by one begin soon after another fault.
+ *
+ * <p><b>Names and roles.</b> If a switch or host is called {@code leader}, the word means that
+ * node. Write {@code leader in group 1} for the role. With the habit {@code bad-disk}, the faults
+ * {@code disk-lost} and {@code disk-set-back} need names.
  *
  * <p>Internal: may change in any version, except for {@code Change}, {@code Fault}, {@code
  * FaultFile}, {@code FaultSchedule}, {@code FrameHarm}, {@code Moment}, {@code NthFrame}, {@code
