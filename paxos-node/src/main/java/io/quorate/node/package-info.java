@@ -21,6 +21,20 @@
  * <p><b>Formats.</b> The change of a group's format is itself an entry of the log. Format 3 lets
  * heartbeats overtake bulk data.
  *
+ * <p><b>Time and leases.</b> A {@code StampedStateMachine} gets the <i>logged time</i> of each
+ * command, which is the same at all members. If a state machine measures a lease in logged time,
+ * the lease never ends early, provided that the leaders' monotonic clocks are right. The lease can
+ * end late, since logged time stands still without a leader. A state machine sees the time only in
+ * commands, so propose a command from time to time while any lease is active.
+ *
+ * <p><b>Older formats.</b> Format 1 allows commands of up to 63 KiB, and format 2 allows up to 2
+ * MiB. Format 3 adds learners, logged time, terms and the comparison of states. With formats 1 and
+ * 2, set {@code election-timeout} above the time that your longest command needs on the slowest
+ * link.
+ *
+ * <p><b>Fail-over.</b> Replacing a silent leader takes one to two election timeouts, or up to eight
+ * if that leader has stalled before.
+ *
  * <p>Offered to programs; {@code docs/built-on/nodes.md} is the manual.
  */
 @NullMarked

@@ -31,6 +31,15 @@
  *
  * <p><b>Stopping.</b> On SIGTERM, a member gives open calls 5 s, and hands the leadership over.
  *
+ * <p><b>The heap.</b> The setting {@code memory} limits the keys and their history. The rest of the
+ * heap is a budget for connections, requests and unread answers. When that budget is used up,
+ * clients get {@code too many requests}, and clients that have stalled for 3 s are dropped. A
+ * client may then get {@code Unavailable} although its write was made.
+ *
+ * <p><b>Further limits.</b> Any request may be 512 KiB larger than the limit of a write. A request
+ * in JSON may be four times as large. A client that stalls is closed after 60 s, and a connection
+ * without a call after 10 minutes. All users and roles together may take 4 MiB.
+ *
  * <p>Offered to programs; {@code docs/built-on/store.md} is the manual.
  */
 @NullMarked

@@ -15,6 +15,14 @@
  * fabrics/campus.yaml} take 6 of the 16 registers. In {@code learn}, set a register with {@code
  * "load:1->" + register + "[]"}.
  *
+ * <p><b>Types of settings.</b> The types are {@code String}, {@code boolean}, {@code int}, {@code
+ * long}, {@code Duration}, enums, records, {@code Ip}, {@code Prefix}, {@code Mac}, any class with
+ * {@code static parse(String)}, and {@code List}, {@code Map} or {@code Optional} of these.
+ *
+ * <p><b>Limits.</b> All apps share 16 registers, or 15 in a fabric with Paxos. Switches apply
+ * updates at different times. So an app that blocks a link must {@code drop} frames in both
+ * directions, at both ends of the link.
+ *
  * <p>Offered to programs, except for {@code Snapshot}, {@code AppTable} and {@code Installed},
  * through which the controller calls the apps, and {@code TypedTable} and {@code Actions}.
  */

@@ -19,6 +19,9 @@
  * {@code check_limit}. Quotas for {@code subnetpool} and {@code rbac_policy} are stored, but have
  * no effect.
  *
+ * <p><b>Differences from Neutron.</b> A user with the role {@code member} may not give a port a
+ * name that looks like an id.
+ *
  * <p>Internal: modules declare theirs, from {@code ResourceType.forMembers} on.
  */
 @NullMarked

@@ -27,6 +27,9 @@
  * those routers that have most of their ports on this switch. Outdated flow tables can lose frames,
  * but they never leak frames between networks, and never cause loops.
  *
+ * <p><b>A restart.</b> A switch that restarts forgets which controller owns it. A former owner that
+ * is cut off from the store can then install old tables, until the present owner connects.
+ *
  * <p>Offered to programs, except for {@code Bindings}, {@code Overload}, {@code PortRecord}, {@code
  * ResolvedName} and {@code TunnelWatch}.
  */

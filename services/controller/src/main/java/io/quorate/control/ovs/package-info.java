@@ -14,7 +14,8 @@
  *
  * <p><b>Next hops.</b> The userspace datapath drops a packet while it resolves a tunnel's next hop.
  * A controller resolves next hops in advance, for 16 tunnels a second. For all tunnels between 100
- * switches, that takes ten minutes.
+ * switches, that takes ten minutes. Open vSwitch 3.1 also sometimes drops a packet to another
+ * switch when a port is added or deleted, even if no flow changes.
  *
  * <p>Internal: may change in any version.
  */

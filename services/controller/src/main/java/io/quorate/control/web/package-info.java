@@ -10,6 +10,9 @@
  * its rules for the service {@code network} must match the request's method and path. If no rule
  * matches, the request gets 401. A rule's path may be a pattern such as {@code /v2.0/ports/*}.
  *
+ * <p><b>Further limits.</b> All administrators together may make 2,000 requests a second. All
+ * clients share 1,024 connections. An application credential may have up to 100 access rules.
+ *
  * <p>Internal: programs use {@code control.server}.
  */
 @NullMarked

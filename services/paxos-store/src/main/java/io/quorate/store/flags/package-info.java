@@ -34,6 +34,13 @@
  * majority of the other members are running. A store of three is an exception: the first member and
  * one other member are enough. The time of each lease begins again when the first member starts.
  *
+ * <p><b>Passwords.</b> The hash is PBKDF2, with 200,000 rounds at the default {@code --bcrypt-cost}
+ * of 10. Raising the cost by 1 doubles the rounds.
+ *
+ * <p><b>A restore without members.</b> If you restore or import without {@code --initial-cluster},
+ * the new store has only one member. At its first start, that member refuses to run if the flags
+ * name other members.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked
