@@ -25,6 +25,14 @@
  *       client cannot tell such a reply from a lost reply, and retries or gives up.
  * </ul>
  *
+ * <p><b>Attached networks.</b> When {@code attach} reads the replies at the clients' ports, it does
+ * not check memcached's flags, its versions, {@code NOT_STORED} to an {@code append}, or the flag
+ * RD of DNS. There, {@code ok} to a {@code del} always means that the key existed.
+ *
+ * <p><b>Listed requests.</b> A scenario may list its requests. If a request was due before the run
+ * heals, the request is sent in any case. A request that is due only after the healing is not sent,
+ * and is counted as {@code left out}.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

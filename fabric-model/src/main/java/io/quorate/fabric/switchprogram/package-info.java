@@ -9,6 +9,18 @@
  * <p><b>The action.</b> The program that {@code run_code} runs may rewrite the frame, send other
  * frames through port 100, or consume the frame.
  *
+ * <p><b>Numbers.</b> The action {@code run_code:N} runs these programs:
+ *
+ * <ul>
+ *   <li>1, 2, 3: the leader turns CLIENT into ACCEPT; an acceptor turns ACCEPT into LEARN; a
+ *       learner counts votes and delivers.
+ *   <li>4: all other messages between members: elections, heartbeats, repair and recovery.
+ *   <li>5: wraps a client's UDP packet as CLIENT.
+ *   <li>6: sends a host's answer as REPLY to the client's switch, which is called the <i>edge</i>.
+ *   <li>7: at the edge, passes the majority's answer on to the client.
+ *   <li>8: answers ARP for the fabric's addresses.
+ * </ul>
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

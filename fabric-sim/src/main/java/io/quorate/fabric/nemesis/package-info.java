@@ -20,6 +20,9 @@
  * <p>In a campaign, the rehearsal counts as the seed's run. Only a failed run is repeated from the
  * recorded schedule.
  *
+ * <p><b>Runs without aimed faults.</b> Some runs get only random faults: runs of nodes, trials of a
+ * service, groups of fewer than three voters, and fabrics with ordinary hosts.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

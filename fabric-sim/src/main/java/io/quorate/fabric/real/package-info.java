@@ -20,6 +20,20 @@
  * can name changed files. The saved command is never run, because the directory may come from an
  * untrusted source.
  *
+ * <p><b>Marks.</b> A mark after a request shows what the client did. A line in a file of requests
+ * may also end with marks, with times up to 200 ms.
+ *
+ * <ul>
+ *   <li>{@code \{split 3 5ms}}: the client sends 3 bytes, and the rest 5 ms later.
+ *   <li>{@code \{slow 20ms}}: the client reads nothing for 20 ms.
+ *   <li>{@code \{reset 3 5ms}}: the client sends only 3 bytes, and resets the connection 5 ms
+ *       later.
+ *   <li>{@code \{shutdown}}: the client ends its half of the connection, and then reads the answer.
+ *   <li>{@code \{nowait}}: the client sends its next request without waiting for an answer.
+ *   <li>{@code \{close}}: the client uses a new connection, or a new UDP port, for its next
+ *       request.
+ * </ul>
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

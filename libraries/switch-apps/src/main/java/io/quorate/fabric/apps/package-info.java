@@ -16,6 +16,12 @@
  * <p><b>DHCP.</b> The server never leases an address that the file gives to a host, router or name
  * server. A lease is saved before it is acknowledged.
  *
+ * <p><b>Shortest paths.</b> With {@code shortest-paths}, L2 also uses links outside the spanning
+ * tree. Between switches, a packet's Ethernet destination then names the last switch and port.
+ *
+ * <p><b>Source NAT.</b> Two inside hosts cannot ping the same address with the same ICMP identifier
+ * within 30 seconds.
+ *
  * <p>Offered to programs; extend an app to override its {@code addGotos}.
  */
 @NullMarked

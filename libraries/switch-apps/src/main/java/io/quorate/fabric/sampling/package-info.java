@@ -42,6 +42,9 @@
  * headers. The copying costs an upcall for each frame, and copies are lost if {@code live run}
  * falls behind. So use {@code copy: yes} only for flows with few packets.
  *
+ * <p><b>Live rates.</b> Open vSwitch rounds a rate to a whole number of samples in 65,535 frames,
+ * so {@code one-in: 1000} becomes 1 in 1008.23. Estimates use the exact rate.
+ *
  * <p>Internal: may change in any version, except for {@code SamplerResult}, {@code SamplerTables}
  * and {@code Selection}, which are offered to programs.
  */
