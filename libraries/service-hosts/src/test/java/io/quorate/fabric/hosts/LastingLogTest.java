@@ -134,6 +134,23 @@ final class LastingLogTest {
   }
 
   @Test
+  void aHostThatHasLongHadOnlyDamagedImagesLoadsANewImageAtOnce() {
+    rack.started();
+    add(500);
+    rack.saveFailure = "no room";
+    MEMBERS.forEach(name -> rack.node(name).images().forEach(rack.node(name)::damage));
+    rack.server("h1").restart();
+    rack.run(60_000);
+    assertThat(rack.status("h1").state()).isNotEqualTo(HostStatus.State.IN_STEP);
+
+    rack.saveFailure = "";
+    rack.node("S2").start(); // S2 forgets its pause between failed saves.
+    add(300);
+
+    assertThat(rack.status("h1").state()).isEqualTo(HostStatus.State.IN_STEP);
+  }
+
+  @Test
   void anImageFromBeforeAGapInTheLogIsNeverLoaded() {
     beginSlowCopy();
     rack.node("S3").damage("copying");

@@ -36,6 +36,13 @@ final class Replacement {
   private SavedStates.State loaded;
 
   private boolean hasFailedToLoad;
+
+  /** The log offset of the newest saved state that has failed to load. */
+  private long failedUpTo;
+
+  /** True if the last load has failed with a state that was no newer than an earlier failed one. */
+  private boolean lacksNewState;
+
   private long readyNs = Long.MIN_VALUE;
 
   /** The socket of the server that was started with the required saved files, or 0. */
@@ -82,6 +89,11 @@ final class Replacement {
    * @param seen the look before this one, which was asked for at {@code seenNs}
    */
   void replace(Look look, long askedNs, Look seen, long seenNs) {
+    if (lacksNewState && states.newest().offset() > failedUpTo) {
+      // The pause between tries has grown only because there was no new state to try.
+      lacksNewState = false;
+      calls.backoff.end();
+    }
     if (needsFiles()) {
       restartFromFiles();
       return;
@@ -229,6 +241,8 @@ final class Replacement {
     }
     boolean isFirstTry = !hasFailedToLoad;
     hasFailedToLoad = !failure.isEmpty();
+    lacksNewState = hasFailedToLoad && origin.offset() <= failedUpTo;
+    failedUpTo = hasFailedToLoad ? Math.max(failedUpTo, origin.offset()) : 0;
     if (hasFailedToLoad && states.holdLog()) {
       states.setAside(origin);
       if (isFirstTry) {
@@ -241,7 +255,6 @@ final class Replacement {
 
   /** A server that has restarted since the load began would be empty. */
   private void beginIfUnchanged(SavedStates.State origin, Look look) {
-
     if (look.socket() == registers.get(SOCKET)) {
       begin(origin, look);
       return;
