@@ -169,6 +169,19 @@ final class ServerHabitsTest {
   }
 
   @Test
+  void theRepliesOfARestartedServerDoNotEndItsHostsSilence() {
+    RunResult run =
+        with("kept-socket")
+            .at("50ms", "pause: h2", "for: 400ms")
+            .at("449.9ms", "reboot: h2")
+            .lasting("0.6s")
+            .isFine();
+
+    assertThat(run.count(Figure.HOSTS_SILENT)).isOne();
+    assertThat(run.count(Figure.HOSTS_BACK)).isOne();
+  }
+
+  @Test
   void underTheLogsClockClientsGetWhatTimersAndOtherClientsCause() {
     RunContext run = new RunContext(with("deterministic").scenario(), Outputs.NONE);
     run.start();

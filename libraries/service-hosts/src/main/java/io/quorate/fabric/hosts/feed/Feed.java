@@ -266,6 +266,11 @@ public abstract class Feed {
     return registers.get(READ_NUMBER);
   }
 
+  /** As {@link #read}, but without the progress that a restarted server may have made unnoticed. */
+  public long confirmedRead() {
+    return read();
+  }
+
   /**
    * The first request that was sent and that the server has not finished; null if there is none.
    */

@@ -72,6 +72,7 @@ public final class PacketFeed extends Feed {
 
   private long waitingAt;
   private boolean isBlocked;
+  private long readAtLook;
 
   public PacketFeed(Parts parts, MissedSlots missed) {
     super(parts);
@@ -152,6 +153,7 @@ public final class PacketFeed extends Feed {
     forget();
     answeredAt = offset;
     answered = number;
+    readAtLook = number;
     unread.begin(look);
     registers.set(UNANSWERED, Long.MAX_VALUE);
     registers.set(COUNTS_FROM, countsFrom);
@@ -204,6 +206,11 @@ public final class PacketFeed extends Feed {
   @Override
   public long sent() {
     return registers.get(SENT);
+  }
+
+  @Override
+  public long confirmedRead() {
+    return held.hasUnverified() ? readAtLook : read();
   }
 
   @Override
@@ -390,7 +397,6 @@ public final class PacketFeed extends Feed {
       if (sent == null && matcher.expectsUnknownReplies()) {
         losses.writeOff(-1); // The datagram had waited in the host, and was taken for lost.
       }
-
       return;
     }
     answeredAt = Math.max(answeredAt, sent.request.offset());
@@ -436,6 +442,7 @@ public final class PacketFeed extends Feed {
     Failure failure = proof.looked(askedNs);
     if (failure == null) {
       held.verify(asked.datagrams());
+      readAtLook = asked.read();
       advance();
       held.keepDigests(askedNs);
     }

@@ -105,7 +105,7 @@ final class HostLife {
   boolean follow() {
     if (feed.isCutOff()) {
       fallSilent("cannot be sent anything: its port is down or full, or has no flow");
-    } else if (isSilent() && feed.read() > silentAt) {
+    } else if (isSilent() && feed.confirmedRead() > silentAt) {
       silentAt = -1;
     }
     if (reason.isEmpty() || isSilent() || !feed.isInStep()) {
