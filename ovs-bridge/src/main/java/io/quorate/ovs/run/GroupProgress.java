@@ -15,12 +15,12 @@ import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.topology.Wait;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Asks the switch processes of a running fabric how far its groups have got. */
 final class GroupProgress {
@@ -126,12 +126,16 @@ final class GroupProgress {
 
   /** The served hosts of all services that do not count, or have not handled every packet. */
   List<HostStatus> laggingHosts() {
+    return allHosts()
+        .filter(each -> !each.hasAll() && each.state() != HostStatus.State.NOT_SERVED)
+        .toList();
+  }
+
+  private Stream<HostStatus> allHosts() {
     Collection<ProcessStatus> all = processes.answering().values();
     return IntStream.range(0, fabric.services().size())
         .mapToObj(serviceIndex -> FabricProcesses.hosts(all, serviceIndex))
-        .flatMap(List::stream)
-        .filter(each -> !each.hasAll() && each.state() != HostStatus.State.NOT_SERVED)
-        .toList();
+        .flatMap(List::stream);
   }
 
   /** See {@link HostVerdict#of}. */
@@ -146,17 +150,16 @@ final class GroupProgress {
   }
 
   /**
-   * Waits for the lagging hosts as long as one of them gets further than before, and returns a line
-   * for each that is left.
+   * Waits for the lagging hosts as long as one of them gets further in the packets that it owes,
+   * and returns a line for each that is left.
    */
   List<String> awaitHosts(Duration patience) {
-    Map<String, Long> furthest = new HashMap<>();
+    HostCatchUp catchUp = new HostCatchUp(allHosts().toList());
     long progressNs = System.nanoTime();
     while (true) {
       List<HostStatus> lagging = laggingHosts();
       for (HostStatus each : lagging) {
-        if (each.packets() > furthest.getOrDefault(each.name(), -1L)) {
-          furthest.put(each.name(), each.packets());
+        if (catchUp.advance(each)) {
           progressNs = System.nanoTime();
         }
       }
@@ -166,7 +169,10 @@ final class GroupProgress {
               .allMatch(
                   each -> each == HostStatus.State.GIVEN_UP || each == HostStatus.State.KEPT_OUT);
       if (isFinal || System.nanoTime() - progressNs > patience.toNanos()) {
-        return lagging.stream().map(GroupProgress::describe).toList();
+        return lagging.stream()
+            .filter(each -> !catchUp.servesNewPackets(each))
+            .map(GroupProgress::describe)
+            .toList();
       }
       Wait.sleep(LOOK_MS);
     }
