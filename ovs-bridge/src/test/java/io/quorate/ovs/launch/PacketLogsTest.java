@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
+import io.quorate.paxos.message.Message.Refusal;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,31 @@ final class PacketLogsTest {
     List<HostStatus> hosts = List.of(new HostStatus("h", state, 1, 0, ""));
     LogStatus log = new LogStatus(100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, null);
     return new InstanceStatus(
-        0, 1, 1, false, 0, false, "", 0, false, false, 1, 0, false, "", null, null, null, 0, null,
-        null, false, 0, List.of(), hosts, Map.of(), log);
+        0,
+        1,
+        1,
+        false,
+        0,
+        false,
+        "",
+        0,
+        false,
+        false,
+        1,
+        0,
+        false,
+        "",
+        null,
+        null,
+        null,
+        0,
+        Refusal.Reason.NOT_LEADER,
+        null,
+        false,
+        0,
+        List.of(),
+        hosts,
+        Map.of(),
+        log);
   }
 }
