@@ -22,6 +22,15 @@
  * <p><b>Source NAT.</b> Two inside hosts cannot ping the same address with the same ICMP identifier
  * within 30 seconds.
  *
+ * <p><b>Gotos.</b> A packet goes to the first app under {@code goto} that wants the packet. All
+ * remaining packets go to the first app that wants everything, or else to the last listed app that
+ * has a {@code goto} itself.
+ *
+ * <p><b>The controller.</b> Together, the switches act as one router and one DHCP server, with the
+ * Ethernet address 02:7b:00:00:00:01. A switch sends the controller at most 1,000 packets a second
+ * for each kind of packet. While a switch is cut off from the controller, the switch goes on
+ * switching and routing, but DHCP and rerouting wait.
+ *
  * <p>Offered to programs; extend an app to override its {@code addGotos}.
  */
 @NullMarked

@@ -45,6 +45,8 @@
  * <p><b>Live rates.</b> Open vSwitch rounds a rate to a whole number of samples in 65,535 frames,
  * so {@code one-in: 1000} becomes 1 in 1008.23. Estimates use the exact rate.
  *
+ * <p>Sampling changes neither the forwarded frames nor a run's digest.
+ *
  * <p>Internal: may change in any version, except for {@code SamplerResult}, {@code SamplerTables}
  * and {@code Selection}, which are offered to programs.
  */
