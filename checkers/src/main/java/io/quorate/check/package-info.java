@@ -10,6 +10,9 @@
  * <p>A verdict of valid or invalid never depends on timing or chance. An engine may use half of the
  * heap.
  *
+ * <p>{@code HistoryReader} reads a file, {@code Transactions.check} checks transactions, and {@code
+ * HtmlReport.write} draws a history as a page.
+ *
  * <p>Offered to programs; {@code docs/guarantees/releases.md} says what is promised.
  */
 @NullMarked

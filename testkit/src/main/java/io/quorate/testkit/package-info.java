@@ -34,6 +34,24 @@
  *       two leaders.
  * </ul>
  *
+ * <p>None of these bugs has been reported upstream. MicroRaft 0.9 passes 200 runs with all
+ * features.
+ *
+ * <p><b>Readable failures of a protocol.</b> The optional methods {@code describe(frame)}, {@code
+ * slot(frame)}, {@code describeRecord(record)}, {@code role()} and {@code state()} put your own
+ * words into timelines and stories. These methods must not change any state. {@code role()} returns
+ * {@code leader}, {@code candidate} or {@code follower}. Begin {@code state()} with the term, and
+ * leave out numbers that a restart may lower.
+ *
+ * <p><b>Requests.</b> Requests and replies travel as UTF-8. A service never sees a client's retry.
+ * To test a repeated request, send the same text twice.
+ *
+ * <p><b>Determinism.</b> A trial runs its first seed twice, and compares the runs. A dependence on
+ * the order of {@code Set.of} shows only when you {@code replay} a run.
+ *
+ * <p><b>jqwik.</b> A property can catch {@code InconclusiveTrial} and call {@code
+ * Assume.that(false)}.
+ *
  * <p>Offered to programs; {@code docs/guarantees/releases.md} says what is promised.
  */
 @NullMarked

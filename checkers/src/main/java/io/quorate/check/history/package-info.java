@@ -20,6 +20,10 @@
  *   <li>{@code impossible}: the protocol does not allow the reply.
  * </ul>
  *
+ * <p><b>Formats.</b> The reader detects the format from a file's content, even if the file is
+ * gzipped. Clients have numbers. Events of a named process, such as {@code :nemesis}, are
+ * annotations.
+ *
  * <p>Offered to programs, except for {@code Ambiguous}, {@code Canonical}, {@code ReplyClaims},
  * {@code Declaration}, {@code HistoryBuilder}, {@code HistoryInternals} and {@code Rekeyed}; {@code
  * docs/guarantees/releases.md} says what is promised.

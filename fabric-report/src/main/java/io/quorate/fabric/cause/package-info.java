@@ -53,6 +53,10 @@
  *       {@code events}. The story has every step.
  * </ul>
  *
+ * <p>In a story, a member <i>writes</i> when it appends a record to its log, and <i>syncs</i> when
+ * the log becomes durable. Words such as {@code to all (reaches only S2; no carrier)} say who got a
+ * message, and why the others did not. The story of a trial of nodes has no messages.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked
