@@ -40,6 +40,9 @@
  *       model of Neutron's rules allows it
  * </table>
  *
+ * <p>A controller's fast clock can make a router move early. For such a move, the checks do not
+ * require that the router never has two gateways, or that the outside learns where the gateway is.
+ *
  * <p>Internal: no clock, thread or socket may enter.
  */
 @NullMarked

@@ -22,6 +22,10 @@
  * <p><b>Differences from Neutron.</b> A user with the role {@code member} may not give a port a
  * name that looks like an id.
  *
+ * <p><b>Default quotas.</b> A project's members may create 100 networks, 100 subnets, 500 ports, 10
+ * routers, 50 floating addresses, 10 security groups and 100 rules. If you set a quota explicitly,
+ * the quota applies to administrators too.
+ *
  * <p>Internal: modules declare theirs, from {@code ResourceType.forMembers} on.
  */
 @NullMarked

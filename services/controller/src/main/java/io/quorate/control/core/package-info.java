@@ -30,6 +30,9 @@
  * restart takes longer, and pauses for garbage collection grow. After a pause of 5 s, the switches
  * reconnect.
  *
+ * <p><b>Takeover.</b> When a controller fails, another controller takes over its switches. That
+ * happens at once if the switches' connections close cleanly, and otherwise after five seconds.
+ *
  * <p>Internal: programs use {@code control.server}.
  */
 @NullMarked

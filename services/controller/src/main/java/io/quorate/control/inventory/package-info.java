@@ -30,6 +30,15 @@
  * <p><b>A restart.</b> A switch that restarts forgets which controller owns it. A former owner that
  * is cut off from the store can then install old tables, until the present owner connects.
  *
+ * <p><b>Active ports.</b> A port is {@code ACTIVE} once its switch has confirmed the port's flows.
+ * To wait until all other switches have their flows too, call {@code GET /v2.0/installed}.
+ *
+ * <p><b>When a router moves.</b> A router moves when its gateway switch loses its tunnels, its
+ * physical network or its power. The router does not move back. A gateway switch stops forwarding
+ * for its routers if it loses all witnesses and has no controller, even if it is the last switch
+ * alive. A switch without a tunnel address cannot be watched. That switch's routers move when the
+ * switch has the status {@code LOST}, even if the switch still forwards.
+ *
  * <p>Offered to programs, except for {@code Bindings}, {@code Overload}, {@code PortRecord}, {@code
  * ResolvedName} and {@code TunnelWatch}.
  */

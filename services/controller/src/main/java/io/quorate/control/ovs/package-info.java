@@ -17,6 +17,10 @@
  * switches, that takes ten minutes. Open vSwitch 3.1 also sometimes drops a packet to another
  * switch when a port is added or deleted, even if no flow changes.
  *
+ * <p><b>Joining.</b> A controller accepts up to 1,024 switches. {@code quorate control join} adds a
+ * VXLAN port, and sets the fail mode {@code secure}, so that the bridge keeps forwarding without
+ * controllers. You can repeat {@code join} while traffic flows.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked

@@ -13,6 +13,10 @@
  * <p><b>Further limits.</b> All administrators together may make 2,000 requests a second. All
  * clients share 1,024 connections. An application credential may have up to 100 access rules.
  *
+ * <p><b>Who is refused.</b> Requests from web pages of another origin are refused. A token from
+ * Keystone needs a project, and one of the roles {@code admin}, {@code member} and {@code reader}.
+ * The role {@code service} is not enough.
+ *
  * <p>Internal: programs use {@code control.server}.
  */
 @NullMarked
