@@ -35,6 +35,21 @@
  * <p><b>Fail-over.</b> Replacing a silent leader takes one to two election timeouts, or up to eight
  * if that leader has stalled before.
  *
+ * <p><b>Retries.</b> Each start of a node opens a session. A group keeps up to 128 sessions, and up
+ * to 8 MiB of results that callers have not yet received. Beyond these limits, the outcome of a
+ * retry is unknown.
+ *
+ * <p><b>A group's name.</b> To use a group's name again, call {@code delete} at every node first.
+ * {@code leave} is not enough, because it keeps the data.
+ *
+ * <p><b>Comparing states.</b> Every {@code compare-interval}, members compare their states in the
+ * background. All members keep running even if their states differ. With a {@code
+ * DigestedStateMachine}, a difference is reported as a problem that names the members in the
+ * minority. With other state machines, a difference causes only a warning.
+ *
+ * <p><b>Flight Recorder.</b> Java Flight Recorder gets a node's events in the category
+ * <i>Quorate</i>.
+ *
  * <p>Offered to programs; {@code docs/built-on/nodes.md} is the manual.
  */
 @NullMarked

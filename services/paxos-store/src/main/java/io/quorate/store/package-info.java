@@ -40,6 +40,20 @@
  * in JSON may be four times as large. A client that stalls is closed after 60 s, and a connection
  * without a call after 10 minutes. All users and roles together may take 4 MiB.
  *
+ * <p><b>Transactions.</b> One transaction may return 64 MiB. A range outside a transaction has no
+ * limit. One transaction may go through 1,000,000 keys, or 16 times that many if it only reads.
+ *
+ * <p><b>Memory of a key.</b> Each version of a key takes the size of the key, the size of the
+ * value, and 128 bytes.
+ *
+ * <p><b>Certificates.</b> Renewed TLS files are loaded without a restart.
+ *
+ * <p><b>Health.</b> {@code /livez} says that the member runs, even while a new store still waits
+ * for some of its founders. {@code /readyz} says that the member can read with a majority. {@code
+ * /health} says that the member is ready, and that no alarm is active. {@code /metrics} has the
+ * meters that etcd's standard alerts read, except for the meters about commits of etcd's database
+ * backend.
+ *
  * <p>Offered to programs; {@code docs/built-on/store.md} is the manual.
  */
 @NullMarked

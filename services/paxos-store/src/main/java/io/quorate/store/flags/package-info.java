@@ -41,6 +41,21 @@
  * the new store has only one member. At its first start, that member refuses to run if the flags
  * name other members.
  *
+ * <p><b>Flags that differ.</b> A member listens for peers at one URL, which it remembers. No URL
+ * may be a Unix socket. The heartbeat interval is a fifth of {@code --election-timeout}. {@code
+ * --quota-backend-bytes} is at most half of Java's heap. {@code --max-request-bytes} is at most 10
+ * MiB, and at most 1/48 of the heap. For a write that is sent as JSON, the heap must be 90 times as
+ * large as the write. The store syncs in spite of {@code --unsafe-no-fsync}.
+ *
+ * <p><b>A member that you add later</b> starts with the settings that {@code etcdctl member add}
+ * prints.
+ *
+ * <p><b>Flags that work as in etcd</b> include {@code --auto-compaction-…}, {@code --max-txn-ops},
+ * {@code --max-concurrent-streams} and {@code --watch-progress-notify-interval}. The store also
+ * obeys {@code --cert-file}, {@code --key-file}, {@code --trusted-ca-file} and {@code
+ * --client-cert-auth}, and the same flags with {@code --peer-}. But peers always check each other.
+ * In the configuration file, a time without a unit is in nanoseconds.
+ *
  * <p>Internal: may change in any version.
  */
 @NullMarked
