@@ -301,11 +301,10 @@ final class MemberHosts {
     boolean isPeer = node >= 1 && node <= site.members && node != site.node;
     switch (note) {
       case Note.Outvoted outvoted -> {
-        HostSupervisor host = byIndex[outvoted.voter().host()];
-        if (host == null) {
-          return false;
-        }
-        host.outvoted(outvoted, describe(outvoted.request()));
+        return take(outvoted, false);
+      }
+      case Note.Doubted(Note.Outvoted verdict) -> {
+        return take(verdict, true);
       }
       case Note.Settled settled -> digests.add(settled.number(), Testimony.of(settled.digest()));
       case Note.VotesWanted wanted -> voteAgain(wanted);
@@ -360,11 +359,24 @@ final class MemberHosts {
     }
   }
 
-  private String describe(long offset) {
+  /** Returns false if the verdict is on a host of another member. */
+  private boolean take(Note.Outvoted verdict, boolean mayBeExempt) {
+    HostSupervisor host = byIndex[verdict.voter().host()];
+    Request request = requestAt(verdict.request());
+    boolean isExempt =
+        mayBeExempt && (request == null ? site.setup.mayDiffer() != null : site.mayDiffer(request));
+    if (host != null && !isExempt) {
+      host.outvoted(
+          verdict, request == null ? "a request that has left the log" : request.describe());
+    }
+    return host != null;
+  }
+
+  private @Nullable Request requestAt(long offset) {
     LogEntry entry = packets.log.peek(offset);
     return entry == null || !(entry.isStep() || entry.kind() == LogEntry.Kind.RETRY)
-        ? "a request that has left the log"
-        : Request.of(offset, entry).describe();
+        ? null
+        : Request.of(offset, entry);
   }
 
   void doubt() {

@@ -29,6 +29,8 @@ import net.jqwik.api.Property;
 class HostileNotesProperties {
 
   private static final Note.Voter VOTER = new Note.Voter(1, 0);
+  private static final Note.Outvoted OUTVOTED =
+      new Note.Outvoted(VOTER, 0, true, true, Difference.of(new byte[3], new byte[4]));
   private static final byte[] ENTRY =
       new LogEntry(LogEntry.Position.FIRST, true, LogEntry.Kind.PIECE, 0, 0, new byte[9]).encode();
 
@@ -65,7 +67,8 @@ class HostileNotesProperties {
                   new StepReport.Datagram(1, 2, 3, 4, new byte[3]))
               .encode(),
           new Note.Withdrawn(VOTER).encode(),
-          new Note.Outvoted(VOTER, 0, true, true, Difference.of(new byte[3], new byte[4])).encode(),
+          OUTVOTED.encode(),
+          new Note.Doubted(OUTVOTED).encode(),
           new Note.Unproven(VOTER, 0, new byte[3]).encode(),
           new Note.RefeedFails().encode(),
           new Note.KeepsFiles().encode(),

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * the same request on all hosts, a request {@linkplain #holdsBackUntil waits} while such an earlier
  * one is open: until that is answered, or the server has read it and stayed silent. If an earlier
  * request that the datagram could answer has got no reply, the match is {@linkplain
- * SentRequest#isUnsure unsure}, and the edge blames no host for it.
+ * SentRequest#isUnsure unsure}, and the edge blames a host only if no shift can explain its reply.
  */
 final class ReplyMatcher {
 

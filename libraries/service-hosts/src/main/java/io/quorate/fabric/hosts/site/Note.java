@@ -47,7 +47,7 @@ public sealed interface Note {
    *
    * @param request its offset in the log
    * @param datagram index within the reply, or {@link #NO_REPLY}
-   * @param mayDiffer true if the user lets this reply differ between hosts
+   * @param mayDiffer true if the user lets this reply differ between hosts, or its match is unsure
    * @param isOfStep true if the payload is an {@code Outgoing}
    * @param from where {@code bytes} belong in a payload of {@code length}
    */
@@ -84,6 +84,12 @@ public sealed interface Note {
   record Outvoted(
       Voter voter, long request, boolean mayRestart, boolean isMajority, Difference replies)
       implements Note {}
+
+  /**
+   * To the host's switch: a verdict on a vote that was marked {@code mayDiffer}. The verdict holds
+   * unless the user lets the reply to this request differ.
+   */
+  record Doubted(Outvoted verdict) implements Note {}
 
   /** To the client's edge: the host has failed its proof with a datagram that begins like this. */
   record Unproven(Voter voter, long request, byte[] bytes) implements Note {}
@@ -201,7 +207,8 @@ public sealed interface Note {
         switch (this) {
           case Vote vote -> encode(vote);
           case Withdrawn(Voter voter) -> put(begin(2, 0), voter);
-          case Outvoted outvoted -> encode(outvoted);
+          case Outvoted outvoted -> encode(8, outvoted);
+          case Doubted(Outvoted verdict) -> encode(29, verdict);
           case Unproven(Voter voter, long request, byte[] bytes) ->
               put(begin(9, bytes.length), voter).putLong(request).put(bytes);
           case RefeedFails _ -> begin(10, 0);
@@ -258,9 +265,9 @@ public sealed interface Note {
     return out.put(vote.bytes());
   }
 
-  private static ByteBuffer encode(Outvoted note) {
+  private static ByteBuffer encode(int kind, Outvoted note) {
     Difference replies = note.replies();
-    ByteBuffer out = put(begin(8, replies.own().length + replies.other().length), note.voter());
+    ByteBuffer out = put(begin(kind, replies.own().length + replies.other().length), note.voter());
     out.putLong(note.request()).put(flag(note.mayRestart())).put(flag(note.isMajority()));
     out.putShort((short) replies.from()).putShort((short) replies.ownLength());
     out.putShort((short) replies.otherLength()).put((byte) replies.own().length);
@@ -303,9 +310,7 @@ public sealed interface Note {
         case 6 -> stateWanted(in);
         case 7 ->
             new StatePart(offset(in), offset(in), offset(in), offset(in), in.get() != 0, rest(in));
-        case 8 ->
-            new Outvoted(
-                voter(in, hosts), offset(in), in.get() != 0, in.get() != 0, difference(in));
+        case 8 -> outvoted(in, hosts);
         case 9 -> new Unproven(voter(in, hosts), offset(in), rest(in));
         case 10 -> new RefeedFails();
         case 11 -> new Settled(offset(in), ReplyDigest.get(in));
@@ -334,6 +339,7 @@ public sealed interface Note {
         case 26 -> new DigestsPart(offset(in), true, rest(in));
         case 27 -> new FilesWanted(offset(in), offset(in));
         case 28 -> new Restarting(offset(in));
+        case 29 -> new Doubted(outvoted(in, hosts));
         default -> null;
       };
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
@@ -357,6 +363,10 @@ public sealed interface Note {
     require(length <= Step.UDP_BYTES_MAX);
     require(datagram < StepReport.DATAGRAMS_MAX || datagram == Vote.NO_REPLY);
     return new Vote(request, datagram, mayDiffer, isOfStep, tos, length, from, voters, rest(in));
+  }
+
+  private static Outvoted outvoted(ByteBuffer in, int hosts) {
+    return new Outvoted(voter(in, hosts), offset(in), in.get() != 0, in.get() != 0, difference(in));
   }
 
   private static @Nullable Split split(ByteBuffer in) {

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  *       Note.Voter#isOriginal original}. An original is never restarted on the word of others.
  *   <li>An original overrules any majority of hosts that were fed again, once it is certain that
  *       its server has not just restarted.
+ *   <li>An unsure datagram may only be misplaced. Its host is blamed if {@link PastVotes} rules
+ *       that out. The host's switch has the last word, since only members know which replies may
+ *       differ.
  * </ul>
  */
 final class Disputes {
@@ -52,6 +55,7 @@ final class Disputes {
   private final Site site;
   private final VoteFormat format;
   private final Electorate electorate;
+  private final PastVotes past;
   private final IntConsumer withdraw;
 
   /** The polls in which a host differs from the agreed reply, or that few hosts know. */
@@ -71,10 +75,12 @@ final class Disputes {
   private boolean hasWarned;
 
   /** {@code withdraw} takes a host's votes out of all polls. */
-  Disputes(Site site, VoteFormat format, Electorate electorate, IntConsumer withdraw) {
+  Disputes(
+      Site site, VoteFormat format, Electorate electorate, PastVotes past, IntConsumer withdraw) {
     this.site = site;
     this.format = format;
     this.electorate = electorate;
+    this.past = past;
     this.withdraw = withdraw;
   }
 
@@ -187,6 +193,9 @@ final class Disputes {
       if (agreed != null && !poll.sure(agreed.hosts).isEmpty()) {
         accuse(poll, round, agreed, _ -> true);
       }
+      if (agreed != null && !poll.unsure.isEmpty() && !site.isStepped) {
+        doubt(poll, round, agreed);
+      }
     }
     if (!poll.differs && !witnessesOf(poll).isEmpty()) {
       settle(poll);
@@ -234,10 +243,7 @@ final class Disputes {
   }
 
   private void accuse(Poll poll, Round round, Option right, IntPredicate among) {
-    // A host that was outvoted in another poll still counts here, as if this poll had come first.
-    int outvoted = electorate.outvotedAmong(right.senders);
-    boolean isMajority =
-        2 * (right.hosts.cardinality() + outvoted) > round.voted.cardinality() + outvoted;
+    boolean isMajority = isMajority(round, right);
     boolean hasOriginal = electorate.hasOriginal(poll.sure(right.hosts));
     String others = isMajority ? "a majority" : names(right);
     BitSet alsoRight = poll.senders(right.payload);
@@ -249,16 +255,43 @@ final class Disputes {
       }
       Difference difference = format.difference(each.payload, right.payload);
       for (int host : wrong.stream().filter(among).toArray()) {
-        boolean mayRestart = hasOriginal == electorate.isOriginal(host) ? isMajority : hasOriginal;
         if (site.fabric.service().agree() == 1) {
           name(host, poll, difference.text(others));
         } else {
-          exclude(
-              new Note.Outvoted(
-                  electorate.voter(host), poll.request, mayRestart, isMajority, difference));
+          exclude(verdict(host, poll, isMajority, hasOriginal, difference));
         }
       }
     }
+  }
+
+  /** Reports the hosts that differ from the agreed datagram, if no late reply can explain that. */
+  private void doubt(Poll poll, Round round, Option right) {
+    boolean isMajority = isMajority(round, right);
+    boolean hasOriginal = electorate.hasOriginal(right.hosts);
+    for (Option each : round.options) {
+      for (int host : each.hosts.stream().toArray()) {
+        if (each != right
+            && site.fabric.service().agree() != 1
+            && past.hasReplaced(host, poll.socket, each, right)) {
+          Difference difference = format.difference(each.payload, right.payload);
+          tell(host, new Note.Doubted(verdict(host, poll, isMajority, hasOriginal, difference)));
+        }
+      }
+    }
+  }
+
+  /** A host that was outvoted in another poll still counts here, as if this poll had come first. */
+  private boolean isMajority(Round round, Option right) {
+    int outvoted = electorate.outvotedAmong(right.senders);
+    return 2 * (right.hosts.cardinality() + outvoted) > round.voted.cardinality() + outvoted;
+  }
+
+  /** {@code isMajority} and {@code hasOriginal} describe the hosts that contradict this host. */
+  private Note.Outvoted verdict(
+      int host, Poll poll, boolean isMajority, boolean hasOriginal, Difference difference) {
+    boolean mayRestart = hasOriginal == electorate.isOriginal(host) ? isMajority : hasOriginal;
+    return new Note.Outvoted(
+        electorate.voter(host), poll.request, mayRestart, isMajority, difference);
   }
 
   /** With {@code agree: 1} any host's reply is good, so one that differs keeps its place. */
@@ -279,9 +312,13 @@ final class Disputes {
 
   void tell(Note.@Nullable Outvoted verdict) {
     if (verdict != null) {
-      String at = site.hosts.get(verdict.voter().host()).attachedTo();
-      site.output.toMember(site.fabric.group().node(at), verdict.encode());
+      tell(verdict.voter().host(), verdict);
     }
+  }
+
+  private void tell(int host, Note note) {
+    String at = site.hosts.get(host).attachedTo();
+    site.output.toMember(site.fabric.group().node(at), note.encode());
   }
 
   /** Shows a host that has failed its proof how its datagram differs from the client's. */

@@ -13,6 +13,9 @@ final class Electorate {
   /** By host, the offset of the latest request on which it has voted. */
   private final long[] latest;
 
+  /** By host, the offset of the first request on which it has voted since its last restart. */
+  private final long[] first;
+
   /** Hosts whose present epoch is known to be wrong. */
   private final BitSet excluded = new BitSet();
 
@@ -25,6 +28,7 @@ final class Electorate {
   Electorate(int hosts) {
     epochs = new int[hosts];
     latest = new long[hosts];
+    first = new long[hosts];
     verdicts = new Note.Outvoted[hosts];
     Arrays.fill(latest, -1);
     counting.set(0, hosts);
@@ -36,6 +40,7 @@ final class Electorate {
     boolean isNew = voter.epoch() - epochs[host] > 0;
     if (isNew) {
       epochs[host] = voter.epoch();
+      first[host] = Long.MAX_VALUE;
       excluded.clear(host);
       verdicts[host] = null;
     }
@@ -49,10 +54,16 @@ final class Electorate {
   /** A host that was silent counts again once it votes in time. */
   void voted(int host, long request, boolean isInTime) {
     assert !excluded.get(host) : "the vote of an excluded host is counted";
+    first[host] = Math.min(first[host], request);
     latest[host] = Math.max(latest[host], request);
     if (isInTime) {
       counting.set(host);
     }
+  }
+
+  /** The offset from which the host's present server has been voting. */
+  long votesFrom(int host) {
+    return first[host];
   }
 
   /** The request has waited too long: the hosts that have not come to it stop counting. */

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A majority of hosts that were fed again waits for the vote of an {@link Voter#isOriginal
  *       original}, if one counts. {@link Disputes} judges the hosts that differ.
  *   <li>Where no majority is possible, the client gets the reply of one host. Two options wait out
- *       the patience first, in which a switch finds a restarted server and withdraws its votes.
+ *       the patience first, in which a switch finds a restarted server and withdraws its votes. An
+ *       original is preferred, and then the host whose earlier replies the clients have got.
  * </ul>
  */
 public final class ReplyVotes {
@@ -49,6 +50,7 @@ public final class ReplyVotes {
   private final Electorate electorate;
   private final Disputes disputes;
   private final ReplyOutlet outlet;
+  private final PastVotes past;
 
   /** By the request's offset, oldest first. */
   private final LinkedHashMap<Long, Poll> polls = new LinkedHashMap<>();
@@ -72,7 +74,8 @@ public final class ReplyVotes {
     this.service = site.fabric.service();
     this.electorate = new Electorate(site.hosts.size());
     this.mark = new AnsweredMark(site, answeredRegister);
-    this.disputes = new Disputes(site, format, electorate, this::withdraw);
+    this.past = new PastVotes(polls.sequencedValues(), electorate);
+    this.disputes = new Disputes(site, format, electorate, past, this::withdraw);
     this.outlet = new ReplyOutlet(site, format, answeredRegister);
     this.streams = outlet.streams;
     HostSetup.Deterministic sources = site.setup.deterministic();
@@ -289,19 +292,24 @@ public final class ReplyVotes {
     if (!poll.differs && service.agree() == Service.MAJORITY) {
       return null;
     }
-    Option best = null;
-    for (Option each : round.options) {
-      int least = best == null ? service.agree() : best.hosts.cardinality() + 1;
-      boolean isPreferred =
-          best != null
-              && service.agree() == Service.MAJORITY
-              && electorate.hasOriginal(each.hosts) != electorate.hasOriginal(best.hosts);
-      if ((isPreferred ? electorate.hasOriginal(each.hosts) : each.hosts.cardinality() >= least)
-          && poll.continues(each)) {
-        best = each;
-      }
+    return round.options.stream()
+        .filter(each -> each.hosts.cardinality() >= service.agree() && poll.continues(each))
+        .max(this::compare)
+        .orElse(null);
+  }
+
+  /** Positive if the client should get the first of two datagrams that both lack a majority. */
+  private int compare(Option one, Option other) {
+    int bySize = Integer.compare(one.hosts.cardinality(), other.hosts.cardinality());
+    if (service.agree() != Service.MAJORITY) {
+      return bySize;
     }
-    return best;
+    int byOrigin =
+        Boolean.compare(electorate.hasOriginal(one.hosts), electorate.hasOriginal(other.hosts));
+    if (byOrigin != 0) {
+      return byOrigin;
+    }
+    return bySize != 0 ? bySize : past.compare(one.hosts, other.hosts);
   }
 
   private void pass(Poll poll, Option option) {

@@ -1,0 +1,133 @@
+package io.quorate.fabric.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.supervision.HostStatus.State;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A silent request makes the next replies unsure, and one host differs in such a reply. */
+class UnsureRepliesTest {
+
+  /** The hosts that refuse writes, and their reply to a write. */
+  private final Set<String> refusing = new TreeSet<>();
+
+  private List<String> refusal = List.of("expired");
+  private final Rack rack = new Rack("majority", this::counter);
+
+  private Function<String, List<String>> counter(String host) {
+    Function<String, List<String>> counter = Programs.counter(host);
+    return request -> {
+      if (!request.equals("write")) {
+        return counter.apply(request);
+      }
+      if (refusing.contains(host)) {
+        return refusal;
+      }
+      var _ = counter.apply("add");
+      return List.of("done");
+    };
+  }
+
+  /** The counter ends at 3. An earlier write has had the same reply from every host. */
+  private void refuseAWriteOn(String host) {
+    rack.started().ask("write");
+    rack.ask("quiet");
+    refusing.add(host);
+    assertThat(rack.ask("write")).containsExactly("done");
+  }
+
+  @Test
+  void aHostThatHasRefusedAnAcknowledgedWriteDoesNotAnswerAlone() {
+    refuseAWriteOn("h2");
+    rack.node("S1").isOff = true;
+    rack.node("S3").isOff = true;
+
+    assertThat(rack.ask("get")).isEmpty();
+    assertThat(rack.events(Kind.CONTRADICTED)).singleElement().asString().startsWith("h2 answered");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,IN_STEP", "true,KEPT_OUT"})
+  void itsReplayDecidesWhetherItComesBack(boolean refusesAgain, State end) {
+    refuseAWriteOn("h2");
+    if (!refusesAgain) {
+      refusing.clear();
+    }
+
+    rack.run(30_000);
+
+    assertThat(rack.server("h2").starts).isGreaterThan(1);
+    assertThat(rack.status("h2").state()).isEqualTo(end);
+  }
+
+  @Test
+  void aReplyThatMayDifferCostsNoHostItsPlace() {
+    rack.mayDiffer = Pattern.compile("write");
+    refuseAWriteOn("h2");
+
+    assertThat(rack.events(Kind.CONTRADICTED)).isEmpty();
+    rack.assertAllInStep();
+  }
+
+  @Test
+  void aReplyThatComesOneRequestLateCostsNoHostItsPlace() {
+    Server late = rack.started().server("h2");
+    late.loses = text -> text.startsWith("=");
+    rack.ask("add");
+    for (int count = 2; count < 6; count++) {
+      rack.send("add");
+      rack.run(200);
+      late.loses = _ -> false;
+      late.send(7_000, 4_000, "=" + (count - 1));
+      late.loses = text -> text.startsWith("=");
+      rack.run(200);
+    }
+
+    assertThat(rack.events(Kind.CONTRADICTED)).isEmpty();
+  }
+
+  @Test
+  void aLateReplyThatComesEarlierOnOneHostCostsNoHostItsPlace() {
+    rack.started().ask("quiet");
+    Stream.of("h1", "h3").forEach(host -> rack.server(host).stepNs = 2 * Rack.MS);
+    rack.server("h2").stepNs = 4 * Rack.MS;
+    rack.send("add");
+    rack.run(1);
+    rack.server("h2").send(7_000, 4_000, "late");
+    rack.run(1_000);
+
+    assertThat(rack.replies).containsExactly("=2");
+    assertThat(rack.events(Kind.CONTRADICTED)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"h2", "h3"})
+  void aHostThatHasLeftAWriteUnansweredLosesATie(String host) {
+    refusal = List.of();
+    refuseAWriteOn(host);
+    rack.node("S1").isOff = true;
+
+    assertThat(rack.ask("get")).containsExactly("=3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"h2", "h3"})
+  void aHostThatHasDifferedLosesATieAlthoughItsSwitchWasNotTold(String host) {
+    rack.losesNote = Note.Doubted.class::isInstance;
+    refuseAWriteOn(host);
+    rack.node("S1").isOff = true;
+
+    assertThat(rack.ask("get")).containsExactly("=3");
+  }
+}
