@@ -82,7 +82,7 @@ public final class PacketFeed extends Feed {
     this.matcher = new ReplyMatcher(site, registers);
     this.unread = new UnreadRequests(site, host, registers);
     this.drain = new LinkDrain(site, new Probes(site, host, registers), port);
-    this.replayEnd = new ReplayEnd(site, registers, unread, proof, matcher, losses);
+    this.replayEnd = new ReplayEnd(this, unread, proof, matcher, losses);
     this.held = new HeldReplies(parts, proof, losses);
     this.answeredAt = registers.get(READ);
     this.answered = registers.get(READ_NUMBER);
@@ -263,16 +263,11 @@ public final class PacketFeed extends Feed {
     if (nowNs >= doubtNs()) {
       return Long.MAX_VALUE;
     }
-    long knownNs = registers.isReplaying() ? range.replayKnownNs() : nowNs;
     for (int step = 0; step < ENTRIES_MAX; step++) {
       long offset = sent();
-      if (counts(offset) && range.replaysAfter(lastSent())) {
-        registers.set(COUNTS_FROM, offset + 1);
-      } else if (counts(offset) && knownNs > nowNs) {
-        return knownNs;
-      }
-      if (counts(offset) && !replayEnd.tryToPass()) {
-        return replayEnd.dueNs();
+      long passNs = replayEnd.tryToPass(offset);
+      if (passNs > nowNs) {
+        return passNs;
       }
       LogEntry entry = waiting != null && waitingAt == offset ? waiting : log.writtenAt(offset);
       isBlocked = false;

@@ -24,6 +24,9 @@ final class Probes {
   /** The most that the host's count can reach without a new probe; -1 before the first look. */
   private long before = -1;
 
+  /** True if an earlier look has already shown a new probe. */
+  private boolean wasSeen;
+
   Probes(Site site, Host host, HostRegisters registers) {
     this.site = site;
     this.host = host;
@@ -33,6 +36,21 @@ final class Probes {
   /** Only the probes that are sent from now on are new. */
   void begin() {
     before = -1;
+    wasSeen = false;
+  }
+
+  /**
+   * Takes a look that misses requests. The requests are lost if two such looks have shown a new
+   * probe, since one look does not read all of the kernel's figures at the same moment.
+   */
+  boolean confirmLoss(HostKeeper.Look look) {
+    boolean hasArrived = haveArrived(look);
+    if (hasArrived && wasSeen) {
+      writeOff();
+      return true;
+    }
+    wasSeen |= hasArrived;
+    return false;
   }
 
   /** True if the look shows a new probe. Otherwise sends further probes. */

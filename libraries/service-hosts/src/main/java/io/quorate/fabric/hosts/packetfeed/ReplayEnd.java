@@ -1,28 +1,38 @@
 package io.quorate.fabric.hosts.packetfeed;
 
-import io.quorate.fabric.hosts.feed.HostRegisters;
-import io.quorate.fabric.hosts.site.Site;
+import static io.quorate.fabric.hosts.feed.HostRegisters.Field.COUNTS_FROM;
+
+import io.quorate.fabric.hosts.feed.Feed;
 
 /**
- * Holds new requests back until a replaying server has repeated all recorded replies.
+ * Holds new requests back until a replaying server has repeated all recorded replies. The replay
+ * grows if other hosts turn out to have answered further requests.
  *
  * <p>A replayed request that has had no reply may still get a late one. Without request ids, that
  * reply would be taken for the reply to a new request. So new requests also wait until no such
  * reply is due.
  */
 record ReplayEnd(
-    Site site,
-    HostRegisters registers,
-    UnreadRequests unread,
-    Proof proof,
-    ReplyMatcher matcher,
-    LostDatagrams losses) {
-  /** Ends the host's replay if no reply is still due. Returns true if new requests may be sent. */
-  boolean tryToPass() {
-    if (registers.isReplaying() && dueNs() <= site.nowNs()) {
-      registers.setReplaying(false);
+    Feed feed, UnreadRequests unread, Proof proof, ReplyMatcher matcher, LostDatagrams losses) {
+
+  /**
+   * Ends the replay before the entry at this offset, if no reply is still due. Returns when the
+   * entry may be sent.
+   */
+  long tryToPass(long offset) {
+    if (!feed.registers.isReplaying()) {
+      return Long.MIN_VALUE;
     }
-    return !registers.isReplaying();
+    long knownNs = feed.range.replayKnownNs();
+    if (feed.counts(offset) && feed.range.replaysAfter(feed.lastSent())) {
+      feed.registers.set(COUNTS_FROM, offset + 1);
+    }
+    if (!feed.counts(offset)) {
+      return Long.MIN_VALUE;
+    }
+    long untilNs = knownNs > feed.site.nowNs() ? knownNs : dueNs();
+    feed.registers.setReplaying(untilNs > feed.site.nowNs());
+    return untilNs;
   }
 
   /**
@@ -32,7 +42,7 @@ record ReplayEnd(
     if (!unread.isEmpty() || proof.isOpenAt(Long.MAX_VALUE)) {
       return Long.MAX_VALUE;
     }
-    return site.setup.requestId() == null && matcher.hasMoreSilences(losses.recent())
+    return feed.site.setup.requestId() == null && matcher.hasMoreSilences(losses.recent())
         ? matcher.lastReplyDueNs()
         : Long.MIN_VALUE;
   }

@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * for a look at the host's count of datagrams. Say 7, 8 and 9 were sent and only 9 is answered. A
  * count of 9 means that 7 and 8 need no reply, or that theirs were lost, and 9's may vote. A count
  * of 8 means that the server has run 9 on a wrong state. Had none been answered, a count of 6 would
- * let the feed send all three again, once a {@link LossCheck} has shown that they are not just
- * late.
+ * let the feed send all three again, once {@link Probes} have shown that they are not just late.
  */
 final class UnreadRequests {
 
@@ -46,7 +45,7 @@ final class UnreadRequests {
 
   private final Site site;
   private final HostRegisters registers;
-  private final LossCheck lossCheck;
+  private final Probes probes;
 
   /** Oldest first. */
   private final ArrayDeque<SentRequest> requests = new ArrayDeque<>();
@@ -74,7 +73,7 @@ final class UnreadRequests {
   UnreadRequests(Site site, Host host, HostRegisters registers) {
     this.site = site;
     this.registers = registers;
-    this.lossCheck = new LossCheck(new Probes(site, host, registers));
+    this.probes = new Probes(site, host, registers);
     this.progressNs = site.nowNs();
     this.resentNs = progressNs;
   }
@@ -122,7 +121,7 @@ final class UnreadRequests {
     isCounted = false;
     bytes += sent.request.payload().length;
     cautious = Math.max(0, cautious - 1);
-    lossCheck.reset();
+    probes.begin();
   }
 
   /** Drops the oldest requests, as far as they are known to be read. */
@@ -137,7 +136,7 @@ final class UnreadRequests {
   void clear() {
     requests.clear();
     bytes = 0;
-    lossCheck.reset();
+    probes.begin();
   }
 
   /** The requests may have been lost in the switch, so the next must not overtake them. */
@@ -177,10 +176,10 @@ final class UnreadRequests {
       return Fate.UNDECIDED;
     }
     if (look.hasQueue()) {
-      lossCheck.reset();
+      probes.begin();
       return Fate.QUEUED;
     }
-    if (!lossCheck.isLost(look)) {
+    if (!probes.confirmLoss(look)) {
       return Fate.MISSING;
     }
     cautious = caution;
@@ -204,6 +203,6 @@ final class UnreadRequests {
       each.activeNs = each.isRead ? each.activeNs : site.nowNs();
       each.isRead = true;
     }
-    lossCheck.reset();
+    probes.begin();
   }
 }

@@ -79,6 +79,11 @@ final class HostLife {
     return reason;
   }
 
+  /** True if the host needs a new server, or has one that is not fed yet. */
+  boolean awaitsState() {
+    return phase != Phase.FED && phase != Phase.KEPT;
+  }
+
   boolean isSilent() {
     return silentAt >= 0;
   }

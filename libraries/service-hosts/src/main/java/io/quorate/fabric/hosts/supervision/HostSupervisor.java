@@ -18,8 +18,6 @@ import io.quorate.fabric.hosts.site.Note.Health;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.states.Shelf;
-import io.quorate.fabric.hosts.states.StateCopy;
-import io.quorate.fabric.hosts.supervision.HostStatus.State;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +26,6 @@ import org.jspecify.annotations.Nullable;
  * the server ends or diverges, the host is taken out of service and normally gets a new server.
  */
 public final class HostSupervisor {
-
-  /** The advice in the status of a host that is kept out of service, outside deterministic mode. */
-  private static final String REMEDY =
-      "; use --deterministic or --request-id, or accept the host with `quorate live trust`";
-
-  /** How many failed replays are retried without backoff, if packet loss is the cause. */
-  private static final int QUICK_REPEATS = 20;
 
   public final Host host;
   public final Feed feed;
@@ -47,7 +38,6 @@ public final class HostSupervisor {
 
   private final PacketLog log;
   private final SavedStates states;
-  private final StateCopy copy;
   private final LookTimes looks = new LookTimes();
   private final KeeperCalls calls;
   private final HostLife life;
@@ -55,6 +45,8 @@ public final class HostSupervisor {
   private final Replacement replacement;
   private final HostSaves saves;
   private final StartingFiles starting;
+  private final WrongReplies wrongReplies;
+  private final StatusReport statusReport;
 
   /**
    * Servers are identified by their socket ids. These two fields name the host's last server that
@@ -81,13 +73,14 @@ public final class HostSupervisor {
     this.log = feed.log;
     this.fatalSearch = feed.fatalSearch;
     this.states = shelf.states();
-    this.copy = shelf.copy();
     this.calls = new KeeperCalls(site, host, wake);
     this.life = new HostLife(feed, warnings, this::cancelSave);
     this.tries = life.tries;
     this.replacement = new Replacement(site, life, calls, states, starting);
     this.shortcut = new Shortcut(site, warnings, feed, log, shelf, pace);
     this.saves = new HostSaves(site, life, calls, shelf);
+    this.wrongReplies = new WrongReplies(life, calls, saves, replacement, states);
+    this.statusReport = new StatusReport(life, shelf, starting);
   }
 
   public boolean isFed() {
@@ -106,7 +99,7 @@ public final class HostSupervisor {
 
   /** True if it needs a new server, or has one that is not fed yet. */
   public boolean awaitsState() {
-    return !isFed() && life.phase() != Phase.KEPT;
+    return life.awaitsState();
   }
 
   /** True if its server takes requests. */
@@ -213,65 +206,7 @@ public final class HostSupervisor {
 
   /** An edge has found the host's reply to this request wrong. */
   public void outvoted(Note.Outvoted verdict, String request) {
-    if (life.phase() != Phase.FED || !feed.voter().equals(verdict.voter())) {
-      tries.show(verdict.request(), verdict.replies());
-      return;
-    }
-    tries.add(verdict.request(), verdict.replies());
-    saves.distrust();
-    String replies = verdict.replies().text(verdict.isMajority() ? "a majority" : "other hosts");
-    life.spoilOrKeep(
-        Kind.CONTRADICTED,
-        "answered " + request + " with " + replies + feed.likelyCause(),
-        verdict.mayRestart());
-    if (life.phase() == Phase.WRONG) {
-      calls.backoff.extend();
-      states.discard();
-    }
-  }
-
-  /** Repeats a replay in which the link has lost a reply. The server is not blamed for the loss. */
-  private void repeatReplay(Feed.Failure failure) {
-    life.spoilOrKeep(Kind.MISSED, failure.describe(), !feed.voter().isOriginal());
-    if (feed.range.failures() > QUICK_REPEATS) {
-      calls.backoff.extend();
-    }
-  }
-
-  private void failed(Feed.Failure failure) {
-    feed.range.failAt(failure.request().number());
-    if (failure.kind() == Feed.Failure.Kind.LOST) {
-      repeatReplay(failure);
-      return;
-    }
-    if (failure.kind() == Feed.Failure.Kind.MISSING && feed.hasCounted()) {
-      life.spoilOrKeep(
-          Kind.MISSED,
-          "must replay the log, because its reply to %s is in doubt"
-              .formatted(failure.request().describe()),
-          true);
-      return;
-    }
-    Note.Voter voter = feed.voter();
-    boolean hasCounted = feed.hasCounted();
-    tries.add(voter, failure);
-    saves.distrust();
-    String cause =
-        site.isStepped
-            ? feed.likelyCause()
-            : failure.kind() == Feed.Failure.Kind.MISSING
-                ? ", as if that reply were late, or its server not deterministic"
-                : ", as if its server were not deterministic";
-    boolean mayRestart = !voter.isOriginal() || failure.kind() == Feed.Failure.Kind.MISSING;
-    life.spoilOrKeep(Kind.UNPROVEN, failure.describe() + cause, mayRestart);
-    if (life.phase() == Phase.WRONG) {
-      calls.backoff.extend();
-    }
-    if (failure.kind() == Feed.Failure.Kind.MISSING && replacement.loaded().offset() > 0) {
-      states.setAsideUpTo(failure.request().offset());
-    } else if (!hasCounted) {
-      states.setAside(replacement.loaded());
-    }
+    wrongReplies.outvoted(verdict, request);
   }
 
   /** The host may have had packets that the group, or the switch's registers, no longer know of. */
@@ -336,7 +271,7 @@ public final class HostSupervisor {
     followUnfinished();
     Feed.Failure failure = life.phase() == Phase.FED ? feed.prove(look, asked) : null;
     if (failure != null) {
-      failed(failure);
+      wrongReplies.failed(failure);
     }
   }
 
@@ -455,54 +390,6 @@ public final class HostSupervisor {
   }
 
   public HostStatus status(boolean isServed, boolean hasGap) {
-    long read = life.phase() == Phase.FED ? feed.read() : 0;
-    long behind = Math.max(0, log.requests() - read);
-    State state = isServed ? state(hasGap) : State.NOT_SERVED;
-    String awaited = awaited();
-    String why =
-        switch (state) {
-          case IN_STEP -> "";
-          case NOT_SERVED -> "its switch is not a learner";
-          case DOWN -> "no server listens on port " + site.fabric.service().udpPort();
-          case GIVEN_UP ->
-              "the packet log no longer reaches back to its first request, and no state is saved";
-          case OUT_OF_STEP ->
-              life.reason() + (keeper.canRestart() ? "" : "; restart its server, empty");
-          case SILENT -> life.reason();
-          case KEPT_OUT -> life.reason() + (site.isStepped ? "" : REMEDY);
-          case CATCHING_UP ->
-              hasGap ? "its switch lacks packets" : awaited.isEmpty() ? life.reason() : awaited;
-        };
-    boolean isHalted = isFed() && feed.isIdle() && fatalSearch.fatalStep() == read + 1;
-    return new HostStatus(host.name(), state, read, behind, why, 0, isHalted);
-  }
-
-  private String awaited() {
-    if (awaitsState() && !starting.areReady()) {
-      return "it waits for the files of a restart";
-    }
-    return life.phase() == Phase.EMPTY ? feed.awaited() : "";
-  }
-
-  private State state(boolean hasGap) {
-    if (life.phase() == Phase.FED) {
-      boolean isBehind = hasGap || !feed.isInStep();
-      return life.isSilent() ? State.SILENT : isBehind ? State.CATCHING_UP : State.IN_STEP;
-    }
-    if (life.phase() == Phase.KEPT) {
-      return State.KEPT_OUT;
-    }
-    if (!starting.areReady() || log.restart() != null) {
-      return State.CATCHING_UP;
-    }
-    if (seen.socket() == 0) {
-      return State.DOWN;
-    }
-    if (states.origin() == null && (!states.canSave() || copy.isSearchLong())) {
-      return State.GIVEN_UP;
-    }
-    // The next look may keep the host out, so the user must not be asked for a restart before it.
-    boolean needsRestart = life.phase() == Phase.WRONG && !tries.awaitsLook();
-    return needsRestart ? State.OUT_OF_STEP : State.CATCHING_UP;
+    return statusReport.of(seen, isServed, hasGap);
   }
 }

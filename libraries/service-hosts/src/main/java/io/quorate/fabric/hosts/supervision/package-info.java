@@ -44,11 +44,11 @@
  * <p>The replies to later requests then vote. The status says <em>in step</em> once the host is
  * also near the end of the log.
  *
- * <p>A failed proof leads to WRONG, and so to a new server. Its replay sends one request at a time
- * where the proof failed. A different or missing reply uses up a try, and the third such failure
- * leads to KEPT ({@code FailedTries}). A reply that the link has lost uses up no try, and neither
- * does a restart of the switch. The operator ends KEPT with {@code live trust}, which waives the
- * proof, or with {@code live resync}, which discards the server.
+ * <p>A failed proof leads to WRONG, and so to a new server ({@code WrongReplies}). Its replay sends
+ * one request at a time where the proof failed. A different or missing reply uses up a try, and the
+ * third such failure leads to KEPT ({@code FailedTries}). A reply that the link has lost uses up no
+ * try, and neither does a restart of the switch. The operator ends KEPT with {@code live trust},
+ * which waives the proof, or with {@code live resync}, which discards the server.
  *
  * <p>A host goes from FED straight to KEPT if a restart might erase the only copy of a write. That
  * applies to an <em>original</em>, whose server has run since the first request, if it fails a

@@ -1,0 +1,101 @@
+package io.quorate.fabric.hosts.supervision;
+
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.states.SavedStates;
+
+/**
+ * Takes a host out of service after a wrong or missing reply, and decides whether its server may be
+ * restarted. Saved states that may hold the same error are not used again.
+ */
+final class WrongReplies {
+
+  /** How many failed replays are retried without backoff, if packet loss is the cause. */
+  private static final int QUICK_REPEATS = 20;
+
+  private final HostLife life;
+  private final Feed feed;
+  private final KeeperCalls calls;
+  private final HostSaves saves;
+  private final Replacement replacement;
+  private final SavedStates states;
+
+  WrongReplies(
+      HostLife life,
+      KeeperCalls calls,
+      HostSaves saves,
+      Replacement replacement,
+      SavedStates states) {
+    this.life = life;
+    this.feed = life.feed;
+    this.calls = calls;
+    this.saves = saves;
+    this.replacement = replacement;
+    this.states = states;
+  }
+
+  /** An edge has found the host's reply to this request wrong. */
+  void outvoted(Note.Outvoted verdict, String request) {
+    if (life.phase() != Phase.FED || !feed.voter().equals(verdict.voter())) {
+      life.tries.show(verdict.request(), verdict.replies());
+      return;
+    }
+    life.tries.add(verdict.request(), verdict.replies());
+    saves.distrust();
+    String replies = verdict.replies().text(verdict.isMajority() ? "a majority" : "other hosts");
+    life.spoilOrKeep(
+        Kind.CONTRADICTED,
+        "answered " + request + " with " + replies + feed.likelyCause(),
+        verdict.mayRestart());
+    if (life.phase() == Phase.WRONG) {
+      calls.backoff.extend();
+      states.discard();
+    }
+  }
+
+  /** The host has failed its proof. */
+  void failed(Feed.Failure failure) {
+    feed.range.failAt(failure.request().number());
+    if (failure.kind() == Feed.Failure.Kind.LOST) {
+      repeatReplay(failure);
+      return;
+    }
+    if (failure.kind() == Feed.Failure.Kind.MISSING && feed.hasCounted()) {
+      life.spoilOrKeep(
+          Kind.MISSED,
+          "must replay the log, because its reply to %s is in doubt"
+              .formatted(failure.request().describe()),
+          true);
+      return;
+    }
+    Note.Voter voter = feed.voter();
+    boolean hasCounted = feed.hasCounted();
+    life.tries.add(voter, failure);
+    saves.distrust();
+    String cause =
+        feed.site.isStepped
+            ? feed.likelyCause()
+            : failure.kind() == Feed.Failure.Kind.MISSING
+                ? ", as if that reply were late, or its server not deterministic"
+                : ", as if its server were not deterministic";
+    boolean mayRestart = !voter.isOriginal() || failure.kind() == Feed.Failure.Kind.MISSING;
+    life.spoilOrKeep(Kind.UNPROVEN, failure.describe() + cause, mayRestart);
+    if (life.phase() == Phase.WRONG) {
+      calls.backoff.extend();
+    }
+    if (failure.kind() == Feed.Failure.Kind.MISSING && replacement.loaded().offset() > 0) {
+      states.setAsideUpTo(failure.request().offset());
+    } else if (!hasCounted) {
+      states.setAside(replacement.loaded());
+    }
+  }
+
+  /** Repeats a replay in which the link has lost a reply. The server is not blamed for the loss. */
+  private void repeatReplay(Feed.Failure failure) {
+    life.spoilOrKeep(Kind.MISSED, failure.describe(), !feed.voter().isOriginal());
+    if (feed.range.failures() > QUICK_REPEATS) {
+      calls.backoff.extend();
+    }
+  }
+}
