@@ -140,9 +140,19 @@ public final class TableSession {
     }
   }
 
-  /** Runs a task once the switch has confirmed the last update; never if that fails. */
+  /**
+   * Runs a task once the switch has confirmed the last update; never if that fails. The session is
+   * not in step before the task has run, so no status can show only half of a confirmation.
+   */
   public void whenConfirmed(Runnable task) {
-    await(lastUpdate, _ -> task.run(), _ -> {});
+    unconfirmed++;
+    await(
+        lastUpdate,
+        _ -> {
+          unconfirmed--;
+          task.run();
+        },
+        _ -> {});
   }
 
   /** The switch has reported that somebody else may have changed it. */

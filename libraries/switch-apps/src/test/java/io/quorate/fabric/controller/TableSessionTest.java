@@ -101,6 +101,15 @@ final class TableSessionTest {
   }
 
   @Test
+  void aSessionIsInStepOnlyAfterTheTasksThatAwaitAConfirmation() {
+    session.whenConfirmed(() -> heard.add("confirmed"));
+    assertThat(session.isInStep()).isFalse();
+    runFor(0);
+    assertThat(heard).containsExactly("confirmed");
+    assertThat(session.isInStep()).isTrue();
+  }
+
+  @Test
   void aStoppedSessionIgnoresLateAnswersAndAuditsNoMore() {
     isRefusing = true;
     add(flow(2, 0));
