@@ -50,6 +50,7 @@ nav:
       - run/live.md
       - run/machines.md
       - run/doctor.md
+      - run/rare-limits.md
   - Files:
       - files/fabric-file.md
       - files/fault-file.md
