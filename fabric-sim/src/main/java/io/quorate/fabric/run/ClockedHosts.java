@@ -53,7 +53,7 @@ final class ClockedHosts {
   /** An idle fabric is watched for so long, and may add so many ticks. */
   static final long IDLE_NS = 1_000_000_000;
 
-  private static final int IDLE_TICKS_MAX = 2;
+  static final int IDLE_TICKS_MAX = 2;
   private static final int STRAY_ONE_IN = 64;
 
   /**
@@ -341,10 +341,9 @@ final class ClockedHosts {
 
   /**
    * Call when clients have been silent for {@link #IDLE_NS}. A new leader may still have ordered
-   * old requests, so only the ticks that fired no timer count.
+   * old requests, so {@code added} counts only the ticks that fired no timer.
    */
-  void checkIdle(long idleTicksBefore) {
-    long added = steps.idleTicks() - idleTicksBefore;
+  void checkIdle(long added) {
     if (added > IDLE_TICKS_MAX) {
       report.violation(
           Invariant.IDLE_LOG.broken(

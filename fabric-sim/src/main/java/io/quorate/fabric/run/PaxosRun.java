@@ -155,14 +155,30 @@ final class PaxosRun implements Simulation {
 
   private void watchIdle(RunLoop loop) {
     for (ClockedHosts each : clocked()) {
-      long before = each.steps.idleTicks();
-      if (loop.goesOn()) {
-        loop.runUntil(loop.nowNs() + ClockedHosts.IDLE_NS);
+      long electionsBefore = elections();
+      long ticks = countIdleTicks(loop, each);
+      // A new leader proposes the open slots of earlier leaders again, and those may hold ticks
+      // from before the idle time. The ticks are then counted once more, after that election.
+      if (ticks > ClockedHosts.IDLE_TICKS_MAX && elections() > electionsBefore) {
+        ticks = countIdleTicks(loop, each);
       }
       if (loop.goesOn()) {
-        each.checkIdle(before);
+        each.checkIdle(ticks);
       }
     }
+  }
+
+  /** Runs on without clients, and returns how many ticks have fired no timer meanwhile. */
+  private static long countIdleTicks(RunLoop loop, ClockedHosts hosts) {
+    long before = hosts.steps.idleTicks();
+    if (loop.goesOn()) {
+      loop.runUntil(loop.nowNs() + ClockedHosts.IDLE_NS);
+    }
+    return hosts.steps.idleTicks() - before;
+  }
+
+  private long elections() {
+    return context.counted(each -> each.leaders().elections());
   }
 
   /**
@@ -266,7 +282,7 @@ final class PaxosRun implements Simulation {
         context.scenario.durationNs(),
         context.counts().answered(),
         slots(),
-        (int) context.counted(each -> each.leaders().elections()),
+        (int) elections(),
         context.faults.active().size());
   }
 
