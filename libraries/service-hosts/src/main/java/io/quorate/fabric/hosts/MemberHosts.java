@@ -359,15 +359,20 @@ final class MemberHosts {
     }
   }
 
-  /** Returns false if the verdict is on a host of another member. */
-  private boolean take(Note.Outvoted verdict, boolean mayBeExempt) {
+  /**
+   * Passes an edge's verdict to the host's supervisor, and returns false if another member has that
+   * host. A verdict on an unsure reply is ignored if the user lets the reply differ.
+   */
+  private boolean take(Note.Outvoted verdict, boolean isUnsure) {
     HostSupervisor host = byIndex[verdict.voter().host()];
     Request request = requestAt(verdict.request());
     boolean isExempt =
-        mayBeExempt && (request == null ? site.setup.mayDiffer() != null : site.mayDiffer(request));
+        isUnsure && (request == null ? site.setup.mayDiffer() != null : site.mayDiffer(request));
     if (host != null && !isExempt) {
       host.outvoted(
-          verdict, request == null ? "a request that has left the log" : request.describe());
+          verdict,
+          request == null ? "a request that has left the log" : request.describe(),
+          isUnsure);
     }
     return host != null;
   }

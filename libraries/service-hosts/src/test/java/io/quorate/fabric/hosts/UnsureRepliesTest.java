@@ -72,6 +72,46 @@ class UnsureRepliesTest {
   }
 
   @Test
+  void aLostVoteOfAnotherHostDoesNotHideTheRefusal() {
+    rack.losesNote = note -> note instanceof Note.Vote vote && vote.request() == 0 && isOfH1(vote);
+    refuseAWriteOn("h2");
+
+    assertThat(rack.events(Kind.CONTRADICTED)).singleElement().asString().startsWith("h2 answered");
+  }
+
+  private static boolean isOfH1(Note.Vote vote) {
+    return vote.voters().getFirst().host() == 0;
+  }
+
+  @Test
+  void doubtsThatAReplaySettlesKeepNoHostOut() {
+    rack.started();
+    for (int doubts = 1; doubts <= 4; doubts++) {
+      rack.ask("quiet");
+      refusing.add("h2");
+      rack.ask("write");
+      refusing.clear();
+      int expected = doubts;
+      rack.runUntil(() -> rack.events(Kind.BACK).size() == expected);
+    }
+
+    assertThat(rack.events(Kind.KEPT_OUT)).isEmpty();
+  }
+
+  @Test
+  void restartedHostsCannotPutAnOriginalInDoubt() {
+    rack.started().ask("add");
+    Stream.of("h2", "h3").map(rack::server).forEach(Server::restart);
+    rack.runUntil(() -> rack.events(Kind.BACK).size() == 2);
+    rack.ask("quiet");
+    refusing.addAll(List.of("h2", "h3"));
+
+    rack.ask("write");
+
+    assertThat(rack.status("h1").state()).isEqualTo(State.IN_STEP);
+  }
+
+  @Test
   void aReplyThatMayDifferCostsNoHostItsPlace() {
     rack.mayDiffer = Pattern.compile("write");
     refuseAWriteOn("h2");

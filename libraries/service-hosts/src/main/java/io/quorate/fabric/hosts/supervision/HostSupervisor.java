@@ -205,8 +205,8 @@ public final class HostSupervisor {
   }
 
   /** An edge has found the host's reply to this request wrong. */
-  public void outvoted(Note.Outvoted verdict, String request) {
-    wrongReplies.outvoted(verdict, request);
+  public void outvoted(Note.Outvoted verdict, String request, boolean isUnsure) {
+    wrongReplies.outvoted(verdict, request, isUnsure);
   }
 
   /** The host may have had packets that the group, or the switch's registers, no longer know of. */

@@ -35,13 +35,18 @@ final class WrongReplies {
     this.states = states;
   }
 
-  /** An edge has found the host's reply to this request wrong. */
-  void outvoted(Note.Outvoted verdict, String request) {
+  /**
+   * An edge has found the host's reply to this request wrong. A verdict on an unsure reply uses up
+   * no try, because the replay will show whether the server really differs.
+   */
+  void outvoted(Note.Outvoted verdict, String request, boolean isUnsure) {
     if (life.phase() != Phase.FED || !feed.voter().equals(verdict.voter())) {
       life.tries.show(verdict.request(), verdict.replies());
       return;
     }
-    life.tries.add(verdict.request(), verdict.replies());
+    if (!isUnsure) {
+      life.tries.add(verdict.request(), verdict.replies());
+    }
     saves.distrust();
     String replies = verdict.replies().text(verdict.isMajority() ? "a majority" : "other hosts");
     life.spoilOrKeep(

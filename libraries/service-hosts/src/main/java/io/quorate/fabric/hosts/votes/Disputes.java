@@ -193,7 +193,10 @@ final class Disputes {
       if (agreed != null && !poll.sure(agreed.hosts).isEmpty()) {
         accuse(poll, round, agreed, _ -> true);
       }
-      if (agreed != null && !poll.unsure.isEmpty() && !site.isStepped) {
+      if (agreed != null
+          && !poll.unsure.isEmpty()
+          && !site.isStepped
+          && site.fabric.service().agree() != 1) {
         doubt(poll, round, agreed);
       }
     }
@@ -246,11 +249,9 @@ final class Disputes {
     boolean isMajority = isMajority(round, right);
     boolean hasOriginal = electorate.hasOriginal(poll.sure(right.hosts));
     String others = isMajority ? "a majority" : names(right);
-    BitSet alsoRight = poll.senders(right.payload);
     for (Option each : List.copyOf(round.options)) {
       BitSet wrong = poll.sure(each.hosts);
-      // A host that has sent both datagrams shows that the rounds have only shifted by a loss.
-      if (wrong.isEmpty() || each.hosts.intersects(alsoRight) || poll.wasAgreed(each.payload)) {
+      if (wrong.isEmpty() || poll.isShifted(each, right)) {
         continue;
       }
       Difference difference = format.difference(each.payload, right.payload);
@@ -264,15 +265,20 @@ final class Disputes {
     }
   }
 
-  /** Reports the hosts that differ from the agreed datagram, if no late reply can explain that. */
+  /**
+   * Reports the hosts that differ from the agreed datagram, if no late reply can explain that.
+   * Restarted hosts cannot put an original in doubt.
+   */
   private void doubt(Poll poll, Round round, Option right) {
     boolean isMajority = isMajority(round, right);
     boolean hasOriginal = electorate.hasOriginal(right.hosts);
     for (Option each : round.options) {
+      if (poll.isShifted(each, right)) {
+        continue;
+      }
       for (int host : each.hosts.stream().toArray()) {
-        if (each != right
-            && site.fabric.service().agree() != 1
-            && past.hasReplaced(host, poll.socket, each, right)) {
+        if ((hasOriginal || !electorate.isOriginal(host))
+            && past.hasReplaced(host, poll, each, right)) {
           Difference difference = format.difference(each.payload, right.payload);
           tell(host, new Note.Doubted(verdict(host, poll, isMajority, hasOriginal, difference)));
         }

@@ -61,9 +61,9 @@ final class Electorate {
     }
   }
 
-  /** The offset from which the host's present server has been voting. */
-  long votesFrom(int host) {
-    return first[host];
+  /** True if the poll lies between the first and the latest vote of the host's present server. */
+  boolean spans(int host, Poll poll) {
+    return first[host] <= poll.request && poll.request <= latest[host];
   }
 
   /** The request has waited too long: the hosts that have not come to it stop counting. */

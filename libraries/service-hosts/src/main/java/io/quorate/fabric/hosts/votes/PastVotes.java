@@ -5,6 +5,7 @@ import io.quorate.fabric.hosts.votes.Poll.Round;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.SequencedCollection;
+import java.util.stream.Stream;
 
 /**
  * Compares hosts over all polls that an edge remembers, where one poll cannot show which host is
@@ -15,24 +16,24 @@ import java.util.SequencedCollection;
 record PastVotes(SequencedCollection<Poll> polls, Electorate electorate) {
 
   /**
-   * True if a host has sent its own datagram in place of the right one. A late reply cannot explain
-   * that: the client's socket has had the former more often from this host than from each host of
-   * the right option, and the latter less often.
+   * True if a host has sent its own datagram in place of the right one, and no late reply explains
+   * that. The host has then sent its own datagram more often than every host of the right option,
+   * and the right datagram less often than one of those hosts.
    */
-  boolean hasReplaced(int host, long socket, Option own, Option right) {
-    return !right.hosts.isEmpty()
-        && right.hosts.stream()
-            .allMatch(
-                other ->
-                    surplus(host, other, socket, own.payload) > 0
-                        && surplus(host, other, socket, right.payload) < 0);
+  boolean hasReplaced(int host, Poll poll, Option own, Option right) {
+    return right.hosts.stream().allMatch(other -> surplus(host, other, poll, own.payload) > 0)
+        && right.hosts.stream().anyMatch(other -> surplus(host, other, poll, right.payload) < 0);
   }
 
-  /** How many more copies of a datagram one host has sent to a socket than another host. */
-  private int surplus(int host, int other, long socket, byte[] payload) {
-    long from = Math.max(electorate.votesFrom(host), electorate.votesFrom(other));
-    return polls.stream()
-        .filter(poll -> poll.socket == socket && poll.request >= from)
+  /**
+   * How many more copies of a datagram one host has sent to the poll's socket than another host.
+   * Only the requests count that the present servers of both hosts have reached.
+   */
+  private int surplus(int host, int other, Poll judged, byte[] payload) {
+    // The judged poll is no longer among the polls if the edge is about to forget that poll.
+    return Stream.concat(Stream.of(judged), polls.stream().filter(poll -> poll != judged))
+        .filter(poll -> poll.socket == judged.socket)
+        .filter(poll -> electorate.spans(host, poll) && electorate.spans(other, poll))
         .flatMap(poll -> poll.rounds.stream())
         .flatMap(round -> round.options.stream())
         .filter(option -> Arrays.equals(option.payload, payload))

@@ -217,8 +217,16 @@ final class Poll {
     return false;
   }
 
+  /**
+   * True if an option may differ from the right one only because a lost datagram has shifted the
+   * rounds. One of its hosts has then sent the right datagram too, or its own was agreed elsewhere.
+   */
+  boolean isShifted(Option option, Option right) {
+    return option.hosts.intersects(senders(right.payload)) || wasAgreed(option.payload);
+  }
+
   /** True if a majority has sent this datagram in some round. */
-  boolean wasAgreed(byte[] payload) {
+  private boolean wasAgreed(byte[] payload) {
     return rounds.stream()
         .limit(agreed)
         .map(each -> each.agreed)
@@ -233,7 +241,7 @@ final class Poll {
   }
 
   /** The hosts that have sent this datagram in any round. */
-  BitSet senders(byte[] payload) {
+  private BitSet senders(byte[] payload) {
     BitSet hosts = new BitSet();
     for (Round round : rounds) {
       round.options.stream()

@@ -294,12 +294,12 @@ public final class ReplyVotes {
     }
     return round.options.stream()
         .filter(each -> each.hosts.cardinality() >= service.agree() && poll.continues(each))
-        .max(this::compare)
+        .max((one, other) -> compare(one, other, round))
         .orElse(null);
   }
 
   /** Positive if the client should get the first of two datagrams that both lack a majority. */
-  private int compare(Option one, Option other) {
+  private int compare(Option one, Option other, Round round) {
     int bySize = Integer.compare(one.hosts.cardinality(), other.hosts.cardinality());
     if (service.agree() != Service.MAJORITY) {
       return bySize;
@@ -309,7 +309,8 @@ public final class ReplyVotes {
     if (byOrigin != 0) {
       return byOrigin;
     }
-    return bySize != 0 ? bySize : past.compare(one.hosts, other.hosts);
+    boolean isTie = bySize == 0 && round.options.size() == 2;
+    return isTie ? past.compare(one.hosts, other.hosts) : bySize;
   }
 
   private void pass(Poll poll, Option option) {
