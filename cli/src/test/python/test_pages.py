@@ -91,6 +91,9 @@ class Pages(Case):
     def test_redis(self):
         commands = block("../README.md", "--tcp")
         self.assertRegex(self.type(commands), r"(?m)^OK$")
+        # The first killed process may take others with it, and `kill` then fails for those.
+        crash = block("run/listen.md", "colour").replace("-KILL", "-KILL || true")
+        self.assertRegex(self.type(crash), r"(?m)^blue$")
         page = "run/tcp.md"
         self.assertEqual(block(page, "colour"), commands)
         self.assertRegex(self.type(block(page, "live run").splitlines()[0]), r"history +linearizable")

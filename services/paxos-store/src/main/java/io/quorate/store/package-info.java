@@ -40,9 +40,6 @@
  * in JSON may be four times as large. A client that stalls is closed after 60 s, and a connection
  * without a call after 10 minutes. All users and roles together may take 4 MiB.
  *
- * <p><b>Transactions.</b> One transaction may return 64 MiB. A range outside a transaction has no
- * limit. One transaction may go through 1,000,000 keys, or 16 times that many if it only reads.
- *
  * <p><b>Memory of a key.</b> Each version of a key takes the size of the key, the size of the
  * value, and 128 bytes.
  *
