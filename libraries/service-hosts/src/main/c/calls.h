@@ -29,12 +29,13 @@
 #define WORLD_FILES WORLD "/files"
 #define WORLD_TEMPORARY WORLD "/tmp"
 #define WORLD_SHARED WORLD "/shm" /* also mounted as /dev/shm */
-#define WORLD_OWN WORLD "/own"    /* what the server has written below /tmp */
+/* This folder is the server's private /tmp. The server's writes below /tmp are redirected here. */
+#define WORLD_OWN WORLD "/own"
 #define WORLD_LIBRARY WORLD "/libquorate-inside.so"
 
 /*
- * The folder with kept copies of the machine's files that the server has read, which a replay
- * needs. A saved image of the server includes only the kept copies that the server has open.
+ * This folder holds copies of the programs, libraries and settings that the server has read, so
+ * that a replay can read the same bytes. An image of the server includes only the open copies.
  */
 #define OUTSIDE_COPIES "/run/quorate-outside"
 
@@ -44,10 +45,16 @@
 /* Tells the library that its program runs inside a server. The value is 0, or 1 + the state_id. */
 #define INSIDE_VARIABLE "QUORATE_INSIDE"
 
-/* Quorate's options for the library, which the server does not see. */
+/*
+ * These environment variables pass Quorate's options to the preloaded library, which hides the
+ * variables from the server.
+ */
 #define TIMEOUT_VARIABLE "QUORATE_START_TIMEOUT"
 #define SECCOMP_VARIABLE "QUORATE_SECCOMP"
-/* Names the machine's folder with the copies of the files that the server has read. */
+/*
+ * This environment variable names the folder in which Quorate saves a copy of each file that the
+ * server reads, for later replays.
+ */
 #define OUTSIDE_VARIABLE "QUORATE_OUTSIDE"
 #define TMP_VARIABLE "QUORATE_SHARED_TMP"
 
@@ -64,7 +71,10 @@ long forward(void);
 /* Names what the library cannot do in the server's output, and returns the negative error. */
 long refuse(const char *what, int error);
 
-/* Advice for the user on the system call that was last refused. Ends a sentence; may be empty. */
+/*
+ * Returns a hint to append to the error message about the last system call that the preloaded
+ * library refused. The hint is empty if there is no advice for that call.
+ */
 const char *advice_on_refusal(void);
 
 /* Names something that the library lets happen, although the hosts may differ afterwards. */
@@ -91,7 +101,7 @@ void return_from_signal(void);
 signal_set *mask_of(ucontext_t *context);
 bool is_call_of_loader(void);
 
-/* The stack pointer with which the server has made its system call. */
+/* Returns the stack pointer that the server's thread had when it made the current system call. */
 char *callers_stack(void);
 
 /* sigaltstack(2), as if the caller's stack pointer were `stack`. Signals must be blocked. */
@@ -122,7 +132,10 @@ char **inside_environment(char *const arguments[], char *const environment[], bo
  */
 _Noreturn void run_static_program(char **arguments, char **environment);
 
-/* The real path of a static program if `link` is its /proc/PID/exe; otherwise null. */
+/*
+ * If `link` is /proc/PID/exe of a statically linked program, returns the program's path; otherwise
+ * null. The kernel's link names the preloaded library instead, which has loaded the program.
+ */
 const char *static_program_at(const char *link);
 
 /* ----------------------------------------------------------------------------------- programs.c */
@@ -383,8 +396,8 @@ bool was_changed(struct file_id file);
 bool is_of_kernel(dev_t device);
 
 /*
- * When the server creates a file in a folder of the machine's /tmp, the file goes to a private
- * folder instead. That private folder is called a twin.
+ * Marks a folder as a "twin": a private folder that receives the files which the server creates in
+ * a folder of the machine's /tmp, so that other replicas do not see those files.
  */
 void note_twin(struct file_id folder);
 bool is_twin(struct file_id folder);
@@ -469,21 +482,33 @@ long on_sysinfo(struct sysinfo *figures);
 long on_uname(struct utsname *names);
 long on_personality(unsigned persona);
 
-/* Turns address randomization off. The server's first process calls this before the command. */
+/*
+ * Turns address randomization off, so that the server has the same memory addresses on all hosts.
+ * The server's first process calls this function before it executes the server's command.
+ */
 void fix_addresses(void);
 
-/* True for a file that would show the machine's control groups. */
+/* True if the path is a file about control groups (cgroups), which the server must not see. */
 bool is_of_control_groups(const char *path);
 
 /* ------------------------------------------------------------------------------------- limits.c */
 
-/* Sets equal resource limits on all hosts. The first process calls this before the command. */
+/*
+ * Gives the server the same resource limits on all hosts. The server's first process calls this
+ * function before it executes the server's command.
+ */
 void fix_limits(void);
 
-/* Call after EMFILE. Reports if the machine allows fewer descriptors than the server was told. */
+/*
+ * Call after a system call fails with EMFILE. Warns the user if the machine's real limit on open
+ * files is lower than the limit that the preloaded library reports to the server.
+ */
 void check_descriptor_limit(void);
 
-/* The text of /proc/self/limits. The next call overwrites it. */
+/*
+ * Returns the text that the server reads from /proc/self/limits. The text is in a static buffer,
+ * which the next call overwrites.
+ */
 const char *limits_text(void);
 
 long on_getrlimit(unsigned resource, struct rlimit *limit);
@@ -494,7 +519,7 @@ long on_prlimit64(pid_t id, unsigned resource, const struct rlimit *wanted, stru
 
 long on_getdents64(int fd, char *entries, unsigned room);
 
-/* 0 if the server sees no entry in the folder; otherwise -ENOTEMPTY or another error. */
+/* Returns 0 if the folder appears empty to the server; otherwise -ENOTEMPTY or another error. */
 long check_empty(const char *path);
 
 /* Visits all files below a folder, in the same order on every host. Only for init. Changes `path`.

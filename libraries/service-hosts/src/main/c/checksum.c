@@ -10,8 +10,9 @@
 #define REFLECTED_POLYNOMIAL 0x82f63b78U
 
 /*
- * True with SSE 4.2. The answer is cached, because CPUID is slow in a virtual machine. A restored
- * server asks again, because the server may now run on another processor.
+ * True if the processor has the CRC-32C instruction (SSE 4.2). The answer is cached, because CPUID
+ * is slow in a virtual machine. The cache is refreshed after the server is restored from an image,
+ * because the server may then run on another processor.
  */
 static bool has_instruction(void) {
   static unsigned features, asked_at_restore = UINT_MAX;

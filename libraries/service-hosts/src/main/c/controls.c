@@ -1,6 +1,6 @@
 /*
- * Control messages (cmsg) of sockets. Checks those that the server passes to sendmsg, and makes
- * those from recvmsg equal on all hosts.
+ * This file checks the control messages (cmsg) that the server passes to sendmsg, and rewrites the
+ * control messages from recvmsg so that they are equal on all hosts.
  */
 #include "calls.h"
 #include "piped.h"
@@ -13,7 +13,10 @@ long refuse_control(const struct cmsghdr *control) {
   return refuse(what, EINVAL);
 }
 
-/* TCP and UDP ignore SCM_RIGHTS and SCM_CREDENTIALS. SO_MARK and SO_PRIORITY act only locally. */
+/*
+ * True for control messages that are safe to accept, because they do not change what a client gets:
+ * TCP and UDP ignore SCM_RIGHTS and SCM_CREDENTIALS, and SO_MARK and SO_PRIORITY act only locally.
+ */
 static bool is_without_effect(int type) {
   return type == SCM_RIGHTS || type == SCM_CREDENTIALS || type == SO_MARK || type == SO_PRIORITY;
 }

@@ -39,7 +39,10 @@ static bool is_write(long number) {
          number == SYS_pwritev || number == SYS_pwritev2;
 }
 
-/* True if ENOSPC or EIO from this call means a disk fault, and not a full table or the like. */
+/*
+ * True if the system call uses the disk, so that ENOSPC or EIO means a full or failing disk. Other
+ * calls return ENOSPC for other reasons, such as the limit on inotify watches.
+ */
 static bool uses_disk(const struct call *call) {
   switch (call->number) {
     case SYS_read:
@@ -74,7 +77,10 @@ static bool has_size_limit(void) {
   return limit.rlim_cur != RLIM_INFINITY;
 }
 
-/* Writes the rest of a write that a full disk has cut short, and waits for room if needed. */
+/*
+ * Completes a write that a full disk has cut short, and waits for free space if needed, so that the
+ * server does not see the short write.
+ */
 static long finish_write(const struct call *call, long done) {
   const long *with = call->arguments;
   bool is_single = call->number == SYS_write || call->number == SYS_pwrite64;

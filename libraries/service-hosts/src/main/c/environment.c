@@ -1,4 +1,4 @@
-/* The environment variables of the server's programs. */
+/* This file prepares the environment variables for each program that the server executes. */
 #include "calls.h"
 #include "piped.h"
 
@@ -70,8 +70,8 @@ char **without_options(char *const environment[]) {
 }
 
 /*
- * Removes the variables that describe the caller's terminal, login or systemd unit, and sorts the
- * other variables.
+ * Removes the environment variables that describe the user's terminal, login or systemd unit, and
+ * sorts the others, so that the server's environment does not depend on how it was started.
  */
 static void fix_variables(void) {
   static const char *const of_session[] = {"_",
@@ -136,7 +136,10 @@ char **inside_environment(char *const arguments[], char *const environment[], bo
   size_t bytes = stack_bytes(arguments) + stack_bytes(variables);
   int spare = STACK_UNIT - bytes % STACK_UNIT;
   if (has(FIXED_ADDRESSES)) {
-    /* Linux pads argv and envp together to 16 bytes, so an odd pointer does not move the stack. */
+    /*
+     * Linux aligns the pointer arrays argv and envp together to 16 bytes. So the size calculation
+     * rounds the number of pointers to an even number, to predict the stack's address.
+     */
     bytes -= (count_of(arguments) + count_of(variables)) % 2 * sizeof(char *);
     int of_host = value_bytes("HOST_NAME") + value_bytes("HOST_ADDRESS");
     spare = WIDE_STACK_UNIT - (bytes - of_host) % WIDE_STACK_UNIT + STACK_UNIT - of_host;

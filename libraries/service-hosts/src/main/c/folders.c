@@ -16,8 +16,9 @@ enum { BATCH_BYTES = 32768 };
 enum { PLACES = 1 << 30 };
 
 /*
- * A flag in d_type: d_ino already is the number that the server sees. Entries from the server's
- * private /tmp have the flag, because they lie on another device than the listed folder.
+ * This flag in a directory entry's d_type means that d_ino is already translated to the inode
+ * number that the server sees. Entries from the server's private /tmp are translated early, because
+ * they lie on another device than the listed folder.
  */
 enum { HAS_SHOWN_NUMBER = 0x80 };
 
@@ -51,9 +52,9 @@ static void add_to_batch(const struct dirent64 *entry) {
 }
 
 /*
- * Reads a folder's entries into the buffer for the server's next listing. For a folder in the
- * machine's /tmp, `shared` is the folder's path. For the server's private counterpart of such a
- * folder, `twin` is the counterpart's stat. Otherwise both are null.
+ * Reads a folder's entries into the buffer from which the server's getdents64 is answered. `shared`
+ * is the folder's path if the folder is in the machine's /tmp, and otherwise null. `twin` is the
+ * folder's stat if the folder holds the server's private additions to /tmp, and otherwise null.
  */
 static long read_entries(int fd, off_t from, const char *shared, const struct stat *twin) {
   static _Alignas(struct dirent64) char entries[BATCH_BYTES];

@@ -13,7 +13,10 @@
 #include "paths.h"
 #include "piped.h"
 
-/* The kernel version that the server is told. The library offers that version's system calls. */
+/*
+ * The kernel version that is reported to the server on every host. The preloaded library supports
+ * the system calls of that version.
+ */
 #define KERNEL_RELEASE "5.11.0-quorate"
 #define KERNEL_VERSION "#1 SMP"
 
@@ -37,9 +40,9 @@ void show_one_processor(void) {
 }
 
 /*
- * With glibc 2.35 and later, the kernel writes the processor's number into each thread's memory,
- * for rseq(2). The kernel stops only if it is told the size that glibc has registered. That size
- * depends on the versions of both, so each size is tried.
+ * Unregisters rseq(2), through which the kernel would tell the thread its real processor's number.
+ * glibc 2.35 and later register rseq for each thread. Unregistering needs the registered size,
+ * which depends on the versions of glibc and Linux, so every possible size is tried.
  */
 void hide_processor_number(void) {
   enum { BYTES_MIN = 32, BYTES_MAX = 4096, UNREGISTER = 1, SIGNATURE = 0x53053053 };
@@ -95,7 +98,10 @@ long on_uname(struct utsname *names) {
   return 0;
 }
 
-/* Turns address randomization off. A failure only warns, since few servers depend on addresses. */
+/*
+ * Turns address randomization off. If that fails, the user gets only a warning, because few servers
+ * depend on their memory addresses.
+ */
 void fix_addresses(void) {
   long persona = has(FIXED_ADDRESSES) ? PER_LINUX : KERNEL(personality, UINT_MAX);
   long result = persona < 0 ? persona : KERNEL(personality, persona | ADDR_NO_RANDOMIZE);
@@ -190,7 +196,10 @@ static const char *own_file(const char *path) {
   return name ? name : after_prefix(path, folder);
 }
 
-/* Java, Go and Node.js size their heaps and pools by the limits of their control group. */
+/*
+ * The server must not see the files about control groups (cgroups). Java, Go and Node.js size their
+ * heaps and thread pools by the limits in those files, which differ between hosts.
+ */
 bool is_of_control_groups(const char *path) {
   if (!has(FIXED_MACHINE)) return false;
   if (!below("/proc", path)) return below("/sys/fs/cgroup", path);

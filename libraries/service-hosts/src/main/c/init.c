@@ -21,10 +21,16 @@ enum { FIRINGS_MAX = 10000 };
 #define LOOK_MIN MS
 #define LOOK_MAX (100 * MS)
 
-/* Init's periodic check for pending signals covers at most this many processes at a time. */
+/*
+ * The server's processes are woken periodically to check for pending signals. To limit the cost,
+ * each round selects at most this many processes.
+ */
 enum { ROUTINE_PROCESSES = 4 };
 
-/* The longest times that a starting server may sit idle before it binds its port. */
+/*
+ * How long a starting server may be idle before it binds its port. A server that waits longer is
+ * stopped with an error. The shorter limit applies if the server has no timer to wake it.
+ */
 #define UNBOUND_MAX (40 * SECOND)
 #define UNBOUND_WITHOUT_TIMER_MAX (10 * SECOND)
 
@@ -52,8 +58,9 @@ static void run_threads(void) {
 }
 
 /*
- * Selects the processes that must check for pending signals. The check wakes a process, so at most
- * `processes_max` are selected, round-robin, besides the process that has bound the port.
+ * Selects the server's processes that must check for pending signals. A check costs a wake-up, so
+ * only the process that has bound the service's port and `processes_max` others are selected,
+ * round-robin.
  */
 static void expect_signals(unsigned processes_max) {
   static unsigned next;
@@ -164,7 +171,10 @@ static ns run_without_port(void) {
   return span;
 }
 
-/* Refuses a server that idles too long before its bind. A raised --start-timeout allows more. */
+/*
+ * Stops the server with an error if the server has taken too long to bind its port. The user can
+ * allow more time with --start-timeout.
+ */
 static void limit_wait(ns waited, ns usual_limit, const struct thread *thread) {
   ns timeout = server->start_timeout;
   ns limit = timeout > USUAL_START_TIMEOUT ? timeout : MIN(timeout, usual_limit);
@@ -172,8 +182,8 @@ static void limit_wait(ns waited, ns usual_limit, const struct thread *thread) {
 }
 
 /*
- * Runs the server until the server binds its port. If a JVM drives the server through pipes,
- * HangWatch.java limits the processor time.
+ * Runs the server until the server binds its port. If a Java process such as the simulator drives
+ * the server, HangWatch.java limits how long the server may compute before the bind.
  */
 static void await_bind(void) {
   static ns slept;
@@ -323,7 +333,10 @@ static void allow_all_descriptors(void) {
 
 void run_init(void) {
   allow_all_descriptors();
-  /* Checks early that pidfd_open works, because init needs it to notice the end of a process. */
+  /*
+   * Fails early if pidfd_open does not work. The server's init process (PID 1 of its namespace)
+   * needs that call to notice when a process of the server ends.
+   */
   long first = must(KERNEL(pidfd_open, real_id(FIRST_PROCESS)), "watch processes by pidfd_open");
   KERNEL(close, first);
   if (!server->is_translated) {

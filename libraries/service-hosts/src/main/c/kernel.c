@@ -27,7 +27,10 @@ bool is_valid(const struct timespec *time) {
   return !time || (time->tv_sec >= 0 && time->tv_nsec >= 0 && time->tv_nsec < SECOND);
 }
 
-/* glibc's thread pointer, saved before a static program sets its own; null in other programs. */
+/*
+ * The address of glibc's thread-local storage, which vsnprintf needs. It is saved before a
+ * statically linked program replaces the thread pointer, and is null in other programs.
+ */
 static void *thread_pointer;
 
 void keep_thread_pointer(void) {

@@ -64,7 +64,10 @@ __attribute__((format(printf, 1, 2))) _Noreturn void give_up(const char *format,
 
 _Noreturn void end_process(int status);
 
-/* Returns the result of a system call. After an error it ends the process, and names the cause. */
+/*
+ * Returns `result` if that result of a system call means success. Otherwise prints "cannot `what`"
+ * with the error's text, and ends the process.
+ */
 long must(long result, const char *what);
 
 #define ASSERT(condition) \
@@ -85,7 +88,7 @@ long set_option(int fd, int level, int name, int value);
 __attribute__((format(printf, 3, 4))) void read_text(char *text, size_t room, const char *path,
                                                      ...);
 
-/* Makes a new file with the bytes of another, and with the mode 0600. Returns 0 or an error. */
+/* Copies the file `source` to the new file `target`, with mode 0600. Returns 0 or an error. */
 long copy_file(const char *source, const char *target);
 
 /* A number of /proc/PID/status, in base 10 or 16; 0 if the file cannot be read. */

@@ -31,8 +31,9 @@ enum { STATE_KEY = 0x51554f52 };
 enum { FORMER_LIBRARY_FD = STEPS_FD - 1 };
 
 /*
- * The build puts this section at a fixed address, which fixes the library's size in memory. The
- * server's other libraries then keep their addresses from release to release.
+ * The linker puts the section .last_page at a fixed offset, so that the preloaded library always
+ * has the same size in memory. The server's other libraries then keep their addresses when Quorate
+ * is upgraded, which the replay of an older log needs.
  */
 __asm__(".pushsection .last_page, \"aw\", @progbits; .zero 1; .popsection");
 
@@ -86,8 +87,8 @@ static void check_revision(int revision) {
 }
 
 /*
- * Finds the real paths of this library and of the running program. The library's path may be a
- * symbolic link.
+ * Finds the paths of the preloaded library and of the running program, with symbolic links
+ * resolved.
  */
 static void find_paths(void) {
   Dl_info own;
@@ -190,7 +191,10 @@ static _Noreturn void run_first_process(struct thread *thread) {
   run_program(inside_environment(program.arguments, program.environment, true));
 }
 
-/* Ends the process if the library cannot control the program, which would then run unchecked. */
+/*
+ * Ends the process with an error if the preloaded library cannot intercept the system calls of the
+ * server's program, because the program would then not run deterministically.
+ */
 static void demand_reachable(void) {
   const char *why = obstacle(AT_FDCWD, "/proc/self/exe");
   if (!why) return;
@@ -210,7 +214,10 @@ static _Noreturn void start_server(const struct step *start, uint32_t service, u
   first->id = id;
   first->process->id = id;
   assign_id(id);
-  /* Init leaves its working directory, because a saved image loads only if that folder exists. */
+  /*
+   * The server's init process (PID 1 of its namespace) changes to "/", because an image can be
+   * restored only if the working directory of each process still exists.
+   */
   must(KERNEL(chdir, "/"), "leave the working directory");
   run_init();
 }
@@ -310,13 +317,14 @@ static _Noreturn void launch(uint16_t port) {
 }
 
 /*
- * Attaches a newly executed program to the server's shared state and scheduler. `padding` is the
- * value of the environment variable that identifies that state.
+ * After execve, attaches the new program to the memory that the server's processes share, and to
+ * the deterministic scheduler. `padding` is the value of $QUORATE_INSIDE, which identifies that
+ * memory.
  */
 static void enter_server(char *padding) {
   /*
-   * Skips a second initialization in the same process. The library is loaded twice if the server
-   * executes the dynamic loader (ld.so) directly.
+   * Skips a second initialization in the same process. The preloaded library is loaded twice if the
+   * server executes the dynamic loader (ld.so) directly.
    */
   if (!*padding) return;
   long state = read_number(&(const char *){padding}, UINT_MAX, '\0');

@@ -1,15 +1,16 @@
 /*
- * Resource limits. Servers size their tables and stacks by these limits, which differ between a
- * shell, sudo and systemd. So the library reports the same initial limits on all hosts, and tracks
- * each process's changes. The real limits in the kernel match the reported ones as far as the
- * machine allows.
+ * Resource limits (rlimits). Servers size their tables and stacks by these limits, which differ
+ * between a shell, sudo and systemd. So the preloaded library reports the same initial limits on
+ * all hosts, and tracks each process's changes. The real limits in the kernel match the reported
+ * ones as far as the machine allows.
  */
 #include "calls.h"
 
 #define NONE RLIM_INFINITY
 
 static const struct resource {
-  const char *name, *unit; /* the limit's labels in /proc/PID/limits */
+  /* The name and the unit that /proc/PID/limits prints for a resource limit. */
+  const char *name, *unit;
   struct rlimit first;
 } RESOURCES[RLIM_NLIMITS] = {
     [RLIMIT_CPU] = {"cpu time", "seconds", {NONE, NONE}},
@@ -30,14 +31,18 @@ static const struct resource {
     [RLIMIT_RTTIME] = {"realtime timeout", "us", {NONE, NONE}},
 };
 
-/* Raises RLIMIT_AS by the size of the library's shared memory, which the server does not use. */
+/*
+ * Converts a resource limit that the server sees to the limit to set in the kernel. RLIMIT_AS is
+ * raised by the size of the preloaded library's shared memory, so that this memory does not count
+ * against the server.
+ */
 static rlim_t real_limit(unsigned resource, rlim_t shown) {
   return resource == RLIMIT_AS && shown < NONE - sizeof *server ? shown + sizeof *server : shown;
 }
 
 /*
- * Sets a limit in the kernel. The hard limit is raised only if the new soft limit exceeds it and
- * the caller has the privilege.
+ * Sets a process's resource limit in the kernel. The hard limit is raised only if the new soft
+ * limit exceeds the hard limit and the calling process has the privilege.
  */
 static long apply(pid_t id, unsigned resource, struct rlimit shown) {
   struct rlimit present;
@@ -51,8 +56,9 @@ static long apply(pid_t id, unsigned resource, struct rlimit shown) {
 }
 
 /*
- * Only the limits of descriptors and of the stack change in the kernel. The stack's limit must be
- * exact, because Linux derives the memory layout from that limit.
+ * When the server starts, only RLIMIT_NOFILE and RLIMIT_STACK are really set in the kernel; the
+ * other resource limits are merely reported to the server. RLIMIT_STACK must be equal on all hosts,
+ * because Linux derives the memory layout from that limit.
  */
 void fix_limits(void) {
   struct rlimit *limits = ME->process->limits;

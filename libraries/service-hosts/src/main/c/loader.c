@@ -1,7 +1,7 @@
 /*
- * Loads static programs, which LD_PRELOAD cannot enter. execve runs the library's own file in their
- * place, as a dynamic program. Once the traps are on, the library maps the static program as the
- * kernel would, and jumps to it. The stack already has the program's arguments and variables.
+ * This file loads statically linked programs, which ignore LD_PRELOAD. execve runs the preloaded
+ * library itself instead, with the program's arguments and environment. The library starts to
+ * intercept system calls, maps the program into memory as the kernel would, and jumps to it.
  */
 #include <elf.h>
 #include <sys/mman.h>
@@ -13,7 +13,10 @@ enum { PAGE = 4096, PARTS_MAX = 256 };
 
 #define LOADING "load a static program"
 
-/* This .interp section and the entry point below let execve run the shared library as a program. */
+/*
+ * An .interp section names the dynamic loader. With that section and an entry point, execve can run
+ * the preloaded library as a program.
+ */
 __attribute__((section(".interp"), used)) static const char INTERPRETER[] =
     "/lib64/ld-linux-x86-64.so.2";
 
@@ -73,7 +76,11 @@ static uintptr_t address_of_parts(const struct image *image) {
   return 0;
 }
 
-/* Corrects the auxiliary vector, which follows the variables on the stack. */
+/*
+ * Rewrites the ELF auxiliary vector (see getauxval(3)) to describe the statically linked program
+ * that is about to start. The kernel filled the vector in for the preloaded library, which execve
+ * ran instead. The vector lies on the stack after the environment's pointers.
+ */
 static void describe(const struct image *image, const char *name, char **environment) {
   while (*environment) environment++;
   for (Elf64_auxv_t *each = (Elf64_auxv_t *)(environment + 1); each->a_type != AT_NULL; each++) {

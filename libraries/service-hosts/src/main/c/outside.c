@@ -1,13 +1,15 @@
 /*
- * Copies of the files outside the server's own folders: programs, libraries, settings and keys.
- * A replay must read what the first run has read, also after an upgrade.
+ * This file saves copies of the programs, libraries, settings and keys that the server reads from
+ * outside its own folders. A replay must read the same bytes as the first run, even after an
+ * upgrade.
  *
- * The server's threads note each path at its first use, and init copies those files before the step
- * ends. As long as a file equals its copy, the server uses the file itself. Once the two differ, a
- * running server is led to the copy. A new server finds the copy mounted in the file's place, which
- * also covers the files that the kernel and the loader open.
+ * The server's threads record each path at its first use. The server's init process (PID 1 of its
+ * namespace) copies those files before the current step ends. The server uses the original file
+ * until that file changes. After a change, a running server's system calls are redirected to the
+ * copy. For a restarted server, the copy is mounted over the original, so that the kernel and the
+ * dynamic loader read the copy too.
  *
- * A copy is named after the hash of its path, and a link with the ending ".path" has that path.
+ * A copy's name is the hash of the original path. A symbolic link named HASH.path stores that path.
  */
 #include <dirent.h>
 #include <link.h>
@@ -19,15 +21,16 @@
 #define LINK_ENDING ".path"
 
 /*
- * The size limits for files that are copied for replays. The lower limit is for files that the
- * server examines, as with stat, but does not open.
+ * Files that the server reads are copied for later replays only up to these sizes. The lower limit
+ * is for files that the server examines, as with stat, but does not open.
  */
 enum { OPENED_BYTES_MAX = 256 << 20, UNOPENED_BYTES_MAX = 1 << 20 };
 
 enum { NAME_BYTES = 64, COVERS_MAX = 256 };
 
 /*
- * Commands that ask init to copy a file, or to delete the copy. The file's path follows this byte.
+ * A request to save a copy of a file for later replays, or to delete that copy, begins with one of
+ * these bytes. The file's path follows the byte.
  */
 enum { KEEP = 'k', DROP = 'd' };
 
@@ -37,8 +40,9 @@ static char *name_copy(char name[NAME_BYTES], const char *path, const char *endi
 }
 
 /*
- * True if a file is gone, or differs in size or mtime from the copy saved for replays. Nanoseconds
- * are ignored if the copy has none, since moving the copy can lose them.
+ * True if a file is gone, or differs in size or mtime from the copy that was saved for replays. If
+ * the copy's mtime has no nanoseconds, only seconds are compared, because moving the copy to
+ * another file system can lose the nanoseconds.
  */
 static bool has_changed(const char *path, const struct stat *copy) {
   struct stat file;
@@ -92,8 +96,8 @@ const char *outside_file(int folder, const char *given, enum use use) {
   }
   if (!(use & FOLLOWS) || (exists && !is_input(&file))) return given;
   /*
-   * A changed file is read from its saved copy. But a program is executed at its original path, so
-   * that the program finds the files beside it.
+   * If a file has changed since it was copied for replays, the server reads the copy. But a program
+   * is executed at its original path, so that the program finds the other files in its folder.
    */
   if (has_copy) return !(use & RUNS) && has_changed(path, &copy) ? name : given;
   if (exists && file.st_size <= (use & (OPENS | RUNS) ? OPENED_BYTES_MAX : UNOPENED_BYTES_MAX)) {
@@ -158,8 +162,8 @@ static void keep_copy(const char *path) {
 }
 
 /*
- * Creates and deletes the file copies for replays, as the server's threads have requested. Locks
- * the folder of copies, which all hosts of a machine share.
+ * Saves or deletes copies of the files that the server has used, so that a replay can read the same
+ * bytes. The folder of copies is locked meanwhile, because all hosts on a machine share it.
  */
 void keep_outside_files(void) {
   char name[NAME_BYTES];
@@ -178,7 +182,10 @@ void keep_outside_files(void) {
 
 /* --------------------------------------------------------------------------------- the warden */
 
-/* Mounts a tmpfs with the same entries over a folder, so that only the server sees new entries. */
+/*
+ * Mounts a tmpfs over a folder, and makes the folder's entries visible in the tmpfs. Mount points
+ * can then be added to the folder without a change to the machine's real folder.
+ */
 static long cover(const char *folder) {
   static dev_t covers[COVERS_MAX];
   static size_t count;
@@ -200,7 +207,10 @@ static long cover(const char *folder) {
   return error;
 }
 
-/* Makes a mount point for a file or folder that is gone, with the folders above it. */
+/*
+ * Creates an empty file or folder at a path that was deleted, so that a saved copy can be mounted
+ * there. Missing parent folders are created too.
+ */
 static long make_place(char *path, bool is_folder) {
   if (KERNEL(access, path, F_OK) == 0) return 0;
   char *slash = strrchr(path, '/');
@@ -228,9 +238,16 @@ static void mount_if_changed(int folder, const char *link) {
 
 void mount_outside_files(const char *copies) {
   _Alignas(struct dirent64) char entries[4096];
-  KERNEL(mkdir, OUTSIDE_COPIES, 0755); /* If mkdir fails, the mount reports the error. */
+  /*
+   * mkdir's result is ignored: if the folder is missing, the mount on that folder reports the
+   * error.
+   */
+  KERNEL(mkdir, OUTSIDE_COPIES, 0755);
   must(KERNEL(mount, copies, OUTSIDE_COPIES, NULL, MS_BIND), "mount " OUTSIDE_COPIES);
-  /* The remount clears noexec, which the disk with the kept copies may have. */
+  /*
+   * The remount clears the noexec flag, which the bind mount may have inherited. The mounted folder
+   * holds copies of programs and libraries, which the server must be able to execute.
+   */
   must(KERNEL(mount, NULL, OUTSIDE_COPIES, NULL, MS_BIND | MS_REMOUNT | MS_NODEV),
        "mount " OUTSIDE_COPIES);
   long folder = must(KERNEL(open, OUTSIDE_COPIES, O_RDONLY | O_DIRECTORY), "read " OUTSIDE_COPIES);

@@ -1,11 +1,13 @@
 /*
- * The server's own /tmp. All replicas draw the same names for their temporary files, so no replica
- * may see what another has made. But users also keep programs and settings in the machine's /tmp.
+ * This file gives the server a private /tmp. All replicas choose the same names for temporary
+ * files, so no replica may see another's files. But the server must still see the programs and
+ * settings that users keep in the machine's /tmp.
  *
- * So the server sees two layers, as with overlayfs. Its own layer is WORLD_OWN, and the machine's
- * /tmp is the shared layer below. A shared file is copied before its first change, and is only
- * hidden when it is removed. A shared folder gets a "twin" in the own layer for its new entries.
- * The layers need no mount, so they also work without namespaces, and in an image.
+ * So the server sees two layers, as with overlayfs: the private folder WORLD_OWN lies over the
+ * machine's shared /tmp. A shared file is copied to the private layer before its first change. If
+ * the server removes a shared file, the file is only hidden. New entries of a shared folder go to a
+ * private folder of the same name, called its "twin". The layers need no mount, so they also work
+ * without namespaces, and in an image.
  */
 #include "init.h"
 #include "paths.h"
@@ -13,23 +15,39 @@
 
 #define TMP "/tmp"
 
-/* The JVMs' counter folders are hidden, since a JVM would read files that differ between hosts. */
+/*
+ * JVMs keep performance counters in /tmp/hsperfdata_USER. The machine's folders of that name are
+ * hidden from the server, because a Java server would read files there that differ between hosts.
+ */
 #define JAVA_COUNTERS TMP "/hsperfdata_"
 
 enum { LINKS_MAX = 40, ROOM = 2 * PATH_MAX };
 
 enum layer { NOT_TMP, MISSING, OWN, SHARED };
 
-/* The result of the latest path lookup by `walk`. */
+/*
+ * The result of the latest call of `walk`, which resolves a path and finds out whether the file is
+ * in the server's private /tmp or in the machine's /tmp.
+ */
 static struct {
   char path[ROOM]; /* the resolved path, as the server sees it */
   enum layer layer;
   struct stat file;
-  const char *rest;  /* the part of the path that is still unresolved */
-  size_t own_bytes;  /* length of the shortest path prefix that is private to the server, or 0 */
-  long error;        /* ELOOP or EACCES, negated, if a symbolic link could not be followed */
-  bool has_met_own;  /* the lookup has passed through the server's private /tmp */
-  bool stays_in_own; /* the path is relative to a private folder, and has no ".." or links */
+  const char *rest; /* the part of the path that is still unresolved */
+  /*
+   * If the resolved path is in the server's private /tmp: the length of the path up to the end of
+   * its first private component. Otherwise 0.
+   */
+  size_t own_bytes;
+  /* -ELOOP or -EACCES if the path has a symbolic link that could not be followed; otherwise 0. */
+  long error;
+  /* True if resolving the path has led through the server's private /tmp. */
+  bool has_met_own;
+  /*
+   * True if the path cannot lead out of the server's private /tmp: the path is relative to a folder
+   * in there, and contains neither ".." nor a symbolic link.
+   */
+  bool stays_in_own;
 } place;
 
 /* The next call overwrites the text. */
@@ -41,7 +59,10 @@ static const char *in_own_layer(const char *path) {
 
 /* ------------------------------------------------------------------------------- hidden names */
 
-/* Finds a hash's slot in the hash set of hidden paths, or the free slot where the hash belongs. */
+/*
+ * Looks up a path's hash in the set of the machine's /tmp files that are hidden from the server.
+ * Returns the table entry with that hash, or the free entry where the hash belongs.
+ */
 static uint64_t *slot_of(uint64_t hash) {
   for (size_t at = hash >> 32;; at++) {
     uint64_t *slot = &server->hidden[at % COUNT(server->hidden)];
@@ -70,13 +91,19 @@ static enum layer find_layer(void) {
   struct stat own;
   place.file = (struct stat){0};
   if (!below(TMP, path)) {
-    /* Links in /proc are left to the kernel, since their text may not be their real target. */
+    /*
+     * The kernel must resolve the symbolic links in /proc itself, because the text that readlink
+     * returns for such a link may not be the link's real target.
+     */
     if (!below("/proc", path)) KERNEL(lstat, real_path(*path ? path : "/"), &place.file);
     return NOT_TMP;
   }
   bool has_own = KERNEL(lstat, in_own_layer(path), &own) == 0;
   if (strcmp(path, TMP) == 0) {
-    /* A server that has called chroot cannot reach its private /tmp, so nothing is redirected. */
+    /*
+     * A server that has called chroot cannot reach its private /tmp, so its paths below /tmp are
+     * not redirected.
+     */
     if (!has_own) return NOT_TMP;
     if (KERNEL(stat, TMP, &place.file) == 0) return SHARED;
   } else if (!place.own_bytes && (!has_own || is_twin(id_of(&own))) && !is_hidden(path)) {
@@ -99,7 +126,10 @@ static void go_up(void) {
   shorten_to(slash ? slash - place.path : 0);
 }
 
-/* Prepends a path to the part that is still to be resolved; false if the result is too long. */
+/*
+ * Inserts `path`, such as a symbolic link's target, before the components that the current path
+ * lookup has yet to resolve. Returns false if the combined path is too long.
+ */
 static bool walk_first(char *path) {
   static char wanted[ROOM];
   if (below(real_path(WORLD_OWN), path)) place.has_met_own = true;
@@ -127,7 +157,10 @@ static void take_name(void) {
   }
 }
 
-/* With fs.protected_symlinks, Linux follows no link that another user has planted in /tmp. */
+/*
+ * Returns -EACCES if Linux would refuse to follow the current symbolic link. With the sysctl
+ * fs.protected_symlinks, Linux does not follow another user's link in /tmp.
+ */
 static long check_link(void) {
   struct stat target;
   return place.layer != OWN && KERNEL(stat, place.path, &target) == -EACCES ? -EACCES : 0;
@@ -179,8 +212,9 @@ static bool is_owner(const struct stat *file) {
 }
 
 /*
- * Creates the private counterpart of a folder in the machine's /tmp. The counterpart is open to all
- * users, because permissions are checked on the machine's folder.
+ * Creates the private folder that receives the files which the server adds to a folder of the
+ * machine's /tmp. All users may write to the private folder, because permissions are checked on the
+ * machine's folder.
  */
 static long make_twin(const char *folder) {
   struct stat shared = {0}, twin;
@@ -204,7 +238,10 @@ static long make_twins_above(void) {
   return error;
 }
 
-/* Checks that the caller may change the resolved path's folder, and updates that folder's time. */
+/*
+ * Call before the server creates, renames or removes a file in a folder of the machine's /tmp.
+ * Checks the server's permission to do so, and updates the folder's mtime as the server sees it.
+ */
 static long change_shared_parent(void) {
   struct stat parent;
   char *slash = strrchr(place.path, '/');
@@ -235,7 +272,7 @@ static long copy_to_own_layer(void) {
   long error = make_twins_above();
   const char *path = in_own_layer(place.path);
   if (!error) error = copy_entry(path);
-  /* Gives the copy the original file's owner, which works only for root. */
+  /* Gives the copied file the same owner as the original. Only root may, so errors are ignored. */
   KERNEL(lchown, path, place.file.st_uid, place.file.st_gid);
   if (!error && !S_ISLNK(place.file.st_mode)) error = KERNEL(chmod, path, place.file.st_mode);
   if (!error) error = KERNEL(lstat, path, &copy);
@@ -259,7 +296,10 @@ static long remove_shared(bool wants_folder) {
   return ANSWERED;
 }
 
-/* With fs.protected_regular, O_CREAT opens no file that another user has planted in /tmp. */
+/*
+ * Returns an error if Linux would refuse to open the existing file with O_CREAT. With the sysctl
+ * fs.protected_regular, Linux refuses that for another user's file in /tmp.
+ */
 static long check_creation(void) {
   long fd = KERNEL(open, place.path, O_RDONLY | O_CREAT | O_NOFOLLOW | O_NONBLOCK);
   return fd < 0 ? fd : KERNEL(close, fd);
@@ -268,7 +308,10 @@ static long check_creation(void) {
 static long prepare_shared(enum use use) {
   mode_t mode = place.file.st_mode;
   if (use & (REMOVES_FILE | REMOVES_FOLDER)) return remove_shared(use & REMOVES_FOLDER);
-  /* Renaming a folder of the machine's /tmp gives EXDEV, so that programs copy it instead. */
+  /*
+   * The server may not rename a folder of the machine's /tmp. The error is EXDEV, as for a move
+   * between file systems, so that programs such as mv copy the folder instead.
+   */
   if (use & MOVES) return S_ISDIR(mode) ? -EXDEV : copy_to_own_layer();
   bool has_content = S_ISREG(mode) || S_ISLNK(mode);
   if (use & CHANGES && has_content && (is_owner(&place.file) || may_write(place.path) == 0)) {
@@ -285,7 +328,10 @@ static long prepare(enum use use) {
   bool is_new = place.layer == MISSING;
   bool has_own_parent = place.own_bytes && place.own_bytes < strlen(place.path);
   if (place.layer == NOT_TMP || has_own_parent || !is_last_name()) return 0;
-  /* An inaccessible file, or a file name with a trailing slash, gets its error from the kernel. */
+  /*
+   * If the file is inaccessible, or is no folder but is named with a trailing slash, nothing needs
+   * to be prepared: the kernel will fail the system call with the right error.
+   */
   if (!is_new && (!place.file.st_mode || (place.rest[0] && !S_ISDIR(place.file.st_mode)))) return 0;
   if (use & (is_new ? CREATES : MOVES | REMOVES_FILE | REMOVES_FOLDER)) {
     long error = change_shared_parent();
@@ -318,7 +364,10 @@ long redirect_tmp(int folder, const char **path, enum use use) {
   return 0;
 }
 
-/* The server sees /tmp with a time from the log, since other programs change the real time. */
+/*
+ * Creates the server's private /tmp. The mtime that the server sees for /tmp comes from the log's
+ * clock, because other programs on the machine change the real mtime.
+ */
 void make_own_tmp(void) {
   struct stat shared;
   must(make_twin(TMP), "make the server's own /tmp");
@@ -339,8 +388,9 @@ long open_twin(const char *folder) {
 }
 
 /*
- * True if a listing of /tmp must show this file of the machine. Shells need listings for patterns,
- * and Python needs them for imports. `path` must have room for a further name.
+ * True if the running program must see this file of the machine when it lists /tmp. Shells see all
+ * files, to expand wildcards, and Python sees its modules, to import them. The buffer `path` needs
+ * room to append "/__init__.py".
  */
 static bool is_needed_in_listing(char *path) {
   static char program[PATH_MAX];
@@ -359,6 +409,9 @@ bool shows_shared_entry(const char *folder, const char *name) {
   format_text(path, sizeof path, "%s/%s", folder, name);
   if (is_hidden(path)) return false;
   if (KERNEL(lstat, in_own_layer(path), &own) == 0) return is_twin(id_of(&own));
-  /* A listing of /tmp omits most of the machine's files, since Java seeds SecureRandom from it. */
+  /*
+   * When the server lists /tmp, most of the machine's files are left out. They differ between
+   * hosts, and Java seeds SecureRandom from the names in /tmp.
+   */
   return strcmp(folder, TMP) != 0 || is_needed_in_listing(path);
 }

@@ -1,22 +1,24 @@
 /*
- * Parked waits. Polling a blocked thread's descriptors costs a context switch to the waiting
- * process, and a server may have a process for each idle connection. So a wait for descriptors is
- * parked once it has outlasted a whole step. Parked waits are not polled one by one. When nothing
- * else can go on, one "sweep" checks all of them: init holds duplicates ("loans") of their
- * descriptors, polls those, and wakes only the threads that are ready.
+ * This file makes idle threads cheap. Polling a blocked thread's file descriptors costs a context
+ * switch to the thread's process, and a server may have a process for each idle connection. So a
+ * thread that has stayed blocked for a whole step is "parked": it is no longer polled separately.
+ * The server's init process (PID 1 of its namespace) holds duplicates ("loans") of the parked
+ * threads' descriptors. When no thread can run, init polls all duplicates at once (a "sweep"), and
+ * wakes the threads whose descriptors are ready.
  *
- * The log alone decides which waits are parked. Whether init can borrow a descriptor differs from
- * host to host, and must not change the order. So a thread without a loan polls for itself during
- * the sweep, and nobody is woken until the sweep is complete.
+ * Which threads are parked depends only on the log. But whether init can duplicate a descriptor
+ * differs between hosts, and must not change the order of the threads. So if a duplicate is
+ * missing, the thread's own process polls during the sweep, and no thread is woken until the sweep
+ * ends.
  *
- * Init does not put the descriptors into an epoll. Linux limits the nesting of epolls, and init
- * would use up what the server needs.
+ * Init uses poll rather than epoll, because Linux limits the nesting of epolls, and the server may
+ * need all levels.
  */
 #include "scheduler.h"
 
 /*
- * Init reserves this many descriptors for connections and listeners, and may use the rest to poll
- * for idle threads.
+ * The server's init process (PID 1 of its namespace) reserves this many file descriptors for
+ * connections and listeners. It may use the rest to duplicate and poll idle threads' descriptors.
  */
 enum { RESERVED_FDS = 2048 };
 
@@ -37,7 +39,10 @@ void publish_wait(const struct thread *self) {
 
 /* -------------------------------------------------------------------------------------- loans */
 
-/* A signalfd shows the signals of the polling process, so init cannot poll one for the server. */
+/*
+ * True if the descriptor is a signalfd. A signalfd shows the signals of the process that polls it,
+ * so no other process can poll a signalfd on behalf of an idle thread.
+ */
 static bool is_signal_fd(int fd) {
   char path[32], target[32] = "";
   format_text(path, sizeof path, "/proc/self/fd/%d", fd);
@@ -55,8 +60,8 @@ static bool borrow_one(struct thread *thread, long process, struct pollfd wanted
   long fd = may_borrow_more() ? KERNEL(pidfd_getfd, process, wanted.fd) : -1;
   if (fd < 0) return false;
   /*
-   * Init keeps the duplicated descriptors sorted by thread. After a process crashes, init then
-   * closes that process's files in the same order on all hosts.
+   * The duplicates of idle threads' file descriptors are kept sorted by thread. If a process
+   * crashes, the duplicates of its descriptors are then closed in the same order on all hosts.
    */
   unsigned at = LOANS.count++;
   for (; at > 0 && LOANS.owners[at - 1] > thread; at--) {
@@ -140,8 +145,9 @@ void unpark_waits_for(unsigned first_fd, unsigned last_fd) {
 }
 
 /*
- * Sends a dummy signal, so that an epoll reports a ready signalfd again. Linux drops that event if
- * init polls the epoll, because the server's signals are not pending for init.
+ * Sends the calling thread a dummy signal, so that epoll reports a ready signalfd again. Linux
+ * drops that event when the server's init process polls the epoll on behalf of an idle thread,
+ * because the signal is pending for the thread's process and not for the init process.
  */
 void renew_signal_events(void) {
   EACH_THREAD (each) {
@@ -176,7 +182,10 @@ static void sweep_own_process(void) {
 
 static void finish_sweep(void) {
   server->swept = server->changes;
-  /* Discards init's own pending signals, which would make a signalfd of the server seem ready. */
+  /*
+   * Discards the signals that are pending for this process, which polls on behalf of the server's
+   * idle threads. Those signals would make a signalfd of the server seem ready.
+   */
   const signal_set ignored = SIGNAL_BIT(SIGCHLD) | SIGNAL_BIT(SIGCONT) | SIGNAL_BIT(SIGPIPE);
   while (take_signal(ignored, NULL) > 0) continue;
   long ready;

@@ -1,8 +1,8 @@
 /*
- * Changes the paths in the arguments and results of system calls. A path leads elsewhere if it is
- * in the server's own /tmp (own_tmp.c), if the server has no mounts of its own
- * (translated_paths.c), if it is /proc/self/exe of a static program (loader.c), or if its file has
- * changed since the server first read it (outside.c).
+ * This file translates between the paths that the server uses in system calls and the real paths.
+ * The two differ for the server's private /tmp (own_tmp.c), for a server without a mount namespace
+ * (translated_paths.c), for /proc/self/exe of a statically linked program (loader.c), and for a
+ * file that has changed since the server first read it (outside.c).
  */
 #include "paths.h"
 
@@ -13,7 +13,10 @@
 
 enum { ARGUMENTS = 5, NAME_OFFSET = offsetof(struct sockaddr_un, sun_path) };
 
-/* For each system call that takes a path: what each argument is, as flags of `enum use`. */
+/*
+ * This table says, for each system call that takes a path, which arguments are paths and what the
+ * call does with those files. The values are flags of `enum use`.
+ */
 static const uint16_t USES[][ARGUMENTS] = {
     [SYS_open] = {PATH | FOLLOWS | OPENS, OPEN_FLAGS},
     [SYS_openat] = {FOLDER_FD, PATH | FOLLOWS | OPENS, OPEN_FLAGS},
@@ -156,7 +159,11 @@ static long answer_with_name(struct call *call, const long *with) {
 
 /* ------------------------------------------------------------------------------------ arguments */
 
-/* Makes a path absolute if it leads from /run into the server's folder, as in `mkdir -p`. */
+/*
+ * If the path is relative to /run and leads into Quorate's folder for the server, returns the
+ * absolute path, because only absolute paths are redirected to the real folder. `mkdir -p` uses
+ * such relative paths.
+ */
 static const char *completed(int folder, const char *path) {
   static char whole[sizeof WORLD + PATH_MAX];
   const char *rest = below(&WORLD[strlen("/run/")], path);
@@ -166,8 +173,8 @@ static const char *completed(int folder, const char *path) {
 }
 
 /*
- * Replaces a path that the server has named by the path that the kernel must get. Returns 0, an
- * error, or ANSWERED if the system call has no work left.
+ * Replaces a path in a system call of the server by the real path to pass to the kernel. Returns 0,
+ * an error, or ANSWERED if the call is already carried out and must not go to the kernel.
  */
 static long reveal(int folder, const char **path, enum use use) {
   long result = has(OWN_TMP) ? redirect_tmp(folder, path, use) : 0;

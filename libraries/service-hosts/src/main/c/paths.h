@@ -3,18 +3,27 @@
 
 #include "calls.h"
 
-/* What an argument of a system call is, and what the call does with the file. */
+/*
+ * These flags describe an argument of a system call: whether the argument is a path, and what the
+ * call does with the file at that path.
+ */
 enum use {
   PATH = 1 << 0,
-  FOLLOWS = 1 << 1, /* the call follows a symbolic link at the path's end */
+  /* If the path's last component is a symbolic link, the system call follows the link. */
+  FOLLOWS = 1 << 1,
   CREATES = 1 << 2,
   CHANGES = 1 << 3,
-  MOVES = 1 << 4, /* the call renames the file, or replaces it */
+  MOVES = 1 << 4, /* the system call renames the file, or renames another over it */
   REMOVES_FILE = 1 << 5,
   REMOVES_FOLDER = 1 << 6,
-  FOR_NEW_FILES = 1 << 7, /* a folder that is watched by inotify, or opened with O_TMPFILE */
-  LINK_TARGET = 1 << 8,   /* the path is the target of a new symbolic link */
-  FOLDER_FD = 1 << 9,     /* the next argument is relative to this descriptor */
+  /*
+   * The path is a folder, and the system call concerns new files in that folder: the call watches
+   * the folder with inotify, or creates a file there with O_TMPFILE.
+   */
+  FOR_NEW_FILES = 1 << 7,
+  LINK_TARGET = 1 << 8, /* the path is the target of a new symbolic link */
+  /* The argument is a folder's descriptor, and the next argument is a path relative to it. */
+  FOLDER_FD = 1 << 9,
   OPEN_FLAGS = 1 << 10,
   PATH_FLAGS = 1 << 11,
   OPENS = 1 << 12,
@@ -30,7 +39,10 @@ uint64_t hash_of_path(const char *path);
 /* True if the system call with this number has a path among its arguments. */
 bool takes_path(long number);
 
-/* Turns a real path into the path that the server knows, which is never longer. */
+/*
+ * Rewrites a real path on the machine, in place, to the path under which the server sees the file.
+ * The result is never longer than the real path.
+ */
 void show_path(char *path);
 
 /* Finds the real path of an open file or of AT_FDCWD; false if there is none. */
@@ -39,12 +51,19 @@ bool find_path_of(int fd, char path[PATH_MAX]);
 /* Calls sendmsg, after translating the path of a Unix socket in the message's address. */
 long send_to_real_address(int fd, const struct msghdr *message, int flags);
 
-/* Answers any system call, and translates the paths in the call's arguments and results. */
+/*
+ * Handles a system call that was intercepted from the server. Translates the paths in the arguments
+ * to real paths on the machine, and the paths in the results back to the server's view.
+ */
 long dispatch_with_paths(struct call *call);
 
 /* ------------------------------------------------------------------------------------- disk.c */
 
-/* Answers any system call. On a full disk the call waits, and on a failing disk the server ends. */
+/*
+ * Handles a system call that was intercepted from the server, and hides disk errors, which other
+ * replicas would not get. If the disk is full, the call waits for free space. If the disk has
+ * failed, the server is ended.
+ */
 long dispatch_on_sound_disk(struct call *call);
 
 /*
@@ -56,38 +75,48 @@ bool await_room(long result);
 /* ---------------------------------------------------------------------------------- outside.c */
 
 /*
- * Has a file outside the server's folders copied for later replays. Returns the path to use: the
- * copy's path if the file has changed since it was copied, and otherwise `path`.
+ * Requests a copy of a file that the server reads from outside its own folders, so that a replay
+ * can read the same bytes. Returns the path that the system call must use: the copy's path if the
+ * file has changed since it was copied, and otherwise `path`.
  */
 const char *outside_file(int folder, const char *path, enum use use);
 
-/* Has a newly started program's executable and shared libraries copied for later replays. */
+/*
+ * Requests copies of the running program's executable and shared libraries, so that a later replay
+ * can run the same code even after an upgrade.
+ */
 void note_loaded_files(void);
 
-/* Copies the machine's files that the server has newly read. Init calls this as a step ends. */
+/*
+ * Saves copies of the files that the server has read for the first time, so that a replay can read
+ * the same bytes. Call when the server has finished a step.
+ */
 void keep_outside_files(void);
 
 /*
- * Lets a new server see the original version of each file that has changed, by mounting the saved
- * copy over the file. `copies` is the folder of those copies.
+ * Lets a restarted server read the same files as in its first run: mounts the saved copy over each
+ * file that has changed since then. `copies` is the folder of the saved copies.
  */
 void mount_outside_files(const char *copies);
 
 /* ---------------------------------------------------------------------------------- own_tmp.c */
 
-/* Creates the server's private /tmp. Init calls this before the server runs. */
+/* Creates the folder that the server gets as its private /tmp. Call before the server runs. */
 void make_own_tmp(void);
 
 enum { ANSWERED = 1 };
 
 /*
- * Redirects a path to the server's private /tmp where needed. A file of the machine's /tmp is
- * copied there before its first change. The new path is in a static buffer. Returns 0, an error, or
- * ANSWERED if the system call has no work left.
+ * Redirects a system call's path to the server's private /tmp where needed. A file of the machine's
+ * /tmp is copied there before its first change. The new path is in a static buffer. Returns 0, an
+ * error, or ANSWERED if the call is already carried out and must not go to the kernel.
  */
 long redirect_tmp(int folder, const char **path, enum use use);
 
-/* The path of an open folder of the machine's /tmp; null for any other folder. */
+/*
+ * Returns the path of the open folder `fd` if the folder is in the machine's /tmp, as opposed to
+ * the server's private /tmp. Returns null for any other folder.
+ */
 const char *shared_folder(int fd);
 
 /*
@@ -96,5 +125,8 @@ const char *shared_folder(int fd);
  */
 long open_twin(const char *folder);
 
-/* True if the server sees this file of the machine when it lists a folder below /tmp. */
+/*
+ * True if the entry `name` of a folder in the machine's /tmp must appear when the server lists that
+ * folder. For example, a file that the server has removed must not appear.
+ */
 bool shows_shared_entry(const char *folder, const char *name);

@@ -14,7 +14,10 @@ enum { INTERPRETERS_MAX = 4, LINE_BYTES = 256, SCRIPT_WORDS_MAX = 4096 };
 
 static const char IS_STATIC[] = "is linked statically";
 
-/* The chain of #! interpreters of the program that was last examined. The last one is a binary. */
+/*
+ * The interpreters of the script that the server is about to execute: the program on the script's
+ * #! line, then that program's interpreter if it is a script too, and so on up to a binary.
+ */
 static struct interpreter {
   char path[LINE_BYTES];
   char *option; /* the interpreter's argument on the #! line; may be empty */
@@ -34,7 +37,10 @@ static bool has_sections_of_go(int fd, const Elf64_Ehdr *header) {
   return false;
 }
 
-/* Names the problem if a program uses musl's loader, since the library needs glibc's; else null. */
+/*
+ * Returns an error text if a program is linked dynamically with musl, and otherwise null. The
+ * preloaded library needs glibc, so it cannot be loaded into such a program.
+ */
 static const char *obstacle_in_loader(int fd, const Elf64_Phdr *name) {
   char path[LINE_BYTES] = "";
   if (!server || !has(STATIC_AND_GO)) return NULL;
@@ -129,7 +135,10 @@ static long replace_program(int folder, const char *path, char *const arguments[
   return error;
 }
 
-/* The arguments that Linux gives the last interpreter of a script; null if there are too many. */
+/*
+ * Builds the argv with which Linux would run a script: the #! interpreters with their options, the
+ * script's path, and the script's arguments. Returns null if there are too many arguments.
+ */
 static char **script_arguments(const char *script, char *const arguments[]) {
   static char *words[SCRIPT_WORDS_MAX];
   size_t count = 0;
@@ -147,8 +156,8 @@ static char **script_arguments(const char *script, char *const arguments[]) {
 }
 
 /*
- * Executes a statically linked program, which ignores LD_PRELOAD. So execve runs this library as a
- * program, and the library then loads the static program (loader.c).
+ * Executes a statically linked program. Such a program ignores LD_PRELOAD, so execve runs the
+ * preloaded library itself, which then loads the program (see loader.c).
  */
 static long replace_by_static(int folder, const char *path, char *const arguments[],
                               char *const environment[]) {

@@ -1,14 +1,16 @@
 /*
- * The turn. Only the thread that has the turn runs, and it gives the turn up only where the kernel
- * would make it wait. So threads run in the same order on every host, and the server is at rest
- * exactly when no thread can go on. Then the turn goes to init (init.c), which gives the server
- * its next timer or request.
+ * The deterministic scheduler. Only one thread of the server runs at a time: that thread has the
+ * "turn". A thread gives the turn up only where the kernel would make it wait, so threads run in
+ * the same order on every host. When no thread can run, the server is "at rest". The turn then goes
+ * to the server's init process (PID 1 of its namespace, see init.c), which gives the server its
+ * next timer or request.
  *
- * A call that would block tries without blocking, calls await, and tries again. A futex, a signal
- * and a timer wake their thread directly. What ends a wait for descriptors is known only to the
- * kernel, and only to a process that has them. So every system call counts as a change, and after
- * a change each such wait gets a look before the server may rest. A look that finds nothing
- * changes nothing, so extra looks do not disturb the order. Long waits share one look (parked.c).
+ * A system call that would block is tried without blocking; the thread then calls `await`, and
+ * tries again. A futex, a signal or a timer wakes its thread directly. But only the kernel knows
+ * when a file descriptor becomes ready. So every system call counts as a "change", and after a
+ * change the descriptors of each waiting thread are polled (a "look") before the server may rest. A
+ * poll that finds nothing has no effect, so extra polls do not disturb the order. Threads that have
+ * been idle for a whole step share one poll (parked.c).
  *
  * One step of a server whose thread A reads requests, and whose thread B answers them:
  *

@@ -46,41 +46,56 @@ void time_out(struct thread *thread);
 
 /* ----------------------------------------------------------------------------------- parked.c */
 
-/* Copies the descriptors of a thread's new wait to the shared state, where init can read them. */
+/*
+ * Copies the list of file descriptors that a thread waits for into shared memory, so that the
+ * server's init process (PID 1 of its namespace) can later poll them on the thread's behalf.
+ */
 void publish_wait(const struct thread *self);
 
 /*
- * Hands the polling for long-idle threads to init. A thread is long-idle once it has stayed blocked
- * while the server handled a whole input. Init calls this for each input.
+ * Finds the threads that have waited for file descriptors during a whole step. The server's init
+ * process (PID 1 of its namespace) then polls for all those idle threads at once, which saves
+ * context switches. Call once in each step.
  */
 void park_old_waits(void);
 
-/* Stops init from polling for a thread. Call when the thread is woken, or has ended. */
+/*
+ * Removes a thread from the set of idle threads, whose file descriptors are checked in one combined
+ * poll. Call when the thread is woken or has ended.
+ */
 void unpark(struct thread *thread);
 
 /*
- * Call when a process closes this range of descriptors. Init then closes the duplicates that it
- * polls for the process's idle threads.
+ * Call when a process closes this range of file descriptors. The server's init process (PID 1 of
+ * its namespace) may hold duplicates, to poll for idle threads. The duplicates are then closed too,
+ * because they would keep the files open.
  */
 void unpark_waits_for(unsigned first_fd, unsigned last_fd);
 
 /*
- * Call before a process exits or calls execve. Init then closes the duplicate descriptors that it
- * polls for the process's idle threads.
+ * Call before a process exits or calls execve. The server's init process (PID 1 of its namespace)
+ * then closes the duplicate file descriptors that it polls for the process's idle threads, because
+ * the duplicates would keep the files open.
  */
 void unpark_process(const struct process *process);
 
-/* Makes epoll report a signalfd again. Call when the calling process has a pending signal. */
+/*
+ * Call when the calling process has a pending signal. Makes epoll report the process's signalfd as
+ * ready again, because that event is lost if another process polls the epoll for an idle thread.
+ */
 void renew_signal_events(void);
 
 /*
- * Chooses the thread that next polls the descriptors of long-idle threads; null if no poll is
- * needed.
+ * Returns the thread that must run next to check whether the file descriptors of idle threads have
+ * become ready. Returns null if nothing has happened since the last check.
  */
 struct thread *next_sweeper(void);
 void sweep(void);
 
-/* Init closes its duplicates of the server's descriptors. A saved image must contain none. */
+/*
+ * These functions close the duplicate file descriptors that the server's init process (PID 1 of its
+ * namespace) polls for idle threads: either the unneeded duplicates, or all, as an image requires.
+ */
 void close_ended_loans(void);
 void close_all_loans(void);
 

@@ -59,10 +59,23 @@ struct thread {
   pid_t id;
   atomic_int bell; /* the futex on which it sleeps until it gets the turn */
   bool can_run, has_timed_out, may_have_signals;
-  bool is_parked; /* the thread is long idle, and is polled together with others */
-  bool is_ready;  /* a poll has found a ready descriptor for this idle thread */
-  enum loan { NO_LOAN, LENT, NOT_LENDABLE } loan; /* whether init polls for this thread */
-  uint64_t call_step;    /* number of the input during which the thread's last system call began */
+  /*
+   * True if the thread has waited for file descriptors during a whole step. To save context
+   * switches, the descriptors of all such idle threads are checked in one combined poll.
+   */
+  bool is_parked;
+  /* True if a file descriptor that this idle thread waits for is ready, so the thread must wake. */
+  bool is_ready;
+  /*
+   * Says whether the server's init process (PID 1 of its namespace) has duplicated the file
+   * descriptors that this thread waits for, in order to poll them while the thread is idle.
+   */
+  enum loan { NO_LOAN, LENT, NOT_LENDABLE } loan;
+  /*
+   * The number of the step (request or tick) in which the thread's latest system call began. The
+   * number shows how long a blocked thread has been idle.
+   */
+  uint64_t call_step;
   bool dies_with_parent; /* it has asked for SIGKILL when the parent thread ends */
   uint64_t ticket;       /* orders the threads that can run */
   uint64_t looked;       /* the count of changes at which its wait was last found not to be over */
@@ -70,9 +83,13 @@ struct thread {
   struct effort effort;
   unsigned restores; /* those that the thread has caught up with */
   struct call *call;
-  struct iovec freed_stack; /* the thread's stack, whose munmap is delayed until it exits */
-  long call_number;         /* -1 while it runs the server's own code */
-  signal_set hidden_mask;   /* the library's signals that the server believes it has blocked */
+  /*
+   * The thread's own stack, if the thread has called munmap on it. The preloaded library still runs
+   * on that stack, so the unmapping is delayed until the thread has exited.
+   */
+  struct iovec freed_stack;
+  long call_number;       /* -1 while it runs the server's own code */
+  signal_set hidden_mask; /* the library's signals that the server believes it has blocked */
   struct futex_wait {
     const uint32_t *word; /* null unless it waits, and once it is woken */
     uint32_t bits;
@@ -148,16 +165,28 @@ struct process {
   unsigned restores;                  /* those that the process has caught up with */
   struct descriptor descriptors[256]; /* a cache; see descriptors.c */
 
-  uint32_t ending_word;     /* the word for set_tid_address, if an exiting thread has set none */
-  struct iovec freed_stack; /* the stack to unmap once the ending thread is gone */
+  /*
+   * The kernel clears this word when a thread has exited, so that the next thread can wait for the
+   * exit. The word is used only if the exiting thread has registered none with set_tid_address(2).
+   */
+  uint32_t ending_word;
+  /* The stack of an exiting thread. The next thread to run unmaps the stack after the exit. */
+  struct iovec freed_stack;
   struct profiling_timer {
     ns left, interval;
   } profiling_timers[2];
-  struct rlimit limits[RLIM_NLIMITS]; /* the resource limits reported to the server */
-  bool loads_static;                  /* the program that execve is loading is static */
-  int program_fd;                     /* the open file of the static program to load */
-  char started_as[PATH_MAX];          /* the path that execve got for the static program */
-  char static_program[PATH_MAX];      /* the real path of the running program, if that is static */
+  /* The resource limits that getrlimit reports to this process. The kernel's limits may differ. */
+  struct rlimit limits[RLIM_NLIMITS];
+  /*
+   * True during the execve of a statically linked program, which the preloaded library must load.
+   */
+  bool loads_static;
+  /* The file descriptor from which the preloaded library loads a statically linked program. */
+  int program_fd;
+  /* The path that the server passed to execve in order to start a statically linked program. */
+  char started_as[PATH_MAX];
+  /* The path of the process's executable if that program is statically linked; otherwise empty. */
+  char static_program[PATH_MAX];
 };
 
 struct timer {
@@ -214,7 +243,11 @@ struct inode {
   struct file_id file;
   uint32_t next; /* in its bucket, or among the free places; 0 for none */
   bool is_created, is_removed;
-  bool is_twin;                   /* the private counterpart of a folder in the machine's /tmp */
+  /*
+   * True for a private folder that receives the files which the server creates in a folder of the
+   * machine's /tmp.
+   */
+  bool is_twin;
   uint64_t removal;               /* the count of removals when this file was removed */
   uint64_t number;                /* 0 until the file needs one */
   ns accessed, modified, changed; /* each 0 until the server sets it */
@@ -222,10 +255,22 @@ struct inode {
 
 struct server {
   unsigned revision;
-  ns start_timeout;     /* how long the server may take to start (--start-timeout) */
-  bool ignores_seccomp; /* the server's seccomp filters are ignored rather than refused */
-  bool shares_tmp;      /* no private /tmp, since --save and --load may need the files there */
-  bool has_failed;      /* the library has failed in some process, and has named the cause */
+  ns start_timeout; /* how long the server may take to start (--start-timeout) */
+  /*
+   * True with --ignore-seccomp: the server's attempt to install a seccomp filter then appears to
+   * succeed, but installs nothing.
+   */
+  bool ignores_seccomp;
+  /*
+   * True if the server uses the machine's /tmp instead of a private /tmp. The commands that the
+   * user gives with --save and --load may need the files that the server writes there.
+   */
+  bool shares_tmp;
+  /*
+   * True once the preloaded library has hit a fatal error in one of the server's processes. That
+   * process prints the error, so the rest of the server then ends without a further message.
+   */
+  bool has_failed;
 
   ns now, started;
   ns cycles;             /* the latest value of RDTSC */
@@ -302,17 +347,30 @@ struct server {
   struct stream streams[STREAMS_MAX];
   struct reader readers[STREAMS_MAX];
 
-  unsigned parked;                                    /* the number of long-idle threads */
-  uint64_t swept;                                     /* change count at idle threads' last poll */
-  struct pollfd awaited[THREADS_MAX][PARKED_FDS_MAX]; /* the descriptors each thread waits for */
+  /* The number of the server's threads that have waited for file descriptors for a whole step. */
+  unsigned parked;
+  /*
+   * The value of the event counter `changes` when the file descriptors of idle threads were last
+   * polled. As long as the counter keeps that value, no new poll is needed.
+   */
+  uint64_t swept;
+  /* For each blocked thread of the server, the file descriptors that the thread waits for. */
+  struct pollfd awaited[THREADS_MAX][PARKED_FDS_MAX];
   struct {
     unsigned count;
-    bool have_ended; /* init has duplicate descriptors that it no longer polls and must close */
+    /*
+     * True if the server's init process (PID 1 of its namespace) must close file descriptors that
+     * it duplicated to poll for an idle thread, because that thread is no longer idle.
+     */
+    bool have_ended;
     struct pollfd fds[LOANS_MAX];
     struct thread *owners[LOANS_MAX];
   } loans;
 
-  /* The next entries of a folder listing. Each d_off holds the entry's position in the listing. */
+  /*
+   * A buffer of the directory entries that the server gets next when it lists a folder. Each
+   * entry's d_off holds the entry's position in the listing.
+   */
   struct {
     struct dirent64 entries[BATCH_ENTRIES + 1], *sorted[BATCH_ENTRIES + 1];
     size_t count;
@@ -323,13 +381,17 @@ struct server {
   struct file_id unlinked[UNLINKED_MAX];
   struct inode inodes[FILES_MAX];
 
-  /* A hash set of the paths in the machine's /tmp that the server has removed or copied. */
+  /*
+   * The files of the machine's /tmp that the server must no longer see, as a hash set of paths.
+   * When the server deletes or changes such a file, the real file stays untouched and is only
+   * hidden.
+   */
   unsigned hidden_count;
   uint64_t hidden[1 << 17];
 
   /*
-   * The files that init must copy for replays, or whose copies init must delete, once the server
-   * has handled the current input.
+   * A queue of requests to save a copy of a file that the server has read, or to delete such a
+   * copy. The copies let a replay read the same bytes. The queue is processed when a step ends.
    */
   struct {
     bool is_kept;

@@ -63,10 +63,9 @@ static void handle_calls(unsigned long flags) {
 static bool runs_go;
 
 /*
- * Detects a Go program, whose system calls must be handled on the signal stack because a
- * goroutine's stack is too small. Go gives each thread a large signal stack; other programs may
- * not. Go is recognized by its SIGURG handler, which blocks all signals. That also works for a
- * stripped program and for a library.
+ * Detects a Go program by its SIGURG handler, which blocks all signals; that also works for
+ * stripped programs and Go libraries. A goroutine's stack is too small for the preloaded library,
+ * so Go's system calls are then handled on the large signal stack that Go gives each thread.
  */
 static void notice_go(int number, const struct action *action) {
   enum { FIRST_SIGNALS = INT_MAX };
@@ -131,7 +130,10 @@ long on_rt_sigprocmask(int how, const signal_set *wanted, signal_set *former, si
   return 0;
 }
 
-/* Linux changes no signal stack that is in use, and the trap itself may run on that stack. */
+/*
+ * Handles sigaltstack. Linux refuses to change a signal stack that is in use, and this handler may
+ * itself run on that stack. So the call is made with the stack pointer of the server's own code.
+ */
 long on_sigaltstack(const stack_t *wanted, stack_t *former) {
   long error = change_signal_stack(wanted, former, callers_stack());
   if (!error && wanted) change_signal_stack(NULL, &ME->call->context->uc_stack, callers_stack());
@@ -284,7 +286,10 @@ long on_tgkill(pid_t id, pid_t thread, int number) {
   return error ? error : send_signal(id, thread, number);
 }
 
-/* Go only probes for pidfd_send_signal, so a Go program gets ENOSYS without a warning. */
+/*
+ * pidfd_send_signal is not supported, and fails with ENOSYS. The user gets no warning for a Go
+ * program, because Go makes the call only to test whether the kernel has it.
+ */
 long on_pidfd_send_signal(void) {
   return runs_go ? -ENOSYS : refuse("pidfd_send_signal", ENOSYS);
 }

@@ -64,7 +64,10 @@ long on_getpeername(int fd, void *peer, socklen_t *room) {
 
 /* ------------------------------------------------------------------------------------ binding */
 
-/* Multipath TCP becomes plain TCP, because a client's connection ends at the client's switch. */
+/*
+ * A server that asks for a Multipath TCP socket gets plain TCP. A client's TCP connection ends at
+ * the client's switch and not at the server, so the server could not use several paths anyway.
+ */
 long on_socket(int family, int type, int protocol) {
   bool is_multipath = (family == AF_INET || family == AF_INET6) && protocol == IPPROTO_MPTCP;
   return is_multipath && has(MPTCP_AS_TCP) ? KERNEL(socket, family, type, IPPROTO_TCP) : forward();

@@ -64,7 +64,10 @@ void show_controls(struct msghdr *message);
 /* The port on which the server's socket really is. */
 uint16_t real_port(uint16_t shown);
 
-/* If `place` holds the host's IP address, writes the service's IP address there. */
+/*
+ * If the IPv4 address at `place` is the host's own, replaces it by the address that clients use for
+ * the service, so that all replicas see the same address.
+ */
 void show_service(void *place);
 
 long bind_udp(int fd, union address *address, socklen_t length);
@@ -84,7 +87,10 @@ bool is_resolver(int fd);
 long set_udp_option(int fd, int level, int name, const void *value, socklen_t length);
 long get_udp_option(int fd, int level, int name, void *value, socklen_t *room);
 
-/* Applies or refuses a control message of an outgoing datagram. The level is not SOL_SOCKET. */
+/*
+ * Applies a control message (cmsg), such as IP_TOS, to a UDP datagram that the server sends, or
+ * returns an error if the message is unsupported. The caller handles the level SOL_SOCKET itself.
+ */
 long take_udp_control(const struct cmsghdr *control, struct report *report);
 
 /* -------------------------------------------------------------------------------------- tcp.c */
@@ -123,7 +129,10 @@ void note_output(struct stream *stream, size_t bytes);
 /* Keeps the options that were set on a TCP socket before a listener took its place. */
 void keep_options(struct stream *stream, int fd);
 
-/* setsockopt for a TCP socket that is not bound yet, and so may become the service's listener. */
+/*
+ * Handles setsockopt for a TCP socket that is not bound yet. The socket may later accept the
+ * clients' connections, so options that those connections do not support are refused.
+ */
 long set_early_option(int fd, int level, int name, const void *value, socklen_t length);
 
 /* Copies the options that the kernel itself must know. */

@@ -121,8 +121,8 @@ static bool is_usual(int trial, int level, int name, const void *value, socklen_
 }
 
 /*
- * True for socket options that affect only bind or the host's local TCP stack, and so are safe to
- * allow.
+ * True for socket options that affect only bind(2) or the host's local TCP stack. Clients cannot
+ * notice such options, so the server may set them.
  */
 static bool is_for_host(int level, int name) {
   if (level == SOL_SOCKET) {

@@ -166,8 +166,8 @@ long on_exit_group(int status) {
 }
 
 /*
- * Delays the unmapping of the caller's own stack, on which this handler runs. A detached thread of
- * musl unmaps its stack just before the thread ends.
+ * Handles munmap. If a thread unmaps its own stack, the unmapping is delayed until the thread has
+ * exited, because this handler runs on that stack. musl's detached threads do so before they exit.
  */
 long on_munmap(char *address, size_t bytes) {
   if (!has(STATIC_AND_GO) || (size_t)(callers_stack() - address) >= bytes) return forward();
@@ -176,8 +176,9 @@ long on_munmap(char *address, size_t bytes) {
 }
 
 /*
- * Records the word that the kernel clears when the calling thread has exited. The next thread waits
- * on that word, because it may free the exiting thread's stack.
+ * Records the address that the kernel clears once the calling thread has exited (see
+ * set_tid_address(2)). The next thread to run waits for that, because it may free the exiting
+ * thread's stack.
  */
 static void announce_end(struct process *process) {
   must(KERNEL(prctl, PR_GET_TID_ADDRESS, &process->ending_thread),
@@ -220,13 +221,19 @@ long on_getppid(void) {
   return parent == INIT_PROCESS ? 1 : parent;
 }
 
-/* The server's seccomp filter is never installed, since it would block the library's calls too. */
+/*
+ * Pretends to install the server's seccomp filter. A real filter would also block the system calls
+ * of the preloaded library.
+ */
 static long ignore_filter(void) {
   say_once("the server's seccomp filter is not installed, because of --ignore-seccomp");
   return 0;
 }
 
-/* With --ignore-seccomp, a call that only probes for a feature of seccomp reaches the kernel. */
+/*
+ * Handles seccomp(2), which is refused by default. With --ignore-seccomp, a call that installs a
+ * filter does nothing, and a call that only tests for a feature is passed to the kernel.
+ */
 long on_seccomp(unsigned operation, unsigned flags, const void *filter) {
   if (!server->ignores_seccomp) return refuse("seccomp", ENOSYS);
   if (operation == SECCOMP_SET_MODE_STRICT && !flags && !filter) return ignore_filter();

@@ -135,8 +135,8 @@ void deliver_expirations(void) {
 /* ------------------------------------------------------------------------------------- alarms */
 
 /*
- * The calling process's emulated ITIMER_VIRTUAL or ITIMER_PROF timer. Null for other kinds of
- * timer, and in revisions that lack this emulation.
+ * Returns the calling process's emulated ITIMER_VIRTUAL or ITIMER_PROF timer. Returns null for
+ * other kinds of timer, and when the log was written by a release without this emulation.
  */
 static struct profiling_timer *profiling_timer(int kind) {
   if (!has(PROFILING_TIMERS) || (kind != ITIMER_VIRTUAL && kind != ITIMER_PROF)) return NULL;

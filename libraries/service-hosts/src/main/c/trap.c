@@ -186,7 +186,10 @@ static void write_to_vdso(uint8_t *code, const uint8_t *bytes, size_t count) {
   must(KERNEL(mprotect, image, size, PROT_READ | PROT_EXEC), "change the vDSO");
 }
 
-/* Replaces a function of the vDSO by its system call. Each function has room for 16 bytes. */
+/*
+ * Overwrites a vDSO function such as clock_gettime with code that makes the real system call, which
+ * the preloaded library can intercept. The new code must fit into 16 bytes.
+ */
 static void replace_function(const char *name, uint8_t *code) {
   static const struct {
     const char *name;
@@ -202,8 +205,11 @@ static void replace_function(const char *name, uint8_t *code) {
     uint8_t call[] = {0xb8, 0, 0, 0, 0, 0x0f, 0x05, 0xc3};
     memcpy(call + 1, &calls[i].number, sizeof calls[i].number);
     if (calls[i].number == SYS_getrandom) {
-      /* A fifth argument of -1 asks for the vDSO's parameters. Invalid flags make that query fail,
-       * and the caller then uses the system call: inc %r8; jnz 1f; not %edx; 1: */
+      /*
+       * glibc calls the vDSO's getrandom with a fifth argument of -1 to query its parameters. This
+       * machine code makes that query fail through invalid flags, so that glibc uses the system
+       * call instead: inc %r8; jnz 1f; not %edx; 1:
+       */
       static const uint8_t fail_query[] = {0x49, 0xff, 0xc0, 0x75, 0x02, 0xf7, 0xd2};
       write_to_vdso(code, fail_query, sizeof fail_query);
       code += sizeof fail_query;

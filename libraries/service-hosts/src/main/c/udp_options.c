@@ -1,8 +1,8 @@
 /*
- * The options and control messages of UDP sockets. The switch learns only the bytes, addresses,
- * ports and TOS of a datagram. An option that would change anything else is refused. setsockopt,
- * getsockopt and sendmsg all refuse alike, because servers probe with one call and then use
- * another.
+ * This file checks the socket options and control messages of the server's UDP sockets. Only a
+ * datagram's bytes, addresses, ports and TOS are passed to the switch, so an option that would
+ * change anything else is refused. setsockopt, getsockopt and sendmsg refuse the same options,
+ * because servers test for support with one call and then use another.
  */
 #include <netinet/udp.h>
 
@@ -12,7 +12,7 @@
 /* With this SO_RCVBUF, a socket holds the joined datagrams of any step. */
 enum { ROOMY_BUFFER_BYTES = 1 << 16 };
 
-/* The switches send each datagram of a server with this TTL. */
+/* The switches set this IP time-to-live (TTL) on each datagram from a server to a client. */
 enum { TTL = 64 };
 
 /*
@@ -54,14 +54,15 @@ static const uint8_t OF_IP[] = {IP_TOS,
 static bool is_supported(int level, int name) {
   bool is_small = name >= 0 && name <= UINT8_MAX;
   if (level == SOL_SOCKET) return is_small && memchr(OF_SOCKET, name, sizeof OF_SOCKET);
-  /* Clients use IPv4, so the options of IPv6 do not touch their datagrams. */
+  /* IPv6 socket options are allowed: clients use IPv4, so those options cannot affect them. */
   if (level != IPPROTO_IP) return level != SOL_UDP;
   bool is_multicast = name >= IP_MULTICAST_IF && name <= IP_MULTICAST_ALL;
   return is_multicast || (is_small && memchr(OF_IP, name, sizeof OF_IP));
 }
 
 /*
- * Returns 0 if a UDP socket supports the option. Otherwise reports the option and returns an error.
+ * Returns 0 if deterministic mode supports the option on a UDP socket. Otherwise warns the user and
+ * returns an error.
  */
 static long check_option(int level, int name) {
   if (level == SOL_UDP) return refuse("an option of UDP, such as UDP_GRO", ENOPROTOOPT);
@@ -81,7 +82,10 @@ static int number_in(const void *value, size_t bytes) {
   return bytes >= sizeof(int) ? *(const int *)value : *(const uint8_t *)value;
 }
 
-/* A TTL of -1 selects the default TTL. */
+/*
+ * Refuses any IP time-to-live (TTL) for the server's datagrams except the fixed value that the
+ * switches use, and -1, which selects the default.
+ */
 static long check_ttl(int ttl) {
   return ttl == TTL || ttl == -1 ? 0 : refuse("a TTL other than 64", EINVAL);
 }
@@ -109,7 +113,10 @@ long get_udp_option(int fd, int level, int name, void *value, socklen_t *room) {
 
 /* --------------------------------------------------------------------------- control messages */
 
-/* Each datagram of the server leaves with the service's address. */
+/*
+ * Returns an error if the server asks to send a datagram from an address other than the service's
+ * IP address, because clients get all datagrams from that address.
+ */
 static long check_source(uint32_t address) {
   show_service(&address);
   return !address || address == server->service ? 0 : refuse("a foreign source address", EINVAL);
@@ -133,6 +140,9 @@ long take_udp_control(const struct cmsghdr *control, struct report *report) {
     const struct in6_pktinfo *route = value;
     return bytes >= sizeof *route ? check_source(route->ipi6_addr.s6_addr32[3]) : -EINVAL;
   }
-  /* Linux ignores a datagram's control messages of other levels. */
+  /*
+   * Any other control message (cmsg) of the IP or UDP level is refused. Control messages of the
+   * remaining levels are ignored, as Linux ignores them on a UDP socket.
+   */
   return level == IPPROTO_IP || level == SOL_UDP ? refuse_control(control) : 0;
 }

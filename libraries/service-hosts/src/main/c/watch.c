@@ -168,7 +168,10 @@ static ns hang_limit(void) {
   return server->is_starting && !server->is_piped ? server->start_timeout : HANG;
 }
 
-/* Reports a thread that hangs. If a JVM drives the server, HangWatch.java ends the server. */
+/*
+ * Tells the user that a thread of the server hangs. If a Java process such as the simulator drives
+ * the server, ending the server is left to HangWatch.java.
+ */
 static void name_hang(const struct thread *holder) {
   const char *what = describe_thread(holder);
   long seconds = hang_limit() / SECOND;

@@ -10,8 +10,8 @@
 enum { DATAGRAM_MAX = 65507, BUNDLE = 0x51420100, BUNDLE_MAX = 1400 };
 
 /*
- * This magic number and a CRC-32C precede a server's input that is long enough to travel in IP
- * fragments.
+ * When a switch sends a server a message that is long enough to be split into IP fragments, the
+ * message begins with this magic number and a CRC-32C checksum.
  */
 enum { CHECKED = 0x51430100 };
 

@@ -57,7 +57,8 @@ static void make_mount_point(void) {
   long former = must(KERNEL(open, "/run", O_RDONLY | O_DIRECTORY), "read /run");
   must(KERNEL(mount, "quorate", "/run", "tmpfs", 0, "mode=755"), "mount /run");
   uncover(former, "/run");
-  KERNEL(mkdir, WORLD, 0755); /* If mkdir fails, the later mount reports the error. */
+  /* mkdir's result is ignored: if the folder is missing, a later mount on it reports the error. */
+  KERNEL(mkdir, WORLD, 0755);
 }
 
 /* A copy stays as it is when Quorate is upgraded, and every user can read it. */
