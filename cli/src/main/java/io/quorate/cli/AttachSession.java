@@ -21,9 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Handles the console output and the signals of {@code attach}. SIGINT and SIGTERM end the run, but
- * the process exits only when this session is closed. The exit code is then 1 after a violation, 4
- * if Knossos disagrees, and otherwise 128 plus the signal.
+ * Handles the console output and the signals of {@code quorate attach}. SIGINT and SIGTERM end the
+ * run, but the process exits only after the cleanup. The exit code is then 1 after a violation, 4
+ * if Knossos contradicts Quorate's checker, and otherwise 128 plus the signal.
  */
 final class AttachSession implements AttachListener, AutoCloseable {
   private static final long STATUS_NS = 1_000_000_000L;

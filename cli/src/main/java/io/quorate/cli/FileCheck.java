@@ -33,7 +33,10 @@ final class FileCheck {
   private final CheckSettings settings;
   private final @Nullable String classPath;
 
-  /** Throws {@link BadFile} if the options do not fit the model that they name. */
+  /**
+   * Prepares the check of a history file. Throws {@link BadFile} if the command-line options do not
+   * fit the chosen model.
+   */
   FileCheck(CheckSettings settings, @Nullable String classPath) {
     this.settings = settings;
     this.classPath = classPath;
@@ -105,7 +108,8 @@ final class FileCheck {
     if (name == null) {
       return isOfRun(file) && Recognition.of(history).isEmpty() ? null : settings;
     }
-    // --initial and --reading work only with the kv model of the checkers module.
+    // The options --initial and --reading work only with the history checker's own key-value model,
+    // so either option selects that model.
     boolean hasOptions = settings.initial() != null || settings.reading() != null;
     if (hasOptions || (name.equals("kv") && !DeclaredModels.hasFileRequests(history))) {
       return settings.withModel("kv", null);
@@ -122,8 +126,8 @@ final class FileCheck {
   }
 
   /**
-   * Handles a history whose model is not available, by returning the verdict that its run has
-   * saved. Throws if there is no saved verdict, or if Knossos needs the model.
+   * Returns the verdict that a run has saved, for a history whose model is not available for a new
+   * check. Throws if no verdict was saved, or if the user has asked for a check by Knossos.
    */
   private static CheckResult withoutModel(Path file, History history, boolean needsModel) {
     CheckResult saved = needsModel ? null : SavedVerdict.of(file);

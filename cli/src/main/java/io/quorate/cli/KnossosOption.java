@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/** The option {@code --knossos} of the verbs that check a run's history. */
+/** The option {@code --knossos}, which has Jepsen's checker Knossos check a run's history again. */
 final class KnossosOption {
 
   static final String NAME = "--knossos";
@@ -65,10 +65,10 @@ final class KnossosOption {
   }
 
   /**
-   * Adds Knossos's verdict to the report of a live run. Knossos reads the saved run, so a hang or
-   * crash in Knossos cannot delay or lose the recordings.
+   * Adds Knossos's verdict to the report of a live run. Knossos reads the run after the run has
+   * been saved, so a hang or crash in Knossos cannot lose the run's files.
    *
-   * @param ownModel is called only if a history declares a user's model
+   * @param ownModel supplies the user's model; called only if a history needs that model
    */
   Report addTo(Report report, Path run, Supplier<Model<?>> ownModel, Budget budget) {
     if (!isAsked) {

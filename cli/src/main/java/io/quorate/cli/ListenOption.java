@@ -24,7 +24,8 @@ final class ListenOption {
   private @Nullable String text;
 
   /**
-   * Adds {@code --listen} to the launch options. Throws if no local switch can take the clients.
+   * Adds the {@code --listen} address to the options of the switch processes. Throws if {@code
+   * --metrics} has the same port, or if no switch on this machine can serve the address.
    */
   LaunchOptions addTo(LaunchOptions launch, Fabric fabric, Part part, MetricsOption metrics) {
     if (text == null) {
@@ -39,7 +40,10 @@ final class ListenOption {
     return launch.withListen(address);
   }
 
-  /** Throws if the port is in use, and warns if other machines can reach it. */
+  /**
+   * Throws if the {@code --listen} port is in use. Warns if other machines can reach the port,
+   * because anybody there could use the server.
+   */
   static void check(LaunchOptions launch, Console console) {
     ListenAddress address = launch.listen();
     if (address == null) {

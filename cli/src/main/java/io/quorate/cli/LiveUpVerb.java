@@ -139,8 +139,8 @@ final class LiveUpVerb implements Callable<Integer> {
     if (staysInForeground) {
       onSignal = () -> stop(lasting);
     }
-    // Wait for the servers to replay the log. Meanwhile another command can stop the fabric.
-    // Without --foreground, Ctrl-C ends this wait and leaves the fabric running.
+    // Wait for the restarted servers to replay the packet log. The wait fails if another command
+    // stops the fabric. Without --foreground, Ctrl-C ends only the wait.
     ReplayWait.await(
         new FabricProcesses(live, launch),
         launch.hosts().start().timeout(),

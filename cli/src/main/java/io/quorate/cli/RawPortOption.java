@@ -5,7 +5,7 @@ import io.quorate.ovs.port.PortKind;
 import java.util.Locale;
 import picocli.CommandLine.Option;
 
-/** The option {@code --raw-port} of the commands that start switch processes. */
+/** The option {@code --raw-port}, which chooses how switch processes send and receive frames. */
 final class RawPortOption {
 
   @Option(

@@ -30,7 +30,10 @@ final class ServerStartOptions {
     return over(StartOptions.DEFAULT);
   }
 
-  /** Returns {@code saved}, overridden by the options that were given on the command line. */
+  /**
+   * Returns the server startup options of a saved run, overridden by any that the user has given on
+   * the command line.
+   */
   StartOptions over(StartOptions saved) {
     StartOptions options = ignoresSeccomp ? saved.ignoringSeccomp() : saved;
     try {
@@ -45,7 +48,7 @@ final class ServerStartOptions {
     return timeoutNs != null;
   }
 
-  /** Returns the options that the user has given, as command-line arguments. */
+  /** Returns the server startup options that the user has given, as command-line arguments. */
   List<String> words() {
     List<String> words = new ArrayList<>();
     if (timeoutNs != null) {

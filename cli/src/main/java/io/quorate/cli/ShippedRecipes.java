@@ -35,7 +35,8 @@ final class ShippedRecipes {
   static @Nullable String beside(String server, String script) {
     String program = scriptText(server);
     String lastLine = program.substring(program.lastIndexOf('\n') + 1);
-    // If the command is a user's wrapper script, its final "exec" line may name the recipe.
+    // The server's command may be a user's wrapper around a recipe from examples/servers. The
+    // wrapper's final "exec" line then tells which recipe is used.
     Matcher recipe =
         RECIPE.matcher(lastLine.startsWith("exec ") ? server + " " + lastLine : server);
     if (!recipe.find()) {
@@ -50,7 +51,10 @@ final class ShippedRecipes {
         .orElse(null);
   }
 
-  /** The text of the script that a command runs; empty if the command names no short file. */
+  /**
+   * Returns the text of the script that a shell command runs. The text is empty if the command's
+   * program is not a readable file, or is too large to be a script.
+   */
   private static String scriptText(String command) {
     return shortText(
         new File(command.strip().replaceFirst("^(exec +)?((ba)?sh +)?", "").split("\\s", 2)[0]));
@@ -62,7 +66,10 @@ final class ShippedRecipes {
         : "";
   }
 
-  /** Finds the named script in the shipped recipe whose start script has the given text. */
+  /**
+   * Recognizes a user's copy of a recipe's start script by its text, and returns the path of the
+   * named script in the original recipe's folder. Null if no recipe matches.
+   */
   private static @Nullable String besideOriginal(String text, String script) {
     Path recipes =
         Path.of(System.getProperty("quorate.home", ""), "examples/servers").toAbsolutePath();

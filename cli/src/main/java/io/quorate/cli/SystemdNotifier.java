@@ -28,7 +28,8 @@ record SystemdNotifier(String socket) {
   private static final int PATH_BYTES_MAX = 107;
 
   /**
-   * Tells systemd that the service is ready, if systemd waits for that. A failure is only printed.
+   * Tells systemd that the service is ready, if systemd has asked for that notice. If the notice
+   * cannot be sent, prints the error and does not throw.
    */
   static void sayReady(Console console) {
     String socket = System.getenv(VARIABLE);

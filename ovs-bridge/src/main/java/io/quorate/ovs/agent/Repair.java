@@ -13,16 +13,23 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Starts again what has ended on this machine, for the {@link Watchdog} and for a {@link KeptPart}.
+ * Restarts the switch and server processes that have died on this machine, so that a live fabric
+ * recovers without an operator.
  *
- * @param allMachines reaches the switches of the whole fabric
+ * @param allMachines gives access to the switches on all machines, to ask who else has the data
  */
 record Repair(LiveFabric live, FabricProcesses processes, Supplier<SwitchProcesses> allMachines) {
 
-  /** The pause between repairs keeps a process that cannot start from taking a whole processor. */
+  /**
+   * The pause between attempts to restart a dead process. Without a pause, a process that cannot
+   * start would keep a whole processor busy.
+   */
   static final long PAUSE_MS = 3_000;
 
-  /** A repair must wait, and nothing has been changed. */
+  /**
+   * Thrown if dead processes cannot be restarted safely yet, for example because the disk is full.
+   * Nothing has been changed, so the caller can try again later.
+   */
   static final class Postponed extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -31,7 +38,10 @@ record Repair(LiveFabric live, FabricProcesses processes, Supplier<SwitchProcess
     }
   }
 
-  /** Returns false if the caller must build this machine's switches and servers anew. */
+  /**
+   * Restarts the fabric's dead processes on this machine. Returns false if restarting them is not
+   * enough, so that the caller must set up all of this machine's switches and servers again.
+   */
   boolean restartEnded(Path data, Consumer<String> logger) throws Postponed {
     List<String> ended = live.ended();
     if (ended.isEmpty()) {
@@ -53,7 +63,10 @@ record Repair(LiveFabric live, FabricProcesses processes, Supplier<SwitchProcess
     }
   }
 
-  /** Throws if a service's data would end with this machine's servers. */
+  /**
+   * Throws if stopping this machine's servers would lose a service's data, because neither a packet
+   * log nor a server on another machine could restore the data.
+   */
   void requireOtherCopy() throws Postponed {
     List<PacketLogs> own = PacketLogs.ofAllServices(processes);
     for (int service = 0; service < own.size(); service++) {

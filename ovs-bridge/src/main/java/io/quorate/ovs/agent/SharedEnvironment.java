@@ -22,7 +22,10 @@ record SharedEnvironment(AgentOptions options, Peers peers) {
     return new FirstEnvironment(options.files().runDirectory());
   }
 
-  /** Returns the server environment that this machine proposes to another machine. */
+  /**
+   * Returns the environment variables and working directory that this machine proposes for the
+   * servers of all machines.
+   */
   FirstEnvironment.Offer offer() throws IOException {
     String server = options.launch().server();
     if (server == null || options.keys() == null) {
@@ -32,8 +35,8 @@ record SharedEnvironment(AgentOptions options, Peers peers) {
   }
 
   /**
-   * Asks all machines, and stores the chosen server environment. Call before this machine's part of
-   * the fabric is built.
+   * Asks all machines which environment variables and working directory the servers should get, and
+   * stores the choice. Call before this machine's switches and servers are set up.
    */
   void adopt() throws IOException {
     String server = options.launch().server();

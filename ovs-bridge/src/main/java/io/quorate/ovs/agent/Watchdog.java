@@ -79,12 +79,16 @@ public final class Watchdog {
     new WatchdogProcess(live.runDirectory()).start(command);
   }
 
-  /** Starts the process again whenever it has ended. Returns when the fabric has been stopped. */
+  /**
+   * Restarts the watchdog, the process that restarts dead switches and servers, whenever the
+   * watchdog itself has died. Returns when the fabric has been stopped.
+   */
   public static void keepRunning(
       DataFolder data, UpOptions up, @Nullable InetSocketAddress metrics, Consumer<String> logger) {
     for (; data.runDirectory().isPresent(); Wait.sleep(Repair.PAUSE_MS)) {
       if (unwatched(data).isPresent()) {
-        // The lock keeps this loop from restarting a watchdog that a stop command is ending.
+        // A command that stops the fabric holds this lock while it ends the watchdog process.
+        // Taking the lock prevents restarting the watchdog in the middle of a stop.
         try (LiveFabric.RunLock _ = data.lock()) {
           unwatched(data).ifPresent(each -> start(LiveFabric.open(each), up, metrics));
         } catch (TopologyException e) {

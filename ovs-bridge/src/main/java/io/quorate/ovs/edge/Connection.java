@@ -7,8 +7,8 @@ import io.quorate.ovs.port.TcpSocket;
 import java.util.function.Consumer;
 
 /**
- * A client's socket. It knows from the client's packets, or from epoll, when a read cannot find
- * anything, so a request costs one read and its reply one write.
+ * A client's TCP connection to a switch. The connection learns from the client's packets, or from
+ * epoll, whether data is waiting, and so avoids reads that would return nothing.
  */
 final class Connection implements ClientSocket {
 
@@ -28,7 +28,10 @@ final class Connection implements ClientSocket {
    */
   private boolean mayBeOver;
 
-  /** The server sees the client under this address and port. */
+  /**
+   * Wraps a client's TCP socket. The replicated server will see {@code address} and {@code port} as
+   * the client's address and port.
+   */
   Connection(TcpSocket socket, int address, int port, Consumer<Connection> ended) {
     this.address = address;
     this.port = port;

@@ -28,7 +28,8 @@ final class EdgeNetwork {
           // Packets enter by one interface, and their answers leave by another.
           "ipv4/conf/all/rp_filter=0",
           "ipv4/conf/" + TunDevice.NAME + "/rp_filter=0",
-          // A client that has vanished with unacknowledged bytes is dropped after about a minute.
+          // Makes the kernel close a TCP connection after about a minute, if the client has stopped
+          // acknowledging data.
           "ipv4/tcp_retries2=7",
           "ipv4/tcp_rmem=4096 65536 262144",
           "ipv4/tcp_wmem=4096 16384 262144",

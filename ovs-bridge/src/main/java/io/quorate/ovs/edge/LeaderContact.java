@@ -1,8 +1,8 @@
 package io.quorate.ovs.edge;
 
 /**
- * Decides whether a member is cut off from the majority. An ordinary election must not count as
- * that.
+ * Decides whether a member is cut off from the majority, by how long the member has had no leader.
+ * A grace period keeps an ordinary election from being mistaken for a partition.
  */
 final class LeaderContact {
   private static final long GRACE_NS_MIN = 1_000_000_000;
@@ -16,8 +16,8 @@ final class LeaderContact {
   }
 
   /**
-   * True if the member has had no leader for too long, or never had one. Call in every turn of the
-   * switch's loop.
+   * True if the member seems cut off from the majority: it has had no leader for too long, or never
+   * had a leader. Call in every iteration of the switch's event loop.
    */
   boolean isCutOff(boolean hasLeader, long nowNs) {
     if (hasLeader) {

@@ -11,17 +11,23 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The TCP socket of {@code --listen}, and its connections. */
+/** Accepts and keeps the TCP connections of clients that connect to the {@code --listen} port. */
 final class OutsideConnections {
   private final TcpSocket listener;
   private final SocketEvents events;
   private final int shownAddress;
   private final Consumer<Reason> counter;
 
-  /** The connections, by the client port that the server sees. */
+  /**
+   * The open TCP connections of {@code --listen} clients, keyed by the client's port number as the
+   * replicated server sees it.
+   */
   private final Map<Integer, Connection> connections = new LinkedHashMap<>();
 
-  /** Carries the accepted connections into the fabric. Null while new connections are refused. */
+  /**
+   * Forwards the bytes of accepted TCP connections to the replicated server. Null while the switch
+   * refuses new connections.
+   */
   private @Nullable StreamEdge streams;
 
   OutsideConnections(

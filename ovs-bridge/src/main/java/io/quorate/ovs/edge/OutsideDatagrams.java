@@ -14,11 +14,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The UDP socket of {@code --listen}. It turns datagrams into frames of the fabric, and frames
- * back.
+ * The UDP socket of {@code --listen}. Wraps the clients' datagrams in Ethernet frames for the
+ * fabric, and unwraps the server's reply frames for the clients.
  */
 final class OutsideDatagrams {
-  /** The most datagrams that one turn of the loop reads, so that a flood cannot starve Paxos. */
+  /**
+   * The most client datagrams that a switch reads in one iteration of its event loop, so that a
+   * flood cannot starve Paxos.
+   */
   private static final int TURN_DATAGRAMS_MAX = 64;
 
   private final UdpSocket socket;
@@ -54,8 +57,8 @@ final class OutsideDatagrams {
   }
 
   /**
-   * Reads a limited batch of datagrams from the socket, and gives each to {@code ingress} as a
-   * frame.
+   * Reads a limited batch of client datagrams from the {@code --listen} socket, wraps each in an
+   * Ethernet frame, and passes the frame to the switch through {@code ingress}.
    */
   void read(Consumer<byte[]> ingress) {
     for (int count = 0; mayHaveInput && count < TURN_DATAGRAMS_MAX; count++) {
@@ -80,7 +83,10 @@ final class OutsideDatagrams {
     }
   }
 
-  /** Sends the frame's datagram, if the frame is for an outside client. Otherwise returns false. */
+  /**
+   * If a frame is addressed to a {@code --listen} client, sends the frame's UDP payload to that
+   * client. Returns false if the frame is for someone else.
+   */
   boolean take(byte[] frame) {
     int ip = Ipv4.at(frame);
     if (ip < 0 || Ipv4.destination(frame, ip) != shownAddress) {
@@ -102,7 +108,10 @@ final class OutsideDatagrams {
     return to != null && socket.send(to, Udp.payload(frame, udp));
   }
 
-  /** Counts the datagrams for which the socket's queue had no room. */
+  /**
+   * Adds to the switch's drop counter the client datagrams that the kernel has dropped because the
+   * socket's receive queue was full.
+   */
   void countDrops() {
     for (int drops = socket.drops(); drops - countedDrops > 0; countedDrops++) {
       counter.accept(Reason.OUTSIDE_DROPPED);

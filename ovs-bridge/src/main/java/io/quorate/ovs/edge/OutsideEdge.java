@@ -17,11 +17,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@code --listen} for a fabric's first service. The switch's own process holds the sockets,
- * in the network namespace of the command that has started the fabric. For the loop's thread only.
+ * Lets programs outside the fabric reach the fabric's first service at the {@code --listen} port. A
+ * switch process holds the sockets, in the network namespace in which the user started the fabric.
+ * Only the thread of the switch's event loop may use this class.
  */
 public final class OutsideEdge implements AutoCloseable {
-  /** The number of persistent registers needed to store which UDP client has which port. */
+  /**
+   * How many persistent 64-bit registers a switch needs to remember the source port that it has
+   * assigned to each UDP client of {@code --listen}.
+   */
   public static final int REGISTERS = PeerPorts.REGISTERS;
 
   /**
@@ -59,7 +63,8 @@ public final class OutsideEdge implements AutoCloseable {
   }
 
   /**
-   * A prefix for the command of a switch's process, which hands it the caller's network namespace.
+   * Returns a prefix for the command that starts a switch process. The prefix passes the caller's
+   * network namespace as an open file, so that the switch can open the {@code --listen} port there.
    */
   public static List<String> passingNamespace() {
     Path own = NetworkNamespace.ofProcess(ProcessHandle.current().pid());
@@ -67,7 +72,8 @@ public final class OutsideEdge implements AutoCloseable {
   }
 
   /**
-   * Opens the sockets of {@code --listen}, which needs root. Null unless this switch is to listen.
+   * Opens the sockets of {@code --listen}, which needs root. Returns null if the option was not
+   * given, or if another switch serves the port.
    */
   public static @Nullable OutsideEdge open(
       Deployment site, String switchName, @Nullable ListenAddress at, boolean hasTcp) {
@@ -80,16 +86,16 @@ public final class OutsideEdge implements AutoCloseable {
   }
 
   /**
-   * Sets the registers that store the UDP clients' ports across restarts. Call once, before the
-   * switch's loop starts.
+   * Sets the persistent storage for the source ports assigned to UDP clients, so that each client
+   * keeps its port when the switch restarts. Call once, before the switch's event loop starts.
    */
   public void keepPortsIn(Registers registers) {
     datagrams.keepPortsIn(registers);
   }
 
   /**
-   * Sets the service instance that gets the clients' traffic. Call before the switch's loop starts,
-   * and whenever that instance is replaced.
+   * Sets the Paxos member that gets the traffic of {@code --listen} clients. Call before the
+   * switch's event loop starts, and whenever the member is replaced.
    */
   public void serve(SwitchInstance next) {
     instance = next;
@@ -99,14 +105,14 @@ public final class OutsideEdge implements AutoCloseable {
     return events;
   }
 
-  /** True if the UDP socket may still have unread datagrams. */
+  /** True if the UDP socket of {@code --listen} may still have unread datagrams from clients. */
   public boolean hasWork() {
     return datagrams.mayHaveInput();
   }
 
   /**
-   * Handles pending socket events, and gives the clients' datagrams to {@code ingress}. Call in
-   * each iteration of the switch's loop, before that iteration is finished.
+   * Handles pending events on the {@code --listen} sockets, and passes the clients' datagrams to
+   * the switch through {@code ingress}. Call in each iteration of the switch's event loop.
    */
   public void tend(long nowNs, Consumer<byte[]> ingress) {
     SwitchInstance own = Objects.requireNonNull(instance);
@@ -120,14 +126,16 @@ public final class OutsideEdge implements AutoCloseable {
       sweepNs = nowNs + SWEEP_NS;
       datagrams.countDrops();
       if (connections != null) {
-        connections.acceptAll(); // Epoll reports no new event after accept ran out of descriptors.
+        // Retry accepting clients periodically. If accept has failed for lack of file descriptors,
+        // epoll does not report the waiting connections again.
+        connections.acceptAll();
       }
     }
   }
 
   /**
-   * True if the member works and knows a leader. A member that a full disk or damage has stopped
-   * still names its last leader, so both cases are checked too.
+   * True if the member is working and knows a leader. A member that has stopped because of a full
+   * disk or a damaged log still remembers its last leader, but counts as having no leader.
    */
   private static boolean hasLeader(SwitchInstance member) {
     Replica replica = member.replica();
@@ -149,7 +157,9 @@ public final class OutsideEdge implements AutoCloseable {
     Objects.requireNonNull(instance).counters().count(reason);
   }
 
-  /** Resets all connections. */
+  /**
+   * Resets the TCP connections of all {@code --listen} clients, and closes the listening sockets.
+   */
   @Override
   public void close() {
     if (connections != null) {

@@ -11,23 +11,30 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each outside UDP client a port of its own, as a NAT does. The table is kept in registers,
- * which outlast the process. Otherwise a restart would turn a retry into a new request, and could
- * send a late reply to another client.
+ * Assigns each UDP client of {@code --listen} a source port of its own, as a NAT does. The
+ * assignments survive a restart of the switch process. Otherwise a client's retry would look like a
+ * new request, and a late reply could reach another client.
  */
 final class PeerPorts {
-  /** Some servers trust the ports below this one. */
+  /**
+   * The lowest source port that is assigned to a UDP client. Lower ports are privileged, and some
+   * servers would trust a client that uses such a port.
+   */
   static final int FIRST = 1_024;
 
   static final int COUNT = (1 << Short.SIZE) - FIRST;
 
   /**
-   * The size of the port table, at two registers for each port. One holds the client's address and
-   * port. The other holds the local address and the time of last use, in seconds.
+   * The size of the table that maps source ports to UDP clients, in 64-bit registers. Each port has
+   * one register for the client's address and port, and one for the address to which the client
+   * sends and the time of last use, in seconds.
    */
   static final int REGISTERS = 2 * COUNT;
 
-  /** How long a client must be idle before its port may be reassigned to another client. */
+  /**
+   * How long a UDP client must be idle before the source port assigned to that client may be given
+   * to another client.
+   */
   static final long IDLE_NS = 30_000_000_000L;
 
   private static final long SECOND_NS = 1_000_000_000;
@@ -53,13 +60,19 @@ final class PeerPorts {
             });
   }
 
-  /** When the port was last used. A future time is from before a reboot, and counts as expired. */
+  /**
+   * Returns when a UDP client last used its assigned port. A stored time that lies in the future
+   * dates from before a reboot, so the assignment is treated as expired.
+   */
   private long storedUseNs(int port, long nowNs) {
     long usedNs = (registers.get(registerOf(port) + 1) >> Integer.SIZE) * SECOND_NS;
     return usedNs > nowNs ? nowNs - IDLE_NS : usedNs;
   }
 
-  /** The port for a client that has sent a datagram; 0 if all ports are in use. */
+  /**
+   * Returns the source port under which the server sees a UDP client, and assigns a port to a new
+   * client. Returns 0 if all ports are in use.
+   */
   int portOf(UdpSocket.Peer peer, long nowNs) {
     Lease known = leases.get(peer);
     int port = known == null ? freePort(nowNs) : known.port();
@@ -70,7 +83,10 @@ final class PeerPorts {
     return port;
   }
 
-  /** The client that gets a server's datagram to this port; null if there is none. */
+  /**
+   * Returns the UDP client to which this port is assigned, so that the server's reply can be
+   * forwarded. Null if the port is not assigned.
+   */
   UdpSocket.@Nullable Peer peerAt(int port, long nowNs) {
     long socket = port < FIRST ? 0 : registers.get(registerOf(port));
     if (socket == 0) {

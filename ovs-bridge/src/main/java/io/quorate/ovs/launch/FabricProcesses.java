@@ -300,7 +300,7 @@ public final class FabricProcesses implements SwitchProcesses {
         .anyMatch(pid -> Collections.frequency(pids.values(), pid) > 1);
   }
 
-  /** Switches whose processes these faults may kill or stop. */
+  /** Returns the names of the switches whose processes the fault schedule may kill or pause. */
   public static Set<String> struckProcesses(Fabric fabric, FaultSchedule schedule) {
     return schedule.faults().stream()
         .map(TimedFault::fault)

@@ -18,21 +18,22 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Lets a fabric on one machine start although some switches have lost their register files. Each
- * such switch gets new counters that repeat no earlier number, as on a replaced machine ({@link
- * Succession}). The switch keeps its other files.
+ * Lets a fabric on one machine start although some switches have lost the files with their
+ * persistent counters (registers). Each such switch gets new counters that repeat no earlier
+ * number, and keeps its other files.
  */
 final class LostSwitches {
   /**
-   * After each loss of registers, a switch numbers its clients' packets from the next multiple of
-   * this value. The gap is so large that no sequence number is used twice.
+   * A switch that has lost its stored counters numbers its clients' packets from the next multiple
+   * of this value. The gap is so large that no sequence number is used twice.
    */
   private static final long SEQUENCES = 1L << 44;
 
   private LostSwitches() {}
 
   /**
-   * Gives new registers to the switches that have lost theirs. Call while no switch process runs.
+   * Creates new files of persistent counters (registers) for the switches that have lost those
+   * files. Call while no switch process runs.
    */
   static void replace(Deployment live) throws IOException {
     List<Switch> lost = live.switches().stream().filter(each -> !isIntact(live, each)).toList();
@@ -65,7 +66,10 @@ final class LostSwitches {
             index -> new SwitchFiles(live, of.name()).isIntact(index, registers(live, index)));
   }
 
-  /** The cluster id in the registers of the intact switches; 0 if none of them knows the id. */
+  /**
+   * Reads the cluster's id from the switches whose files are intact, so that a switch that has lost
+   * its files can get the same id. Returns 0 if no switch knows the id.
+   */
   private static int clusterId(Deployment live) {
     return live.switches().stream()
         .filter(each -> isIntact(live, each))
@@ -79,8 +83,8 @@ final class LostSwitches {
   }
 
   /**
-   * Returns how often switches have lost their registers, including this time. An empty file
-   * records each number, so that no number is reused.
+   * Records one more loss of switches' stored counters, and returns the number of losses so far.
+   * Each loss leaves an empty marker file, so that no number is returned twice.
    */
   private static int countLoss(Deployment live) throws IOException {
     Path kept = RunFile.KEPT.in(live.runDirectory());

@@ -73,8 +73,9 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
   }
 
   /**
-   * Names the member with the longest log, if that member reports a restart of the servers. Members
-   * that lag may still report a restart that has ended.
+   * If a restart of the servers is under way, returns the name of the member that reports it. Only
+   * the member with the longest log is believed, because a lagging member may report an old
+   * restart.
    */
   public Optional<String> restarting() {
     return members.entrySet().stream()
@@ -85,14 +86,20 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
         .map(Map.Entry::getKey);
   }
 
-  /** True if some host is up to date and gets requests, or if the service needs no hosts. */
+  /**
+   * True if the service can answer clients: some host is in step and no restart of the servers is
+   * under way, or the service runs inside the switches and needs no hosts.
+   */
   boolean canAnswer() {
     return hosts().findAny().isEmpty()
         || (!isRestarting()
             && hostsOfSoundMembers().anyMatch(each -> each.state() == HostStatus.State.IN_STEP));
   }
 
-  /** One line for each member that cannot vote, because its Paxos log is lost or damaged. */
+  /**
+   * Returns a message for the operator about each member that cannot vote because its Paxos log is
+   * lost or damaged.
+   */
   List<String> lostMembers() {
     return members.entrySet().stream()
         .filter(each -> each.getValue().lacksLog())
@@ -139,7 +146,10 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
             .anyMatch(each -> each.packets() > 0 || each.state() == HostStatus.State.KEPT_OUT);
   }
 
-  /** True if a member that is not one of these can replay its log, or has a server in step. */
+  /**
+   * True if the service's data would survive without the members in the argument, because another
+   * member can replay its packet log or has a server that is in step.
+   */
   public boolean hasCopyOutside(PacketLogs these) {
     Map<String, InstanceStatus> rest = new LinkedHashMap<>(members);
     rest.keySet().removeAll(these.members.keySet());

@@ -12,8 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Waits while the servers of a restarted fabric replay their log. The fabric stays up in any case,
- * because the operator needs it to remove an obstacle.
+ * Waits while the servers of a restarted fabric replay the packet log. The fabric keeps running
+ * even if the replay fails, because the operator's repair commands need a running fabric.
  */
 public final class ReplayWait {
   private static final long STALL_NS = 60_000_000_000L;
@@ -53,7 +53,10 @@ public final class ReplayWait {
         || (waitedNs > REPORT_NS && services.stream().allMatch(PacketLogs::hasLeader));
   }
 
-  /** Waits for the hosts' replays. True if they have finished, or if a warning has said why not. */
+  /**
+   * Waits for the hosts to replay the packet log. Returns true if the replays have finished, or if
+   * the user has been warned about hosts that cannot finish.
+   */
   private static boolean awaitHosts(
       SwitchProcesses processes,
       Duration startTimeout,

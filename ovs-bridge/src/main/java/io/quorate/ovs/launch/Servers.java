@@ -37,8 +37,8 @@ final class Servers {
   private static final Duration TIMEOUT = Duration.ofDays(1);
 
   /**
-   * Extra time after the start timeout, so that the preloaded library reports a slow start first.
-   * Only the library knows where the server waits.
+   * How long to keep waiting after a server's start timeout. The C library that Quorate preloads
+   * into the server can then report the timeout first, and say where the server is stuck.
    */
   private static final Duration REFUSAL_TIME = Duration.ofSeconds(10);
 
@@ -80,7 +80,10 @@ final class Servers {
     }
   }
 
-  /** Only warns, because a server may bind its UDP port long after its TCP port. */
+  /**
+   * Warns that the user may have forgotten {@code --tcp}, if the server listens only on TCP. This
+   * is not an error, because a server may bind its UDP port long after its TCP port.
+   */
   private static void warnOfForgottenTcp(Deployment live, BooleanSupplier isOver) {
     ServicePort first = ServicePort.here(live).getFirst();
     String host = first.host().name();
@@ -96,10 +99,9 @@ final class Servers {
   }
 
   /**
-   * True if servers reach their folders through mounts alone. Otherwise a server or command that
-   * changes its user needs access to the folder's real path. The real path is needed without
-   * deterministic mode, with --save, and with an old log that uses revision 1 of the preloaded
-   * library.
+   * True if each server reaches its data folder only through a mount, so that other users need no
+   * access to the folder's real path. The real path is still used without deterministic mode, with
+   * --save, and with a log that was begun under the first revision of deterministic mode.
    */
   private static boolean reachFoldersByMounts(Deployment live, LaunchOptions options) {
     return !live.isShared()

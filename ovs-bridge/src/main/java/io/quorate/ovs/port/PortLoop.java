@@ -43,8 +43,8 @@ public final class PortLoop implements AutoCloseable {
     }
 
     /**
-     * The task's TCP and UDP sockets, which the loop watches besides the raw ports. The loop calls
-     * this once, when the task is added.
+     * Returns the TCP and UDP sockets that the event loop must watch for this task, in addition to
+     * the task's raw Ethernet port. The loop calls this method once, when the task is added.
      */
     default Source sockets() {
       return Source.NONE;
@@ -60,7 +60,10 @@ public final class PortLoop implements AutoCloseable {
   public interface Source {
     Source NONE = () -> false;
 
-    /** True if events are waiting. Must be quick, because a loop asks in every round. */
+    /**
+     * True if socket events are waiting to be handled. Must be quick, because the event loop calls
+     * this method in every iteration.
+     */
     boolean isReady();
 
     /** Readable while there is work; −1 for none. */

@@ -7,8 +7,8 @@ import java.lang.foreign.ValueLayout;
 import java.util.Objects;
 
 /**
- * Reports changes of sockets that come and go, by an edge-triggered epoll(7). Closing a socket ends
- * its reports. For one thread at a time.
+ * Watches a changing set of sockets with an edge-triggered epoll(7), and calls a socket's handler
+ * when the socket is ready. A closed socket is no longer watched. Not thread-safe.
  *
  * <p>Internal: may change in any version.
  */
@@ -20,13 +20,14 @@ public final class SocketEvents implements PortLoop.Source, AutoCloseable {
   private static final int EDGE_TRIGGERED = 1 << 31;
 
   /**
-   * Handles the epoll events of one socket. If both arguments are false, the socket is writable.
+   * Handles the epoll events of one socket. An event that reports neither input nor an unusual
+   * condition, such as an error, means that the socket has become writable.
    */
   public interface Handler {
     /**
-     * Reports that the state of the socket has changed.
+     * Called when epoll reports an event on the socket.
      *
-     * @param isUnusual true after an end, an error or urgent data
+     * @param isUnusual true if the peer has closed the connection, or on an error or urgent data
      */
     void changed(boolean isReadable, boolean isUnusual);
   }
@@ -62,7 +63,9 @@ public final class SocketEvents implements PortLoop.Source, AutoCloseable {
     return undelivered > 0;
   }
 
-  /** Calls the handlers of the sockets that have changed. */
+  /**
+   * Fetches the pending events from epoll, and calls the handler of each socket that has an event.
+   */
   public void deliver() {
     long end = isReady() ? (long) undelivered * Epoll.EVENT_BYTES : 0;
     for (long at = 0; at < end; at += Epoll.EVENT_BYTES) {

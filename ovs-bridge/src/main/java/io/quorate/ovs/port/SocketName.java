@@ -5,7 +5,9 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 
-/** Writes and reads a {@code struct sockaddr_in}. */
+/**
+ * Converts an IPv4 address and port to and from C's {@code struct sockaddr_in}, for system calls.
+ */
 final class SocketName {
   static final int AF_INET = 2;
   static final int BYTES = 16;

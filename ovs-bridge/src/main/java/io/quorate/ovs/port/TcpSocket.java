@@ -62,8 +62,8 @@ public final class TcpSocket {
   private static final int BUFFER_BYTES = 1 << 17;
 
   /**
-   * Limits a socket's unsent bytes. Otherwise a client that never reads would cause enough log
-   * entries to fill a whole send buffer.
+   * The most unsent bytes that a client's socket may queue. Without a limit, the server would fill
+   * a whole send buffer for a client that never reads, and that traffic would lengthen the log.
    */
   private static final int UNSENT_BYTES_MAX = 1 << 14;
 
@@ -122,7 +122,10 @@ public final class TcpSocket {
     return socket;
   }
 
-  /** Drops a peer that has vanished, after 30 idle seconds and six probes at intervals of five. */
+  /**
+   * Turns on TCP keepalive, so that the kernel closes the connection to a vanished peer after 30
+   * idle seconds and six unanswered probes, five seconds apart.
+   */
   private boolean probeSilentPeer() {
     return set(SOL_SOCKET, SO_KEEPALIVE, 1)
         && set(SOL_TCP, TCP_KEEPIDLE, 30)

@@ -21,7 +21,7 @@ public final class UdpSocket implements AutoCloseable {
   private static final int QUEUE_BYTES = 4 << 20;
   private static final int PAYLOAD_BYTES_MAX = 1 << 16;
 
-  // The layout of struct mmsghdr.
+  // Byte offsets of the fields in Linux's struct mmsghdr, which describes a datagram to the kernel.
   private static final int NAME_LENGTH_AT = 8;
   private static final int VECTOR_AT = 16;
   private static final int VECTOR_LENGTH_AT = 24;
@@ -30,7 +30,8 @@ public final class UdpSocket implements AutoCloseable {
   private static final int RECEIVED_AT = 56;
   private static final int MESSAGE_BYTES = 64;
 
-  // The layout of a control message with a struct in_pktinfo.
+  // Byte offsets in the socket control message (struct in_pktinfo) that holds a datagram's local IP
+  // address.
   private static final int TYPE_AT = 12;
   private static final int LOCAL_ADDRESS_AT = 20;
   private static final int CONTROL_BYTES = 28;
@@ -53,7 +54,9 @@ public final class UdpSocket implements AutoCloseable {
   private final MemorySegment name;
   private final int descriptor;
 
-  /** Binds the port in the calling thread's network namespace. */
+  /**
+   * Opens a UDP socket on the given address and port, in the calling thread's network namespace.
+   */
   public UdpSocket(int address, int port) {
     name = SocketName.of(address, port);
     descriptor = Libc.socket(state, SocketName.AF_INET, DATAGRAM_NONBLOCK_CLOSE_ON_EXEC, 0);
@@ -85,7 +88,10 @@ public final class UdpSocket implements AutoCloseable {
     return descriptor;
   }
 
-  /** Passes on the next datagram; false if none waits. */
+  /**
+   * Reads one datagram from the socket and gives it to {@code receiver}. Returns false, without
+   * blocking, if no datagram is waiting.
+   */
   public boolean receive(Receiver receiver) {
     vector.setAtIndex(Native.LONG, 1, PAYLOAD_BYTES_MAX);
     if (Libc.recvmmsg(state, descriptor, message, 1, 0) != 1) {

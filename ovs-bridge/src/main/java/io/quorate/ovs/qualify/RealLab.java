@@ -46,7 +46,8 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
   private static final long LINGER_NS = 200 * MS;
 
   /**
-   * The server and client commands to test, and the fabric's options to test them for.
+   * What {@code quorate qualify} tests: a server command, a client command, and the options with
+   * which the server is meant to be replicated.
    *
    * @param budgetNs the time limit of the whole test; one run of the client may take a third of it,
    *     and one start of the server a quarter
@@ -91,7 +92,9 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
     Qualification qualification =
         new Qualification(this, subject.port(), subject.mayDiffer(), subject.budgetNs() / 20);
     qualification.recordTo(recordings);
-    var _ = PreloadedLibrary.find(); // The library is needed even without deterministic mode.
+    // Fail early if the C library that Quorate preloads into servers is unavailable. The command
+    // "qualify" needs that library even without deterministic mode.
+    var _ = PreloadedLibrary.find();
     prepare();
     return subject.isDeterministic() ? qualification.underLibrary() : qualification.plain();
   }

@@ -93,8 +93,8 @@ record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
   }
 
   /**
-   * The last line that the preloaded library has printed, and the server's last line if that is
-   * later.
+   * Returns text that helps to explain a server's failure: the last message of the C library that
+   * Quorate preloads into the server, and the server's own last line if that line came later.
    */
   String words() {
     List<String> said = box.libraryLines();

@@ -64,9 +64,9 @@ final class AttachedHistory {
   }
 
   /**
-   * True if the built-in clients' own history should be checked instead of the packet recording.
-   * The clients' history is never truncated, but lacks the writes of other clients. It also has
-   * only the first reply to each request, which could hide differing replies of a user's server.
+   * True if the history that Quorate's built-in clients wrote should be checked, instead of a
+   * history rebuilt from captured packets. The clients' history is never truncated, but lacks other
+   * clients' writes and has only the first reply to each request.
    */
   private boolean isClientsHistoryBetter(PortRecorder.Recorded recorded, Workload workload) {
     boolean doubted = plan.ownServers() && workload.protocol() == Protocol.KEY_VALUE;

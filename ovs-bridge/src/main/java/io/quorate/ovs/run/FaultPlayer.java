@@ -38,8 +38,8 @@ final class FaultPlayer {
   private final List<TimedFault> begun = new ArrayList<>();
 
   /**
-   * The faults that have begun. Each has its scheduled time, plus any time spent waiting for a
-   * member to take a role such as leader.
+   * The faults that have been injected so far. Each has its scheduled time, plus any time that the
+   * fault waited for its target, such as a leader, to exist.
    */
   private final List<TimedFault> begunAsScheduled = new ArrayList<>();
 

@@ -150,8 +150,8 @@ final class GroupProgress {
   }
 
   /**
-   * Waits for the lagging hosts as long as one of them gets further in the packets that it owes,
-   * and returns a line for each that is left.
+   * Waits at the end of a run for lagging hosts to process the packets ordered so far, as long as
+   * some host makes progress. Returns a message about each host that is still behind.
    */
   List<String> awaitHosts(Duration patience) {
     HostCatchUp catchUp = new HostCatchUp(allHosts().toList());

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Follows the hosts that lag at the end of a run. The user's own clients may never stop, so a host
- * owes only the packets that had been ordered when the wait began.
+ * Tracks the progress of the hosts that lag at the end of a run. The user's clients may never stop
+ * sending, so a host must process only the packets that were ordered before the wait began.
  */
 final class HostCatchUp {
   private final long owed;
@@ -17,13 +17,19 @@ final class HostCatchUp {
     this.owed = all.stream().mapToLong(each -> each.packets() + each.behind()).max().orElse(0);
   }
 
-  /** Records the host's position. Returns true if the host has handled more of the owed packets. */
+  /**
+   * Records how many packets a lagging host has processed. Returns true if the host has made
+   * progress on the packets that were ordered before the wait for lagging hosts began.
+   */
   boolean advance(HostStatus host) {
     long before = furthest.getOrDefault(host.name(), -1L);
     return furthest.merge(host.name(), Math.min(owed, host.packets()), Math::max) > before;
   }
 
-  /** True if the host counts, and lags only by packets that came after the wait began. */
+  /**
+   * True if a host is in step and has processed all packets that were ordered before the wait for
+   * lagging hosts began. Such a host is only busy with newer packets, which is not a failure.
+   */
   boolean servesNewPackets(HostStatus host) {
     return host.state() == HostStatus.State.IN_STEP && host.packets() > owed;
   }

@@ -102,8 +102,8 @@ public final class LiveBackup {
   }
 
   /**
-   * Replaces the server that was flushed for the backup. The flush has bypassed the log, so that
-   * server may now differ from the other replicas.
+   * Restarts the server that was told to write its data to disk for a backup. That command did not
+   * go through the log, so the server may now differ from the other replicas.
    */
   private void replaceFlushed(HostStatus source) {
 

@@ -125,7 +125,10 @@ public final class LiveFabrics {
     return tellSwitchOf(host, fabricName, new SwitchRequest.Resync(host));
   }
 
-  /** Describes what the operator risks by trusting this host without a check of its replay. */
+  /**
+   * Returns the warning for an operator who accepts a host that is not in step: the host's server
+   * may lack writes that clients saw succeed.
+   */
   public static List<String> describeTrust(String host, @Nullable String fabricName) {
     return reachable(fabricName)
         .flatMap(each -> each.answering().values().stream())
@@ -251,7 +254,10 @@ public final class LiveFabrics {
     UserFlowCheck.requireSayable(fabric);
   }
 
-  /** Call before the servers of a fabric start. */
+  /**
+   * Warns if deterministic mode has only limited features on this machine, or if the servers'
+   * environment may surprise the user. Call before the servers of a fabric start.
+   */
   public static void warnOfServers(
       Path runDirectory, LaunchOptions launch, Consumer<String> logger) {
     String command = launch.server();

@@ -106,13 +106,17 @@ public final class LiveReport {
         Line.field("logs", logs(replayed)));
   }
 
-  /** Adds the verdict that was saved with a live run to the report about replaying that run. */
+  /**
+   * Adds a live run's original verdict to the report that {@code quorate replay} prints for the
+   * run.
+   */
   public static Report withVerdict(Report replay, SavedRun run, boolean hasWorkload) {
     RunOutcome recorded =
         switch (run.outcome()) {
           case "fine" -> RunOutcome.FINE;
           case "violation" -> RunOutcome.VIOLATION;
-          // Without built-in clients, an undecided run passes, as it does in the attach command.
+          // A run with only the user's own clients passes even if its history got no verdict. The
+          // command "quorate attach" follows the same rule.
           default -> hasWorkload ? RunOutcome.UNKNOWN : RunOutcome.FINE;
         };
     List<String> histories =
@@ -166,7 +170,10 @@ public final class LiveReport {
         service.verdict(), service.verdict() instanceof Verdict.Invalid ? advice : "");
   }
 
-  /** Says why a history has not passed. */
+  /**
+   * Returns the report's line that explains why a history is not linearizable, or that says that
+   * none of its replies could be checked.
+   */
   private static Line reason(JudgedHistory judged) {
     return judged.verdict() instanceof Verdict.Invalid invalid
         ? RunLines.explanation(

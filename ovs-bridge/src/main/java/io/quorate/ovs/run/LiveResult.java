@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 /**
  * The result of a live run.
  *
- * @param problems unanswered requests, lagging replicas, dead processes
+ * @param problems messages about unanswered requests, lagging replicas and dead processes
  * @param unchecked what the verdict does not cover, each with the reason
- * @param figures the texts of further lines by label, in display order
- * @param faults what the run saves as its schedule, with members in place of roles
+ * @param figures further lines for the run's summary, as label and text, in display order
+ * @param faults the schedule to save; a target such as "leader" is replaced by the member it hit
  */
 public record LiveResult(
     List<ServiceResult> services,
@@ -28,7 +28,10 @@ public record LiveResult(
     Map<String, String> figures,
     FaultSchedule faults) {
 
-  /** The result of one service. {@code hosts} is empty if it runs inside the switches. */
+  /**
+   * The verdicts of a live run about one replicated service. {@code hosts}, the logs of the service
+   * hosts, is empty if the service runs inside the switches.
+   */
   public record ServiceResult(int group, JudgedHistory judged, HostLogs hosts, HostVerdict said) {
 
     public Verdict verdict() {

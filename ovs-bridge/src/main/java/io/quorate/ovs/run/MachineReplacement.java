@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Lets an empty machine take the place of a dead one while the others serve. See {@link
- * MemberReturn}. Each step may be repeated.
+ * Replaces a dead machine of a fabric with a new machine that has no data, while the other machines
+ * keep serving clients. An interrupted replacement can safely be run again.
  */
 public final class MachineReplacement {
 

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Brings back a member of a fabric on one machine, whose Paxos log is lost or damaged. Each step
- * may be repeated.
+ * Returns a member whose Paxos log is lost or damaged to its group, in a fabric that runs on one
+ * machine. An interrupted repair can safely be run again.
  */
 public record MemberRepair(LiveFabric live, String member, Consumer<String> logger) {
   /**

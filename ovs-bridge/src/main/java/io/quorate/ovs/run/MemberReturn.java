@@ -47,7 +47,10 @@ final class MemberReturn {
     change(group -> new Change.Steps(switchesOf(group), List.of(), List.of()));
   }
 
-  /** True if the members have the roles that the fabric file gives them. */
+  /**
+   * True if the switches under repair are members of their Paxos groups again, and vote wherever
+   * the fabric file makes them acceptors.
+   */
   boolean haveRoles() {
     return groups().stream().allMatch(group -> lacking(group).isEmpty());
   }
@@ -66,7 +69,9 @@ final class MemberReturn {
     return group.members().stream().filter(switches::contains).toList();
   }
 
-  /** The switches that the fabric file gives a role in the group. */
+  /**
+   * Returns those switches under repair that the fabric file lists as members of this Paxos group.
+   */
   List<String> own(PaxosGroup group) {
     return switchesOf(group).stream()
         .filter(each -> group.initial().isMember(group.node(each)))
@@ -79,8 +84,8 @@ final class MemberReturn {
   }
 
   /**
-   * The returning switches that are not yet members of the group, or that should vote and cannot
-   * yet.
+   * Returns the switches under repair that have not yet rejoined the Paxos group, or that should be
+   * acceptors and do not vote yet.
    */
   private List<String> lacking(PaxosGroup group) {
     Configuration now = leader(group).newest();
@@ -94,8 +99,8 @@ final class MemberReturn {
   }
 
   /**
-   * The change that restores the fabric file's roles and quorums. The change is empty until the
-   * group has the file's members and acceptors again.
+   * Returns the reconfiguration that gives a Paxos group the roles and quorum sizes from the fabric
+   * file. The result changes nothing while the group's members or acceptors differ from the file's.
    */
   private Change asInTheFile(PaxosGroup group) {
     Configuration now = leader(group).newest();

@@ -12,13 +12,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A running fabric with a user's server in deterministic mode, as this machine sees it. */
+/**
+ * Gives commands such as {@code live backup} access to a running fabric that replicates a user's
+ * server in deterministic mode.
+ */
 public record RunningService(Deployment live, SwitchProcesses switches, LaunchOptions options) {
   /**
-   * Finds the fabric.
+   * Finds a running fabric by its name.
    *
-   * @param fabricName null if only one fabric runs
-   * @param purpose what needs the service, for an error
+   * @param fabricName may be null if only one fabric is running
+   * @param purpose names the caller's operation in the error message, if the fabric is unsuitable
    */
   public static RunningService of(@Nullable String fabricName, String purpose) {
     List<String> names =

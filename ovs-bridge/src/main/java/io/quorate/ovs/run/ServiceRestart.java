@@ -17,7 +17,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Orders a restart of all servers from the files of one host, and follows that restart. */
+/**
+ * Restarts all copies of a replicated server from one host's data files, for example for an
+ * upgrade, and waits for the result.
+ */
 public record ServiceRestart(RunningService service) {
   private static final long POLL_MS = 50;
 
@@ -25,8 +28,8 @@ public record ServiceRestart(RunningService service) {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /**
-   * Orders the servers' restart, and waits until the new servers take requests. With {@link
-   * RestartOrder#AT_NEXT_START}, waits only until the server's files are stored.
+   * Requests a restart of all servers from one host's files, and waits until the new servers take
+   * requests. If the restart is for the fabric's next start, waits only until the files are stored.
    */
   public void order(RestartOrder order) {
     if (!service.options().hosts().ownFiles().holdData()) {
@@ -86,8 +89,8 @@ public record ServiceRestart(RunningService service) {
   }
 
   /**
-   * Cancels the restart, so that the former servers go on. False if no restart was under way, or if
-   * the restart has already succeeded.
+   * Cancels a restart of the servers from saved files, so that the service continues as before the
+   * restart. Returns false if no restart was under way, or if the restart has already succeeded.
    */
   public boolean cancel() {
     String member = restarting().orElse(null);
@@ -133,7 +136,8 @@ public record ServiceRestart(RunningService service) {
                 memberWithHost(HostStatus.State.IN_STEP).isPresent()
                     || memberWithHost(HostStatus.State.CATCHING_UP).isEmpty());
     Map<String, InstanceStatus> members = members();
-    members.keySet().forEach(this::statusOf); // Throws if a member's release is too old.
+    // Throws if a member runs a Quorate release that is too old to restart servers from files.
+    members.keySet().forEach(this::statusOf);
     boolean isOldLog =
         members.values().stream()
             .flatMap(each -> each.hosts().stream())

@@ -23,12 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The variables and the working directory with which the servers of a log were first started. In
- * deterministic mode every later server gets the same, whoever starts the fabric again, because a
- * replay may depend on them.
- *
- * <p>A log of release 0.6.0 or earlier has no such record. Its servers start as they did in that
- * release.
+ * Stores the environment variables and working directory with which a service's servers first
+ * started. In deterministic mode, later servers get the same environment, because a replay may
+ * depend on it. Data from release 0.6.0 or earlier has no stored environment.
  */
 public record FirstEnvironment(Path runDirectory) {
 
@@ -43,8 +40,8 @@ public record FirstEnvironment(Path runDirectory) {
   private record Stored(String folder, boolean wasFolderEmpty, Map<String, String> variables) {
 
     /**
-     * True if the working directory is missing, or has become empty. An empty folder may be a mount
-     * point that {@link FirstEnvironment#withFolder} has left.
+     * True if the servers' original working directory is missing or has become empty. An empty
+     * directory may be only a mount point that Quorate created in place of the missing directory.
      */
     boolean isFolderGone() {
       return !new File(folder).isDirectory() || (isEmpty(folder) && !wasFolderEmpty);
@@ -56,9 +53,10 @@ public record FirstEnvironment(Path runDirectory) {
   }
 
   /**
-   * The server environment that one machine proposes for all machines.
+   * The environment variables and working directory that one machine proposes for the servers of
+   * all machines.
    *
-   * @param record the text of the stored environment; empty for an old log that has none
+   * @param record the environment as stored on disk; empty if an old release stored none
    * @param isFinal true if a server has already run with this environment
    */
   public record Offer(String record, boolean isFinal) {}
@@ -68,14 +66,17 @@ public record FirstEnvironment(Path runDirectory) {
   }
 
   /**
-   * True if the stored environment may no longer change, because a server has processed input with
-   * it. A pending restart of the servers from their files allows a change again.
+   * True if the servers' stored environment variables and working directory must not change,
+   * because a replay depends on them. False while a restart from saved files is pending.
    */
   public boolean isFinal() {
     return hasServed() && !Files.exists(DataFolder.restartMark(runDirectory));
   }
 
-  /** Stores the servers' environment. Call before the servers of a single machine start. */
+  /**
+   * Stores the environment variables and working directory for the servers, so that later starts
+   * can reuse both. Call before the servers start, if the fabric runs on a single machine.
+   */
   void keep(String command) throws IOException {
     adopt(offer(command));
   }
@@ -93,7 +94,8 @@ public record FirstEnvironment(Path runDirectory) {
   }
 
   /**
-   * Stores the offered environment, unless this machine's log already depends on the stored one.
+   * Stores the proposed environment variables and working directory for the servers. Does nothing
+   * if a replay on this machine already depends on the environment stored earlier.
    */
   public void adopt(Offer offer) throws IOException {
     if (isFinal()) {
@@ -118,8 +120,8 @@ public record FirstEnvironment(Path runDirectory) {
   }
 
   /**
-   * Gives a server's process the first environment, and returns the command that the process must
-   * run.
+   * Gives a new server process the environment variables and working directory that the service's
+   * first servers had, so that a replay behaves the same. Returns the command to run.
    */
   String restore(ProcessBuilder server, String command) {
     Map<String, String> variables = server.environment();
@@ -131,7 +133,8 @@ public record FirstEnvironment(Path runDirectory) {
     variables
         .keySet()
         .removeIf(name -> !name.equals(Shell.MARK) && !first.variables().containsKey(name));
-    // Sets only the variables that differ, since Java would corrupt a value that is not valid text.
+    // Sets only the environment variables that differ from the inherited values, since Java would
+    // corrupt a value that is not valid text.
     first
         .variables()
         .forEach(
@@ -146,8 +149,8 @@ public record FirstEnvironment(Path runDirectory) {
   }
 
   /**
-   * Adds the server's stored variables that a helper command's environment lacks. The command may
-   * need them, for example for the server's password.
+   * Adds the server's stored environment variables to the environment of a helper command, such as
+   * {@code --flush}, where they are missing. The command may need the server's password, say.
    */
   void addMissing(Map<String, String> variables) {
     Optional.ofNullable(read())
@@ -166,9 +169,9 @@ public record FirstEnvironment(Path runDirectory) {
   }
 
   /**
-   * If the servers' first working directory is gone, wraps the command so that it sees the present
-   * directory under the old path. A single machine ({@code isAlone}) skips this while its stored
-   * environment can still be replaced.
+   * If the servers' original working directory is gone, wraps a command so that the current
+   * directory is mounted at the old path. A fabric on one machine ({@code isAlone}) skips the mount
+   * while no replay depends on the old path.
    */
   public List<String> withFolder(List<String> command, boolean isAlone) {
     Stored first = read();
@@ -189,7 +192,10 @@ public record FirstEnvironment(Path runDirectory) {
         .toList();
   }
 
-  /** A warning if the servers will start with another environment than the user may expect. */
+  /**
+   * Returns a warning if the servers will start in their original working directory instead of the
+   * current directory, or with "?" in place of their command's non-ASCII characters.
+   */
   public Optional<String> warning(String command) {
     if (!isFinal()) {
       return Optional.empty();
@@ -224,7 +230,10 @@ public record FirstEnvironment(Path runDirectory) {
     return hasTrace(RunFile.SWITCHES.in(runDirectory).toFile());
   }
 
-  /** Unlike {@link Files#walk}, this search tolerates files that a running member removes. */
+  /**
+   * Searches a folder tree for a file which shows that a server has processed input. Unlike {@link
+   * Files#walk}, the search tolerates files that a running member deletes meanwhile.
+   */
   private static boolean hasTrace(File entry) {
     if (entry.isFile()) {
       return TRACE_OF_A_SERVER.matcher(entry.getName()).matches();

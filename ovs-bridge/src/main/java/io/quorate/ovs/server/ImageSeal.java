@@ -40,7 +40,8 @@ final class ImageSeal {
   }
 
   /**
-   * Returns a seal for one purpose. That seal rejects files that were sealed for any other purpose.
+   * Derives a separate encryption key for the named purpose, so that a file encrypted for one
+   * purpose is rejected when it is read for another purpose.
    */
   ImageSeal derive(String purpose) {
     return new ImageSeal(

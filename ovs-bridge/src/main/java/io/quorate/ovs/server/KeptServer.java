@@ -107,7 +107,10 @@ final class KeptServer {
     }
   }
 
-  /** Replaces the server by another, and returns the new server's socket. */
+  /**
+   * Kills the host's server and starts the given replacement. Returns the number that identifies
+   * the new server's listening socket.
+   */
   synchronized long restartWith(Supplier<Server> next) {
     if (crashed) {
       throw new TopologyException(host + " has crashed");

@@ -40,7 +40,7 @@ public record OpenPorts(List<Integer> udp, List<Integer> tcp) {
     }
   }
 
-  /** The ports of a host's network namespace. */
+  /** Reads which TCP and UDP ports are open in a host's network namespace. */
   public static OpenPorts in(Path namespace) {
     return NetworkNamespace.callIn(namespace, () -> read(Path.of("/proc/thread-self/net")));
   }

@@ -12,16 +12,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Copies of the files that servers have read outside their own folders, kept so that a replay reads
- * the same contents. The preloaded library ({@code outside.c}) makes and uses the copies. Each
- * restart of the servers from their files begins a new folder of copies, named after the restart's
- * log offset.
+ * Keeps copies of the files that servers have read outside their data folders, so that a replay
+ * reads the same contents. A C library preloaded into the servers ({@code outside.c}) makes the
+ * copies. Each restart of the servers from saved data begins a new folder of copies.
  */
 public record OutsideFiles(Path runDirectory) {
   private static final String PREFIX = "outside1-";
   private static final String LINK_ENDING = ".path";
 
-  /** A file of this name shows that a server has caught up while using the folder's file copies. */
+  /**
+   * The name of a marker file in a folder of saved copies of external files that servers read. The
+   * marker shows that a server has completed a replay with those copies, so they must be kept.
+   */
   private static final String PROVED = "proved";
 
   private Path folder(long point) {
@@ -42,8 +44,8 @@ public record OutsideFiles(Path runDirectory) {
   }
 
   /**
-   * Creates the folder of file copies for a server that starts at this log offset. Any user may
-   * enter the folder.
+   * Creates the folder in which servers that start at this log offset keep copies of the external
+   * files they read, for later replays. Any user may enter the folder.
    */
   Path open(long point) throws IOException {
     return Files.setPosixFilePermissions(
@@ -51,8 +53,9 @@ public record OutsideFiles(Path runDirectory) {
   }
 
   /**
-   * Deletes the file copies with which no server has caught up, because the user may have corrected
-   * the originals. Call while no server runs.
+   * Deletes the saved copies of external files that servers have read, unless a server has
+   * completed a replay with them. The user may have fixed the originals after a failed start. Call
+   * while no server runs.
    */
   void dropUnproved() throws IOException {
     for (long point : points()) {
@@ -63,8 +66,8 @@ public record OutsideFiles(Path runDirectory) {
   }
 
   /**
-   * Records that a server has caught up using the file copies for this log offset, and deletes
-   * older copies.
+   * Records that a server started at this log offset has completed its replay, so its copies of the
+   * external files it read must be kept. Deletes the copies made for earlier offsets.
    */
   void prove(long point) throws IOException {
     if (Files.exists(folder(point)) && !isProved(point)) {
@@ -77,7 +80,10 @@ public record OutsideFiles(Path runDirectory) {
     }
   }
 
-  /** The files that have changed on the machine, while the servers still read the old copies. */
+  /**
+   * Lists the files, such as configuration files, that have changed since the servers first read
+   * them. The servers still see the old contents, because a replay must read the same data.
+   */
   public List<Path> changed() {
     return points().reversed().stream()
         .filter(this::isProved)

@@ -10,11 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The servers' command and environment, which {@code live stop} keeps until a new server has caught
- * up. The next start may change both, and a replay after a cancelled restart needs the old values.
+ * The command and environment that the servers had when {@code live stop} saved their files for a
+ * restart. If that restart is cancelled, the replay of the old log needs the old command and
+ * environment. Kept until a new server has caught up.
  */
 public record PreparedRestart(String command, FirstEnvironment.Offer environment) {
-  /** Records the servers' command and environment, unless an earlier stop's record still exists. */
+  /**
+   * Saves the servers' command and environment when a fabric stops, so that the planned restart
+   * from the servers' files can be cancelled later. Keeps the record of an earlier stop, if any.
+   */
   public static void mark(Path runDirectory, String command) throws IOException {
     if (!Files.exists(DataFolder.restartMark(runDirectory))) {
       PreparedRestart former =

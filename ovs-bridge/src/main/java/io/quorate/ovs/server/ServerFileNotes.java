@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The lines of {@code live status} about the files of this machine's servers. */
+/**
+ * Builds the lines that {@code quorate live status} prints about the files of this machine's
+ * servers.
+ */
 public final class ServerFileNotes {
   private static final int NAMED_MAX = 8;
 

@@ -22,7 +22,10 @@ public record ServerOutput(Path file, long from) {
 
   private static final String LIBRARY = LibraryLines.PREFIX;
 
-  /** How the preloaded library begins a line about a program into which it cannot be loaded. */
+  /**
+   * The start of the error message saying that deterministic mode cannot control one of the
+   * server's programs, because Quorate's C library cannot be preloaded into that program.
+   */
   private static final String UNREACHED = LIBRARY + "cannot reach ";
 
   /** How it begins a line about any other server that it refuses. */

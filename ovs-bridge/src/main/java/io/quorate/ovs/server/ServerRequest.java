@@ -40,19 +40,20 @@ public sealed interface ServerRequest {
   record Load(String host, Path file) implements ServerRequest {}
 
   /**
-   * Flushes an idle server, and packs its files into {@code file}. {@code point} is the log offset.
+   * A request to make an idle server write its data to disk, and to archive the server's folder in
+   * {@code file}. {@code point} is the position in the packet log at which the files are saved.
    */
   record SaveFiles(String host, long socket, long point, Path file) implements ServerRequest {}
 
   /**
-   * Checks that {@code file} holds the intact server files of the log offset {@code point}. Any
-   * host of the machine will do.
+   * A request to verify that {@code file} is an intact archive of the server files that were saved
+   * at log offset {@code point}. {@code host} may be any host on this machine.
    */
   record CheckFiles(String host, long point, Path file) implements ServerRequest {}
 
   /**
-   * Restarts a host's server from the files packed in {@code file}. The answer is a {@link
-   * FilesKeeper.Started}.
+   * A request to restart a host's server with the data files from the archive {@code file}. The
+   * answer identifies the new server's socket, or says why the start failed.
    */
   record RestartFrom(String host, long point, Path file) implements ServerRequest {
     public FilesKeeper.Started ask(Path runDirectory) {
@@ -94,7 +95,10 @@ public sealed interface ServerRequest {
     return exchange(runDirectory, ControlSocket.Done.class, _ -> "", why -> why);
   }
 
-  /** Sends the request, and converts its answer or the reason for its failure. */
+  /**
+   * Sends this request to the process that manages the machine's servers. Returns {@code answered}
+   * applied to the answer, or {@code failed} applied to the error message.
+   */
   default <A extends Record, R> R exchange(
       Path runDirectory, Class<A> answerType, Function<A, R> answered, Function<String, R> failed) {
     try (ControlSocket.Client client = ControlSocket.Client.connect(socket(runDirectory))) {

@@ -105,9 +105,9 @@ final class ServerWatch {
   }
 
   /**
-   * The usual interval between scans of all processes' descriptors for the server's socket. In
-   * deterministic mode the interval grows with the number of processes, because the server reports
-   * its restarts itself.
+   * Returns the normal interval between scans of /proc for the processes that hold the server's
+   * socket. In deterministic mode a server reports its own restarts, so a machine with many
+   * processes is scanned less often.
    */
   private long calmSearchNs() {
     return countsHolders

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the user's server on one host with the right files, and looks after those files.
- * Thread-safe.
+ * Starts the user's server on one host, and manages the server's data folder: fills the folder
+ * before a start, has the server flush to it, and deletes old files. Thread-safe.
  */
 final class UserServer {
   private final Deployment live;
@@ -29,7 +29,10 @@ final class UserServer {
   private final ServerFolder folder;
   private final OutsideFiles outside;
 
-  /** The log offset at which the present server's starting files were saved. */
+  /**
+   * The position in the packet log at which the files that the running server started from were
+   * saved; 0 if the server started from its initial files.
+   */
   private volatile long point;
 
   /** When the current server's folder was filled with its starting files. */
@@ -50,7 +53,7 @@ final class UserServer {
     this.outside = new OutsideFiles(live.runDirectory());
   }
 
-  /** Starts a server with the files that belong to the beginning of the log. */
+  /** Starts the user's server with its initial files, as they were before the first request. */
   Server start() {
     return start(0, new FirstFiles(live.runDirectory(), options.files())::copyTo);
   }
@@ -93,14 +96,19 @@ final class UserServer {
    * operator has waived the check of the replay ({@code isProved} is false).
    */
   void caughtUp(boolean isProved) throws IOException {
-    synchronized (UserServer.class) { // All hosts of a machine share one folder of file copies.
+    // The lock is global because all hosts of a machine update the same folder, which keeps copies
+    // of the external files that their servers have read.
+    synchronized (UserServer.class) {
       Files.deleteIfExists(DataFolder.restartMark(live.runDirectory()));
       outside.prove(point);
     }
     folder.replaceLast(isProved);
   }
 
-  /** Runs the user's command that brings the running server's files up to date, if there is one. */
+  /**
+   * Runs the user's {@code --flush} command, if any, which makes the running server write its data
+   * to its files.
+   */
   void flush() {
     run("--flush", options.ownFiles().flush());
   }

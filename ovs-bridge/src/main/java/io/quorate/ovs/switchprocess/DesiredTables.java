@@ -129,8 +129,8 @@ final class DesiredTables {
   }
 
   /**
-   * Adds a flow that delivers refusals to a member that may serve {@code --listen}. The member
-   * learns from a refusal that a client's session has expired.
+   * Adds an OpenFlow rule that delivers the leader's refusals of requests to a member that may
+   * serve {@code --listen} clients. A refusal tells the member that a client's session has expired.
    */
   private FlowBook.Entries withRefusals(FlowBook.Entries entries) {
     if (!mayListenAsMember) {
@@ -189,8 +189,8 @@ final class DesiredTables {
   }
 
   /**
-   * Lets a flow send requests and refusals back to the switch process that made them. A leader
-   * needs this for its clock ticks and for its own clients' packets.
+   * Changes an OpenFlow rule so that a request, or the refusal of a request, can return to the
+   * switch process that sent it. A leader needs that path for its own ticks and clients' packets.
    */
   private Flow forOwnClients(Flow flow) {
     Match match = flow.match();

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Options of a live fabric's processes, stored so that a later command can restart them.
  *
- * @param record whether inputs are recorded for replay
+ * @param record whether the switches record their inputs for {@code quorate replay}
  * @param key file with the key that authenticates frames; null for none
  * @param server shell command for service hosts; null for the built-in servers
  * @param service what the built-in servers run, as a {@link io.quorate.fabric.server.ServiceSource}
  *     with absolute paths; empty for the key-value service
- * @param fastPath whether the kernel may run phase 2
- * @param listen where this machine takes outside clients; null for nowhere
+ * @param fastPath whether the kernel may handle the messages of Paxos's phase 2
+ * @param listen the address of {@code --listen} on this machine; null for none
  */
 public record LaunchOptions(
     PortKind port,

@@ -14,8 +14,8 @@ import java.util.Collection;
 import java.util.function.Consumer;
 
 /**
- * The {@link FilesKeeper} of one instance, whose work the servers' process does. For the loop's
- * thread only.
+ * Lets a member save, verify and restore its servers' data files, by sending requests to the
+ * separate process that manages the servers. Only the switch's event loop may use this class.
  */
 record LiveFilesKeeper(
     LiveKeeper keeper, Path runDirectory, DiskHostFiles files, Collection<String> hosts)
@@ -27,8 +27,9 @@ record LiveFilesKeeper(
   }
 
   /**
-   * Has the servers' process check a file of packed server files. A member without hosts may lack
-   * that process, and skips the check. Whoever copies the file from that member checks it.
+   * Asks the process that manages the servers to verify an archive of a server's files. A member
+   * without hosts may have no such process and skips the check; a member that later copies the
+   * archive verifies its own copy.
    */
   @Override
   public void checkFiles(long point, String file, Consumer<String> done) {

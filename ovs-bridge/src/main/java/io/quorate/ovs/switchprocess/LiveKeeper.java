@@ -115,8 +115,8 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
   }
 
   /**
-   * Tells the servers' process that a server has caught up. Retries after a failure, since the next
-   * start would otherwise prefer older files.
+   * Tells the process that manages the servers that a server has finished its replay. Retries after
+   * a failure, because the next start would otherwise use an earlier server's files.
    */
   @Override
   public void caughtUp(Host host, long socket, boolean isProved) {
@@ -146,7 +146,10 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
     beside(() -> request.send(runDirectory), done);
   }
 
-  /** Does slow work on a thread of its own, and gives the result to the loop. */
+  /**
+   * Runs slow work on a new thread, so that the switch's event loop is not blocked. The loop's
+   * thread then passes the result to {@code done}.
+   */
   <T> void beside(Supplier<T> work, Consumer<T> done) {
     Thread.ofPlatform().daemon().name("keeper").start(() -> answer(done, work.get()));
   }

@@ -47,8 +47,9 @@ public final class MappedRegisters implements Registers {
   }
 
   /**
-   * Syncs the registers of another process. Linux never retries a page whose write has failed, so
-   * each register first gets an atomic write that changes nothing.
+   * Forces another process's memory-mapped file of counters (registers) to disk. Linux never
+   * retries a page whose write has failed, so each counter is first made dirty by atomically adding
+   * 0.
    */
   static void sync(Path file) throws IOException {
     try (FileChannel channel =

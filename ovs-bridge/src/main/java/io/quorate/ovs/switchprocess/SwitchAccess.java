@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a switch process must open with privileges: its raw port, the key, its XDP programs, the
- * socket tables of its service hosts, by name, and the sockets for its clients' TCP and for {@code
- * --listen}.
+ * The resources that a switch process needs privileges to open: its raw Ethernet port, the key that
+ * authenticates frames, its XDP programs, the kernel's socket lists of its service hosts, and the
+ * sockets for TCP clients and for {@code --listen}.
  */
 record SwitchAccess(
     RawPort port,

@@ -224,8 +224,8 @@ public final class SwitchFiles {
   }
 
   /**
-   * True if the switch's start counter is readable, and its register file has {@code count}
-   * entries.
+   * True if a switch's stored counters for one service have survived: the count of starts is
+   * readable, and the file of persistent registers has the expected {@code count} entries.
    */
   public boolean isIntact(int serviceIndex, int count) {
     try {

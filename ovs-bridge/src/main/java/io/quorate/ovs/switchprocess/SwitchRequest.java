@@ -32,7 +32,8 @@ public sealed interface SwitchRequest {
   }
 
   /**
-   * Passes on an order to restart the servers. Send it to one member of a fabric with one service.
+   * A request to a member to begin or cancel a restart of all servers from saved files. Only one
+   * member needs the request, and the fabric must have a single service.
    */
   record RestartServers(RestartOrder order) implements SwitchRequest {}
 

@@ -23,11 +23,11 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * The folder in which a fabric of one machine outlasts its processes and the machine's power:
+ * The {@code --data} folder, which lets a fabric on one machine survive a stop or a power cut:
  *
  * <pre>
  *   quorate-data.json    the format, and the options on which a replay depends
- *   quorate-unfinished   marks a folder that has served nobody, or is being deleted
+ *   quorate-unfinished   marks a folder that has served no client yet, or is being deleted
  *   fabric.yaml          the description
  *   running              a link to the run directory of the last start
  *   quorate-spare/       see {@link SpareFiles}
@@ -40,8 +40,8 @@ public record DataFolder(Path path) {
   private static final long FORMAT = 1;
 
   /**
-   * The format of a data folder whose log may record a restart from files. Release 0.6.0 would take
-   * that record for damage.
+   * The format version of a {@code --data} folder whose log may record a restart of the servers
+   * from saved files. The version keeps out release 0.6.0, which would take that record for damage.
    */
   private static final long FORMAT_WITH_RESTARTS = 2;
 
@@ -163,7 +163,10 @@ public record DataFolder(Path path) {
         });
   }
 
-  /** In the locale C, release 0.6.0 stored a replacement character for each byte outside ASCII. */
+  /**
+   * True if an option has the same value as at the fabric's earlier start. Ignores where Quorate's
+   * recipes are installed, and accepts a stored value whose non-ASCII bytes release 0.6.0 garbled.
+   */
   private static boolean areSameWords(String stored, String given) {
     String typed = RECIPE.matcher(given).replaceFirst("$1$2");
     return List.of(
@@ -205,8 +208,8 @@ public record DataFolder(Path path) {
   }
 
   /**
-   * Stores a changed fabric description and changed options. {@link #requireFit} must first have
-   * checked that they suit the stored data.
+   * Stores the changed fabric file and command-line options in the {@code --data} folder. First
+   * call {@link #requireFit}, which checks that the changes are compatible with the stored data.
    */
   public void update(Fabric fabric, Map<String, String> options, boolean mayRestart) {
     Manifest stored = manifest();
@@ -226,19 +229,25 @@ public record DataFolder(Path path) {
   }
 
   /**
-   * This file exists from a stop that has saved the servers' files until a new server has caught
-   * up.
+   * Returns the path of the marker file for a pending restart. The file is created when a stop of
+   * the fabric saves the servers' data, and is deleted when a new server has caught up.
    */
   public static Path restartMark(Path folder) {
     return RunFile.KEPT.in(folder).resolve("restarting");
   }
 
-  /** Updates the spare copies of the files that all members need. Call after each start. */
+  /**
+   * Updates the backup copies of the files in the {@code --data} folder that all members need, such
+   * as the fabric file. Call after each start of the fabric.
+   */
   public void keepSpareFiles() {
     attempt(() -> new SpareFiles(path).keep());
   }
 
-  /** Restores missing files from their spare copies. Call before each start. */
+  /**
+   * Restores missing files that all members need, such as the fabric file, from their backup copies
+   * in the {@code --data} folder. Call before each start of the fabric.
+   */
   public void restoreLostFiles() {
     if (!Files.exists(path.resolve(UNFINISHED))) {
       attempt(() -> new SpareFiles(path).restore());

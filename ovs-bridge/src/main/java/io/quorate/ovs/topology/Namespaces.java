@@ -90,8 +90,8 @@ final class Namespaces {
             "nsenter --net="
                 + path(name)
                 + " sh -c '(echo 128 >/proc/sys/net/ipv4/udp_child_hash_entries) 2>/dev/null;"
-                // IP fragments of lost packets would otherwise fill the kernel's reassembly memory
-                // for 30 seconds.
+                // Drop incomplete IP packets after 2 seconds instead of 30. Otherwise the fragments
+                // of lost packets would fill the kernel's reassembly memory.
                 + " (echo 2 >/proc/sys/net/ipv4/ipfrag_time) 2>/dev/null;"
                 + " cd /proc/sys/net/ipv6/conf 2>/dev/null || exit 0;"
                 + " echo 1 >all/disable_ipv6; echo 1 >default/disable_ipv6'"));

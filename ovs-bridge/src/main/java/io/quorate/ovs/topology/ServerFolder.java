@@ -10,7 +10,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * The folder of one host's server, and the files that its earlier servers have left:
+ * The data folder of one host's server. The previous server's files are kept until the new server
+ * has caught up, in case the new server's replay fails:
  *
  * <pre>
  *   servers/h1.files       $SERVER_DIR
@@ -49,7 +50,7 @@ public record ServerFolder(Path runDirectory, String host) {
   }
 
   /**
-   * Creates a fresh folder for the next server, writable by any user.
+   * Creates a fresh data folder for a host's next server, writable by any user.
    *
    * @param keepsLast whether to keep the files of the last server that had caught up; false for a
    *     fabric whose files are in memory

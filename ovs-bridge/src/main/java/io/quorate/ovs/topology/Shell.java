@@ -104,7 +104,8 @@ public final class Shell {
     environment.put(MARK, directory.toString());
     environment.put("PATH", programs.path());
     environment.put("LC_ALL", locale());
-    environment.remove("NOTIFY_SOCKET"); // Child processes must not notify systemd.
+    // Hide systemd's notification socket, so that no child process can report the service as ready.
+    environment.remove("NOTIFY_SOCKET");
 
     String ovs = RunFile.OVS.in(directory).toString();
     environment.put("OVS_RUNDIR", ovs);
@@ -114,8 +115,8 @@ public final class Shell {
   }
 
   /**
-   * Quorate's other JVMs must read arguments and paths in the encoding in which this JVM writes
-   * them.
+   * Returns the locale for child processes, chosen so that a child JVM decodes arguments and paths
+   * in the same encoding in which this JVM writes them.
    */
   public static String locale() {
     return switch (System.getProperty("native.encoding")) {

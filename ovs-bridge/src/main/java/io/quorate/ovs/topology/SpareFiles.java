@@ -8,12 +8,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Second copies of those files of a {@link DataFolder} that all members need. */
+/**
+ * Keeps backup copies of the files in a {@code --data} folder that all members need, such as the
+ * fabric file, so that the loss of one such file does not stop the whole fabric.
+ */
 record SpareFiles(Path data) {
   private static final List<String> CHANGING =
       List.of(DataFolder.MANIFEST, "fabric.yaml", "kept/environment1.json");
 
-  /** Files whose spare copies are never updated, because only damage changes the originals. */
+  /**
+   * The files of a {@code --data} folder that are backed up only once. These files never change, so
+   * updating a backup could only copy damage.
+   */
   private static final List<String> FIXED =
       List.of("kept/image1.key", "kept/files", "kept/files1.digest");
 

@@ -14,13 +14,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The keys of a fabric file on which the fabric's stored data depends. All other keys may change
- * between two starts: links, timeouts, flows, and further clients.
+ * Lists the settings of a fabric file that must not change once the fabric has stored data. Other
+ * settings may change between two starts: links, timeouts, flows, and further clients.
  */
 public final class StoredKeys {
   private StoredKeys() {}
 
-  /** The first changed key on which the stored data depends; empty if that data is still usable. */
+  /**
+   * Compares a new fabric file with the stored file, and names the first changed setting that makes
+   * the stored data unusable. Empty if the data is still usable.
+   */
   public static Optional<String> firstChanged(Fabric stored, Fabric changed) {
     Map<String, Object> now = of(changed);
     return of(stored).entrySet().stream()
