@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 final class Replies {
   private Replies() {}
 
-  /** True if at least two of the service's replies differ. */
+  /** True if the service gave at least two different replies during the run. */
   static boolean differ(RunResult run) {
     return answered(run).map(Call::output).distinct().count() > 1;
   }

@@ -269,8 +269,8 @@ final class TrialCheck {
     if (report.total(Figure.HISTORIES_CHECKED) == 0) {
       throw inconclusive("the model checked no reply, because its answer was always null");
     }
-    // Decide whether the replies have tested anything. With a model, any two different replies
-    // suffice. Without a model, the replies must show that the service has state.
+    // Choose how to tell whether the trial has really exercised the service. With a model, two
+    // different replies suffice. Without a model, a reply must depend on an earlier request.
     Predicate<RunResult> isTelling = trial.model == null ? Replies::showState : Replies::differ;
     if (trial.sendsDefaultRequests() && !anyRun(report, isTelling)) {
       String text =

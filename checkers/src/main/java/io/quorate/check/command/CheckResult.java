@@ -42,8 +42,8 @@ public record CheckResult(
       "the history has no invocations: only the order within each process is known";
 
   /**
-   * The verdict, whatever the kind of check; {@code UNUSABLE} if nothing was checked, and {@code
-   * DISPUTED} if two engines disagree.
+   * The result of checking a history. It is {@code UNUSABLE} if nothing was checked, and {@code
+   * DISPUTED} if two checkers, such as Quorate's and Knossos, disagree.
    */
   public enum Status {
     VALID,
@@ -63,7 +63,10 @@ public record CheckResult(
         "unusable", "-", 0, "-", reason, Status.UNUSABLE, false, Map.of(), (file, title) -> {});
   }
 
-  /** Returns a copy with another status, a further line of explanation, and a further JSON key. */
+  /**
+   * Returns a copy of this check result with the given status. The copy has one more line in its
+   * explanation, and one more key in its JSON output.
+   */
   public CheckResult with(Status other, String line, String key, String value) {
     Map<String, Object> more = new LinkedHashMap<>(details);
     more.put(key, value);

@@ -37,8 +37,8 @@ public record CheckSettings(
   }
 
   /**
-   * Returns a copy with another model. {@code own} is the model object, or null if {@code name}
-   * selects a built-in model.
+   * Returns a copy of these settings that checks histories against another model. {@code own} is
+   * the user's model object, or null if {@code name} selects a built-in model.
    */
   public CheckSettings withModel(String name, @Nullable Model<?> own) {
     return new CheckSettings(

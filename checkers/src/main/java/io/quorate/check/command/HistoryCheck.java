@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Checks histories. A history is rejected if its file has several plausible interpretations with
- * different verdicts.
+ * Checks histories against a model. If a history file can be interpreted in several plausible ways
+ * that give different verdicts, the file is rejected.
  */
 public final class HistoryCheck {
   private final CheckSettings settings;

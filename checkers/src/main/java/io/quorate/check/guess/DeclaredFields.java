@@ -24,8 +24,8 @@ final class DeclaredFields {
   private final String file;
 
   /**
-   * What each reply says about its key, such as the key's old value. The map's key is the index of
-   * the reply's event.
+   * What each reply in the history reveals about the stored data, such as a key's old value. The
+   * map is indexed by the reply's position among the history's events.
    */
   private final Map<Long, Tagged> claims = new HashMap<>();
 
@@ -36,8 +36,8 @@ final class DeclaredFields {
   }
 
   /**
-   * Reads and removes an event's {@code :quorate} and {@code :quorate-claim} fields. Call after the
-   * standard fields are read.
+   * Reads and removes the extra fields that Quorate writes into an event of a history file: {@code
+   * :quorate} and {@code :quorate-claim}. Call after Jepsen's standard fields are read.
    */
   void take(RawEvent raw) {
     raw.unknown.removeIf(field -> take(field, raw));
@@ -92,9 +92,9 @@ final class DeclaredFields {
   }
 
   /**
-   * Adds the model's name and the {@code :quorate-claim} fields to a parsed history. An excerpt of
-   * a file may lack the first line, which names the model. The model is then kv, because only
-   * key-value histories have such fields.
+   * Completes a parsed history with the model's name and with what each reply reveals about its
+   * key. An excerpt of a file may lack the first line, which names the model. The key-value model
+   * is then assumed, because only key-value histories record what their replies reveal.
    */
   History finish(History parsed, Keying keying) {
     return Declaration.with(
@@ -104,8 +104,8 @@ final class DeclaredFields {
   }
 
   /**
-   * Splits an event's EDN value {@code [key value]} in two. In the history of a run, every value
-   * that is a pair has this meaning.
+   * Splits a history event's value {@code [key value]} into a key and a value. In the history files
+   * that Quorate writes, every pair has this meaning.
    */
   private static Event keyed(Event event) {
     return event.key() == null && event.value() instanceof List<?> pair && pair.size() == 2

@@ -184,7 +184,10 @@ public final class EventSink {
     events.take(new SourceEvent(null, Copies.withTime(event, times.toNs(event.timeNs())), line));
   }
 
-  /** Returns the history if its file has the fields of Quorate's own runs, and otherwise null. */
+  /**
+   * Returns the parsed history if the file has the extra fields that Quorate's own runs write, such
+   * as the model's name. Returns null for any other file.
+   */
   @Nullable History declaredHistory(Keying keying) {
     if (declared.isEmpty()) {
       return null;

@@ -3,12 +3,12 @@ package io.quorate.check.history;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The function, argument and result of an operation, without its process and times. This is all
- * that a model sees.
+ * The function, argument and result of a client's operation, without the client's id and the times.
+ * A model gets only this part of an operation.
  *
  * @param key the key, or null in a history of one object
- * @param output the result; null unless the outcome is {@code OK}, or the reply is ambiguous, or
- *     the reply to a failed call shows something of the state
+ * @param output the result; null unless the operation succeeded, or its reply is ambiguous, or it
+ *     failed with a reply that reveals something about the stored data
  */
 public record Call(
     String f,

@@ -36,19 +36,22 @@ public final class Declaration {
 
   private Declaration() {}
 
-  /** Returns a copy of the history that names its model. */
+  /** Returns a copy of the history that records the name of the model for checking it. */
   public static History with(String model, History history) {
     return history.withModel(model);
   }
 
-  /** The name of the declared model; null for a history without a declaration. */
+  /**
+   * Returns the name of the model against which the history should be checked, or null if the
+   * history names no model.
+   */
   public static @Nullable String modelOf(History history) {
     return history.model();
   }
 
   /**
-   * Visits the events in the form in which they are written to a file. Each client event comes with
-   * its {@code :quorate} or {@code :quorate-claim} field, if it has one.
+   * Visits a history's events in the form in which they are written to a file. An event may come
+   * with an extra field, which names the model or records what a reply reveals about its key.
    */
   static void forEachWritten(
       History history,

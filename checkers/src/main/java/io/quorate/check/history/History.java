@@ -50,7 +50,7 @@ public final class History {
   /** Variants of this history, one for each unknown field that may be the key. */
   private final List<Rekeyed> rekeyed;
 
-  /** The name of the model that a run has declared for this history, or null. */
+  /** The name of the model against which this history should be checked; null if none is known. */
   private final @Nullable String model;
 
   History(HistoryBuilder builder, int[] call, List<Call> calls, boolean takesOver) {

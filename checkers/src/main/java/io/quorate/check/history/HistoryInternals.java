@@ -61,7 +61,10 @@ public final class HistoryInternals {
     return outcome.eventType();
   }
 
-  /** Returns a copy in which each client event is rewritten. The copy does not name a model. */
+  /**
+   * Returns a copy of the history in which the given function has rewritten each request and reply.
+   * The copy does not record which model should check it.
+   */
   public static History withEvents(History history, UnaryOperator<Event> rewriting) {
     HistoryBuilder builder = new HistoryBuilder();
     history.forEachEvent(

@@ -4,8 +4,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the reply to an update says about its key, beyond success or failure. A claim is the output
- * of its {@link Call}, even if the call failed. The models of registers check every claim.
+ * Labels for what a key-value server's reply reveals about a key, such as the key's old value. The
+ * history stores that information as the operation's output, even if the operation failed, and the
+ * key-value and register models check it.
  */
 public final class ReplyClaims {
 
@@ -24,7 +25,7 @@ public final class ReplyClaims {
    */
   public static final String MISMATCH = "mismatch";
 
-  /** Tags the text of a reply that is wrong whatever value the key has. */
+  /** Tags a key-value server's reply that cannot be correct, whatever value the key has. */
   public static final String IMPOSSIBLE = "impossible";
 
   private static final Set<String> TAGS = Set.of(OLD, NEW, EXISTED, MISMATCH, IMPOSSIBLE);
@@ -36,8 +37,8 @@ public final class ReplyClaims {
   }
 
   /**
-   * Completes the pending operation as a failure that changed nothing. {@code claim} is what the
-   * reply says about the key, or null.
+   * Records in the history that a client's pending operation has failed and changed nothing. {@code
+   * claim} is what the reply reveals about the key, such as its current value, or null.
    */
   public static void fail(
       HistoryRecorder history,

@@ -20,8 +20,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns an engine's result into the verdict on a history. A history in which nothing was checked
- * does not pass. For a user's service, the verdict names the first wrong reply in the log.
+ * Checks a history for linearizability and gives the final verdict. A history in which no reply was
+ * checked does not pass. For a user's service, a failing verdict names the first wrong reply in the
+ * order of the replicated log.
  */
 public final class HistoryJudge {
 
@@ -55,9 +56,7 @@ public final class HistoryJudge {
         : new Answer(new Verdict.Invalid(first, answer.verdict().effort()), answer.engine());
   }
 
-  /**
-   * Tells whether the {@link #verdict} on a run's history is unknown for lack of a reply to check.
-   */
+  /** True if the verdict on a history is "unknown" because the history has no reply to check. */
   public static boolean hasCheckedNothing(@Nullable Verdict verdict) {
     return verdict instanceof Verdict.Unknown unknown && unknown.why() == Exhaustion.UNSUITED;
   }
@@ -81,7 +80,8 @@ public final class HistoryJudge {
     if (!(model instanceof PartialModel<S> partial)) {
       return null;
     }
-    // Knossos does not report its linearization, so Quorate's own checker has to find one.
+    // The next check needs a valid order of the operations. Knossos does not report the order that
+    // it found, so after Knossos, Quorate's own checker searches for one.
     Verdict ordered = valid.orders().isEmpty() ? Checker.check(history, model, budget) : valid;
     return ordered instanceof Verdict.Valid found
             && found.orders().stream().noneMatch(order -> checksReply(partial, order))
@@ -89,7 +89,10 @@ public final class HistoryJudge {
         : null;
   }
 
-  /** True if only plain writes have results, although clients have made other calls too. */
+  /**
+   * True if only unconditional writes got results, while other operations, such as reads, failed or
+   * timed out. Such a history is always linearizable, so it proves nothing.
+   */
   private static boolean hasLostAllReads(History history, Model<?> model) {
     return history.calls().stream()
             .filter(HistoryJudge::hasResult)

@@ -26,7 +26,9 @@ final class ModelAdapter<S> {
           .findFirst()
           .orElseThrow();
 
-  /** The value of each operation that Knossos passes is an index into {@code calls}. */
+  /**
+   * Adapts a model for Knossos. Knossos identifies each operation by an index into {@code calls}.
+   */
   ModelAdapter(Model<S> model, List<Call> calls) {
     this.model = model;
     this.calls = calls;
@@ -64,7 +66,8 @@ final class ModelAdapter<S> {
       return next == null ? inconsistent : proxy(next);
     }
 
-    @SuppressWarnings("unchecked") // All states of one analysis belong to one model.
+    // The cast is safe, because Knossos only compares states of the same model.
+    @SuppressWarnings("unchecked")
     private boolean isSameAs(Object other) {
       return model.equal(state, ((State) Proxy.getInvocationHandler(other)).state);
     }

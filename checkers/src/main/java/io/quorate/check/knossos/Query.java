@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One independent part of a history, such as the operations on one key, translated for Knossos.
  *
- * @param completed the number of operations that did not crash
+ * @param completed the number of operations whose outcome the client has learned
  */
 record Query(
     @Nullable Object partition, Specification model, List<KnossosOp> lines, int completed) {
@@ -23,8 +23,8 @@ record Query(
   record OfKnossos(String name, @Nullable Object initial) implements Specification {}
 
   /**
-   * A Java model that Knossos calls through an adapter. The events given to Knossos carry an index
-   * into {@code calls} as their value.
+   * A model written in Java, which Knossos calls through an adapter. Knossos identifies each
+   * operation by an index into {@code calls}.
    */
   record InJava(Model<?> model, List<Call> calls) implements Specification {}
 }

@@ -76,7 +76,10 @@ final class Translator {
     };
   }
 
-  /** Knossos cannot express a dequeue that found nothing, or whose result is unknown. */
+  /**
+   * Translates a queue operation for Knossos. Returns null if Knossos's queue model cannot express
+   * the operation, such as a dequeue that found nothing or whose result is unknown.
+   */
   private @Nullable Op queue(Call call) {
     return switch (call.f()) {
       case "enqueue", "enq" -> new Op("enqueue", value(call.input()));

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One register per key; see {@link Models#keyValue}. A call may return one of the {@link
- * ReplyClaims}.
+ * The model of a key-value store, with one register per key; see {@link Models#keyValue}. The model
+ * also checks what the reply to an update reveals, such as the key's old value.
  */
 final class RegisterModel implements Model<Held> {
   private final String name;

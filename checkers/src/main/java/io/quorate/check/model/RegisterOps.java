@@ -60,8 +60,8 @@ final class RegisterOps {
   }
 
   /**
-   * True if the reply to a failed call fits the register's value. A cas must not report a mismatch
-   * while the register has the expected value.
+   * True if the reply to a failed operation is consistent with the register's value. For example, a
+   * compare-and-set must not report a mismatch while the register has the expected value.
    */
   static boolean allowsRefusal(Held held, Call call) {
     boolean compares =
@@ -137,8 +137,8 @@ final class RegisterOps {
   }
 
   /**
-   * True if what a reply says about the register fits the register's values before and after the
-   * call. An answer that is none of the {@link ReplyClaims} always fits.
+   * True if what a reply reveals about a register, such as its old value, is consistent with the
+   * register's values before and after the operation. Also true if the reply reveals nothing.
    */
   static boolean allowsReply(Held before, Held after, @Nullable Object answer) {
     if (!(answer instanceof Tagged claim)) {

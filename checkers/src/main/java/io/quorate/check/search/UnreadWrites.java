@@ -31,8 +31,8 @@ public final class UnreadWrites {
   private static final int MERGED_MIN = 4;
 
   /**
-   * Identifies writes that are interchangeable in the search, because no reply shows their values.
-   * {@code length} is that of the written value, or 0 if no reply in the history reports a length.
+   * Groups writes whose values no reply shows, so that the linearizability search can treat them as
+   * interchangeable. {@code length} is the written value's length, or 0 if no reply reports one.
    */
   private record Group(String f, @Nullable Object key, int length) {}
 
@@ -52,7 +52,10 @@ public final class UnreadWrites {
         : null;
   }
 
-  /** Maps the index of each write that nobody read to that of the first interchangeable write. */
+  /**
+   * Finds the writes whose outcome is unknown and whose values no client has read. Maps each such
+   * write to the first equivalent write, so that the linearizability search tries fewer orders.
+   */
   private static Map<Integer, Integer> standIns(List<Call> calls, Budget budget, long beganNs) {
     Map<Integer, Integer> standIns = new HashMap<>();
     Map<Group, Integer> firsts = new HashMap<>();

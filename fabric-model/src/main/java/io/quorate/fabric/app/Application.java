@@ -40,7 +40,10 @@ public sealed interface Application
   /** The model against which the clients' history is checked. */
   Model<?> model();
 
-  /** False if the model accepts any history, so that replies are only compared between replicas. */
+  /**
+   * True if a model can check this application's replies. If false, the replies are only compared
+   * between replicas.
+   */
   default boolean hasModel() {
     return true;
   }

@@ -23,7 +23,8 @@ final class DnsChannel extends NumberedChannel {
   @Override
   void replied(Receiver target, int requestId, byte[] payload) {
     DnsMessage reply = DnsMessage.read(payload);
-    // Every query asks for recursion, and a reply must repeat that flag.
+    // This client sets the DNS flag RD (recursion desired) in every query, so a correct reply must
+    // have that flag too.
     String flaw = reply == null || reply.desiresRecursion() ? "" : ", without the flag RD";
     target.answered(requestId, reply == null ? DnsMessage.MALFORMED : reply.text() + flaw);
   }

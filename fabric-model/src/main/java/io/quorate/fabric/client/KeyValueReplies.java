@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class KeyValueReplies {
 
   /**
-   * The reply to a memcached cas if the key exists, but the client knew no version (cas token) to
-   * send.
+   * The reply that is recorded for a memcached compare-and-set if the key exists, but the client
+   * did not know the key's version (its cas token).
    */
   static final String EXISTS = "exists";
 
@@ -24,8 +24,8 @@ public final class KeyValueReplies {
   private final boolean isMemcached;
 
   /**
-   * Whether {@code ok} means that a delete has found its key. A server of {@code kv} may answer
-   * every delete with {@code ok}, so this is known only after a delete has got {@code nil}.
+   * True once the server has answered a delete with {@code nil}, meaning "no such key". Until then,
+   * {@code ok} does not prove that a key existed, since some servers answer every delete that way.
    */
   private boolean reportsAbsentKeys;
 
@@ -85,7 +85,8 @@ public final class KeyValueReplies {
       return null;
     }
     if (isMemcached && f.equals("append") && answer.equals("nil")) {
-      // Memcached has the same reply for an absent key and for a value that would be too long.
+      // Memcached refuses an append with the same reply whether the key is absent or the value
+      // would be too long. So if the clients send large values, the reply reveals nothing.
       return padsValues ? null : new Tagged(ReplyClaims.EXISTED, false);
     }
     if (isMemcached && (answer.equals(EXISTS) || answer.equals("fail"))) {

@@ -76,8 +76,8 @@ public final class HostAgreement implements Observer {
   private boolean hasSeed;
 
   /**
-   * The log's clock, used here only to track whether the servers are restarting from saved files.
-   * It is given Paxos slot numbers in place of log offsets.
+   * Tracks, from the ordered log entries, whether the servers are restarting from saved files. Only
+   * that state is used, so this clock can be given Paxos slot numbers in place of log offsets.
    */
   private LogEntry.Clock clock = new LogEntry.Clock(0, new Step.Seed(0, 0), 0);
 

@@ -100,8 +100,9 @@ public record DnsMessage(int id, int flags, Question question, List<Answer> answ
   }
 
   /**
-   * Formats a query's question, or a reply's response code and answers. The text also shows
-   * unexpected flags, and a question that does not match the answers.
+   * Formats this DNS message as text: the question of a query, or the response code and answers of
+   * a reply. A reply's text also shows unexpected flags, and a question that the answers do not
+   * fit.
    */
   public String text() {
     if (!isReply()) {
@@ -172,7 +173,8 @@ public record DnsMessage(int id, int flags, Question question, List<Answer> answ
 
   private static void skipRecord(ByteBuffer in) {
     var _ = name(in);
-    in.getLong(); // The type, the class and the time to live.
+    // Skip the DNS record's type, class and time to live.
+    in.getLong();
     in.get(new byte[in.getChar()]);
   }
 

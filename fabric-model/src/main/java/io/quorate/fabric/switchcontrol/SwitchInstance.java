@@ -401,7 +401,10 @@ public final class SwitchInstance {
     }
   }
 
-  /** The service hosts and TCP connections of this switch, for their status and for commands. */
+  /**
+   * Returns the part of this switch that manages service hosts and TCP connections. Callers use it
+   * to read the hosts' status and to pass on an operator's commands.
+   */
   public HostSide hostSide() {
     return programs.hostSide();
   }

@@ -80,7 +80,10 @@ public final class SwitchTurn {
         });
   }
 
-  /** Takes a client's datagram that has reached the process by a socket, and not by the flows. */
+  /**
+   * Handles a client's datagram that the switch's process has received on an ordinary socket,
+   * instead of through the switch's flow tables.
+   */
   public void admit(byte[] frame) {
     wake();
     Frame message = new Frame(frame);

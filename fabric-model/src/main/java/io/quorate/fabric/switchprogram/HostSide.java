@@ -110,12 +110,18 @@ public interface HostSide {
     return List.of();
   }
 
-  /** Replays the log to a new server of this host; false if the switch has no such host. */
+  /**
+   * Replays the packet log to the given host, after its server has restarted. Returns false if this
+   * switch has no such host.
+   */
   default boolean resync(String host) {
     return false;
   }
 
-  /** Accepts a host's replies without checking its replay; false if the switch has no such host. */
+  /**
+   * Lets a restarted host serve clients without checking that its replies to replayed requests
+   * equal the original replies. Returns false if this switch has no such host.
+   */
   default boolean trust(String host) {
     return false;
   }
@@ -125,7 +131,10 @@ public interface HostSide {
     return null;
   }
 
-  /** Skips the request at which the servers fail; false if this switch knows of none. */
+  /**
+   * Makes the servers skip a request that crashes or hangs them. Returns false if this switch knows
+   * of no such request.
+   */
   default boolean skip() {
     return false;
   }

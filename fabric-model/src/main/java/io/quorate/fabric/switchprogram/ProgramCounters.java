@@ -16,15 +16,16 @@ public final class ProgramCounters {
   }
 
   /**
-   * Returns the counters with {@code NO_RECIPIENT} listed twice: under its present name, and under
-   * its name of release 0.5.0. Users' scripts may read either name.
+   * Returns the counters, with the count of server datagrams that had no recipient listed twice:
+   * under its current name, and under its name in release 0.5.0. Users' scripts may read either.
    */
   public static Map<String, Long> withFormerKey(Map<String, Long> counts) {
     List<String> keys =
         List.of(
             Reason.NO_RECIPIENT.meaning(),
             "datagrams of servers' timers for an address that is no client's");
-    // After an upgrade, the saved counters may have both the old and the new name, so add them up.
+    // After an upgrade, the saved counts may list this counter under both its old and its new name,
+    // so add the two counts.
     long total = keys.stream().mapToLong(key -> counts.getOrDefault(key, 0L)).sum();
     Map<String, Long> all = new LinkedHashMap<>(counts);
     if (total > 0) {

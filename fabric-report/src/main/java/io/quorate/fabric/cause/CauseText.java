@@ -96,7 +96,10 @@ public final class CauseText {
         .toList();
   }
 
-  /** For a run that has broken an invariant, a sentence on its first invalid history, if any. */
+  /**
+   * If the run has broken an invariant and also has a history that failed its check, returns one
+   * sentence that says so. Otherwise returns nothing.
+   */
   private Stream<String> wrongHistory() {
     return run.histories().stream()
         .filter(each -> !run.violations().isEmpty() && each.findings().isInvalid())
@@ -127,7 +130,10 @@ public final class CauseText {
         : last > INDENT.length() ? last : line.indexOf(' ', Math.max(columns, INDENT.length() + 1));
   }
 
-  /** The summary and the key steps, in at most eleven lines; nothing if the run did not fail. */
+  /**
+   * Returns the start of the explanation of a failed run: a summary and the main events that led to
+   * the failure, in at most eleven lines. Empty if the run did not fail.
+   */
   private List<String> opening() {
     if (cause == null) {
       return List.of();

@@ -139,12 +139,13 @@ public final class SavedRun {
         : DeclaredModels.upgraded(HistoryReader.read(file));
   }
 
-  /** True if a run's {@code history.edn} has nothing but faults. */
+  /** True if a run's history file records only injected faults, and no client requests. */
   public static boolean hasNoRequests(Path file) {
     try (BufferedReader lines = TextFile.lines(file)) {
       return lines.lines().allMatch(line -> line.startsWith("{:process :nemesis,"));
     } catch (IOException | UncheckedIOException | BadFile unreadable) {
-      return false; // The history's parser will report the error.
+      // Ignore the unreadable file here. The error is reported later, when the history is parsed.
+      return false;
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  */
 public record ClientWait(long fromNs, long toNs) {
 
-  /** Receives the beginnings and ends of the faults that a history has noted. */
+  /** A callback for each start or end of a fault that is recorded in a history. */
   public interface FaultMarks {
     void mark(long timeNs, String description, boolean begins);
   }

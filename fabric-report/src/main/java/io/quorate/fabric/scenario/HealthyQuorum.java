@@ -48,8 +48,9 @@ public final class HealthyQuorum {
   }
 
   /**
-   * Prepares to check whether a quorum is reachable under the given conditions. With {@code
-   * acceptsLossyLinks}, paths may use links that have a {@code loss} in the fabric file.
+   * Prepares to check whether a quorum of members is reachable despite the current faults. With
+   * {@code acceptsLossyLinks}, a link counts as usable even if the fabric file gives it packet
+   * loss.
    */
   HealthyQuorum(Fabric fabric, Conditions now, boolean acceptsLossyLinks) {
     this.acceptsLossyLinks = acceptsLossyLinks;

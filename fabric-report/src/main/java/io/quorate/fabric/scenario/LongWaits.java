@@ -20,9 +20,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains the long waits in one service's history, for the summaries of simulated and live runs.
- * The faults divide the run into periods, and {@link WaitCauses} says what stood in the clients'
- * way in each.
+ * Explains in a run's summary why the clients of one service had to wait long for replies. The run
+ * is split into periods wherever a fault begins or ends, and each period gets a cause.
  */
 public final class LongWaits {
   private static final int LINES_MAX = 3;
@@ -45,8 +44,8 @@ public final class LongWaits {
   private final TreeMap<Long, WaitCauses.Period> periods = new TreeMap<>();
 
   /**
-   * Creates an instance for a single call of {@link #explain}. If the network has several services,
-   * {@code fabric} must describe the service whose waits are explained.
+   * Prepares to explain the clients' long waits in one history; use the instance only once. If the
+   * network has several services, {@code fabric} must describe the service of that history.
    */
   public LongWaits(Fabric fabric, Workload workload, WaitCauses.Setting setting) {
     this.fabric = fabric;
@@ -110,7 +109,7 @@ public final class LongWaits {
 
   /**
    * Splits a client's waiting time by cause, and returns the parts that are long enough to report.
-   * With {@code needsALine}, the longest part is returned even if it is short.
+   * If {@code needsALine} is true, the wait must be reported, so its longest part is always kept.
    */
   private Map<WaitCauses.Cause, Share> notableShares(
       ClientWait wait, boolean needsALine, Map<Long, WaitCauses.Cause> known) {
@@ -158,8 +157,8 @@ public final class LongWaits {
     } else if (fault instanceof Fault.Reconfigure(int group, Change change)
         && group == fabric.group().id()) {
       configuration = changed(configuration, change);
-      active.removeIf(
-          each -> each.fault() instanceof Fault.DiskLost); // The member may now vote again.
+      // After a change of membership, a member that has lost its disk may be able to vote again.
+      active.removeIf(each -> each.fault() instanceof Fault.DiskLost);
     } else if (fault != null && (!fault.isInstant() || causes.takesAVoteAway(fault))) {
       active.add(new TimedFault(Math.max(0, timeNs), TimedFault.UNTIL_HEALED, fault));
     }
@@ -172,7 +171,8 @@ public final class LongWaits {
     try {
       return change.next(before, fabric.group());
     } catch (IllegalArgumentException impossible) {
-      return before; // The run has skipped this impossible change too.
+      // The run skips a membership change that is invalid, so the group's members stay the same.
+      return before;
     }
   }
 

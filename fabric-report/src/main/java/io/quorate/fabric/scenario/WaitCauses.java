@@ -24,7 +24,10 @@ import java.util.stream.Stream;
  */
 public final class WaitCauses {
 
-  /** The kind of run, which decides what effect a fault has. */
+  /**
+   * The kind of run, such as simulated or live. The same fault can block clients in one kind of run
+   * and not in another.
+   */
   public enum Setting {
     SIMULATED,
     /**
@@ -45,10 +48,10 @@ public final class WaitCauses {
   }
 
   /**
-   * A time in which no fault begins or ends.
+   * A period of a run in which no fault begins or ends.
    *
-   * @param active the faults that act, each with the time at which it began
-   * @param latest describes the fault that began or ended last; empty before the first
+   * @param active the faults in effect, each with the time at which it began
+   * @param latest describes the fault that most recently began or ended; empty before any fault
    */
   record Period(List<TimedFault> active, Configuration configuration, String latest) {}
 
@@ -58,7 +61,10 @@ public final class WaitCauses {
    */
   record Cause(String text, boolean isCertain) {}
 
-  /** A condition for serving clients, and the text that is printed if the condition fails. */
+  /**
+   * A condition that must hold for clients to get replies, such as a reachable quorum. {@code lack}
+   * is the explanation that is printed if the condition fails.
+   */
   private record Need(String lack, BiPredicate<HealthyQuorum, Host> isMet) {}
 
   private static final int BFD_INTERVALS = 3;
@@ -89,7 +95,10 @@ public final class WaitCauses {
     this.clients = fabric.hosts().stream().filter(host -> host.role() == Host.Role.CLIENT).toList();
   }
 
-  /** How long BFD takes to notice that the link is silent; 0 if the link has no BFD. */
+  /**
+   * Returns how long BFD (link failure detection) takes to notice that the link has stopped
+   * carrying frames; 0 if the link does not use BFD.
+   */
   static long detectionNs(Link link) {
     return BFD_INTERVALS * link.bfdIntervalNs();
   }

@@ -61,7 +61,10 @@ final class Transcript {
     ok(exchange, new Invocation("get", call.key(), null), value);
   }
 
-  /** Records a successful operation whose reply shows that the key existed. */
+  /**
+   * Records in the history that an operation has succeeded, and that its reply shows that the
+   * operation's key already existed.
+   */
   void found(Exchange exchange, Invocation call) {
     ok(exchange, call, new Tagged(ReplyClaims.EXISTED, true));
   }

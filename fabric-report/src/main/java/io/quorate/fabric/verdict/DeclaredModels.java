@@ -34,7 +34,10 @@ public final class DeclaredModels {
     };
   }
 
-  /** Returns a copy of the history that names this model, or no model if it is null. */
+  /**
+   * Returns a copy of the history that records which model should check it. If {@code model} is
+   * null, the copy records that no model can check the history.
+   */
   public static History declare(History history, @Nullable Model<?> model) {
     if (model == null) {
       return Declaration.with(Declaration.NO_MODEL, history);

@@ -18,9 +18,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history of one service of a run, and the verdict on it.
+ * The history of one service in a run, with the verdict on whether it is linearizable.
  *
- * @param history declares its model
+ * @param history the clients' requests and replies, with the name of the model that checks them
  * @param model null if no model can check the history; the verdict is then unknown
  */
 public record JudgedHistory(History history, @Nullable Model<?> model, Verdict verdict) {
@@ -78,13 +78,13 @@ public record JudgedHistory(History history, @Nullable Model<?> model, Verdict v
     };
   }
 
-  /** Writes the history as EDN and as JSON. The findings of a user's model are written too. */
+  /** Saves the history as EDN and as JSON. If the model is not built in, also saves the verdict. */
   public void save(Path directory, String suffix) {
     Path file = directory.resolve("history" + suffix + ".edn");
     HistoryWriter.writeEdn(history, file);
     HistoryWriter.writeJsonLines(history, directory.resolve("history" + suffix + ".jsonl"));
-    // Save verdict.json only if the model is from outside the checkers module. Otherwise the
-    // history can simply be checked again.
+    // Save the verdict only if the model is not built in. With a built-in model, the history can
+    // simply be checked again when the saved run is opened.
     if (model != null && model.getClass().getPackage() != Models.class.getPackage()) {
       VerdictFile.write(file, Findings.of(verdict, null, model));
     }

@@ -39,7 +39,7 @@ public final class VerdictFile {
 
   private VerdictFile() {}
 
-  /** Saves the findings beside a history file. */
+  /** Saves the result of checking a history as a JSON file in the history file's folder. */
   static void write(Path historyFile, Findings findings) {
     String text = JsonText.write(new Saved(FORMAT, findings));
     if (text.length() < JsonText.CHARS_MAX) {
@@ -48,7 +48,7 @@ public final class VerdictFile {
   }
 
   /**
-   * Reads the saved findings on a history, or else checks the history again.
+   * Reads the saved result of checking a history. If no result was saved, checks the history again.
    *
    * @param recorded the verdict in the run's summary, or empty
    */

@@ -76,7 +76,10 @@ public final class RightStreams {
     }
   }
 
-  /** Call before the unreplicated reference server restarts and drops all its connections. */
+  /**
+   * Tells this checker of TCP connections that the server is about to restart, so that connections
+   * which the restart drops are not reported as violations.
+   */
   public void starts() {
     isCut = true;
   }

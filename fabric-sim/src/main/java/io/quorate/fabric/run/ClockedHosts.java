@@ -276,8 +276,9 @@ final class ClockedHosts {
   }
 
   /**
-   * True if the reply of a diverged server may have been the only one to reach the client's switch,
-   * because faults or frame loss held back the correct hosts' replies.
+   * True if a client may have got a wrong reply from a server whose state has diverged. That can
+   * happen if faults or frame loss kept the correct servers' replies from outvoting the wrong
+   * reply.
    */
   private boolean mayStrayVoteAlone() {
     long sinceNs = strayedNs - RECOVERY_PATIENCES * ServiceHosts.patienceNs(fabric.group());
@@ -340,8 +341,9 @@ final class ClockedHosts {
   }
 
   /**
-   * Call when clients have been silent for {@link #IDLE_NS}. A new leader may still have ordered
-   * old requests, so {@code added} counts only the ticks that fired no timer.
+   * Checks that the log stops growing while no client sends requests. {@code added} is the number
+   * of ticks (log entries that only advance the time) in the idle period that fired no server
+   * timer.
    */
   void checkIdle(long added) {
     if (added > IDLE_TICKS_MAX) {

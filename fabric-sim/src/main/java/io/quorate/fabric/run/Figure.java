@@ -8,7 +8,7 @@ public enum Figure {
   OPERATIONS("requests made"),
   /** Requests answered in the end. */
   ANSWERED("requests answered"),
-  /** Histories in which at least one reply was checked. */
+  /** The number of client histories in which a model has checked at least one reply. */
   HISTORIES_CHECKED("histories with a checked reply"),
   /** Datagrams sent again because no answer came in time. */
   RETRIES("sent again by clients"),

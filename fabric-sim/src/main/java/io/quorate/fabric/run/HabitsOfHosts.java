@@ -40,8 +40,9 @@ final class HabitsOfHosts implements Observer {
   private static final int OVERLAPS_MAX = 100;
 
   /**
-   * A server that keeps its state across a restart executes the replayed requests twice. With at
-   * least this many requests, a wrong reply is expected to reveal that.
+   * The number of requests from which a test expects Quorate to detect a server that wrongly keeps
+   * its state across a restart. Such a server executes replayed requests twice, and replies
+   * wrongly.
    */
   private static final int TELLING_REQUESTS = 32;
 

@@ -43,8 +43,9 @@ final class HostsRun {
   private static final long DATAGRAM_NS = 100_000;
 
   /**
-   * The extra time, in reply timeouts, for a restarted host whose log replay does not reproduce the
-   * original replies. The replay is retried twice, and each retry may wait 300 timeouts.
+   * The extra time that a run allows a restarted host whose replayed requests get other replies
+   * than before, in reply timeouts. The replay is retried twice, and each retry may take 300
+   * timeouts.
    */
   private static final int DOUBT_PATIENCES = 600;
 
@@ -238,9 +239,9 @@ final class HostsRun {
   }
 
   /**
-   * The hosts that must be serving again at the end of the run. A host is exempt if the log was
-   * trimmed and no state can be saved, if a server was nondeterministic, or if the replies of the
-   * host's log replay may be impossible to verify.
+   * Returns the hosts that must be serving clients again by the end of the run. A host is exempt if
+   * it cannot be expected to recover: the log lacks requests that the host needs, a server was
+   * nondeterministic, or the host's replies to replayed requests cannot be verified.
    */
   private Stream<ServedPort> awaited() {
 
@@ -275,9 +276,8 @@ final class HostsRun {
   }
 
   /**
-   * The extra time that the run allows for retrying a host's log replay whose replies could not be
-   * verified; 0 if no such retry is expected. A reply that a faulty server omits is awaited like a
-   * late one.
+   * Returns the extra time that the run allows for repeating a log replay to a restarted host,
+   * after the host's replies could not be verified. Returns 0 if no repetition is expected.
    */
   long doubtNs() {
     return (mayLeaveDoubt() || ofHosts.replays.hasSpoiled()) && count(HostEvent.Kind.UNPROVEN) > 0

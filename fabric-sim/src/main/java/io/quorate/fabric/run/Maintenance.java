@@ -40,8 +40,8 @@ final class Maintenance {
   private final SeededRandom random;
 
   /**
-   * The switches whose processes the simulated operator has already restarted during the current
-   * restart of the servers.
+   * The switches whose processes the simulated operator has already restarted. The set ensures that
+   * each switch is restarted only once while all servers restart from their saved files.
    */
   private final Set<String> startedAgain = new TreeSet<>();
 
@@ -66,7 +66,10 @@ final class Maintenance {
     }
   }
 
-  /** Schedules the event at a few random times. About half of those are just before a fault. */
+  /**
+   * Schedules the given action, such as a restart of the servers, at a few random times in the run.
+   * About half of the times are just before a fault, so that the action and the fault overlap.
+   */
   private void draw(Runnable event) {
     List<TimedFault> faults =
         context.scenario.faults().faults().stream()
@@ -112,15 +115,15 @@ final class Maintenance {
             .toList();
     if (!fit.isEmpty()) {
       fit.get(random.nextInt(fit.size())).restartServers(order);
-      // Extend the run's liveness deadline. Faults may delay the restart command until the last
-      // fault ends, and the command and a duplicate of it may then time out in turn.
+      // Give the service more time to recover before the run counts as stuck. Faults may delay the
+      // command to restart the servers, and then the command and a duplicate may each time out.
       context.setbacks.add(context.scenario.durationNs() + 2 * abandonedNs);
     }
   }
 
   /**
-   * Simulates the operator. A restart of the servers can be deferred until each switch's process
-   * next starts, so this periodic task restarts those processes.
+   * Periodically simulates an operator who restarts the switches' processes. A restart of the
+   * servers from saved files may be set to wait until each switch's process starts again.
    */
   private void attend() {
     for (SimulatedInstance each : running()) {

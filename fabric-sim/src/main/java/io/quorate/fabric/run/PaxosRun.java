@@ -157,8 +157,8 @@ final class PaxosRun implements Simulation {
     for (ClockedHosts each : clocked()) {
       long electionsBefore = elections();
       long ticks = countIdleTicks(loop, each);
-      // A new leader proposes the open slots of earlier leaders again, and those may hold ticks
-      // from before the idle time. The ticks are then counted once more, after that election.
+      // The log should not grow while clients are idle. But a new leader proposes its predecessors'
+      // undecided entries again, so if there was an election, measure the growth a second time.
       if (ticks > ClockedHosts.IDLE_TICKS_MAX && elections() > electionsBefore) {
         ticks = countIdleTicks(loop, each);
       }
@@ -168,7 +168,10 @@ final class PaxosRun implements Simulation {
     }
   }
 
-  /** Runs on without clients, and returns how many ticks have fired no timer meanwhile. */
+  /**
+   * Continues the simulation without client requests. Returns how many needless ticks the servers
+   * got meanwhile: log entries that advanced the time but fired no timer.
+   */
   private static long countIdleTicks(RunLoop loop, ClockedHosts hosts) {
     long before = hosts.steps.idleTicks();
     if (loop.goesOn()) {

@@ -134,8 +134,8 @@ public record RunResult(
 
   public enum Outcome {
     /**
-     * No violation was found. This includes a run in which no client got a reply, so reports test
-     * separately that some reply was checked.
+     * The run found no violation. A run in which no client got a reply also has this outcome, so a
+     * report must check separately that the run has tested something.
      */
     FINE,
     /** An invariant did not hold or the history is not linearizable. */

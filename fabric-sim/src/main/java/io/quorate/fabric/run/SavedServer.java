@@ -46,8 +46,8 @@ public record SavedServer(
   private static final int FORMAT = 1;
 
   /**
-   * The format version of a file that has non-default startup options for the server. Release 0.6.0
-   * cannot read this version.
+   * The format version of a saved run's {@code server.yaml} if the server has non-default startup
+   * options. Release 0.6.0 cannot read this version.
    */
   private static final int FORMAT_WITH_START = 2;
 

@@ -16,7 +16,8 @@ public final class ScenarioModels {
   private ScenarioModels() {}
 
   /**
-   * True if the model needs the time and the seed of each command, which a history does not record.
+   * True if the application's model needs each command's timestamp and random seed. A history does
+   * not record those, so the scenario must be run again to rebuild the model.
    */
   public static boolean needsReplay(Application application) {
     return application instanceof OwnMachine own

@@ -170,8 +170,8 @@ final class ServedClients {
   }
 
   /**
-   * True while the servers restart from saved files. That planned pause has a time limit of its
-   * own.
+   * True while the servers restart from saved files. Clients get no replies during such a planned
+   * restart, so a separate time limit applies to their waits.
    */
   private boolean isRestarting() {
     return context.habits().contains(ServerHabit.RESTARTS)

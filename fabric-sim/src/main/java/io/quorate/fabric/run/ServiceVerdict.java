@@ -6,13 +6,13 @@ import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.verdict.JudgedHistory;
 
 /**
- * The result for one service.
+ * The result of a run for one replicated service.
  *
- * @param group id of the Paxos group that ordered it
- * @param verdict on the history; unknown if no model has checked a reply
- * @param history what its clients asked and were told
- * @param answered requests
- * @param slots delivered
+ * @param group the id of the Paxos group that ordered the service's requests
+ * @param verdict whether the history is linearizable; unknown if no model has checked a reply
+ * @param history the clients' requests and replies
+ * @param answered the number of requests that got a reply
+ * @param slots the number of log slots that were delivered
  */
 public record ServiceVerdict(
     int group, Verdict verdict, History history, long answered, long slots) {

@@ -2,8 +2,8 @@ package io.quorate.fabric.run;
 
 /**
  * Tracks disruptions that are not in the fault schedule: requests that crash a server, restarts of
- * the servers, and failed syncs. These may come after the last scheduled fault, so they extend the
- * run's liveness deadlines.
+ * the servers, and failed disk syncs. A disruption may come after the last scheduled fault, so it
+ * extends the time that the service is given to recover.
  */
 final class Setbacks {
 

@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a restarted host serves again only if its replay of the log has reproduced every
- * reply that clients received. With {@link ServerHabit#WRONG_REPLAY}, this class also corrupts or
- * drops one reply in most replays.
+ * reply that clients received. To test that rule, a scenario can also make this class corrupt or
+ * drop one reply in most replays.
  */
 final class WrongReplays implements Observer {
   /**
-   * A replayed reply is corrupted or dropped with a probability of 1 in 2^n. Each server picks n at
-   * random, from 0 to this limit.
+   * Limits how rarely the simulator corrupts or drops a reply during a log replay. The probability
+   * per reply is 1 in 2^n, and each server picks n at random from 0 to this limit.
    */
   private static final int RARITY_BITS_MAX = 9;
 
@@ -128,8 +128,8 @@ final class WrongReplays implements Observer {
     private final Set<String> given = new TreeSet<>();
 
     /**
-     * The replies that clients have got and that this server has failed to reproduce, each with its
-     * request's number.
+     * The replies that clients received earlier, but that this restarted server did not reproduce
+     * when the log was replayed. Maps each such reply to the number of its request.
      */
     private final Map<String, Long> lacking = new LinkedHashMap<>();
 

@@ -22,8 +22,8 @@ final class FewerFaults {
   }
 
   /**
-   * Replaces roles such as {@code leader} by the members that were hit, so that removing one fault
-   * leaves the targets of the others unchanged.
+   * Prepares a failed run for shrinking: replaces each fault target such as {@code leader} by the
+   * member that was hit. Removing one fault then cannot change the targets of the other faults.
    */
   static void nameMembers(ShrinkSearch search) {
     Scenario written = search.best();

@@ -47,8 +47,8 @@ public final class ClockedServer implements SimulatedServer {
   private Fate fate = Fate.RUNS;
 
   /**
-   * The server's state, represented as all log entries that it has executed. The list begins with a
-   * START entry, and has another for each restart from saved files.
+   * The simulated server's state, represented as the list of all log entries that it has executed.
+   * The list includes a START entry for the first start and for each restart from saved files.
    */
   private final List<Step> state = new ArrayList<>();
 
@@ -104,8 +104,8 @@ public final class ClockedServer implements SimulatedServer {
   }
 
   /**
-   * Executes one log entry. A new server first loads its data files, if they were saved at exactly
-   * this position in the log. A server that starts at a later position gets a snapshot instead.
+   * Executes one log entry on the simulated server. Before its first entry, a new server loads its
+   * saved data files if they were saved at exactly that position in the log.
    */
   private List<StepReport> run(Step step) {
     if (!state.isEmpty() || files.isEmpty() || files.getLast().number() != step.number()) {

@@ -71,12 +71,15 @@ public final class FaultInjection implements EventTarget {
   private final List<Fault> begun = new ArrayList<>();
 
   /**
-   * Every fault ever scheduled, in the schedule's order. Unlike {@link #entries}, this list is kept
-   * when the run ends all faults.
+   * Every fault that was scheduled in this run, in the schedule's order. Faults stay in this list
+   * after the run has ended them all, so that the run can report which members they hit.
    */
   private final List<Entry> scheduled = new ArrayList<>();
 
-  /** Finds the member for a role such as {@code leader}. Null in a network without Paxos. */
+  /**
+   * Decides which member a fault hits if the fault's target is a role, such as {@code leader}. Null
+   * in a network without Paxos.
+   */
   private @Nullable RoleResolver roles;
 
   private Consumer<Fabric> reloader =
@@ -221,7 +224,10 @@ public final class FaultInjection implements EventTarget {
     entries.sort(Comparator.comparingLong(entry -> entry.timed.atNs()));
   }
 
-  /** Schedules the start or end of each fault that has one of these events as its trigger. */
+  /**
+   * Schedules the start or end of each fault that was waiting for one of the given events, such as
+   * the election of a leader.
+   */
   private void reached(List<Moment> come) {
     for (Entry entry : entries) {
       if (entry.stage == Stage.AWAITED && come.contains(entry.timed.after())) {
@@ -251,8 +257,9 @@ public final class FaultInjection implements EventTarget {
   }
 
   /**
-   * Returns the recorded events that can trigger faults, up to a limit. Further entries follow,
-   * which say how each fault's roles, such as {@code leader}, were resolved.
+   * Returns a limited number of the run's events that can trigger faults, such as elections. The
+   * list ends with records of which member each fault hit in place of a role such as {@code
+   * leader}.
    */
   public List<TimedMoment> moments() {
     List<TimedMoment> all = new ArrayList<>(moments.log());
@@ -327,11 +334,12 @@ public final class FaultInjection implements EventTarget {
   }
 
   /**
-   * Retries a fault in the next millisecond, because no member has the role that the fault targets.
+   * Postpones a fault to the next millisecond, because no member has the role that the fault
+   * targets, such as {@code leader}.
    *
-   * <p>A replay schedules the fault directly at its final time, and must order all events the same
-   * way. So the retry avoids times at which another event is due or the simulator's loop pauses.
-   * The faults are also sorted as in the saved schedule.
+   * <p>A repetition of the saved run schedules the fault directly at its final time, and must order
+   * all events the same way. So the new time avoids other events and the pauses of the simulator's
+   * loop, and the faults are sorted as in the saved schedule.
    */
   private void postpone(Entry entry) {
     long nowNs = simulator.nowNs();

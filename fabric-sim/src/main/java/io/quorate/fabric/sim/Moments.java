@@ -16,7 +16,7 @@ final class Moments {
   /** Beyond so many moments, only the beginnings of faults are logged. */
   private static final int LOGGED_MAX = 10_000;
 
-  /** Is notified of events that trigger the start or end of a fault. */
+  /** A listener for events in a simulation, such as an election, that can start or end a fault. */
   interface Listener {
     void reached(List<Moment> moments);
   }
@@ -33,13 +33,13 @@ final class Moments {
 
   /**
    * Two descriptions of a fault: one with roles such as {@code leader}, and one with the members'
-   * names. Each ends with a blank.
+   * names. Each ends with a space, so that a search by prefix matches only whole words.
    */
   private record Described(String written, String played) {}
 
   /**
-   * Maps each fault trigger that has fired and mentions a role, such as {@code leader}, to the same
-   * trigger with the member's name.
+   * For each event that has triggered a fault and was specified with a role, such as {@code
+   * leader}: the same event, specified with the name of the member that had the role.
    */
   private final Map<Moment, Moment> renamed = new LinkedHashMap<>();
 
@@ -122,8 +122,8 @@ final class Moments {
   }
 
   /**
-   * Returns a fault's trigger with members' names in place of roles such as {@code leader}. In a
-   * replay, the result fires at the same instant as the original.
+   * Returns the event that triggers a fault, with members' names in place of roles such as {@code
+   * leader}. When the run is repeated, the returned trigger fires at the same instant.
    */
   @Nullable Moment withoutRoles(@Nullable Moment trigger) {
     return renamed.getOrDefault(trigger, trigger);

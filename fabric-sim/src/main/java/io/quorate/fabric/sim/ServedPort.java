@@ -86,7 +86,10 @@ public final class ServedPort implements DatagramHandler {
   /** The images that are being taken of the server. */
   int images;
 
-  /** The socket id of the most recent server on this host that has caught up with the log. */
+  /**
+   * Identifies the most recent server process on this host that has caught up with the log. The
+   * value is the id of the process's socket, which changes at each restart.
+   */
   long caughtUpSocket;
 
   long lastFiles;

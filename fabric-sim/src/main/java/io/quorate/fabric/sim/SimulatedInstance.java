@@ -143,7 +143,7 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     act(() -> logic.hostSide().restartServers(order));
   }
 
-  /** Ends the switch's process, and starts another; false if the switch does not run. */
+  /** Restarts the simulated switch's process. Returns false if the switch is not running. */
   public boolean restartProcess() {
     if (isRunning()) {
       at.reboot();
@@ -152,8 +152,8 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
   }
 
   /**
-   * Lets the next sync of the packet log fail, which restarts the process. {@code failed} runs
-   * then.
+   * Makes the next disk sync of the packet log fail. At that failure, the callback {@code failed}
+   * runs, and the switch's process restarts.
    */
   public void failNextSync(Runnable failed) {
     Objects.requireNonNull(machine)
@@ -199,12 +199,15 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     return at.isRunning();
   }
 
-  /** True if the switch runs, and its disk lets the member take part in this group. */
+  /**
+   * True if the switch is running and can take part in Paxos: its disk is not full, not damaged,
+   * and not from another group.
+   */
   public boolean isUp() {
     return isRunning() && !isForeign && !logic.isFull() && logic.damage().isEmpty();
   }
 
-  /** True if the member takes itself for the leader, although it may have been deposed. */
+  /** True if this member believes that it is the leader, even if another member has taken over. */
   public boolean claimsToLead() {
     Replica replica = replica();
     return replica == null ? leader == node() : replica.isLeader();

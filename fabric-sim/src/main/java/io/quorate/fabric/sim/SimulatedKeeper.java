@@ -330,7 +330,8 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
           }
           byte[] saved = SimulatedImages.seal(port.server().save());
           if (random.nextBoolean()) {
-            port.restart(); // The flush has ended the server.
+            // Simulate a server that exits when it is told to write its data to disk.
+            port.restart();
           }
           return files.write(file, 0, saved) ? "" : "the disk is full";
         });

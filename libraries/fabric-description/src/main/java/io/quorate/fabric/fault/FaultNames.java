@@ -78,14 +78,15 @@ final class FaultNames {
   }
 
   /**
-   * True for the role {@code follower}. Each use of that word in a fault means a different member.
+   * True if a fault may list this target more than once. Only {@code follower} may be repeated,
+   * because each use of that word means a different member.
    */
   boolean mayRepeat(String name) {
     Role role = Role.parse(name, fabric);
     return role != null && role.kind() == Role.Kind.FOLLOWER;
   }
 
-  /** The two ends of a link that {@link #linkName} has returned. */
+  /** Returns the two ends of the named link. An end is a node, or a role such as {@code leader}. */
   List<String> ends(String link) {
     return fabric.links().stream()
         .filter(each -> each.name().equals(link))

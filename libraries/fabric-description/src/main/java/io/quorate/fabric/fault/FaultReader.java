@@ -207,8 +207,9 @@ final class FaultReader {
   }
 
   /**
-   * Rejects a fault if no member could ever have its roles, such as {@code leader}. Also rejects a
-   * fault that could not be replayed with members' names in place of the roles.
+   * Rejects a fault whose target is a role, such as {@code leader}, if no member could ever fit the
+   * role. Also rejects the fault if the run could not be repeated with a member's name as the
+   * target.
    */
   private void requirePossibleRoles(Fault fault, Entry entry, List<TimedFault> faults) {
     RoleChoices choices = new RoleChoices(names.fabric(), fault);

@@ -41,7 +41,10 @@ final class FaultTargets {
     return lists.stream().flatMap(List::stream).toList();
   }
 
-  /** The two ends of a link such as {@code leader-S2}; empty for any other text. */
+  /**
+   * Splits a link name that contains a role, such as {@code leader-S2}, into its two ends. Returns
+   * an empty list for any other text.
+   */
   List<String> endsWithRole(String link) {
     for (int at = link.indexOf('-'); at >= 0; at = link.indexOf('-', at + 1)) {
       List<String> ends = List.of(link.substring(0, at), link.substring(at + 1));
@@ -59,8 +62,8 @@ final class FaultTargets {
   }
 
   /**
-   * Returns the fault with {@code names} as its targets, in the order of {@link #of}. Empty if that
-   * fault would be invalid, for example because no link joins the two names.
+   * Returns a copy of the fault whose targets are replaced, in order, by {@code names}. Empty if
+   * the copy would be invalid, for example because no link joins the two named switches.
    */
   Optional<Fault> replace(Fault fault, List<String> names) {
     return switch (fault) {
@@ -130,8 +133,8 @@ final class FaultTargets {
   }
 
   /**
-   * Builds a network partition from the resolved names. If one side says {@code leader} and the
-   * other says S1, and S1 leads, then S1 stays only on the side that says {@code leader}.
+   * Builds a network partition in which members' names replace roles such as {@code leader}. If one
+   * side lists {@code leader}, the other lists S1, and S1 leads, then S1 is only on the first side.
    */
   private Optional<Fault.Partition> parting(Fault.Partition sides, List<String> names) {
     List<String> written = of(sides);

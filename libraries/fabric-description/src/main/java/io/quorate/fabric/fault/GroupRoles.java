@@ -8,10 +8,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who leads a group at one instant, and who follows.
+ * The leader and the followers of a Paxos group at one instant.
  *
  * @param leader null during an election
- * @param followers the running voters that do not take themselves for the leader
+ * @param followers the running voters that do not believe themselves to be the leader
  */
 public record GroupRoles(@Nullable String leader, List<String> followers) {
 

@@ -88,8 +88,8 @@ public sealed interface Moment {
    * Unlike other events of a run, this record cannot trigger a fault.
    *
    * @param place the fault's index in the schedule
-   * @param played the fault with members in place of roles, also in its triggers, delayed by its
-   *     wait for those members. A fault that never began keeps its roles
+   * @param played the fault as it was injected: with members' names in place of roles, and
+   *     postponed until members had those roles. A fault that never began keeps its roles
    */
   record Resolved(int place, TimedFault played) implements Moment {
     @Override

@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * A fault schedule as the user wrote it, together with the faults that a run really injected.
  *
- * @param played each fault with members in place of roles such as {@code leader}, delayed by its
- *     wait for those members
+ * @param played the injected faults. Members' names replace roles such as {@code leader}, and each
+ *     start time includes any wait until a member had the role
  */
 public record PlayedFaults(FaultSchedule written, List<TimedFault> played) {
 
@@ -38,8 +38,8 @@ public record PlayedFaults(FaultSchedule written, List<TimedFault> played) {
   }
 
   /**
-   * Returns summary lines that say which member each fault with a role has hit, such as {@code
-   * leader at 1s: crash S1}.
+   * Returns summary lines that say which member was hit by each fault that targets a role such as
+   * the leader. An example is {@code leader at 1s: crash S1}.
    */
   public List<String> describe(Fabric fabric) {
     List<String> lines = new ArrayList<>();

@@ -37,8 +37,8 @@ record Role(Kind kind, List<PaxosGroup> groups) {
   }
 
   /**
-   * Parses a role; null for any other text. {@code defaultGroup} applies if the text names no
-   * group.
+   * Parses a fault's target as a role, such as {@code leader in group 2}; null if it is no role.
+   * {@code defaultGroup} is the Paxos group to use if the text names none.
    */
   static @Nullable Role parse(String text, Fabric fabric, int defaultGroup) {
     Matcher found = SYNTAX.matcher(text);
@@ -69,7 +69,9 @@ record Role(Kind kind, List<PaxosGroup> groups) {
         || fabric.hosts().stream().anyMatch(each -> each.name().equals(name));
   }
 
-  /** The names of all Paxos members that could ever have this role. */
+  /**
+   * Returns the names of all Paxos members that could ever have this role, such as the leader's.
+   */
   List<String> members() {
     return groups.stream().flatMap(each -> each.members().stream()).distinct().toList();
   }

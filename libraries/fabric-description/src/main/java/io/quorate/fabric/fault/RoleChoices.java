@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists the ways to replace a fault's roles, such as {@code leader}, by the names of members. */
 public final class RoleChoices {
-  /** Bounds the search where a fault names many followers of a large group. */
+  /**
+   * Limits the search for members to assign to a fault's targets. The combinations are too many to
+   * try if a fault targets many followers of a large group.
+   */
   private static final int STEPS_MAX = 10_000;
 
   /**

@@ -35,10 +35,12 @@ public final class RoleResolver {
   private @Nullable String previous;
 
   /**
-   * Creates the resolver for one run.
+   * Creates the object that decides, during one run, which members are hit by faults that target a
+   * role such as {@code leader}.
    *
-   * @param seed chooses among the followers
-   * @param observer tells a group's present roles; only called for a fault that names a role
+   * @param seed the random seed for choosing among the followers
+   * @param observer returns a group's current leader and followers; called only if a fault needs
+   *     them
    */
   public RoleResolver(Fabric fabric, long seed, Function<PaxosGroup, GroupRoles> observer) {
     this.fabric = fabric;
@@ -47,8 +49,9 @@ public final class RoleResolver {
   }
 
   /**
-   * Returns the fault with members in place of its roles, which the caller must inject now. Returns
-   * null if no member fits a role yet; the caller then asks again a little later.
+   * Returns the fault with members' names in place of roles such as {@code leader}. The caller must
+   * inject that fault now. Returns null if no member has the role yet; the caller then retries
+   * later.
    *
    * @param place the fault's index in its schedule
    */
@@ -75,7 +78,10 @@ public final class RoleResolver {
     return !new RoleChoices(fabric, fault).words().isEmpty();
   }
 
-  /** The fault with this index in the schedule has ended. */
+  /**
+   * Records that the fault with this index in the schedule has ended, so that the members which it
+   * hit no longer count as faulty when later faults choose their targets.
+   */
   public void end(int place) {
     suffering.remove(place);
   }
@@ -83,7 +89,9 @@ public final class RoleResolver {
   private RoleChoices.@Nullable Choice choose(int place, RoleChoices choices) {
     waiting.add(place);
     if (choices.has(Role.Kind.PREVIOUS) && waiting.getFirst() != place) {
-      return null; // The previous fault has not found its member yet.
+      // This fault targets the member that the previous fault hit, but an earlier fault is still
+      // waiting for its own target.
+      return null;
     }
     Map<Integer, GroupRoles> seen = new TreeMap<>();
     Function<PaxosGroup, GroupRoles> once =

@@ -107,8 +107,8 @@ public enum ServerHabit {
   BAD_DISK,
 
   /**
-   * Most restarted servers corrupt or omit one reply while they replay the log. The reply is one
-   * that a client has already received.
+   * Makes most restarted servers corrupt or omit one reply while they replay the log, to test that
+   * the switches notice. A client has already received the correct version of that reply.
    */
   WRONG_REPLAY,
 

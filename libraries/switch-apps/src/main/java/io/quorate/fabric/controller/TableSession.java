@@ -141,8 +141,9 @@ public final class TableSession {
   }
 
   /**
-   * Runs a task once the switch has confirmed the last update; never if that fails. The session is
-   * not in step before the task has run, so no status can show only half of a confirmation.
+   * Runs a task once the switch has confirmed the last update of its flow tables; never if the
+   * update fails. The switch is not reported as up to date until the task has run, so that a status
+   * report always includes the task's effects.
    */
   public void whenConfirmed(Runnable task) {
     unconfirmed++;
