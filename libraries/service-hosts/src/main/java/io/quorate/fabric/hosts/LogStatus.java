@@ -11,16 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param stateBytes the size of the saved states
  * @param canReplay false if the member alone could not rebuild a server
  * @param replaySteps the requests and ticks that a new server would get after its saved state
- * @param replayNs the time for those steps at the pace that the local servers have had; 0 if that
- *     is unknown
+ * @param replayNs the time for those steps at the local servers' past speed; 0 if that is unknown
  * @param isDiskFull true while entries wait for room
- * @param skipped how many fatal requests the member knows to be skipped
+ * @param skipped how many fatal requests have been skipped, as far as the member knows
  * @param halt names the request at which the local servers fail, and says what to do; empty if
  *     there is none
  * @param haltStep the number of that request, or 0. A server that hangs may be at a later request
  * @param stance why that request is not skipped yet; null without a halt or deterministic mode
- * @param restart the progress of a restart; null from a member of release 0.6.0, which cannot
- *     restart servers from files
+ * @param restart the progress of a restart of all servers from saved files; null from a member of
+ *     release 0.6.0, which cannot restart servers from files
  * @param savesFail true if the last save of a local host has failed; null from release 0.6.0
  */
 public record LogStatus(
@@ -36,7 +35,10 @@ public record LogStatus(
     @Nullable Stance stance,
     @Nullable RestartStatus restart,
     @Nullable Boolean savesFail) {
-  /** True while the log takes no request, because the servers restart from their files. */
+  /**
+   * True while the log accepts no request, because all servers are restarting from a copy of one
+   * server's data files.
+   */
   public boolean isRestarting() {
     return restart != null && restart.stage() != RestartStatus.Stage.NONE;
   }

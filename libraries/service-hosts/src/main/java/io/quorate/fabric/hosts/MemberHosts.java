@@ -170,8 +170,8 @@ final class MemberHosts {
     if (!usesStates()) {
       shelf.states().deleteUnused();
     }
-    // The digests of replies are written to their files in the same pass that sends the replies, so
-    // a crash of the switch loses no digest.
+    // Write the hashes of the hosts' replies to disk in the same pass that sends the replies. A
+    // crash of the switch then loses no hash that a later replay is checked against.
     digests.keep();
     shelf.files().deleteUnused(doServersWork());
     retention.pump(!local.isEmpty(), isHeldUp());
@@ -180,8 +180,8 @@ final class MemberHosts {
   }
 
   /**
-   * True if a local server has caught up since the last restart from saved files. Also true at a
-   * member that feeds no host, since another member's server has started from those files.
+   * True if the data files from which all servers last restarted are known to work: a local server
+   * has started from the files and caught up. A member that runs no server assumes that they work.
    */
   private boolean doServersWork() {
     for (HostSupervisor each : local) {
@@ -360,8 +360,9 @@ final class MemberHosts {
   }
 
   /**
-   * Passes an edge's verdict to the host's supervisor, and returns false if another member has that
-   * host. A verdict on an unsure reply is ignored if the user lets the reply differ.
+   * Handles a report from a client's switch that a host's reply was outvoted. Returns false if the
+   * host belongs to another member. If the reply is one that the user allows to differ between
+   * hosts, the report is ignored.
    */
   private boolean take(Note.Outvoted verdict, boolean isUnsure) {
     HostSupervisor host = byIndex[verdict.voter().host()];

@@ -147,7 +147,10 @@ public final class ServiceHosts {
     }
   }
 
-  /** The replica has fetched slots below this one from another member, so they may be old. */
+  /**
+   * Records that the Paxos replica has fetched the slots below {@code slot} from another member.
+   * Other hosts may have answered the requests in those slots long ago.
+   */
   public void fetchedBelow(long slot) {
     if (member != null) {
       member.missed.fetchedBelow(slot, site.nowNs());
@@ -337,8 +340,8 @@ public final class ServiceHosts {
   }
 
   /**
-   * Begins or cancels a restart of all servers from one server's files. The operator gives the
-   * order to one member only. {@link #logStatus} shows the progress.
+   * Begins or cancels a restart of all servers from a copy of one server's data files. The operator
+   * sends this command to one member only. {@link #logStatus} shows the progress.
    */
   public void restartServers(RestartOrder order) {
     if (member != null) {

@@ -4,10 +4,13 @@ import io.quorate.base.text.Printable;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The prefixes of the messages that the preloaded library prints into a server's output. */
+/**
+ * The prefixes of the messages that deterministic mode's C library, which is preloaded into a
+ * server, prints into the server's output.
+ */
 public final class LibraryLines {
 
-  /** Begins every line of the library. The texts of the other constants come after this prefix. */
+  /** Begins every line that deterministic mode prints into a server's output. */
   public static final String PREFIX = "quorate: ";
 
   /** Begins the message that the server does something which deterministic mode cannot run. */
@@ -23,7 +26,7 @@ public final class LibraryLines {
 
   private LibraryLines() {}
 
-  /** Extracts the preloaded library's messages from a server's output, escaped for a terminal. */
+  /** Extracts deterministic mode's messages from a server's output, escaped for a terminal. */
   public static Stream<String> in(Stream<String> output) {
     return output
         .filter(each -> each.startsWith(PREFIX))
@@ -31,8 +34,8 @@ public final class LibraryLines {
   }
 
   /**
-   * True if this message of the library reports a system call that is refused or ignored on every
-   * host, and so cannot make servers diverge.
+   * True if this message of deterministic mode reports a system call that is refused or ignored on
+   * every host, and so cannot make servers diverge.
    */
   public static boolean isAlikeOnAllHosts(String line) {
     return line.startsWith("refused ")
@@ -41,8 +44,9 @@ public final class LibraryLines {
   }
 
   /**
-   * Returns a clause for a failed server's error message, which quotes the last system call that
-   * the library refused before the output's final line. Empty if there was no refusal.
+   * Returns a clause to append to a failed server's error message. The clause quotes the last
+   * system call that deterministic mode refused, ignoring the output's final line. Empty if there
+   * is none.
    */
   public static String earlierRefusal(List<String> output) {
     return in(output.stream().limit(Math.max(0, output.size() - 1)))

@@ -27,9 +27,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the preloaded library, and compiles it if needed. A checkout and a package keep the library
- * in a folder of their own. A program that has only the jar gets the library from the jar's
- * sources. A {@link ServerFailure} says what the machine lacks.
+ * Finds the C library that is preloaded into servers to run them in deterministic mode, and
+ * compiles it if needed. A source checkout or an installed package keeps the library in its own
+ * folder. With only the jar, the library is compiled from C sources inside the jar. A {@link
+ * ServerFailure} says what the machine lacks.
  */
 public final class PreloadedLibrary {
 
@@ -51,7 +52,9 @@ public final class PreloadedLibrary {
 
   private static final Path TMP = Path.of("/tmp");
 
-  /** The library's files in a checkout or a package. */
+  /**
+   * Where a checkout or an installed package keeps deterministic mode's C library and its scripts.
+   */
   record Installation(Path compiler, Path library, Path imageScript) {}
 
   private static @Nullable Path found;
@@ -60,8 +63,9 @@ public final class PreloadedLibrary {
   private PreloadedLibrary() {}
 
   /**
-   * Returns the LD_PRELOAD path of the library in the checkout or package, compiling it if needed.
-   * Live fabrics use this build, which also supports the logs of all earlier releases.
+   * Returns the LD_PRELOAD path of deterministic mode's C library in the checkout or installed
+   * package, compiling it if needed. Live fabrics use this build, which can replay the logs of all
+   * earlier releases.
    */
   public static synchronized Path installed() {
     if (compiled == null || !Files.exists(compiled)) {
@@ -73,8 +77,8 @@ public final class PreloadedLibrary {
   }
 
   /**
-   * The library's path for LD_PRELOAD. Without a usable installation, a temporary library is
-   * compiled from the jar's sources. That library cannot replay the logs of release 0.5.0.
+   * Returns the LD_PRELOAD path of deterministic mode's C library. If Quorate is not installed, a
+   * temporary build is compiled from sources in the jar. That build cannot replay 0.5.0's logs.
    */
   public static synchronized Path find() {
     String other = System.getProperty(PROPERTY);
@@ -153,13 +157,14 @@ public final class PreloadedLibrary {
   }
 
   /**
-   * Returns the path for LD_PRELOAD, and throws unless the library loads. The loader only warns of
-   * a library that it cannot load, so the server would run without deterministic mode, and on its
-   * caller's network.
+   * Returns the LD_PRELOAD path of deterministic mode's C library, and throws if the library does
+   * not load. The dynamic loader would only warn, and the server would then run without
+   * deterministic mode and without network isolation.
    */
   static Path checked(Path library) {
     Path path = loadable(library.toAbsolutePath(), TMP);
-    // With this variable, the loader lists the libraries that it has mapped, and runs none of them.
+    // Test that the library loads, without running it: LD_TRACE_LOADED_OBJECTS makes the dynamic
+    // loader only list the libraries that it has mapped.
     String listing =
         run("env", "LD_TRACE_LOADED_OBJECTS=1", "LD_PRELOAD=" + path, "sh", "-c", ":").output();
     if (listing.contains(path.getFileName() + " (0x")) {
@@ -174,7 +179,10 @@ public final class PreloadedLibrary {
             .formatted(library, Printable.line(why)));
   }
 
-  /** Returns the library's path, or a symlink to it if LD_PRELOAD cannot take that path. */
+  /**
+   * Returns a path that LD_PRELOAD accepts for a shared library: the library's own path, or a
+   * symlink if that path has blanks, colons or dollar signs.
+   */
   static Path loadable(Path library, Path temporary) {
     if (!UNLOADABLE.matcher(library.toString()).find()) {
       return library;
@@ -185,7 +193,7 @@ public final class PreloadedLibrary {
       try {
         Files.createSymbolicLink(link, library);
       } catch (FileAlreadyExistsException earlier) {
-        // The existing link is right, because its name is a hash of its target.
+        // The symlink already exists and can be reused: its name is a hash of its target's path.
       }
       return link;
     } catch (IOException e) {
@@ -220,7 +228,9 @@ public final class PreloadedLibrary {
     return folder.resolve(NAME);
   }
 
-  /** Runs the script that compiles the library. The script is quick if the library is current. */
+  /**
+   * Runs the script that compiles deterministic mode's C library, if the library is out of date.
+   */
   private static void compile(Path script) {
     Outcome bash = run("bash", script.toString());
     if (bash.status() != 0) {

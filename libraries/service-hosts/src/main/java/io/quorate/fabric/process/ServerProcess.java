@@ -22,12 +22,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One running instance of a real server in deterministic mode. The instance takes requests and
- * clock ticks (steps) as a {@link io.quorate.fabric.hosts.step.SteppedServer} does, through pipes
- * that lose nothing. All its processes and files go when the pipe of steps is closed, and so also
- * when this JVM is killed. {@code piped.h} is the other side.
+ * One running copy of a real server in deterministic mode. Requests and clock ticks reach the
+ * server through pipes, which lose nothing. When the input pipe closes, even because this JVM is
+ * killed, the server's processes end and its files are deleted. {@code piped.h} implements the
+ * server's end of the pipes.
  *
- * <p>One thread uses an instance, and any thread may close it.
+ * <p>Only one thread may use an instance, but any thread may close it.
  */
 public final class ServerProcess implements AutoCloseable {
 

@@ -14,7 +14,10 @@ public record StartOptions(long timeoutSeconds, boolean ignoresSeccomp) {
 
   public static final StartOptions DEFAULT = new StartOptions(120, false);
 
-  /** Every message about a start that has run out of time names this option. */
+  /**
+   * The command-line option that limits how long a server may take to start. Every error message
+   * about such a timeout names the option.
+   */
   public static final String TIMEOUT_OPTION = "--start-timeout";
 
   public static final Duration TIMEOUT_MIN = Duration.ofSeconds(1);
@@ -36,7 +39,10 @@ public record StartOptions(long timeoutSeconds, boolean ignoresSeccomp) {
     return Duration.ofSeconds(timeoutSeconds);
   }
 
-  /** The environment variables that pass the non-default options to the preloaded library. */
+  /**
+   * The environment variables that pass these start options to deterministic mode's C library in
+   * the server's process. Options with default values are left out.
+   */
   public SortedMap<String, String> variables() {
     SortedMap<String, String> variables = new TreeMap<>();
     if (timeoutSeconds != DEFAULT.timeoutSeconds) {

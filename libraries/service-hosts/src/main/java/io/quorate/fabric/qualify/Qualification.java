@@ -252,7 +252,9 @@ public final class Qualification {
       return notStarted(plain);
     }
     if (failure.line().contains(StartOptions.TIMEOUT_OPTION)) {
-      throw failure; // A timeout gives no verdict, because the server may only be slow.
+      // The server has timed out while starting. It may only be slow, so do not conclude that it
+      // cannot be replicated.
+      throw failure;
     }
     findings.cause(Cause.UNREACHED, failure.line());
     return cannot(findings);

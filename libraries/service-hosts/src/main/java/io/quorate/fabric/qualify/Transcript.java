@@ -212,12 +212,15 @@ public final class Transcript {
     libraryLines = List.copyOf(lines);
   }
 
-  /** The library's first warning that servers may diverge despite equal replies; empty for none. */
+  /**
+   * The first warning in the server's output, printed by deterministic mode, that copies of the
+   * server may diverge even though their replies are equal. Empty if there is none.
+   */
   String warning() {
     return libraryLines.stream().filter(each -> !isNote(each)).findFirst().orElse("");
   }
 
-  /** The harmless lines that the preloaded library has printed. */
+  /** The harmless messages that deterministic mode has printed into the server's output. */
   List<String> notes() {
     return libraryLines.stream().filter(Transcript::isNote).toList();
   }

@@ -8,16 +8,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One TCP connection at the client's switch. The switch reads from the client only while the
- * servers accept input. It acknowledges a parcel (a numbered chunk of server output) only once the
- * client's socket has taken the parcel. So either side slows the other.
+ * One client's TCP connection, at the client's switch. The switch reads from the client only while
+ * the servers accept input. It acknowledges a chunk of the servers' output only once the client's
+ * socket has taken the chunk. So a slow side slows the other side down.
  *
- * <p>If data is still missing after the latest segment is answered, that data is lost or the server
- * does not read. The data is sent or requested again: at once after progress, and otherwise after a
- * timeout.
+ * <p>If data is still unacknowledged or missing after the servers have answered the latest segment,
+ * the data is lost or the server is not reading. The switch then sends or requests the data again:
+ * at once if the connection has made progress, and otherwise after a timeout.
  *
- * <p>Input is kept in pieces that fit one frame. New input may travel as one long segment of
- * several pieces, but each piece is retransmitted alone.
+ * <p>Input is kept in pieces that fit one Ethernet frame. New input may travel as one long segment
+ * of several pieces, but each piece is retransmitted alone.
  */
 final class EdgeConnection {
 
@@ -109,8 +109,8 @@ final class EdgeConnection {
   private boolean doServersTakeLong;
 
   /**
-   * The extra frames that this connection's long segments have in flight. A segment that spans n
-   * Ethernet frames adds n - 1.
+   * How many Ethernet frames this connection's segments in flight take beyond one frame each. Flow
+   * control counts these extra frames against the switch's send window.
    */
   private int furtherPieces;
 
@@ -170,7 +170,7 @@ final class EdgeConnection {
 
   // ---------------------------------------------------------------- to the servers
 
-  /** The segment to send now; null if there is none. */
+  /** The next segment of this TCP connection to send to the servers; null if none is due now. */
   @Nullable Segment next(long nowNs, ReadBuffers buffers) {
     Piece piece = null;
     long readBefore = inputBytes;

@@ -36,7 +36,10 @@ final class Gathering {
 
   private long dueNs = Long.MAX_VALUE;
 
-  /** {@code shortBytesMax} limits a log entry's length whenever long entries are not allowed. */
+  /**
+   * Creates the batcher of a switch's TCP segments. A batch has at most {@code shortBytesMax} bytes
+   * whenever log entries must fit one Ethernet frame.
+   */
   Gathering(StreamEdge.Output output, Pace pace, Joined joined, int shortBytesMax) {
     this.shortBytesMax = shortBytesMax;
     this.output = output;

@@ -28,8 +28,8 @@ final class Pace {
   private int allowed;
 
   /**
-   * The extra frames that long segments of TCP input have in flight. A segment that spans n
-   * Ethernet frames adds n - 1.
+   * How many Ethernet frames the TCP segments in flight take beyond one frame each. These extra
+   * frames count against the switch's send window.
    */
   private int furtherPieces;
 

@@ -20,7 +20,7 @@ final class ReadBuffers {
     }
   }
 
-  /** The longest buffer that holds at most so many frames of input. */
+  /** Returns the largest read buffer whose content fits into {@code pieces} Ethernet frames. */
   byte[] upTo(int pieces) {
     return byPieces.get(Math.min(pieces, byPieces.size()) - 1);
   }

@@ -71,8 +71,8 @@ public record Segment(
   public static final int JOINS = 1 << 6;
 
   /**
-   * A flag in the servers' data segments, from revision 3 on: the servers accept log entries of TCP
-   * input that are longer than one Ethernet frame.
+   * A flag that servers set in their data segments to tell the client's switch that they accept TCP
+   * input longer than one Ethernet frame. Exists since version 3 of deterministic mode.
    */
   public static final int TAKES_LONG = 1 << 7;
 

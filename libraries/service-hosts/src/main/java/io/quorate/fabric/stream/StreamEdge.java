@@ -29,12 +29,12 @@ public final class StreamEdge {
    * The settings of an edge, which is the switch at which clients' TCP connections end.
    *
    * @param edge the index that identifies this switch in each {@link Segment}
-   * @param address a client's, which leads the answers to heartbeats here
-   * @param firstNumber that of the first connection, such as the time of day; it should be above
-   *     those of former instances, or their connections are closed later
-   * @param isRestarted true if a former instance may have had connections
+   * @param address a client's address, so that the servers' answers to heartbeats are routed here
+   * @param firstNumber the number of the first connection, such as the time of day. It should
+   *     exceed the numbers used before the switch restarted, or the old connections are closed late
+   * @param isRestarted true if an earlier process of this switch may have had connections
    * @param pieceBytesMax the most input in a segment that fits one frame
-   * @param patienceNs how long a segment may be under way before it is surely lost
+   * @param patienceNs how long a segment may be in flight before it counts as lost
    * @param mayDiffer finds the input whose answers may differ between hosts
    */
   public record Setup(

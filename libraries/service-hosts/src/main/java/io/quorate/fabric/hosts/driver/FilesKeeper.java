@@ -4,9 +4,9 @@ import io.quorate.fabric.Host;
 import java.util.function.Consumer;
 
 /**
- * Saves the files of a server, and starts other servers from them. The rules of {@link HostKeeper}
- * hold for all calls. A {@code point} is the offset in the log at which the files were saved, and a
- * {@code file} is one of the switch's {@link HostFiles}.
+ * Archives the data files of a server, and starts other servers from the archive. Calls follow the
+ * same rules as those of {@link HostKeeper}. In all methods, {@code point} is the log offset at
+ * which the archive was made, and {@code file} names the archive among the switch's files.
  */
 public interface FilesKeeper {
   /** The result of starting a server: the id of its socket, or else why the start has failed. */
@@ -28,8 +28,8 @@ public interface FilesKeeper {
   void restartFrom(Host host, long point, String file, Consumer<Started> done);
 
   /**
-   * Copies a file of a member on the same machine. For any other member, returns false and makes no
-   * callback.
+   * Copies a file directly from the disk of another Paxos member that runs on this machine. If that
+   * member runs elsewhere, returns false and never calls {@code done}.
    */
   default boolean copyNearby(String member, String file, String copy, Consumer<String> done) {
     return false;

@@ -47,14 +47,14 @@ public record HostEvent(Kind kind, String host, String text, List<String> dump) 
     NEEDS_HELP,
     /** The switches, or a switch and its log, differ in {@code --deterministic}. Reported once. */
     OPTION_DIFFERS,
-    /** For the first time, a request was dropped because the server has no socket on its port. */
+    /** Reports the first request that a host has dropped because its server was not listening. */
     NO_SOCKET,
     /**
-     * For the first time, a datagram of a server in deterministic mode was dropped. The server sent
-     * the datagram while handling no request or clock tick, or sent too many for a single one.
+     * Reports the first datagram of a server that deterministic mode has dropped. A datagram is
+     * dropped if the server sends it outside any request or clock tick, or sends too many for one.
      */
     DROPPED_DATAGRAM,
-    /** For the first time, the server has made a call that deterministic mode does not cover. */
+    /** Reports the first call of a server that deterministic mode cannot make deterministic. */
     UNCOVERED_CALL,
     /** A server has ended twice at the same request, or hangs in one. */
     FATAL,
@@ -62,7 +62,9 @@ public record HostEvent(Kind kind, String host, String text, List<String> dump) 
     SKIPPED,
     /** The packet log's disk has no room, so the member's hosts get no requests. */
     DISK_FULL,
-    /** A host gets a new server, because the service restarts from a server's files. */
+    /**
+     * A host gets a new server, because all servers restart from a copy of one server's data files.
+     */
     RENEWED,
     /** A host's state was saved. */
     SAVED,

@@ -100,11 +100,11 @@ public interface HostKeeper {
   }
 
   /**
-   * Reports that the server with this socket has had every request that the host's earlier servers
-   * had. Until then, the keeper retains the files of the last server that had caught up.
+   * Reports that a host's new server has received every request that the host's earlier servers
+   * received. Until this call, the data files of the last up-to-date server are kept as a backup.
    *
-   * @param isProved false if the operator has waived the check of the replayed replies. The
-   *     retained files may then hold data that the new server lacks
+   * @param isProved false if the operator has turned off the check of the replayed replies. The
+   *     backup may then hold data that the new server lacks
    */
   default void caughtUp(Host host, long socket, boolean isProved) {}
 

@@ -3,8 +3,8 @@ package io.quorate.fabric.hosts.driver;
 import io.quorate.fabric.Host;
 
 /**
- * What {@code ServiceHosts} needs from its switch: a clock, ways to send, and persistent numbers.
- * No method may call back into {@code ServiceHosts}.
+ * What the code that manages service hosts needs from its switch: a clock, ways to send packets,
+ * and numbers that survive a restart. No method may call back into {@code ServiceHosts}.
  */
 public interface HostOutput {
 

@@ -7,15 +7,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a switch needs for one service's hosts.
+ * The settings with which a switch manages the hosts of one replicated service.
  *
- * @param logBytes the size of the packet log, unless {@code Retention} keeps more; the same at all
+ * @param logBytes the size of the packet log, unless replays need more of it kept; the same at all
  *     switches
- * @param requestId null if every datagram is a new request; the same at all switches
+ * @param requestId finds a request's id, so that retries are recognized; null if every datagram is
+ *     a new request; the same at all switches
  * @param mayDiffer finds the requests whose replies may differ between hosts; null for none
- * @param files used only by members
- * @param deterministic null unless the servers run under the log's clock; the same at all switches
- * @param areMembersEdges true if every member may have outside clients; the same at all switches
+ * @param files the switch's storage, which only Paxos members use
+ * @param deterministic null unless the servers run in deterministic mode; the same at all switches
+ * @param areMembersEdges true if every member may have clients that are not in the fabric file; the
+ *     same at all switches
  */
 public record HostSetup(
     long logBytes,
@@ -28,13 +30,13 @@ public record HostSetup(
     boolean areMembersEdges) {
 
   /**
-   * Where the log's time and randomness come from.
+   * The sources of the time and the random numbers that servers see in deterministic mode.
    *
-   * @param wallNs the nanoseconds since 1970
-   * @param seeds gives secret seeds, of which the log keeps the first
-   * @param hasStreams true if clients may use TCP too
-   * @param revision the newest {@code Revision} that this machine can run, which it offers to a new
-   *     log
+   * @param wallNs gives the nanoseconds since 1970
+   * @param seeds gives secret random seeds; the log keeps the first seed that is ordered
+   * @param hasStreams true if clients may use TCP as well as UDP
+   * @param revision the newest version of deterministic mode that this machine can run, which the
+   *     switch proposes for a new log
    */
   public record Deterministic(
       LongSupplier wallNs, Supplier<Step.Seed> seeds, boolean hasStreams, int revision) {}

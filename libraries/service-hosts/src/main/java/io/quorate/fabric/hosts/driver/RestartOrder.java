@@ -2,9 +2,12 @@ package io.quorate.fabric.hosts.driver;
 
 /** An operator's command about restarting all servers from the data files of one server. */
 public enum RestartOrder {
-  /** All servers start anew from the files of one host. */
+  /** Restart all servers now, each from a copy of the data files of one host's server. */
   NOW,
-  /** The members store one host's files now. New servers use them at the fabric's next start. */
+  /**
+   * Save the data files of one host's server now, and restart all servers from those files when the
+   * fabric next starts.
+   */
   AT_NEXT_START,
   /** Cancels the restart of the servers that is under way. */
   CANCEL

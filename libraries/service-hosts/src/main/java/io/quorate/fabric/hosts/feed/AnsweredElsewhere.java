@@ -7,12 +7,12 @@ import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 
 /**
- * Finds the last request that other hosts have answered when a replay begins. The log of the
- * replaying host's member may end before that request, because the member's links may be slow or
- * cut. So this class asks the other members for their reply digests beyond the end of that log.
+ * Finds how far a host's replay must go: up to the last request that any other host has answered.
+ * The local log may end before that request if this switch's links are slow or cut. So this class
+ * asks the other members whether they have recorded replies to later requests.
  */
 final class AnsweredElsewhere {
-  /** One question to the other members covers this many requests. */
+  /** How many requests one query for the other members' recorded replies covers. */
   private static final int SPAN = DigestFetch.EARLIER;
 
   private final Site site;
@@ -39,7 +39,10 @@ final class AnsweredElsewhere {
     fetch.received(node, part);
   }
 
-  /** Returns the present time once {@link #last} is final, and otherwise when to ask again. */
+  /**
+   * Asks the other members for the last request that their hosts have answered. Returns the present
+   * time once that request is known, and otherwise the time at which to call again.
+   */
   long knownNs() {
     while (!isKnown) {
       long end = last + SPAN;
@@ -52,7 +55,8 @@ final class AnsweredElsewhere {
       }
       isKnown = last <= end - SPAN / 2;
       if (!isKnown && log.requests() >= last) {
-        // Under steady traffic, further questions would never reach the newest request.
+        // Stop asking other members how far the replay must go, and use the local log's end. Under
+        // steady traffic their hosts keep answering newer requests, so the asking would never end.
         last = log.requests();
         isKnown = true;
       }

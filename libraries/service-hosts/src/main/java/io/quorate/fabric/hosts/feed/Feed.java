@@ -19,13 +19,14 @@ import io.quorate.fabric.hosts.votes.LocalVotes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the log to one host, and turns the server's replies into votes, from which the client's
- * switch picks the majority. The {@code HostSupervisor} drives the feed, and acts on the faults
- * that the feed finds.
+ * Sends the packet log to one host, and forwards the server's replies to the client's switch, which
+ * picks the majority's reply. The host's supervisor calls this class, and acts on the faults that
+ * it finds.
  *
- * <p>This class has what both feeds share: the position in the log, the port and the range of
- * requests whose replies are checked. The position is in the host's registers. A server has read no
- * more than it was sent: {@code READ <= sent()} and {@code READ_NUMBER <= SENT_NUMBER}.
+ * <p>This base class has what deterministic mode and the ordinary mode share: the host's position
+ * in the log, its port, and the range of requests whose replies are checked. The position survives
+ * a restart of the switch. A server has never read more requests than it was sent: {@code READ <=
+ * sent()} and {@code READ_NUMBER <= SENT_NUMBER}.
  */
 public abstract class Feed {
 
@@ -67,7 +68,8 @@ public abstract class Feed {
        */
       MISSING,
       /**
-       * A datagram from the host was lost on its way to the switch, and may have been the reply.
+       * The reply to a replayed request is missing, but the server may be correct: a datagram from
+       * the host was lost on its way to the switch, and may have been that reply.
        */
       LOST
     }
@@ -266,7 +268,10 @@ public abstract class Feed {
     return registers.get(READ_NUMBER);
   }
 
-  /** As {@link #read}, but without the progress that a restarted server may have made unnoticed. */
+  /**
+   * How many requests the server is known to have read. Unlike {@link #read}, this count leaves out
+   * requests that may have gone to a server which has restarted unnoticed.
+   */
   public long confirmedRead() {
     return read();
   }
@@ -299,7 +304,10 @@ public abstract class Feed {
     return hasCounted() && log.requests() - read() <= BEHIND_MAX;
   }
 
-  /** The log offset at which the server's starting files were saved; 0 for the initial files. */
+  /**
+   * The log offset at which the data files that this host's server started from were saved; 0 if
+   * the server started from the service's initial files.
+   */
   public long base() {
     return 0;
   }

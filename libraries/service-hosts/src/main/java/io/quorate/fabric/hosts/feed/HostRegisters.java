@@ -8,7 +8,7 @@ import java.util.Arrays;
 public final class HostRegisters {
 
   public enum Field {
-    /** The host's {@code Phase}, such as receiving the log or waiting for a new server. */
+    /** The stage that the host is in, such as receiving the log or waiting for a new server. */
     PHASE,
     /** Counts the times that the host's state was found wrong. */
     EPOCH,
@@ -34,18 +34,19 @@ public final class HostRegisters {
      */
     UNANSWERED,
     /**
-     * The state of the link to the host. Bit 0 says that a resent request may arrive twice. The top
-     * bit says that a replay is under way. The bits between hold {@link #expectedProbes}.
+     * Three facts about the link to the host. Bit 0 says that a resent request may arrive twice.
+     * The top bit says that a replay is under way. The bits between hold the number of pings that
+     * the host should have counted once all of the switch's pings have arrived.
      */
     LINK
   }
 
-  /** In deterministic mode, this register holds the time of the server's next timer. */
+  /** In deterministic mode, the time at which the server's next timer expires. */
   public static final Field TIMER = Field.UNANSWERED;
 
   /**
-   * In deterministic mode, this register holds the number of the last request or clock tick that a
-   * server on the host has finished.
+   * In deterministic mode, the number of the last request or clock tick that a server on the host
+   * has finished.
    */
   public static final Field FINISHED = Field.SURPLUS;
 
@@ -55,7 +56,10 @@ public final class HostRegisters {
    */
   public static final Field PERHAPS_FINISHED = Field.REPLIES;
 
-  /** In deterministic mode, the log offset at which the server's starting files were saved. */
+  /**
+   * In deterministic mode, the log offset at which the data files that the server started from were
+   * saved.
+   */
   public static final Field BASE = Field.SENT;
 
   public static final int COUNT = Field.values().length;

@@ -12,12 +12,18 @@ public final class MissedSlots {
   private final long silenceNs;
   private long deliveredNs = Long.MIN_VALUE;
 
-  /** Slots that are fetched before this time belong to the catch-up after a silence. */
+  /**
+   * Paxos slots that are fetched before this time count as missed while the member was cut off, so
+   * other hosts may have answered their requests long ago.
+   */
   private long catchUpEndNs = Long.MIN_VALUE;
 
   private long below;
 
-  /** A member that has delivered nothing for {@code silenceNs} may have been cut off. */
+  /**
+   * Assumes that a member may have been cut off from the others once Paxos has delivered nothing to
+   * that member for {@code silenceNs}.
+   */
   public MissedSlots(long silenceNs) {
     this.silenceNs = silenceNs;
   }
@@ -29,7 +35,10 @@ public final class MissedSlots {
     deliveredNs = nowNs;
   }
 
-  /** The member has fetched slots below this one from another member. */
+  /**
+   * Records that this member has fetched the Paxos slots below {@code slot} from another member. If
+   * the member was cut off just before, the slots count as missed, and their replies are checked.
+   */
   public void fetchedBelow(long slot, long nowNs) {
     delivered(nowNs);
     if (nowNs < catchUpEndNs) {

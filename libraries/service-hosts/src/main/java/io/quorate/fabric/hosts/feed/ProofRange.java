@@ -44,7 +44,10 @@ public final class ProofRange {
 
   private int failures;
 
-  /** True if replays have failed at requests far apart. All requests are then sent one by one. */
+  /**
+   * True if this host's replays have failed at requests that lie far apart in the log. The next
+   * replay then sends all requests one at a time.
+   */
   private boolean isAllSlow;
 
   ProofRange(Site site, OrderedPackets packets, ReplyDigests digests) {
@@ -85,7 +88,10 @@ public final class ProofRange {
     return isAllSlow || (failedAt > 0 && Math.abs(number - failedAt) <= SLOW_REQUESTS);
   }
 
-  /** Forgets all failed replays and any waiver. Call when the host is back in service. */
+  /**
+   * Forgets the host's failed replays, and ends the operator's permission to skip the check of its
+   * replies. Call when the host is back in service.
+   */
   public void pass() {
     isWaived = false;
     failedAt = 0;
@@ -110,8 +116,8 @@ public final class ProofRange {
   }
 
   /**
-   * Returns the present time if the replay's last request is known, and otherwise when to ask
-   * again.
+   * Returns the present time if the switch knows at which request the host's replay ends. Otherwise
+   * returns the time at which to call again.
    */
   public long replayKnownNs() {
     return elsewhere == null || isWaived ? site.nowNs() : elsewhere.knownNs();

@@ -9,20 +9,20 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
- * The files in which a member stores the digests of replies, with one fixed-size record for each
- * request.
+ * The files in which a member stores hashes (digests) of the servers' replies, against which
+ * replays are checked. Each request has one fixed-size record.
  *
- * <p>Each record has a checksum. A damaged digest would fail the replay of every host, because
- * members share their digests. No record lies in two sectors, so a power cut tears none.
+ * <p>Each record has a checksum, because members share their digests and a damaged one would fail
+ * every host's replay. No record spans two disk sectors, so a power cut cannot tear a record.
  */
 public final class DigestFiles {
 
   public static final int PER_FILE = 1 << 16;
 
   /**
-   * The version of the file format that is written. A record of versions 1 and 2 holds a single
-   * {@link ReplyDigest}, and version 1 has no checksums. Older files are read for the requests that
-   * newer files lack.
+   * The format version of newly written files of reply hashes. Versions 1 and 2 hold only one hash
+   * per request, and version 1 has no checksums. Files of older versions are still read for the
+   * requests that newer files lack.
    */
   private static final int FORMAT = 3;
 
@@ -80,8 +80,8 @@ public final class DigestFiles {
   }
 
   /**
-   * Writes the digest files from this request on again, so that the next sync covers them. Linux
-   * does not retry the writes of a failed sync.
+   * Rewrites the files that hold the reply hashes of this request and all later ones, so that the
+   * next sync covers those files. Linux does not retry the writes of a failed sync.
    */
   public void rewriteFrom(long number) {
     parts.list().tailSet(number - PER_FILE, false).forEach(each -> files.rewrite(parts.name(each)));

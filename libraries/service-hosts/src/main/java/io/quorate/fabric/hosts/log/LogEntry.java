@@ -42,8 +42,8 @@ public record LogEntry(
   private static final int HAS_REVISION = 0x40;
 
   /**
-   * These two flags say that an entry stores the offset of the last restart from files, or a
-   * restart under way. Release 0.6.0 refuses both flags.
+   * Flags for two optional fields of a log entry: the offset at which all servers last restarted
+   * from saved files, and the state of such a restart under way. Release 0.6.0 refuses both flags.
    */
   private static final int HAS_BASE = 0x20;
 
@@ -53,7 +53,10 @@ public record LogEntry(
   private static final int CHECKED_FROM = 2 * Integer.BYTES;
 
   public enum Kind {
-    /** An entry that no host gets: a no-op, a {@link RestartMark}, or an unexecuted Paxos value. */
+    /**
+     * A log entry that is sent to no host: a no-op, a record of the progress of a restart of all
+     * servers, or a Paxos value that was not executed.
+     */
     NOTHING,
     /** Part of a long request that is not complete yet. */
     PIECE,
@@ -68,12 +71,12 @@ public record LogEntry(
   }
 
   /**
-   * What all servers share in deterministic mode: the time, the random seed and the preloaded
-   * library's {@link Revision}. The time is the highest timestamp in the log so far.
+   * What all servers share in deterministic mode: the time, the random seed and the version of the
+   * mode's behaviour. The time is the highest timestamp in the log so far.
    *
-   * @param base the log offset at which the servers' starting files were saved; 0 for the initial
-   *     files
-   * @param restart the restart from files that is under way, or null
+   * @param base the log offset at which the data files that the servers started from were saved; 0
+   *     for the service's initial files
+   * @param restart the restart of all servers from saved files that is under way, or null
    */
   public record Clock(
       long timeNs, Step.Seed seed, int revision, long base, @Nullable Restart restart) {
@@ -103,7 +106,10 @@ public record LogEntry(
       return revision == Revision.FIRST ? out : out.put((byte) revision);
     }
 
-    /** Decodes an entry's clock from the rest of the buffer. The flags say which fields exist. */
+    /**
+     * Decodes the time, random seed and restart state that a log entry carries in deterministic
+     * mode. The entry's flags say which optional fields are present.
+     */
     static Clock get(ByteBuffer in, int flags) {
       long base = (flags & HAS_BASE) == 0 ? 0 : in.getLong();
       Restart restart = (flags & HAS_RESTART) == 0 ? null : Restart.get(in);

@@ -14,13 +14,15 @@ import java.util.TreeMap;
 /**
  * Writes the values that a switch's Paxos replica delivers into a packet log without gaps.
  *
- * <p>A replica that goes on from a snapshot skips slots. What it delivers then waits in a second
- * log, until {@code LogRepair} has filled the gap. That log is on disk too, because this member may
- * be the only one that ever delivers those slots. Say S2 skips from slot 10 to 50, and S1 skips
- * from 60 to 90: S2 copies 10 to 49 from S1 and adds its own 50 to 89, which S1 then copies.
+ * <p>A replica that installs a snapshot skips slots. The values that it delivers afterwards wait in
+ * a second log, until the skipped slots have been copied from other members. That log is on disk
+ * too, because this member may be the only one that ever delivers those slots. Say S2 skips from
+ * slot 10 to 50, and S1 skips from 60 to 90: S2 copies 10 to 49 from S1 and adds its own 50 to 89,
+ * which S1 then copies.
  *
  * <p>No request waits for a sync of these logs. Instead the replica's journal keeps each delivery
- * until {@link #secure} says that they have it, and repeats the deliveries after a power cut.
+ * until {@link #secure} says that the logs have stored it, and repeats the deliveries after a power
+ * cut.
  */
 public final class OrderedPackets {
 

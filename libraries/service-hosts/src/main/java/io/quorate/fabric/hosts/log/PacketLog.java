@@ -228,13 +228,18 @@ public final class PacketLog {
     return at == end ? clock() : null;
   }
 
-  /** The log offset of the last completed restart from a server's files; 0 if there was none. */
+  /**
+   * The log offset at which all servers last restarted from a copy of one server's data files; 0 if
+   * they never have.
+   */
   public long base() {
     LogEntry.Clock clock = clock();
     return clock == null ? 0 : clock.base();
   }
 
-  /** The servers' restart from saved files that is under way at the log's end, or null. */
+  /**
+   * The unfinished restart of all servers from saved files, as of the log's last entry; or null.
+   */
   public @Nullable Restart restart() {
     LogEntry.Clock clock = clock();
     return clock == null ? null : clock.restart();

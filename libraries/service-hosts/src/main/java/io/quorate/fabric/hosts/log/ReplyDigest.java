@@ -4,15 +4,16 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * What is remembered of the reply to one request. docs/internals/wire-format.md has the layout.
+ * A summary of the reply to one request, against which a replayed reply is checked.
+ * docs/internals/wire-format.md has the layout.
  *
- * @param first the {@link #hash} of its first datagram
- * @param sum of the hashes of all its datagrams
- * @param overlap how many later requests had been ordered when it came
- * @param isLate true if some of it may be long in coming, or never: the server took half a second,
- *     or hosts have sent different numbers of datagrams
- * @param isGapless true if no datagram before the last one was lost; only for a binding digest of
- *     several datagrams
+ * @param first the {@link #hash} of the reply's first datagram
+ * @param sum the sum of the hashes of all the reply's datagrams
+ * @param overlap how many later requests had been ordered when the reply came
+ * @param isLate true if part of the reply may come late or never: the server took half a second, or
+ *     hosts have sent different numbers of datagrams
+ * @param isGapless true if no datagram before the last one was lost; set only for a reply of
+ *     several datagrams that certainly belongs to this request
  * @param isMissed true if some host has not seen this reply for this request. That host may have
  *     matched the reply with a later request
  */
@@ -39,9 +40,9 @@ public record ReplyDigest(
     /** The client's edge, which has passed this reply on although a host differed. */
     EDGE,
     /**
-     * The digest comes from the client's switch, which has found no majority among the hosts that
-     * could match their reply to the request with certainty. The digest covers the datagrams that a
-     * replay must still give, if any.
+     * Marks a reply hash that the client's switch has recorded without a reliable majority: too few
+     * hosts both agreed on the reply and were certain which request it answered. The hash covers
+     * the datagrams that a replay must still send, if any.
      */
     UNSURE_EDGE
   }
@@ -50,7 +51,10 @@ public record ReplyDigest(
   public static final int OVERLAP_UNKNOWN = 0x3fff;
   public static final ReplyDigest NONE = new ReplyDigest(Source.NOBODY, 0, 0, 0, 0, false);
 
-  /** The digest which records that a host has moved on with no reply seen for the request. */
+  /**
+   * A placeholder for a reply's hash, which records that a host's switch has seen no reply to the
+   * request and has stopped waiting for one.
+   */
   public static final ReplyDigest MISSED =
       new ReplyDigest(Source.UNSURE_HOST, 0, 0, 0, OVERLAP_UNKNOWN, false, false, true);
 
@@ -92,7 +96,10 @@ public record ReplyDigest(
     };
   }
 
-  /** True if the reply certainly belongs to this request, so a replay must give it for no other. */
+  /**
+   * True if the recorded reply is known to answer this very request. In a replay, the same reply to
+   * an earlier request is then not accepted in its place.
+   */
   public boolean isBinding() {
     return source == Source.HOST || source == Source.EDGE;
   }
@@ -118,8 +125,9 @@ public record ReplyDigest(
   }
 
   /**
-   * True if both digests certainly belong to this request, and show different replies. If {@code
-   * areWhole} is false, a shorter reply may be just a part of the longer reply.
+   * True if two hosts have recorded different replies, and both were certain which request they
+   * answered. If {@code areWhole} is false, a reply that may be a part of the other does not
+   * differ.
    */
   boolean contradicts(ReplyDigest other, boolean areWhole) {
     return source == Source.HOST
@@ -128,7 +136,10 @@ public record ReplyDigest(
             || (sum != other.sum && (areWhole || datagrams == other.datagrams)));
   }
 
-  /** Returns this digest flagged as a reply that not all hosts gave, with a new {@link Source}. */
+  /**
+   * Returns a copy of this reply hash, marked as a reply that not all hosts gave. {@code verdict}
+   * replaces the note of who vouches for the reply.
+   */
   ReplyDigest disputed(Source verdict) {
     return new ReplyDigest(verdict, first, sum, datagrams, overlap, isLate, isGapless, true);
   }

@@ -4,15 +4,15 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A restart of all servers from the files of one host, while that restart is under way. Meanwhile
- * the log accepts no request or clock tick, so the files have every request that a client has seen
- * answered.
+ * The state of an unfinished restart of all servers from a copy of one host's data files. During
+ * the restart the log accepts no request or clock tick, so the files reflect every request that a
+ * client has seen answered.
  *
- * <p>Each entry of the log carries this state. So all members agree on it, even those whose logs
+ * <p>Each log entry carries this state. So all members agree on the state, even members whose logs
  * begin later.
  *
- * @param point the offset of the entry with the plan, which also names the files
- * @param slot the slot of that entry
+ * @param point the offset of the log entry that began the restart, which also identifies the files
+ * @param slot the Paxos slot of that entry
  * @param storedAt a bit for each member that has stored the files
  * @param isStarted true once a server has started from the files
  */
@@ -21,8 +21,9 @@ public record Restart(
   static final int BYTES = RestartMark.Plan.BYTES + 3 * Long.BYTES + 1;
 
   /**
-   * Returns the log's clock after a Paxos value that begins, advances or cancels a restart. The
-   * clock carries the restart's state. The value was ordered at this log offset and slot.
+   * Applies a Paxos value that begins, advances or cancels a restart of all servers. Returns the
+   * log's clock, which also holds the restart's state. The value was ordered at this offset and
+   * slot.
    */
   public static LogEntry.Clock apply(
       LogEntry.Clock clock, RestartMark mark, long offset, long slot) {
@@ -48,7 +49,7 @@ public record Restart(
     };
   }
 
-  /** The time, random seed and library revision with which the restarted servers begin. */
+  /** The time, random seed and version of deterministic mode that restarted servers begin with. */
   public LogEntry.Clock firstClock(long timeNs) {
     return new LogEntry.Clock(timeNs, plan.seed(), plan.revision(), point, null);
   }

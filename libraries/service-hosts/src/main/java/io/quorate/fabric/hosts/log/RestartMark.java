@@ -5,22 +5,23 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Paxos value that takes a {@link Restart} one stage further. Such a value may be ordered late or
- * twice. docs/internals/wire-format.md has the layout.
+ * A Paxos value that begins, advances or cancels a restart of all servers from one server's data
+ * files. Such a value may be ordered late or twice. docs/internals/wire-format.md has the layout.
  */
-@SuppressWarnings("EnumOrdinal") // The ordinals are stable, since constants are only added.
+@SuppressWarnings("EnumOrdinal") // Enum ordinals are safe to store: constants are only added.
 public sealed interface RestartMark {
   /** The type byte that begins every Paxos value about a restart of the servers, and no other. */
   byte FIRST_BYTE = 0x31;
 
   /**
-   * Begins a restart, unless one is under way.
+   * The Paxos value that begins a restart of all servers from one server's data files. The value is
+   * ignored if such a restart is already under way.
    *
    * @param source the member that saves the files of one of its hosts
    * @param copies how many members must store those files
    * @param isHeld true if the new servers are to wait for the next start of the fabric
    * @param seed the new servers' seed, so that they repeat no random bytes of the former servers
-   * @param revision the new servers' revision of the library
+   * @param revision the version of deterministic mode that the new servers run
    */
   record Plan(int source, int copies, boolean isHeld, Step.Seed seed, int revision)
       implements RestartMark {
@@ -51,7 +52,9 @@ public sealed interface RestartMark {
     STORED,
     /** A server at the reporting switch has started from the saved files. */
     STARTED,
-    /** The restart is given up, and the former servers go on. */
+    /**
+     * The restart of all servers from saved files is cancelled, and the old servers keep running.
+     */
     CANCELLED
   }
 

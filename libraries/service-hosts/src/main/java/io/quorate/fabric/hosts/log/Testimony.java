@@ -5,11 +5,12 @@ import java.nio.ByteBuffer;
 /**
  * What a member knows of the replies to one request, and which hosts have given them.
  *
- * <p>If hosts differ, the client's edge says which reply the client has got. That note may be lost.
- * So the members also count the hosts behind each reply, which repeats the edge's vote.
+ * <p>If hosts differ, the client's switch tells the members which reply the client got. That
+ * message may be lost, so each member also counts the hosts that gave each reply.
  *
- * @param leading the reply that the edge has reported, or else the reply of the most hosts
- * @param rival the strongest reply that contradicts the leading one, if the edge has said nothing
+ * @param leading the reply that the client's switch has reported, or else the most common reply
+ * @param rival the most common reply that contradicts the leading one, if the client's switch has
+ *     reported nothing
  * @param isVaried true if hosts have given at least three different replies
  */
 public record Testimony(Claim leading, Claim rival, boolean isVaried) {
@@ -118,8 +119,8 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
   }
 
   /**
-   * The digest of a different reply that as many hosts gave as gave the winning reply. {@link
-   * ReplyDigest#NONE} if there is no such tie.
+   * If two different replies to a request were given by equally many hosts, returns the hash of the
+   * second reply, which a replay may also give. Returns {@link ReplyDigest#NONE} without a tie.
    */
   public ReplyDigest tied() {
     return rival.weight() == leading.weight() ? rival.digest : ReplyDigest.NONE;

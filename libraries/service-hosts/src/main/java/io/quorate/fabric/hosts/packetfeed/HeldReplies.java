@@ -22,14 +22,14 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Holds one host's replies until they may go to the client's switch as votes. A reply waits until
- * all earlier requests are known to be read, and their replies are verified. A provisional digest
- * is recorded with the vote. The final digest follows after the next look, which is an inspection
- * of the server's socket.
+ * Holds one host's replies until they may go to the client's switch for the majority vote. A reply
+ * waits until the server is known to have read all earlier requests, and their replies are
+ * verified. A provisional hash of the reply is recorded when the reply is sent, and the final hash
+ * after the next inspection of the server's socket.
  *
- * <p>A server may restart at any moment, and then answers from an empty state. No vote protects
- * clients if most of the voting hosts do that. So a reply also waits until the keeper has seen the
- * same server <em>after</em> the reply came: by its quick check, or else by a look.
+ * <p>A server may restart at any moment, and then answers from an empty state. The vote cannot
+ * protect clients if most hosts do that. So a reply also waits until a check made <em>after</em>
+ * its arrival has shown that the same server is still running.
  */
 final class HeldReplies {
 
@@ -189,7 +189,9 @@ final class HeldReplies {
   /** Drops all replies, because the server's state is wrong. */
   void clear() {
     firstReplies.clear();
-    keepDigests(Long.MAX_VALUE); // Clients may have got the replies that were passed on.
+    // Record the hashes of the replies that were already forwarded. Clients may have received those
+    // replies, so a later replay must repeat them.
+    keepDigests(Long.MAX_VALUE);
     held.forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
     held.clear();
     retries.forEach(_ -> site.output.count(Count.RETRY_UNANSWERED));

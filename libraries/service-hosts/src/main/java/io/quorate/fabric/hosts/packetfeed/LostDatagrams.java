@@ -1,8 +1,8 @@
 package io.quorate.fabric.hosts.packetfeed;
 
 /**
- * Compares the datagrams that a host's kernel has sent with those that have reached the switch. A
- * datagram that is still under way looks like a lost one.
+ * Detects losses on a host's link, by comparing how many datagrams the host's kernel has sent with
+ * how many have reached the switch. A datagram that is still in flight counts as lost.
  */
 final class LostDatagrams {
   private static final long UNKNOWN = Long.MAX_VALUE;
@@ -29,10 +29,6 @@ final class LostDatagrams {
     return arrived;
   }
 
-  /**
-   * Records how many datagrams the host's kernel has sent. {@code arrivedBefore} datagrams had
-   * reached the switch before that count was read.
-   */
   void looked(long kernelCount, long arrivedBefore, long nowNs) {
     sent = kernelCount;
     suspectedNs = old == UNKNOWN || sent - arrivedBefore > old ? nowNs : suspectedNs;

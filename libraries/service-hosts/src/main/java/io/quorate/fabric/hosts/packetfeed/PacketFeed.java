@@ -62,8 +62,8 @@ public final class PacketFeed extends Feed {
   private long answered;
 
   /**
-   * The datagrams that the host had sent minus those that the switch had received, when the host's
-   * latest server started. A change means that old replies may still be in flight.
+   * How many of the host's datagrams had not reached the switch when the host's latest server
+   * started. If that difference has changed since, old replies may still be in flight.
    */
   private long unseenAtBegin = Long.MIN_VALUE;
 
@@ -91,7 +91,8 @@ public final class PacketFeed extends Feed {
   @Override
   public boolean resume() {
     if (registers.isReplaying() || !(counts(registers.get(READ)) || voter().isOriginal())) {
-      return false; // The switch has restarted during a replay, so the replay must begin again.
+      // A replay cannot be resumed after the switch has restarted, and must begin again.
+      return false;
     }
     LogEntry next = log.peek(sent());
     if (next != null && next.kind() == LogEntry.Kind.REQUEST && next.number() == lastSent()) {
@@ -390,7 +391,8 @@ public final class PacketFeed extends Feed {
     if (sent == null || sent.datagrams > StepReport.DATAGRAMS_MAX) {
       site.output.count(Count.UNASKED_REPLY);
       if (sent == null && matcher.expectsUnknownReplies()) {
-        losses.writeOff(-1); // The datagram had waited in the host, and was taken for lost.
+        // A late reply has arrived after it was counted as lost, so correct the count of losses.
+        losses.writeOff(-1);
       }
       return;
     }

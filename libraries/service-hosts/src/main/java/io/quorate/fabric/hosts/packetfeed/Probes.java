@@ -24,7 +24,7 @@ final class Probes {
   /** The most that the host's count can reach without a new probe; -1 before the first look. */
   private long before = -1;
 
-  /** True if an earlier look has already shown a new probe. */
+  /** True if an earlier inspection has shown that a ping sent after the requests has arrived. */
   private boolean wasSeen;
 
   Probes(Site site, Host host, HostRegisters registers) {
@@ -40,8 +40,8 @@ final class Probes {
   }
 
   /**
-   * Takes a look that misses requests. The requests are lost if two such looks have shown a new
-   * probe, since one look does not read all of the kernel's figures at the same moment.
+   * True if requests that the host has not received are certainly lost: two inspections have shown
+   * that a later ping has arrived. One is not enough, as it reads the counters at different times.
    */
   boolean confirmLoss(HostKeeper.Look look) {
     boolean hasArrived = haveArrived(look);

@@ -17,19 +17,16 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a host which gets old requests sends every reply that clients got for them. Two
- * requests are under way together only if they were so when the clients sent them.
+ * Checks that a host which is sent old requests repeats every reply that clients got for them. Two
+ * requests are in flight together only if they overlapped when the clients sent them.
  *
- * <p>In a replay, each reply that does not arrive is a {@link Failure}, whatever the cause. A host
- * that has merely fallen behind is checked too. But its link may lose a reply, as the link of any
- * up-to-date host may.
+ * <p>In a replay, every missing reply is a failure, whatever the cause. A host that has merely
+ * fallen behind is also checked, but is not blamed for a reply that its link loses.
  */
 final class Proof {
   private static final int EXPECTED_MAX = 1 << 10;
 
-  /**
-   * Multiplies the timeout for a reply that was slow originally, when a failed replay is retried.
-   */
+  /** When a failed replay is retried, a reply that was slow originally gets this many timeouts. */
   private static final int SLOW_WAITS = 10;
 
   /** A recorded reply that the server has yet to repeat. */
@@ -46,7 +43,7 @@ final class Proof {
      */
     boolean isLost;
 
-    /** The datagram to show to the user if the reply turns out wrong. */
+    /** A datagram from the server that the error message quotes if the replayed reply is wrong. */
     byte @Nullable [] suspect;
 
     Expected(SentRequest sent, ReplyDigest digest) {
@@ -79,8 +76,8 @@ final class Proof {
   private final ArrayDeque<Expected> expected = new ArrayDeque<>();
 
   /**
-   * True from a lost datagram until the next one arrives. Meanwhile a missing reply is examined
-   * without the usual delay.
+   * True from the loss of one of the host's datagrams until the host's next datagram arrives. In
+   * that time, the switch checks without the usual delay whether a missing reply was lost.
    */
   private boolean isLosing;
 
@@ -172,15 +169,16 @@ final class Proof {
                 || (tied.hasReply() && datagrams.take(reply.sent, tied, oldestOpen()))
             : !reply.isShort();
     reply.sent.isAwaited &= !isFound;
-    // The recorded reply may have matched equal datagrams of an earlier request. This request's own
-    // reply may then still be on its way.
+    // The recorded reply may have been found among identical datagrams that the server sent for an
+    // earlier request. So count this request as fully answered only if the recorded reply is known
+    // to belong to this request, and the server has sent enough datagrams for this request.
     reply.sent.isComplete = isFound && reply.digest.isBinding() && !reply.isShort();
     return isFound;
   }
 
   private boolean isChecked(Expected reply) {
-    // Read the recorded reply again: the client's switch may since have reported that no reply had
-    // a majority.
+    // Check that a replay must still repeat this reply. Since the request was sent, the client's
+    // switch may have reported that the hosts' original replies had no majority.
     boolean stillHolds = range.agreed(reply.sent.request.number()).hasReply();
     return reply.digest.hasReply() && stillHolds && range.checks(reply.sent.request);
   }
@@ -218,8 +216,9 @@ final class Proof {
         continue;
       }
       if (sent.datagrams > 0 && reply.isShort() && !reply.digest.isBinding()) {
-        // The rest of this reply may have been an earlier request's datagrams. Later requests wait
-        // for that rest only when a failed replay is retried.
+        // The server has sent fewer datagrams than were recorded for this request, but the missing
+        // ones may belong to an earlier request. So do not hold up later requests for them, unless
+        // an earlier replay has failed here.
         sent.isAwaited &= range.isSlowAt(sent.request.number());
       }
       boolean isWrong = isChecked(reply) && isContradicted(reply);

@@ -16,8 +16,8 @@ record ReplayEnd(
     Feed feed, UnreadRequests unread, Proof proof, ReplyMatcher matcher, LostDatagrams losses) {
 
   /**
-   * Ends the replay before the entry at this offset, if no reply is still due. Returns when the
-   * entry may be sent.
+   * Ends the host's replay if the log entry at this offset is the first new request, and no
+   * replayed reply is still due. Returns the time at which the entry may be sent to the host.
    */
   long tryToPass(long offset) {
     if (!feed.registers.isReplaying()) {
@@ -36,7 +36,8 @@ record ReplayEnd(
   }
 
   /**
-   * When the replay ends; {@code Long.MAX_VALUE} while a request is unread or a reply unchecked.
+   * When the host's replay can end; {@code Long.MAX_VALUE} while the server has yet to read a
+   * replayed request, or a reply has yet to be checked.
    */
   long dueNs() {
     if (!unread.isEmpty() || proof.isOpenAt(Long.MAX_VALUE)) {

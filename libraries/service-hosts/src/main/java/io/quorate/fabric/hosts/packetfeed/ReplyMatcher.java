@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the request that a host's datagram answers.
+ * Finds the request that a host's datagram answers: the latest request from the client socket to
+ * which the datagram goes, or the latest with the same id if the server's replies repeat ids.
  *
- * <p>A datagram answers the latest request from the socket to which it goes. While the server's
- * replies repeat the ids of their requests, it answers the latest one with its id. So that this is
- * the same request on all hosts, a request {@linkplain #holdsBackUntil waits} while such an earlier
- * one is open: until that is answered, or the server has read it and stayed silent. If an earlier
- * request that the datagram could answer has got no reply, the match is {@linkplain
- * SentRequest#isUnsure unsure}, and the edge blames a host only if no shift can explain its reply.
+ * <p>All hosts must find the same request. So a request {@linkplain #holdsBackUntil waits} until
+ * any earlier request that it could be confused with is answered, or was read and got no reply.
+ * After an unanswered request, a datagram may be a late reply, so its match is marked as
+ * {@linkplain SentRequest#isUnsure uncertain}. The client's switch then blames the host for a
+ * differing datagram only if no late reply can explain the difference.
  */
 final class ReplyMatcher {
 

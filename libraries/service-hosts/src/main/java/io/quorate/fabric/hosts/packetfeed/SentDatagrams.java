@@ -11,18 +11,18 @@ import java.util.List;
  * originally got.
  *
  * <p>Each datagram matches only one recorded reply, so one acknowledgement cannot confirm two
- * writes. The exception is a reply that some host has {@linkplain ReplyDigest#isMissed missed}.
- * That host may have recorded the same datagram for a later request, and the edge gives no client
- * that copy. After an unanswered request the record may just as well be a second reply, so a single
- * datagram then matches only once.
+ * writes. The exception is a reply that some host {@linkplain ReplyDigest#isMissed saw too late},
+ * and may have recorded again for a later request: one datagram may then match both records. The
+ * exception does not cover a one-datagram reply that follows an unanswered request, because the
+ * server may really have sent that datagram twice.
  */
 final class SentDatagrams {
   private static final int SOCKETS_MAX = 1 << 12;
   private static final int SPARE_PER_SOCKET_MAX = 128;
 
   /**
-   * A recorded reply may lack lost datagrams, so subsets of the server's datagrams are tried
-   * against its hash. These two limits bound the reply's length and the number of tries.
+   * If datagrams of an original reply were lost, a replay tries subsets of the server's datagrams
+   * against the recorded hash. These limits bound the reply's length and the number of subsets.
    */
   private static final int GAPPED_DATAGRAMS_MAX = 64;
 
@@ -64,10 +64,6 @@ final class SentDatagrams {
     bySocket.clear();
   }
 
-  /**
-   * Remembers a datagram that was matched with {@code sent}. {@code oldestOpen} is the oldest
-   * request whose reply is still to be checked.
-   */
   void add(SentRequest sent, int hash, long lastSent, long oldestOpen) {
     Datagram datagram = new Datagram(hash, lastSent);
     datagram.beginsReply = sent.datagrams == 1;
@@ -106,9 +102,9 @@ final class SentDatagrams {
     reply.forEach(each -> each.usedBy = isShared(each) ? each.usedBy : number);
 
     if (!reply.isEmpty() && !digest.isMissed()) {
-      // Forget the matched datagrams. If the reply certainly belongs to this request, forget older
-      // datagrams too. Keep those equal to the reply's first datagram, since a host may have
-      // confused the two.
+      // Drop the datagrams that have matched the recorded reply, so that they match no other. If
+      // that reply is known to answer this request, also drop older datagrams, except copies of the
+      // reply's first datagram: a host may have recorded such a copy for another request.
       all.removeIf(
           each ->
               each.usedBy == number
@@ -130,7 +126,7 @@ final class SentDatagrams {
     return user.isMissed() && user.hasReply();
   }
 
-  /** The datagrams whose hashes add up to the digest; none if there are no such datagrams. */
+  /** Finds the server's datagrams that make up a recorded reply; empty if there are none. */
   private List<Datagram> find(List<Datagram> usable, SentRequest sent, ReplyDigest digest) {
     combinationsLeft = digest.datagrams() > GAPPED_DATAGRAMS_MAX ? 0 : COMBINATIONS_MAX;
     for (int start = usable.size() - 1; start >= 0; start--) {
@@ -150,8 +146,8 @@ final class SentDatagrams {
           && pick(others, 0, digest.datagrams() - 1, digest.sum() - digest.first(), reply)) {
         return reply;
       }
-      // The recorded reply lacks some datagrams, and there are too many subsets to try. Accept the
-      // reply because its first datagram matches.
+      // The recorded hash covers only some of the reply's datagrams, and there are too many subsets
+      // to find out which. Accept the replayed reply, since its first datagram matches.
       if (combinationsLeft <= 0 && !digest.isGapless() && sent.datagrams > digest.datagrams()) {
         return reply;
       }
@@ -159,10 +155,6 @@ final class SentDatagrams {
     return List.of();
   }
 
-  /**
-   * Searches for {@code count} datagrams whose hashes add up to {@code sum}, and appends them to
-   * {@code reply}. Returns false if the search fails.
-   */
   private boolean pick(List<Datagram> among, int from, int count, int sum, List<Datagram> reply) {
     for (int at = from; count > 0 && at + count <= among.size() && combinationsLeft-- > 0; at++) {
       if (pick(among, at + 1, count - 1, sum - among.get(at).hash, reply)) {

@@ -14,13 +14,13 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests that one host was sent, from the first that its server is not known to have read.
+ * The requests sent to one host, from the first that its server is not known to have read.
  *
- * <p>A reply shows that its request was read. For a request without one, the feed stops and asks
- * for a look at the host's count of datagrams. Say 7, 8 and 9 were sent and only 9 is answered. A
- * count of 9 means that 7 and 8 need no reply, or that theirs were lost, and 9's may vote. A count
- * of 8 means that the server has run 9 on a wrong state. Had none been answered, a count of 6 would
- * let the feed send all three again, once {@link Probes} have shown that they are not just late.
+ * <p>A reply shows that its request was read. If a request has no reply, the switch stops sending
+ * and reads the host's count of received datagrams. Say requests 7, 8 and 9 were sent and only 9 is
+ * answered. A count of 9 means that all were read, so the reply to 9 is valid. A count of 8 means
+ * that a request was lost, so the server has run 9 on a wrong state. With no reply and a count of
+ * 6, all three are sent again, once {@linkplain Probes pings} have shown that they are not late.
  */
 final class UnreadRequests {
 

@@ -11,8 +11,8 @@ import java.util.List;
 public final class DigestFetch {
 
   /**
-   * How many requests before the first replayed request also have their reply digests fetched. The
-   * replies to those earlier requests may have come late.
+   * The hashes of the recorded replies are also fetched for this many requests before a replay's
+   * first request, because replies to those earlier requests may have arrived late.
    */
   public static final int EARLIER = 256;
 
@@ -51,13 +51,14 @@ public final class DigestFetch {
   }
 
   /**
-   * Returns the present time if the digest of a request is known, and otherwise when to ask again.
+   * Fetches the hash of a request's recorded reply from the other members. Returns the present time
+   * once the hash is known, and otherwise the time at which to call again.
    *
-   * @param last the last request whose digest will be needed
-   * @param insists true to wait one reply timeout for each member, and without end until one member
-   *     has answered and the digests of half of the hosts are known. Those hosts include one of
-   *     every majority
-   * @param dissenters so many hosts have given another reply, and are not counted for that half
+   * @param last the last request whose hash will be needed
+   * @param insists true to wait one reply timeout for each member, and without limit until one
+   *     member has answered and half of the hosts' hashes are known. Every majority includes one of
+   *     those hosts
+   * @param dissenters the number of hosts that gave another reply, which do not count for that half
    */
   public long knownNs(long number, long last, boolean insists, int dissenters) {
     long nowNs = site.nowNs();

@@ -43,13 +43,15 @@ public sealed interface Note {
   }
 
   /**
-   * To the client's edge: these hosts have sent this datagram in reply to a request.
+   * A message to the client's switch, for the majority vote: the listed hosts have sent this
+   * datagram in reply to a request.
    *
-   * @param request its offset in the log
-   * @param datagram index within the reply, or {@link #NO_REPLY}
-   * @param mayDiffer true if the user lets this reply differ between hosts, or its match is unsure
-   * @param isOfStep true if the payload is an {@code Outgoing}
-   * @param from where {@code bytes} belong in a payload of {@code length}
+   * @param request the request's offset in the log
+   * @param datagram the datagram's index within the reply, or {@link #NO_REPLY}
+   * @param mayDiffer true if the user lets this reply differ between hosts, or if the datagram may
+   *     answer another request
+   * @param isOfStep true if the payload is in deterministic mode's format, {@code Outgoing}
+   * @param from the position of {@code bytes} within the whole payload of {@code length} bytes
    */
   record Vote(
       long request,
@@ -86,8 +88,8 @@ public sealed interface Note {
       implements Note {}
 
   /**
-   * To the host's switch: a verdict on a vote that was marked {@code mayDiffer}. The verdict holds
-   * unless the user lets the reply to this request differ.
+   * Tells a host's switch that the host was outvoted on a reply that might be allowed to differ
+   * between hosts. That switch acts on the message unless the user has allowed the difference.
    */
   record Doubted(Outvoted verdict) implements Note {}
 
@@ -107,9 +109,10 @@ public sealed interface Note {
   record Settled(long number, ReplyDigest digest) implements Note {}
 
   /**
-   * To a member: send your digests of the replies to the requests with these numbers.
+   * Asks another member for the hashes of its recorded replies to a range of requests.
    *
-   * @param hasHosts true to get each digest as a {@link Testimony}, which release 0.6.0 cannot read
+   * @param hasHosts true to also get which hosts gave each reply, in a format that release 0.6.0
+   *     cannot read
    */
   record DigestsWanted(long from, long below, boolean hasHosts) implements Note {}
 
@@ -141,7 +144,9 @@ public sealed interface Note {
   record StateWanted(long least, long state, long from, long failed, boolean isSpare)
       implements Note {}
 
-  /** To a member: send the server's files that were saved at this log offset. */
+  /**
+   * Asks another member for the archive of a server's data files that was made at this log offset.
+   */
   record FilesWanted(long point, long from) implements Note {}
 
   /**
@@ -173,15 +178,15 @@ public sealed interface Note {
   record Paused(Voter voter) implements Note {}
 
   /**
-   * To every other member, repeatedly while a server crashes or hangs at a step (a request or clock
-   * tick); see {@code FatalSteps}.
+   * A member sends this report to all other members, repeatedly, while a server crashes or hangs at
+   * a step (a request or clock tick). The members use the reports to agree on skipping that step.
    *
-   * @param hosts how many hosts the sender feeds
-   * @param hanging how many of them hang, or were restarted for that
-   * @param failing how many of them have failed twice at the step {@code fatal}
-   * @param finished the last step that one of them is known to have finished
+   * @param hosts how many service hosts the sender has
+   * @param hanging how many of those hosts hang, or were restarted because they hung
+   * @param failing how many of those hosts have failed twice at the step {@code fatal}
+   * @param finished the last step that one of those hosts is known to have finished
    * @param candidate the step at which most hosts of the service fail; 0 for none
-   * @param stance whether the sender lets the candidate be skipped
+   * @param stance whether the sender agrees to skip the step {@code candidate}
    */
   record Trouble(
       int hosts, int hanging, int failing, long fatal, long finished, long candidate, Stance stance)

@@ -14,22 +14,28 @@ import java.util.Optional;
  * The addresses are stored in logs, so they never change.
  */
 public final class OutsideClients {
-  /** RFC 2544 keeps these addresses off the Internet. */
+  /**
+   * The addresses that servers see for clients from outside the fabric. RFC 2544 reserves this
+   * range, so no host on the Internet has such an address.
+   */
   public static final String NETWORK = "198.19.0.0/16";
 
   private static final int FIRST_ADDRESS = 198 << 24 | 19 << 16 | 1;
 
   private OutsideClients() {}
 
-  /** The address under which servers see the outside clients of this switch. */
+  /**
+   * The IP address that servers see for clients who connect to this switch from outside the fabric.
+   */
   public static int address(Fabric fabric, String switchName) {
     return FIRST_ADDRESS
         + fabric.switches().stream().map(Switch::name).toList().indexOf(switchName);
   }
 
   /**
-   * Returns one placeholder host for the outside clients of each switch that runs Paxos or has
-   * clients. The placeholder reuses a MAC address that is already routed to that switch.
+   * Returns placeholder hosts that stand for the clients from outside the fabric: one for each
+   * switch that runs Paxos or has clients. Each reuses a MAC address that is already routed to its
+   * switch.
    */
   public static List<Host> of(Fabric service) {
     List<Host> all = new ArrayList<>();

@@ -27,7 +27,7 @@ public final class Site {
 
   public static final long MS = 1_000_000;
 
-  /** The shortest reply timeout. Two regular inspections of a host fit into this time. */
+  /** The minimum reply timeout. Two regular inspections of a host fit into this time. */
   private static final long PATIENCE_MIN_NS = 100 * MS;
 
   private static final int LATE_PATIENCES = 30;
@@ -43,7 +43,7 @@ public final class Site {
   /** The service's hosts; notes name them by their index here. */
   public final List<Host> hosts;
 
-  /** True in deterministic mode. */
+  /** True if the servers run in deterministic mode. */
   public final boolean isStepped;
 
   /** True if clients may use TCP too. */

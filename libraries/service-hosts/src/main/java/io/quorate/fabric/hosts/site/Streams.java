@@ -28,7 +28,10 @@ public final class Streams implements StreamEdge.Output {
 
   private static final int PIECE_BYTES_MAX = 1 << 11;
 
-  /** The longest log entry of TCP input. Two such entries may be under way to a host at once. */
+  /**
+   * The most bytes that a log entry with TCP clients' input may have. The limit allows two such
+   * entries to be in flight to a host at once.
+   */
   private static final int LONG_BYTES_MAX = 32_000;
 
   /**

@@ -4,11 +4,12 @@ import io.quorate.fabric.hosts.driver.HostOutput;
 import java.util.Arrays;
 
 /**
- * Repeats a Paxos proposal that all clients are waiting for: the log's first clock tick, the tick
- * of a {@link Barrier}, or a decision to skip a request or not. Each may be ordered more than once.
+ * Repeats a Paxos proposal that all clients are waiting for, such as the log's first clock tick or
+ * a decision on skipping a fatal request. The proposal may be ordered more than once.
  *
- * <p>The clients' retries can fill the leader's window, so that every regular try is refused. A
- * delivery after a pause shows that the leader has room, and the proposal is repeated then.
+ * <p>The clients' retries can fill the leader's window, so that the leader refuses every periodic
+ * attempt. When Paxos delivers a value after a pause, the leader has room again, so the proposal is
+ * also repeated at that moment.
  */
 public final class UrgentProposal {
 

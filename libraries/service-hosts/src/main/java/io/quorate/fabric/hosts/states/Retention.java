@@ -97,7 +97,10 @@ public final class Retention {
     return upkeep.isOnDisk() ? needed : Math.max(needed, log.end() - memoryBytes());
   }
 
-  /** The oldest offset that is needed to recognize clients' retries after a power cut. */
+  /**
+   * The oldest log offset that must be kept so that, after a power cut, the switch can still tell
+   * clients' retries from new requests.
+   */
   private long derivableFrom() {
     return log.synced() - packets.retryReachBytes();
   }

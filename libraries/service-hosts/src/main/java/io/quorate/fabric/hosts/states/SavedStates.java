@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's saved states, from which a new server goes on without the log's first requests. They
- * are images, or what the user's command has written. {@code HostSaves} makes them, and {@link
- * StateCopy} gets those of other members.
+ * The snapshots of servers that a member has stored. A new server loads a snapshot, and so need not
+ * replay the log from its start. A snapshot is a process image, or the output of the user's save
+ * command. {@code HostSaves} makes snapshots, and {@link StateCopy} fetches other members'.
  */
 public final class SavedStates {
 
@@ -128,8 +128,8 @@ public final class SavedStates {
   }
 
   /**
-   * The state from which a new server starts its replay: the newest saved state, or else the
-   * starting files. Null if the log no longer reaches back to either.
+   * The state from which a new server starts its replay: the newest snapshot of a server, or else
+   * the data files that servers start with. Null if the log no longer reaches back to either.
    */
   public @Nullable State origin() {
     if (canSave() && newest().offset() > log.base() && newest().offset() >= log.start()) {
@@ -224,9 +224,9 @@ public final class SavedStates {
   }
 
   /**
-   * Stops using the states saved up to this log offset, where a replay has failed to give a reply.
-   * That reply may answer a request from before the save, which a replay from such a state never
-   * sends.
+   * Stops using the server snapshots taken up to this log offset, at which a replay has missed a
+   * reply. The reply may answer a request from before the snapshot, and a replay that starts from
+   * the snapshot never sends that request.
    */
   public void setAsideUpTo(long offset) {
     List.copyOf(trusted.headSet(new State(offset, 0), true)).forEach(this::setAside);
@@ -265,7 +265,8 @@ public final class SavedStates {
     }
     if (hasUnusedFiles) {
       hasUnusedFiles = false;
-      // Deletes all states from before the last restart, even images if CRIU is no longer in use.
+      // Delete all server snapshots from before the last restart of all servers from saved files.
+      // Process images are deleted even if the service no longer uses them.
       files.names().stream()
           .filter(each -> named(each).offset() > 0 && named(each).offset() <= base)
           .forEach(files::delete);

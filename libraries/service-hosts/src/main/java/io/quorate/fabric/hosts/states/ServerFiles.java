@@ -12,8 +12,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A member's copies of the files that a {@link Restart} has saved. All later servers start with
- * those files, so the files replace the log up to the offset at which they were saved.
+ * A member's archives of one server's data files, made in order to restart all servers from those
+ * files. Every later server starts from the archive, so the archive replaces the log up to the
+ * offset at which it was made.
  */
 public final class ServerFiles {
   private static final String PREFIX = "files1-";
@@ -47,7 +48,7 @@ public final class ServerFiles {
     present.forEach(this::storeAfterSync);
   }
 
-  /** Deletes the archives that were saved at this log offset or later. */
+  /** Deletes the archives of a server's data files that were made at this log offset or later. */
   public static void dropFrom(HostFiles files, long offset) {
     NumberedFiles names = new NumberedFiles(files, PREFIX);
     names.list().tailSet(offset).forEach(names::delete);
@@ -69,7 +70,9 @@ public final class ServerFiles {
     return present.stream().mapToLong(each -> names.files().size(file(each))).sum();
   }
 
-  /** Renames a synced temporary file, which becomes the archive for this log offset. */
+  /**
+   * Installs a synced temporary file as the archive of a server's data files for this log offset.
+   */
   public void adopt(String draft, long point) {
     names.files().rename(draft, file(point));
     present.add(point);
@@ -87,14 +90,17 @@ public final class ServerFiles {
   }
 
   /**
-   * Records whether the archive saved at this log offset could be unpacked. A bad archive stays on
-   * disk until a copy from another switch replaces it.
+   * Records whether the archive of a server's data files from this log offset could be unpacked. A
+   * bad archive stays on disk until a copy from another switch replaces it.
    */
   public void unpacked(long point, boolean isSuccess) {
     suspect = isSuccess ? 0 : point;
   }
 
-  /** The log offset of the archive that must be fetched from another member, or 0. */
+  /**
+   * The log offset that identifies the archive of a server's data files which this member lacks and
+   * must fetch from another member; 0 if none is missing.
+   */
   long lacked() {
     Restart restart = log.restart();
     long point = restart == null ? log.base() : restart.point();
@@ -102,16 +108,16 @@ public final class ServerFiles {
   }
 
   /**
-   * The log offset of the newest archive from which servers have run successfully. No replay needs
-   * the log before this offset.
+   * The log offset of the newest archive of data files from which servers have run successfully. No
+   * replay needs the log before this offset.
    */
   long provedBase() {
     return proved;
   }
 
   /**
-   * Deletes the files of cancelled restarts and, once the new servers work, those of earlier
-   * restarts.
+   * Deletes the archives of servers' data files that are no longer needed: those of cancelled
+   * restarts and, once the newly restarted servers work, those of earlier restarts.
    */
   public void deleteUnused(boolean doServersWork) {
     long base = log.base();

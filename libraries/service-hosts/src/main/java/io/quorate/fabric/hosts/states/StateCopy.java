@@ -47,10 +47,13 @@ public final class StateCopy {
   /** The copies that were made while other states were set aside. */
   private int tries;
 
-  /** The log offset of the server's files to fetch, or 0. Files are fetched before any state. */
+  /**
+   * The log offset that identifies the archive of a server's data files to download; 0 for none.
+   * This download comes before that of any server snapshot.
+   */
   private long point;
 
-  /** How often the server's files have arrived damaged. */
+  /** How many downloads of the archive of a server's data files have arrived damaged. */
   private int refusals;
 
   StateCopy(
@@ -73,10 +76,11 @@ public final class StateCopy {
   }
 
   /**
-   * Asks other switches for a saved state or server files, if needed. Returns when to call again.
+   * Asks other switches for a server snapshot or an archive of data files, if this switch needs
+   * one. Returns the time at which to call again.
    *
    * @param isAwaited true if a local host needs a new server
-   * @param savesItself true if a local host is fit to be saved
+   * @param savesItself true if this switch could take a snapshot of one of its own servers
    * @param wantsFresh true if a local host wants a newer image, to shorten a long replay
    */
   public long pump(boolean isAwaited, boolean savesItself, boolean wantsFresh) {
@@ -212,8 +216,8 @@ public final class StateCopy {
   }
 
   public void take(int node, Note.StatePart part) {
-    // Chunks of server files and of saved states use the same message. A chunk of server files has
-    // a request count of 0.
+    // One message type carries chunks of both server snapshots and archives of data files. A
+    // request count of 0 marks a chunk of an archive.
     boolean isWanted =
         point > 0
             ? part.state() == point && part.requests() == 0

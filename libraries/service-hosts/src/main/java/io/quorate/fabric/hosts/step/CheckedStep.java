@@ -10,14 +10,20 @@ import java.util.zip.CRC32C;
  * can join fragments of different steps.
  */
 public final class CheckedStep {
-  /** The magic number that begins the header: the letters "QC" and the format's version. */
+  /**
+   * The magic number that marks a request to a server as having a CRC: the letters "QC" and the
+   * format's version.
+   */
   private static final int MARK = 0x5143_0100;
 
   private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
   private CheckedStep() {}
 
-  /** Prepends a checksum to a step, unless the result would be too long for a datagram. */
+  /**
+   * Prepends a checksum to an encoded request or clock tick for a server, unless the result would
+   * be too long for a datagram.
+   */
   public static byte[] wrap(byte[] step) {
     int length = HEADER_BYTES + step.length;
     return length > Step.UDP_BYTES_MAX

@@ -14,8 +14,8 @@ public final class Revision {
   public static final int SECOND = 2;
 
   /**
-   * The first revision in which a log entry of TCP input may exceed one Ethernet frame. From this
-   * revision on, fragmented requests to a server also carry a CRC.
+   * The first version of deterministic mode in which a log entry of TCP input may exceed one
+   * Ethernet frame. From this version on, fragmented requests to a server also carry a CRC.
    */
   public static final int LONG_ENTRIES = 3;
 

@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends the log to a server in deterministic mode, as steps: numbered requests and clock ticks.
  *
- * <p>Such a server takes only its next step, so sending one twice does no harm. A window of steps
- * is under way. If no report comes from the server and its socket has no queue, all those steps are
- * sent again. A report also shows that the steps before its own are done, even if their reports
- * were lost.
+ * <p>The server executes steps only in order, so sending a step twice does no harm. Several steps
+ * are in flight at once, and the server reports each step that it finishes. If no report comes and
+ * the server's socket is empty, all those steps are sent again. A report also confirms all earlier
+ * steps, even if their own reports were lost.
  */
 public final class StepFeed extends Feed {
 

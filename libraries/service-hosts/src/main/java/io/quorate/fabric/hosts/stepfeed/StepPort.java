@@ -38,8 +38,8 @@ final class StepPort {
   }
 
   /**
-   * Queues a request or clock tick for the host. One that needs IP fragments gets a CRC, if the
-   * log's revision supports that.
+   * Queues a request or clock tick for the host. A message that needs IP fragments gets a CRC, if
+   * the log's version of deterministic mode supports CRCs.
    */
   void add(Step step, int revision) {
     byte[] bytes = step.encode();

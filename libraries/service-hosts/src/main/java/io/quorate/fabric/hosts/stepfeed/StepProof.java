@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a host which replays old steps (requests and clock ticks) sends exactly the datagrams
- * that were recorded for each step. The {@link ProofRange} says which steps are old.
+ * that were recorded for each step.
  *
- * <p>A reply that the link loses also fails the replay. The next replay sends that step alone, so
- * the server can repeat its last report until that report arrives.
+ * <p>The replay also fails if the link loses a reply. The next replay then sends that step with no
+ * other in flight, because a server can resend only the output of its latest step.
  */
 final class StepProof {
 
@@ -58,11 +58,12 @@ final class StepProof {
 
   private static boolean demandsReply(ReplyDigest digest) {
     return switch (digest.source()) {
-      // A recorded reply flagged as late is not compared. Release 0.6.0 set that flag when the
-      // hosts sent different numbers of datagrams.
+      // A replay need not repeat a reply whose record is flagged as late, because release 0.6.0 set
+      // that flag when the hosts sent different numbers of datagrams.
       case HOST -> !digest.isLate();
-      // A draft digest covers the start of a partly lost reply, which a replay must repeat. Any
-      // other UNSURE_HOST digest is of a reply that the user allows to differ between hosts.
+      // A host records a reply as uncertain in two cases. If the reply's end was lost, a replay
+      // must still repeat its start. If the user lets the reply differ between hosts, a replay need
+      // not repeat it.
       case UNSURE_HOST -> digest.isDraft();
       default -> digest.hasReply();
     };

@@ -71,8 +71,9 @@ final class StepStart {
   }
 
   /**
-   * The clock for a new server that begins at this log offset, or null if not known yet. The time
-   * is that of the offset. The random seed and the revision are those of the latest restart.
+   * The time, random seed and version of deterministic mode for a new server that begins at this
+   * log offset; null if not known yet. The time is the log's time at that offset. The seed and the
+   * version are those chosen at the latest restart of all servers.
    */
   private LogEntry.@Nullable Clock clockAt(long offset) {
     LogEntry.Clock then = log.clockAt(offset);

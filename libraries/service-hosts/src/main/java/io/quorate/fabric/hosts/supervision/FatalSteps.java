@@ -23,20 +23,22 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a service in deterministic mode go on without a request at which its servers end or hang.
+ * Lets a service in deterministic mode skip a step (a request or clock tick) that makes its servers
+ * crash or hang.
  *
  * <ol>
- *   <li>{@link FatalStepSearch} finds the fatal step of each host, and the members tell each other.
- *   <li>When most hosts fail at one step, each member gives its {@linkplain Consents consent},
- *       unless one of its servers has ever finished that step.
- *   <li>With the consents of all members, no client can have the step's reply. A {@link Ruling}
- *       then goes through the log.
- *   <li>If a server finishes that step after all, its member proposes the opposite ruling. The
- *       reply waits to see which ruling comes first.
+ *   <li>Each member {@linkplain FatalStepSearch finds} the step at which its hosts fail, and tells
+ *       the other members.
+ *   <li>When most hosts fail at one step, each member {@linkplain Consents agrees} to skip the
+ *       step, unless one of its servers has ever finished that step.
+ *   <li>If all members agree, no client can have the step's reply. Paxos then orders a {@linkplain
+ *       Ruling decision} to skip the step.
+ *   <li>If a server finishes the step after all, its member proposes the opposite decision, and
+ *       holds the reply back until it knows which decision was ordered first.
  * </ol>
  *
- * <p>A fatal entry with joined segments or datagrams is left out in the same way. The edge orders
- * each part again alone, so a second round finds the fatal part.
+ * <p>A log entry that batches several segments or datagrams is skipped in the same way. The
+ * client's switch then submits each part alone, so that a second search finds the fatal part.
  */
 public final class FatalSteps {
 

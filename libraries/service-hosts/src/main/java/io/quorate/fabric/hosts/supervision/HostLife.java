@@ -14,8 +14,8 @@ import io.quorate.fabric.hosts.site.Site;
 import java.util.function.BooleanSupplier;
 
 /**
- * The state machine of one local host: its {@link Phase}, and the reason why the host's replies are
- * ignored. Every change of the phase is a {@link Transition}.
+ * The state machine of one service host: which stage its server is in (such as starting, receiving
+ * the log or needing replacement), and why the host's replies are ignored, if they are.
  */
 final class HostLife {
 
@@ -79,7 +79,9 @@ final class HostLife {
     return reason;
   }
 
-  /** True if the host needs a new server, or has one that is not fed yet. */
+  /**
+   * True if the host needs a new server, or has a new server that is not yet being sent the log.
+   */
   boolean awaitsState() {
     return phase != Phase.FED && phase != Phase.KEPT;
   }
@@ -91,8 +93,8 @@ final class HostLife {
   void take(Transition transition) {
     assert transition.mayLeave(phase) : host.name() + " is " + phase + ", and cannot " + transition;
     phase = transition.to;
-    // If loading a saved state fails, keep the load's start time as the start of the new phase. The
-    // server has been unusable since then.
+    // A failed load of a server snapshot does not reset the time at which the host's present stage
+    // began, because the server has been unusable since the load started.
     phaseNs = transition == Transition.LOAD_FAILS ? phaseNs : site.nowNs();
     silentAt = -1;
     registers.set(PHASE, phase.stored);
@@ -190,7 +192,9 @@ final class HostLife {
 
   private void endEpoch() {
     take(Transition.DISCARD);
-    feed.range.waive(false); // The operator's `live trust` does not cover the next server.
+    // The operator's `live trust` turns off the check of replayed replies for one server only, so
+    // turn the check on again for the host's next server.
+    feed.range.waive(false);
     nextEpoch();
     feed.forget();
   }

@@ -106,8 +106,8 @@ final class HostSaves {
   }
 
   /**
-   * True if a state saved now would be newer than the latest restart from files. False during such
-   * a restart, and until the new server has been sent a log entry.
+   * True if a snapshot of this server would be newer than the last restart of all servers from
+   * saved files. False during such a restart, and until the new server has been sent a log entry.
    */
   private boolean isOfPresentServers() {
     return feed.log.restart() == null && (feed.base() == 0 || feed.sent() > feed.base());

@@ -7,11 +7,11 @@ import java.util.Objects;
  * What a switch knows of one of its service hosts.
  *
  * @param packets the requests that the host's present server has got, or has in its loaded state
- * @param behind the requests in the switch's log that it has not got or not handled yet
+ * @param behind the requests in the switch's log that the server has yet to receive or handle
  * @param reason why the host's replies are ignored, in one line; empty if they are used
- * @param revision the {@code Revision} of the switch's log; 0 if the log has none, or the switch
- *     does not say
- * @param halted true if its server waits before a fatal request, and has had all earlier ones
+ * @param revision the version of deterministic mode that the switch's log uses; 0 if the log has
+ *     none, or the switch does not say
+ * @param halted true if the server waits before a fatal request, and has had all earlier ones
  */
 public record HostStatus(
     String name,

@@ -49,8 +49,8 @@ public final class HostSupervisor {
   private final StatusReport statusReport;
 
   /**
-   * Servers are identified by their socket ids. These two fields name the host's last server that
-   * caught up with the log, and the last server whose replay checks the operator has waived.
+   * The socket ids, which identify servers, of two of this host's servers: the last one that caught
+   * up with the log, and the last one whose replayed replies the operator accepted unchecked.
    */
   private long caughtUpSocket;
 
@@ -183,8 +183,9 @@ public final class HostSupervisor {
   }
 
   /**
-   * True if the server has moved on from any saved files that it started with. False during a
-   * restart from files, and until the new server has handled a request or clock tick.
+   * True if the server's state is newer than any saved data files that the server started from.
+   * False while all servers restart from such files, and until the new server has handled a request
+   * or clock tick.
    */
   private boolean hasLeftItsFiles() {
     SavedStates.State first = feed.base() == 0 ? null : states.atFiles(feed.base());

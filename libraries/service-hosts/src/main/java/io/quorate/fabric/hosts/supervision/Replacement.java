@@ -40,7 +40,10 @@ final class Replacement {
   /** The log offset of the newest saved state that has failed to load. */
   private long failedUpTo;
 
-  /** True if the last load has failed with a state that was no newer than an earlier failed one. */
+  /**
+   * True if a server has failed to load a snapshot that was no newer than one which had failed
+   * before. Retrying is then of little use until a newer snapshot exists.
+   */
   private boolean lacksNewState;
 
   private long readyNs = Long.MIN_VALUE;
@@ -90,7 +93,8 @@ final class Replacement {
    */
   void replace(Look look, long askedNs, Look seen, long seenNs) {
     if (lacksNewState && states.newest().offset() > failedUpTo) {
-      // The pause between tries has grown only because there was no new state to try.
+      // A newer server snapshot has arrived, so end the backoff and load the snapshot at once. The
+      // backoff had grown only because the older snapshots kept failing to load.
       lacksNewState = false;
       calls.backoff.end();
     }
@@ -105,7 +109,8 @@ final class Replacement {
     } else if (look.socket() != 0 && look.socket() != registers.get(SOCKET)) {
       boolean isUnread = look.received() == seen.received() && !look.hasQueue();
       boolean wasQuiet = seenNs >= drainedNs;
-      // A slow inspection may have read the server's socket before the last requests arrived.
+      // Wait for the next inspection of the server's socket. This one began while requests could
+      // still be in flight to the host, so it cannot show that the new server has read none.
       if (!wasQuiet && isUnread && askedNs < drainedNs) {
         return;
       }
@@ -145,7 +150,10 @@ final class Replacement {
     return feed.log.restart() == null ? states.origin() : states.atFiles(starting.point());
   }
 
-  /** True if a new server must be given its files first, because of a restart from saved files. */
+  /**
+   * True if saved data files must be unpacked before this host's new server starts, because the
+   * service has been restarted from one server's files.
+   */
   private boolean needsFiles() {
     return starting.point() != 0 || feed.base() != 0;
   }

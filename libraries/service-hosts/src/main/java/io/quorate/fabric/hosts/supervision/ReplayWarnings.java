@@ -3,7 +3,7 @@ package io.quorate.fabric.hosts.supervision;
 import io.quorate.fabric.hosts.site.Site;
 
 /**
- * The warnings that a member has got about hosts which a replay could not bring back. A warning
+ * The warnings that a Paxos member has received about hosts whose replay has failed. A warning
  * expires unless its sender repeats it.
  */
 public final class ReplayWarnings {
@@ -36,8 +36,8 @@ public final class ReplayWarnings {
   }
 
   /**
-   * True while some restarted server is known to have read files that its predecessor wrote. Such a
-   * server does not begin its replay empty.
+   * True while some restarted server is known to have read files that the previous server on its
+   * host wrote. Such a server does not start from the empty state that a replay requires.
    */
   boolean areFilesKept() {
     return site.nowNs() < keepsFilesUntilNs;

@@ -1,11 +1,11 @@
 package io.quorate.fabric.hosts.supervision;
 
 /**
- * What a member knows of the restarts from a server's files.
+ * What a member knows about restarts of all servers from a copy of one server's data files.
  *
- * @param base the log offset of the last restart that has ended well, or 0
- * @param failure why this member has given up the last restart, or why its new servers do not
- *     start; empty if neither holds
+ * @param base the log offset of the last successful restart, or 0
+ * @param failure why this member has cancelled the last restart, or why its new servers do not
+ *     start; empty if neither has happened
  */
 public record RestartStatus(long base, Stage stage, String failure) {
   public enum Stage {

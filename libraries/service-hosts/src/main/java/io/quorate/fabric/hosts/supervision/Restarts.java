@@ -18,22 +18,22 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member's part in a {@link Restart} of all servers from the files of one host.
+ * One member's part in restarting all servers from a copy of one host's data files.
  *
  * <ol>
- *   <li>The member that has the operator's order is the <em>source</em>. The source puts a plan
- *       into the log, and the log takes no further step.
- *   <li>The source saves the files of a host that has had all steps. Only the process that got the
- *       order does so, and only once. So there is one version of the files.
- *   <li>The other members copy the files. Meanwhile the source starts a server from them, and the
- *       other servers stay as they are.
- *   <li>When enough members have the files and that server has started, the log goes on, and all
- *       former servers are replaced.
+ *   <li>The member that receives the operator's command is the <em>source</em>. The source
+ *       announces the restart in the log, which then accepts no further request or clock tick.
+ *   <li>The source saves the files of a host that has handled the whole log. Only the process that
+ *       received the command does so, and only once, so there is one version of the files.
+ *   <li>The other members copy the files. Meanwhile the source starts a server from the files, and
+ *       the other servers stay as they are.
+ *   <li>When enough members have the files and that server has started, the log accepts requests
+ *       again, and all old servers are replaced.
  * </ol>
  *
- * <p>If a stage fails, or nobody works on it, the restart is cancelled and the former servers go
- * on. A restart that waits for the fabric's next start has no former servers to return to. Once its
- * files are stored, only the operator cancels such a restart.
+ * <p>If a stage fails, or no member works on it, the restart is cancelled and the old servers keep
+ * running. A restart that waits for the fabric's next start has no old servers to return to. Once
+ * its files are stored, only the operator can cancel such a restart.
  */
 public final class Restarts {
   private static final String DRAFT = "saving-files";
@@ -57,7 +57,7 @@ public final class Restarts {
 
   private long expiresNs;
 
-  /** The log offset of the restart that the following fields describe. */
+  /** The log offset at which the current restart of all servers was announced. */
   private long point;
 
   /**
@@ -70,7 +70,10 @@ public final class Restarts {
   private boolean isCancelled;
   private long savedNs;
 
-  /** When some member last worked on the restart. */
+  /**
+   * When some member last worked on the restart of all servers. A restart on which no member works
+   * is cancelled.
+   */
   private long workedNs;
 
   private String failure = "";

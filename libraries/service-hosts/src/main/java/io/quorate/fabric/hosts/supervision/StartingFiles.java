@@ -17,12 +17,12 @@ public final class StartingFiles {
   private final Site site;
   private final PacketLog log;
 
-  /** The log's end when this process began. */
+  /** The offset at which the packet log ended when this switch's process started. */
   private final long openedAt;
 
   /**
-   * When enough switches had stored the files for the current restart; {@code Long.MAX_VALUE} until
-   * then.
+   * The time at which enough switches had stored the data files that all servers will restart from;
+   * {@code Long.MAX_VALUE} until then.
    */
   private long storedNs = Long.MAX_VALUE;
 
@@ -33,7 +33,10 @@ public final class StartingFiles {
     this.openedAt = log.end();
   }
 
-  /** Notes when enough members have stored a restart's files. Call after the log has grown. */
+  /**
+   * Records the time at which enough members have stored the data files that all servers will
+   * restart from. Call whenever the log has grown.
+   */
   void follow() {
     Restart restart = log.restart();
     storedNs =

@@ -6,7 +6,7 @@ import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.Shelf;
 import io.quorate.fabric.hosts.supervision.HostStatus.State;
 
-/** Tells the operator how one host is, and why the host does not count. */
+/** Builds a host's status for the operator, with the reason if the host's replies are ignored. */
 final class StatusReport {
 
   /** The advice in the status of a host that is kept out of service, outside deterministic mode. */
@@ -27,7 +27,10 @@ final class StatusReport {
     this.starting = starting;
   }
 
-  /** {@code seen} is the latest look, and {@code hasGap} is true while the member lacks packets. */
+  /**
+   * Builds the host's status from {@code seen}, the latest inspection of its server. {@code hasGap}
+   * is true while the switch's packet log has missing entries.
+   */
   HostStatus of(Look seen, boolean isServed, boolean hasGap) {
     long read = life.phase() == Phase.FED ? feed.read() : 0;
     long behind = Math.max(0, feed.log.requests() - read);

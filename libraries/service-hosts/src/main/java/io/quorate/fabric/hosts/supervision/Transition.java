@@ -1,14 +1,14 @@
 package io.quorate.fabric.hosts.supervision;
 
-/** All the ways in which a host changes its {@link Phase}. */
+/** The events that move a service host from one stage to another, such as a server's start. */
 enum Transition {
-  /** A new server has started, and has read nothing. */
+  /** A new server has started on the host, and has not read any request yet. */
   NEW_SERVER(Phase.EMPTY),
   LOAD(Phase.LOADING),
   LOAD_FAILS(Phase.WRONG),
   /** The switch begins to send the log to a new server, which is empty or has loaded a state. */
   FEED(Phase.FED),
-  /** The server has ended, or must be replaced. */
+  /** The host's server has ended or must be replaced, so the host now needs a new server. */
   DISCARD(Phase.WRONG),
   KEEP_OUT(Phase.KEPT),
   /**

@@ -36,8 +36,9 @@ final class WrongReplies {
   }
 
   /**
-   * An edge has found the host's reply to this request wrong. A verdict on an unsure reply uses up
-   * no try, because the replay will show whether the server really differs.
+   * Handles a report from a client's switch that this host's reply was outvoted. If the reply may
+   * have answered another request, the report does not count against the host's limited restarts,
+   * because the replay will show whether the server really differs.
    */
   void outvoted(Note.Outvoted verdict, String request, boolean isUnsure) {
     if (life.phase() != Phase.FED || !feed.voter().equals(verdict.voter())) {
@@ -59,7 +60,7 @@ final class WrongReplies {
     }
   }
 
-  /** The host has failed its proof. */
+  /** Handles a replay in which one of the host's replies was wrong, missing or lost. */
   void failed(Feed.Failure failure) {
     feed.range.failAt(failure.request().number());
     if (failure.kind() == Feed.Failure.Kind.LOST) {

@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * At the clients' switch (the edge), batches UDP datagrams into shared log entries, and keeps their
- * order. An entry has at most one datagram of a socket. A datagram waits for others only while the
- * servers have earlier work of this edge, so one or two clients never wait.
+ * At the clients' switch, batches UDP datagrams into shared log entries, and keeps their order. An
+ * entry has at most one datagram from each client socket. A datagram waits for others only while
+ * the servers are busy with this switch's earlier requests, so one or two clients never wait.
  *
- * <p>The edge joins only while the members allow that. If the servers fail at a joined entry, the
- * members hand the entry back, and each datagram is ordered alone, behind those that have come
- * meanwhile.
+ * <p>The switch batches only while the Paxos members allow batching. If a batch makes the servers
+ * fail, the members return the batch. Each of its datagrams is then ordered alone, after the
+ * datagrams that have arrived meanwhile.
  */
 public final class DatagramGathering {
 

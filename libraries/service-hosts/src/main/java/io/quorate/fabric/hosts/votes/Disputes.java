@@ -23,19 +23,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * At a client's edge switch, judges the polls in which hosts differ.
+ * At a client's switch, decides which hosts are wrong when their replies to a request differ.
  *
  * <ul>
- *   <li>A host that contradicts the agreed reply stops counting; with {@code agree: 1} it is only
- *       named. That takes a patience, in which a switch finds a restarted server and withdraws its
- *       votes.
- *   <li>It may be restarted only on the word of a majority or, if it was fed again, of an {@link
- *       Note.Voter#isOriginal original}. An original is never restarted on the word of others.
- *   <li>An original overrules any majority of hosts that were fed again, once it is certain that
- *       its server has not just restarted.
- *   <li>An unsure datagram may only be misplaced. Its host is blamed if {@link PastVotes} rules
- *       that out. The host's switch has the last word, since only members know which replies may
- *       differ.
+ *   <li>A host that contradicts the agreed reply is excluded from later votes; with {@code agree:
+ *       1} it is only reported. The decision waits one reply timeout, in which the host's switch
+ *       can notice that a server has restarted and withdraw that server's votes.
+ *   <li>An {@link Note.Voter#isOriginal original} is a host whose server has run since the first
+ *       request. An original is never restarted because other hosts contradict it. Any other host
+ *       may be restarted if a majority or an original contradicts it.
+ *   <li>An original overrules any majority of restarted hosts, once it is certain that the
+ *       original's own server has not just restarted.
+ *   <li>A differing datagram may be a late reply to another request. Its host is blamed only if
+ *       {@linkplain PastVotes earlier votes} rule that out. The host's switch makes the final
+ *       decision, since only members know which replies the user allows to differ.
  * </ul>
  */
 final class Disputes {
@@ -211,8 +212,8 @@ final class Disputes {
   }
 
   /**
-   * Tells the members the first {@code rounds} datagrams that the client has got, when the hosts'
-   * own records of that reply are uncertain.
+   * Tells the Paxos members the hash of the reply that the client got, up to {@code rounds}
+   * datagrams. Used when the hosts cannot be certain which request their datagrams answered.
    */
   private void settleUnsure(Poll poll, Source source, int rounds) {
     List<Integer> hashes = new ArrayList<>();
@@ -222,7 +223,9 @@ final class Disputes {
       // hash. Such a reply probably varies by nature, as statistics do.
       Option got = round.agreed != null || round.options.size() > 2 ? round.agreed : round.passed;
       if (got == null && site.isStepped) {
-        break; // In deterministic mode, a digest covers only the datagrams before the first gap.
+        // In deterministic mode, a reply's hash covers only the datagrams before the first missing
+        // one.
+        break;
       }
       if (got != null && !round.isRepeated) {
         hashes.add(ReplyDigest.hash(got.payload));
@@ -266,8 +269,9 @@ final class Disputes {
   }
 
   /**
-   * Reports the hosts that differ from the agreed datagram, if no late reply can explain that.
-   * Restarted hosts cannot put an original in doubt.
+   * Reports each host whose datagram differs from the agreed one, unless a late reply can explain
+   * the difference. A host that has never restarted is reported only if another such host has sent
+   * the agreed datagram.
    */
   private void doubt(Poll poll, Round round, Option right) {
     boolean isMajority = isMajority(round, right);
@@ -292,7 +296,10 @@ final class Disputes {
     return 2 * (right.hosts.cardinality() + outvoted) > round.voted.cardinality() + outvoted;
   }
 
-  /** {@code isMajority} and {@code hasOriginal} describe the hosts that contradict this host. */
+  /**
+   * Builds the report that a host was outvoted. The flags say whether the hosts that contradict it
+   * are a majority, and whether one of them has run since the first request.
+   */
   private Note.Outvoted verdict(
       int host, Poll poll, boolean isMajority, boolean hasOriginal, Difference difference) {
     boolean mayRestart = hasOriginal == electorate.isOriginal(host) ? isMajority : hasOriginal;

@@ -13,7 +13,9 @@ final class Electorate {
   /** By host, the offset of the latest request on which it has voted. */
   private final long[] latest;
 
-  /** By host, the offset of the first request on which it has voted since its last restart. */
+  /**
+   * For each host, the log offset of the first request that it has answered since its last restart.
+   */
   private final long[] first;
 
   /** Hosts whose present epoch is known to be wrong. */
@@ -61,7 +63,10 @@ final class Electorate {
     }
   }
 
-  /** True if the poll lies between the first and the latest vote of the host's present server. */
+  /**
+   * True if the request being voted on lies between the first and the latest request that the
+   * host's present server has answered.
+   */
   boolean spans(int host, Poll poll) {
     return first[host] <= poll.request && poll.request <= latest[host];
   }

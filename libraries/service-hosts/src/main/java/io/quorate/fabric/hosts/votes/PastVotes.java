@@ -8,17 +8,17 @@ import java.util.SequencedCollection;
 import java.util.stream.Stream;
 
 /**
- * Compares hosts over all polls that an edge remembers, where one poll cannot show which host is
- * right.
+ * Compares hosts by their replies to all recent requests, for cases in which the replies to a
+ * single request cannot show which host is right.
  *
- * @param polls a view of the edge's polls, oldest first
+ * @param polls the votes that the client's switch remembers, one for each request, oldest first
  */
 record PastVotes(SequencedCollection<Poll> polls, Electorate electorate) {
 
   /**
-   * True if a host has sent its own datagram in place of the right one, and no late reply explains
-   * that. The host has then sent its own datagram more often than every host of the right option,
-   * and the right datagram less often than one of those hosts.
+   * True if a host has sent a wrong datagram in place of the agreed one, and no late reply explains
+   * that. The test: over recent requests, the host has sent the wrong datagram more often than each
+   * agreeing host, and the agreed datagram less often than some agreeing host.
    */
   boolean hasReplaced(int host, Poll poll, Option own, Option right) {
     return right.hosts.stream().allMatch(other -> surplus(host, other, poll, own.payload) > 0)
@@ -26,11 +26,12 @@ record PastVotes(SequencedCollection<Poll> polls, Electorate electorate) {
   }
 
   /**
-   * How many more copies of a datagram one host has sent to the poll's socket than another host.
-   * Only the requests count that the present servers of both hosts have reached.
+   * How many more copies of a datagram one host has sent to a client's socket than another host
+   * has. Only requests that the present servers of both hosts have reached are counted.
    */
   private int surplus(int host, int other, Poll judged, byte[] payload) {
-    // The judged poll is no longer among the polls if the edge is about to forget that poll.
+    // Add the disputed request's votes explicitly. If the switch is about to forget that request,
+    // it has already removed those votes from its list of recent ones.
     return Stream.concat(Stream.of(judged), polls.stream().filter(poll -> poll != judged))
         .filter(poll -> poll.socket == judged.socket)
         .filter(poll -> electorate.spans(host, poll) && electorate.spans(other, poll))
@@ -42,8 +43,8 @@ record PastVotes(SequencedCollection<Poll> polls, Electorate electorate) {
   }
 
   /**
-   * Ranks two groups of hosts by the latest datagram that a client has got from only one of the
-   * groups. The result is positive if that group is the first, and 0 without such a datagram.
+   * Breaks a tie between two groups of hosts. Finds the latest datagram that a client got and that
+   * only one group sent. Returns 1 if the first group sent it, -1 if the second did, and 0 if none.
    */
   int compare(BitSet one, BitSet other) {
     for (Poll poll : polls.reversed()) {

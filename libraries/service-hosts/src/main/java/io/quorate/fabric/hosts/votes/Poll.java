@@ -105,7 +105,10 @@ final class Poll {
   /** True if the hosts were split between exactly two datagrams, and neither had a majority. */
   boolean isTied;
 
-  /** True once some hosts were found to have sent more datagrams than the client has got. */
+  /**
+   * True once some hosts are found to have sent more datagrams for this request than the client
+   * got.
+   */
   boolean hadSurplus;
 
   /** When it was opened, or the members were last asked for their votes. */
@@ -218,8 +221,9 @@ final class Poll {
   }
 
   /**
-   * True if an option may differ from the right one only because a lost datagram has shifted the
-   * rounds. One of its hosts has then sent the right datagram too, or its own was agreed elsewhere.
+   * True if some hosts' datagram may differ from the right one only because a loss has shifted
+   * their datagrams' positions in the reply. That is so if one of those hosts has also sent the
+   * right datagram, or if their datagram has won the vote at another position.
    */
   boolean isShifted(Option option, Option right) {
     return option.hosts.intersects(senders(right.payload)) || wasAgreed(option.payload);

@@ -18,17 +18,19 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * At a client's edge switch, passes on each datagram of a reply once a majority of the counting
- * hosts has sent it, or as many as {@code agree} says.
+ * At a client's switch, forwards each datagram of a reply once a majority of the voting hosts has
+ * sent it, or as many hosts as the setting {@code agree} demands.
  *
  * <ul>
- *   <li>A host that has not come to a request within the switch's patience stops counting, until it
- *       votes in time again.
- *   <li>A majority of hosts that were fed again waits for the vote of an {@link Voter#isOriginal
- *       original}, if one counts. {@link Disputes} judges the hosts that differ.
- *   <li>Where no majority is possible, the client gets the reply of one host. Two options wait out
- *       the patience first, in which a switch finds a restarted server and withdraws its votes. An
- *       original is preferred, and then the host whose earlier replies the clients have got.
+ *   <li>A host that has not reached a request within the reply timeout is left out of the votes,
+ *       until it votes in time again.
+ *   <li>A majority that consists of restarted hosts waits for the vote of an {@link
+ *       Voter#isOriginal original} (a host that has run since the first request), if one takes
+ *       part. {@link Disputes} decides what happens to hosts that differ.
+ *   <li>If no majority is possible, the client gets the reply of one host. With two competing
+ *       replies, the switch first waits one reply timeout, in which the votes of a server that has
+ *       restarted are withdrawn. An original is preferred, and then the host whose earlier replies
+ *       the clients got.
  * </ul>
  */
 public final class ReplyVotes {

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How hosts' replies are encoded for the majority vote in deterministic mode. Each vote is one
- * datagram of a server, with its position among the datagrams of the same step: an {@link
- * Outgoing}.
+ * datagram of a server, with its position among the datagrams sent for the same request or tick.
  */
 final class StepFormat implements VoteFormat {
 
