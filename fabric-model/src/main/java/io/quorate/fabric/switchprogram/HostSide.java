@@ -40,7 +40,10 @@ public interface HostSide {
   /** The replica goes on at this slot; {@code hasSkipped} if it never delivered some before it. */
   default void reached(long slot, boolean hasSkipped) {}
 
-  /** The replica has fetched slots below this one from another member, so they may be old. */
+  /**
+   * Reports that this switch's replica has caught up to a slot by fetching from another member. The
+   * requests in the fetched slots may have been ordered long ago.
+   */
   default void fetchedBelow(long slot) {}
 
   /**

@@ -2,7 +2,6 @@ package io.quorate.fabric.run;
 
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.breach.Invariant;
-import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.packet.Ipv4;
