@@ -29,7 +29,7 @@ enum { ROUTINE_PROCESSES = 4 };
 
 /*
  * How long a starting server may be idle before it binds its port. A server that waits longer is
- * stopped with an error. The shorter limit applies if the server has no timer to wake it.
+ * stopped with an error. There are two limits: one for a server with a timer, and one without.
  */
 #define UNBOUND_MAX (40 * SECOND)
 #define UNBOUND_WITHOUT_TIMER_MAX (10 * SECOND)

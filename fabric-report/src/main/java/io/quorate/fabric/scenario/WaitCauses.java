@@ -241,8 +241,8 @@ public final class WaitCauses {
   }
 
   /**
-   * True if a condition for serving clients holds under these faults. {@code noticed} tells whether
-   * the switches have detected that a fault has cut a link.
+   * True if the given faults leave intact one thing that clients need, such as a quorum. The
+   * switches route around a cut link only if {@code noticed} says that they have detected the cut.
    */
   private boolean isMet(
       Need need, Period period, List<TimedFault> faults, BiPredicate<TimedFault, Link> noticed) {

@@ -122,8 +122,8 @@ final class Maintenance {
   }
 
   /**
-   * Periodically simulates an operator who restarts the switches' processes. A restart of the
-   * servers from saved files may be set to wait until each switch's process starts again.
+   * Simulates the operator's {@code live up} after a {@code live stop}. The stop has saved the
+   * servers' files, and new servers start from those files only once each switch has restarted.
    */
   private void attend() {
     for (SimulatedInstance each : running()) {

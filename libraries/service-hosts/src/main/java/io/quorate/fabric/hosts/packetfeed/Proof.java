@@ -169,9 +169,9 @@ final class Proof {
                 || (tied.hasReply() && datagrams.take(reply.sent, tied, oldestOpen()))
             : !reply.isShort();
     reply.sent.isAwaited &= !isFound;
-    // The recorded reply may have been found among identical datagrams that the server sent for an
-    // earlier request. So count this request as fully answered only if the recorded reply is known
-    // to belong to this request, and the server has sent enough datagrams for this request.
+    // In a replay, an earlier request may have had the same reply as this request, and that reply
+    // may have passed the check. This request's own reply is then still on its way. So the request
+    // is complete only if its recorded match was sure, and its own datagrams have all arrived.
     reply.sent.isComplete = isFound && reply.digest.isBinding() && !reply.isShort();
     return isFound;
   }

@@ -265,8 +265,8 @@ public final class SavedStates {
     }
     if (hasUnusedFiles) {
       hasUnusedFiles = false;
-      // Delete all server snapshots from before the last restart of all servers from saved files.
-      // Process images are deleted even if the service no longer uses them.
+      // Delete every saved state from before the last restart of all servers from files. That
+      // includes old process images, also if the service has turned images off since.
       files.names().stream()
           .filter(each -> named(each).offset() > 0 && named(each).offset() <= base)
           .forEach(files::delete);
