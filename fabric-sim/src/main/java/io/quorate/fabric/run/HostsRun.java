@@ -280,7 +280,8 @@ final class HostsRun {
    * after the host's replies could not be verified. Returns 0 if no repetition is expected.
    */
   long doubtNs() {
-    return (mayLeaveDoubt() || ofHosts.replays.hasSpoiled()) && count(HostEvent.Kind.UNPROVEN) > 0
+    long failures = count(HostEvent.Kind.UNPROVEN) + count(HostEvent.Kind.IN_DOUBT);
+    return (mayLeaveDoubt() || ofHosts.replays.hasSpoiled()) && failures > 0
         ? DOUBT_PATIENCES * ServiceHosts.patienceNs(serviceFabric.group())
         : 0;
   }
@@ -385,6 +386,7 @@ final class HostsRun {
                     List.of(
                             HostEvent.Kind.CONTRADICTED,
                             HostEvent.Kind.UNPROVEN,
+                            HostEvent.Kind.IN_DOUBT,
                             HostEvent.Kind.KEPT_OUT,
                             HostEvent.Kind.SKIPPED,
                             HostEvent.Kind.SPLIT,

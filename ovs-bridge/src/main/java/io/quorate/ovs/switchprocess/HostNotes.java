@@ -58,7 +58,8 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
     public boolean isFinding() {
       return switch (kind) {
         case CONTRADICTED, UNPROVEN, SPLIT, RESTARTED -> true;
-        case KEPT_OUT,
+        case IN_DOUBT,
+            KEPT_OUT,
             UNCHECKED,
             LOG_FULL,
             OTHER_PORT,

@@ -41,6 +41,8 @@ final class HostVerdictTest {
           SPLIT        | '' | at: 1s, link-down: S1-S2                      | true
           VARIED       | '' | at: 1s, crash: S1                             | false
           MISSED       | h1 | at: 1s, crash: S1                             | false
+          UNPROVEN     | h1 | at: 1s, crash: S1                             | true
+          IN_DOUBT     | h1 | at: 1s, crash: S1                             | false
           """)
   void onlyAnEarlierFaultOfTheHostOrItsLinkExplainsAFinding(
       HostEvent.Kind kind, String host, String fault, boolean isViolation) {

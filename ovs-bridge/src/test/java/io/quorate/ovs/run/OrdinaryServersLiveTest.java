@@ -140,6 +140,10 @@ final class OrdinaryServersLiveTest {
     return of.processes.notes(0).events().stream().filter(each -> each.kind() == kind).count();
   }
 
+  private static long failedProofs(TestFabric of) {
+    return count(of, Kind.UNPROVEN) + count(of, Kind.IN_DOUBT);
+  }
+
   /** Kills the server as a crash would, so that Quorate starts the next. */
   private static void crash(TestFabric of, String host) {
     assertThat(new ServerRequest.Faults(host, true, false).send(of.live.runDirectory())).isEmpty();
@@ -182,11 +186,10 @@ final class OrdinaryServersLiveTest {
     assertThat(ask(client, "get")).isEqualTo("0");
     send(client, "quiet");
     assertThat(ask(client, "until " + expiry)).isEqualTo("done");
-    Files.createFile(expiry);
+    Files.createFile(expiry); // A slow host may refuse the write even now, and must not answer.
 
     crash(fabric, "h1");
-    Patience.until(
-        "h1 is not judged", () -> count(fabric, Kind.UNPROVEN) + count(fabric, Kind.BACK) > 0);
+    Patience.until("h1 is not judged", () -> failedProofs(fabric) + count(fabric, Kind.BACK) > 0);
 
     assertThat(count(fabric, Kind.BACK)).isZero();
     assertThat(ask(client, "get")).isEqualTo("2");
@@ -292,7 +295,7 @@ final class OrdinaryServersLiveTest {
     Patience.until("h3 is not back", () -> status(fabric, "h3").hasAll());
     assertThat(former).hasSizeGreaterThan(3).noneMatch(RunningProcess::isAlive);
     assertThat(ask(client, "get")).isEqualTo("1");
-    assertThat(count(fabric, Kind.CONTRADICTED) + count(fabric, Kind.UNPROVEN)).isZero();
+    assertThat(count(fabric, Kind.CONTRADICTED) + failedProofs(fabric)).isZero();
   }
 
   private void listenOnTcpAlone(String host) throws IOException {
@@ -356,9 +359,8 @@ final class OrdinaryServersLiveTest {
 
     crash(fabric, "h3");
 
-    Patience.until(
-        "h3 is not back", () -> count(fabric, Kind.BACK) + count(fabric, Kind.UNPROVEN) > 0);
-    assertThat(count(fabric, Kind.UNPROVEN)).isZero();
+    Patience.until("h3 is not back", () -> count(fabric, Kind.BACK) + failedProofs(fabric) > 0);
+    assertThat(failedProofs(fabric)).isZero();
   }
 
   @Tag("long")

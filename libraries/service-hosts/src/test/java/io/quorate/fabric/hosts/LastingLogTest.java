@@ -156,7 +156,7 @@ final class LastingLogTest {
     rack.node("S3").damage("copying");
 
     assertNothingIsLost();
-    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    assertThat(rack.failedProofs()).isEmpty();
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.quorate.fabric.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,7 +40,7 @@ class LateRepliesTest {
     h1.restart();
     rack.run(8_000);
 
-    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    assertThat(rack.failedProofs()).isEmpty();
     rack.assertAllInStep();
   }
 
@@ -162,7 +161,7 @@ class LateRepliesTest {
     h1.flush();
     rack.run(15_000);
 
-    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    assertThat(rack.failedProofs()).isEmpty();
     rack.assertAllInStep();
   }
 
@@ -178,7 +177,7 @@ class LateRepliesTest {
     rack.node("S1").start();
     rack.run(15_000);
 
-    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    assertThat(rack.failedProofs()).isEmpty();
     assertThat(rack.status("h1").hasAll()).isTrue();
   }
 }

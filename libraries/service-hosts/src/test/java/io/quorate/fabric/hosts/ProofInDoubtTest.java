@@ -180,7 +180,7 @@ class ProofInDoubtTest {
     h1.loses = _ -> false;
 
     assertH1ComesBack();
-    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    assertThat(rack.failedProofs()).isEmpty();
   }
 
   @Test

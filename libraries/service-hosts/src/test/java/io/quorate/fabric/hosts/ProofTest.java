@@ -82,7 +82,7 @@ class ProofTest {
 
     restartAndWait("h1");
 
-    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    assertThat(rack.failedProofs()).isEmpty();
     assertThat(rack.status("h1").hasAll()).isTrue();
   }
 
@@ -456,7 +456,7 @@ class ProofTest {
 
     restartAndWait("h2");
 
-    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    assertThat(rack.failedProofs()).isEmpty();
     assertThat(rack.status("h2").hasAll()).isTrue();
   }
 
@@ -475,7 +475,7 @@ class ProofTest {
     rack.server("h2").restart();
     rack.runUntil(() -> !rack.server("h2").handled.isEmpty());
     rack.run(60);
-    assertThat(rack.events(Kind.UNPROVEN)).isEmpty();
+    assertThat(rack.failedProofs()).isEmpty();
     rack.node("S2").start();
     rack.run(15_000);
 

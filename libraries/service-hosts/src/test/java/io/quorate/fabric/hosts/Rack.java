@@ -44,6 +44,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -177,6 +178,13 @@ final class Rack {
 
   List<String> events(HostEvent.Kind kind) {
     return events.stream().filter(each -> each.kind() == kind).map(HostEvent::text).toList();
+  }
+
+  /** The events of hosts that have failed a proof, or were in doubt. */
+  List<String> failedProofs() {
+    return Stream.of(HostEvent.Kind.UNPROVEN, HostEvent.Kind.IN_DOUBT)
+        .flatMap(kind -> events(kind).stream())
+        .toList();
   }
 
   int count(HostOutput.Count what) {

@@ -56,7 +56,7 @@ class StalledLinksTest {
     all.getFirst().restart();
     rack.run(10_000);
 
-    assertThat(rack.events(Kind.UNPROVEN)).as("seed " + seed).isEmpty();
+    assertThat(rack.failedProofs()).as("seed " + seed).isEmpty();
     assertThat(rack.events(Kind.CONTRADICTED)).as("seed " + seed).isEmpty();
     rack.assertAllInStep();
   }

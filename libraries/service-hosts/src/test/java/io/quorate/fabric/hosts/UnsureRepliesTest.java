@@ -47,6 +47,17 @@ class UnsureRepliesTest {
     assertThat(rack.ask("write")).containsExactly("done");
   }
 
+  private void assertH2MustReplay() {
+    rack.run(3_000);
+    assertThat(rack.events(Kind.IN_DOUBT)).singleElement().asString().startsWith("h2 answered");
+  }
+
+  private void assertNoHostIsBlamed() {
+    rack.run(5_000);
+    assertThat(rack.failedProofs()).isEmpty();
+    assertThat(rack.events(Kind.CONTRADICTED)).isEmpty();
+  }
+
   @Test
   void aHostThatHasRefusedAnAcknowledgedWriteDoesNotAnswerAlone() {
     refuseAWriteOn("h2");
@@ -54,7 +65,9 @@ class UnsureRepliesTest {
     rack.node("S3").isOff = true;
 
     assertThat(rack.ask("get")).isEmpty();
-    assertThat(rack.events(Kind.CONTRADICTED)).singleElement().asString().startsWith("h2 answered");
+    refusing.clear();
+    assertThat(rack.ask("write")).isEmpty();
+    assertH2MustReplay();
   }
 
   @ParameterizedTest
@@ -76,7 +89,7 @@ class UnsureRepliesTest {
     rack.losesNote = note -> note instanceof Note.Vote vote && vote.request() == 0 && isOfH1(vote);
     refuseAWriteOn("h2");
 
-    assertThat(rack.events(Kind.CONTRADICTED)).singleElement().asString().startsWith("h2 answered");
+    assertH2MustReplay();
   }
 
   private static boolean isOfH1(Note.Vote vote) {
@@ -103,12 +116,13 @@ class UnsureRepliesTest {
     rack.started().ask("add");
     Stream.of("h2", "h3").map(rack::server).forEach(Server::restart);
     rack.runUntil(() -> rack.events(Kind.BACK).size() == 2);
+    rack.ask("get"); // The edge counts a restarted host from its first vote.
     rack.ask("quiet");
     refusing.addAll(List.of("h2", "h3"));
 
     rack.ask("write");
 
-    assertThat(rack.status("h1").state()).isEqualTo(State.IN_STEP);
+    assertNoHostIsBlamed();
   }
 
   @Test
@@ -116,7 +130,7 @@ class UnsureRepliesTest {
     rack.mayDiffer = Pattern.compile("write");
     refuseAWriteOn("h2");
 
-    assertThat(rack.events(Kind.CONTRADICTED)).isEmpty();
+    assertNoHostIsBlamed();
     rack.assertAllInStep();
   }
 
@@ -134,7 +148,36 @@ class UnsureRepliesTest {
       rack.run(200);
     }
 
-    assertThat(rack.events(Kind.CONTRADICTED)).isEmpty();
+    assertNoHostIsBlamed();
+  }
+
+  @Test
+  void aPromptHostIsNotBlamedIfItsVoteIsLostAndTheOthersAreLate() {
+    rack.started();
+    List<Server> late = List.of(rack.server("h1"), rack.server("h3"));
+    late.forEach(each -> each.loses = text -> text.startsWith("="));
+    rack.losesNote = Note.Vote.class::isInstance;
+    rack.ask("add");
+    rack.losesNote = _ -> false;
+    rack.send("add");
+    rack.run(70);
+    for (String reply : List.of("=1", "=2")) {
+      late.forEach(each -> each.loses = _ -> false);
+      late.forEach(each -> each.send(7_000, 4_000, reply));
+      rack.run(1_000);
+    }
+
+    assertThat(rack.replies).containsExactly("=1", "=2");
+    assertNoHostIsBlamed();
+  }
+
+  @Test
+  void theDemandForAReplayIsRepeated() {
+    int[] lost = {0};
+    rack.losesNote = note -> note instanceof Note.Doubted && lost[0]++ == 0;
+    refuseAWriteOn("h2");
+
+    assertH2MustReplay();
   }
 
   @Test
@@ -148,7 +191,7 @@ class UnsureRepliesTest {
     rack.run(1_000);
 
     assertThat(rack.replies).containsExactly("=2");
-    assertThat(rack.events(Kind.CONTRADICTED)).isEmpty();
+    assertNoHostIsBlamed();
   }
 
   @ParameterizedTest

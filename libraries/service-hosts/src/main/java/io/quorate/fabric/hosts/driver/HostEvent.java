@@ -23,6 +23,11 @@ public record HostEvent(Kind kind, String host, String text, List<String> dump) 
     CONTRADICTED,
     /** A host that was fed old requests did not give a reply that a client had got. */
     UNPROVEN,
+    /**
+     * A host seems to lack a reply that a client has got, but that reply may have been late or
+     * lost. The host's next replay decides.
+     */
+    IN_DOUBT,
     /** A host neither counts nor is restarted any more. */
     KEPT_OUT,
     /** Most replies have no majority, or a proof cannot judge replies that differ. */

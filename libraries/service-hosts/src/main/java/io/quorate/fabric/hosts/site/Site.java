@@ -124,6 +124,11 @@ public final class Site {
     }
   }
 
+  /** Sends a note to the switch of the service host with this index. */
+  public void toMemberOf(int host, Note note) {
+    output.toMember(fabric.group().node(hosts.get(host).attachedTo()), note.encode());
+  }
+
   public void toAllMembers(Note note) {
     byte[] bytes = note.encode();
     for (int member = 1; member <= members; member++) {

@@ -50,9 +50,10 @@ final class WrongReplies {
     }
     saves.distrust();
     String replies = verdict.replies().text(verdict.isMajority() ? "a majority" : "other hosts");
+    String why = "answered " + request + " with " + replies + feed.likelyCause();
     life.spoilOrKeep(
-        Kind.CONTRADICTED,
-        "answered " + request + " with " + replies + feed.likelyCause(),
+        isUnsure ? Kind.IN_DOUBT : Kind.CONTRADICTED,
+        isUnsure ? why + ", and must replay the log" : why,
         verdict.mayRestart());
     if (life.phase() == Phase.WRONG) {
       calls.backoff.extend();
@@ -86,7 +87,9 @@ final class WrongReplies {
                 ? ", as if that reply were late, or its server not deterministic"
                 : ", as if its server were not deterministic";
     boolean mayRestart = !voter.isOriginal() || failure.kind() == Feed.Failure.Kind.MISSING;
-    life.spoilOrKeep(Kind.UNPROVEN, failure.describe() + cause, mayRestart);
+    boolean isInDoubt = failure.kind() == Feed.Failure.Kind.MISSING;
+    life.spoilOrKeep(
+        isInDoubt ? Kind.IN_DOUBT : Kind.UNPROVEN, failure.describe() + cause, mayRestart);
     if (life.phase() == Phase.WRONG) {
       calls.backoff.extend();
     }

@@ -34,9 +34,7 @@ import org.jspecify.annotations.Nullable;
  *       may be restarted if a majority or an original contradicts it.
  *   <li>An original overrules any majority of restarted hosts, once it is certain that the
  *       original's own server has not just restarted.
- *   <li>A differing datagram may be a late reply to another request. Its host is blamed only if
- *       {@linkplain PastVotes earlier votes} rule that out. The host's switch makes the final
- *       decision, since only members know which replies the user allows to differ.
+ *   <li>A differing datagram that may be a late reply to another request is left to {@link Doubts}.
  * </ul>
  */
 final class Disputes {
@@ -56,7 +54,7 @@ final class Disputes {
   private final Site site;
   private final VoteFormat format;
   private final Electorate electorate;
-  private final PastVotes past;
+  private final Doubts doubts;
   private final IntConsumer withdraw;
 
   /** The polls in which a host differs from the agreed reply, or that few hosts know. */
@@ -77,11 +75,11 @@ final class Disputes {
 
   /** {@code withdraw} takes a host's votes out of all polls. */
   Disputes(
-      Site site, VoteFormat format, Electorate electorate, PastVotes past, IntConsumer withdraw) {
+      Site site, VoteFormat format, Electorate electorate, Doubts doubts, IntConsumer withdraw) {
     this.site = site;
     this.format = format;
     this.electorate = electorate;
-    this.past = past;
+    this.doubts = doubts;
     this.withdraw = withdraw;
   }
 
@@ -249,7 +247,10 @@ final class Disputes {
   }
 
   private void accuse(Poll poll, Round round, Option right, IntPredicate among) {
-    boolean isMajority = isMajority(round, right);
+    // A host that was outvoted in another poll still counts here, as if this poll had come first.
+    int outvoted = electorate.outvotedAmong(right.senders);
+    boolean isMajority =
+        2 * (right.hosts.cardinality() + outvoted) > round.voted.cardinality() + outvoted;
     boolean hasOriginal = electorate.hasOriginal(poll.sure(right.hosts));
     String others = isMajority ? "a majority" : names(right);
     for (Option each : List.copyOf(round.options)) {
@@ -259,52 +260,34 @@ final class Disputes {
       }
       Difference difference = format.difference(each.payload, right.payload);
       for (int host : wrong.stream().filter(among).toArray()) {
+        boolean mayRestart = hasOriginal == electorate.isOriginal(host) ? isMajority : hasOriginal;
         if (site.fabric.service().agree() == 1) {
           name(host, poll, difference.text(others));
         } else {
-          exclude(verdict(host, poll, isMajority, hasOriginal, difference));
+          exclude(
+              new Note.Outvoted(
+                  electorate.voter(host), poll.request, mayRestart, isMajority, difference));
         }
       }
     }
   }
 
   /**
-   * Reports each host whose datagram differs from the agreed one, unless a late reply can explain
-   * the difference. A host that has never restarted is reported only if another such host has sent
-   * the agreed datagram.
+   * Puts each host in doubt whose datagram differs from the agreed one. A host that has never
+   * restarted is spared unless another such host has sent the agreed datagram.
    */
   private void doubt(Poll poll, Round round, Option right) {
-    boolean isMajority = isMajority(round, right);
-    boolean hasOriginal = electorate.hasOriginal(right.hosts);
+    boolean hasOriginal = electorate.hasOriginal(right.senders);
     for (Option each : round.options) {
-      if (poll.isShifted(each, right)) {
-        continue;
-      }
       for (int host : each.hosts.stream().toArray()) {
-        if ((hasOriginal || !electorate.isOriginal(host))
-            && past.hasReplaced(host, poll, each, right)) {
+        if (each != right && (hasOriginal || !electorate.isOriginal(host))) {
           Difference difference = format.difference(each.payload, right.payload);
-          tell(host, new Note.Doubted(verdict(host, poll, isMajority, hasOriginal, difference)));
+          Note.Outvoted verdict =
+              new Note.Outvoted(electorate.voter(host), poll.request, true, false, difference);
+          doubts.raise(verdict, poll, each, right);
         }
       }
     }
-  }
-
-  /** A host that was outvoted in another poll still counts here, as if this poll had come first. */
-  private boolean isMajority(Round round, Option right) {
-    int outvoted = electorate.outvotedAmong(right.senders);
-    return 2 * (right.hosts.cardinality() + outvoted) > round.voted.cardinality() + outvoted;
-  }
-
-  /**
-   * Builds the report that a host was outvoted. The flags say whether the hosts that contradict it
-   * are a majority, and whether one of them has run since the first request.
-   */
-  private Note.Outvoted verdict(
-      int host, Poll poll, boolean isMajority, boolean hasOriginal, Difference difference) {
-    boolean mayRestart = hasOriginal == electorate.isOriginal(host) ? isMajority : hasOriginal;
-    return new Note.Outvoted(
-        electorate.voter(host), poll.request, mayRestart, isMajority, difference);
   }
 
   /** With {@code agree: 1} any host's reply is good, so one that differs keeps its place. */
@@ -325,13 +308,8 @@ final class Disputes {
 
   void tell(Note.@Nullable Outvoted verdict) {
     if (verdict != null) {
-      tell(verdict.voter().host(), verdict);
+      site.toMemberOf(verdict.voter().host(), verdict);
     }
-  }
-
-  private void tell(int host, Note note) {
-    String at = site.hosts.get(host).attachedTo();
-    site.output.toMember(site.fabric.group().node(at), note.encode());
   }
 
   /** Shows a host that has failed its proof how its datagram differs from the client's. */

@@ -237,6 +237,16 @@ final class Poll {
         .anyMatch(each -> each != null && Arrays.equals(each.payload, payload));
   }
 
+  /** True if one host has sent more copies of a datagram for this request than another host. */
+  boolean hasMore(int host, int other, byte[] payload) {
+    return rounds.stream()
+            .flatMap(round -> round.options.stream())
+            .filter(each -> Arrays.equals(each.payload, payload))
+            .mapToInt(each -> Boolean.compare(each.senders.get(host), each.senders.get(other)))
+            .sum()
+        > 0;
+  }
+
   /** Those of these hosts whose votes can be held against them, or against others. */
   BitSet sure(BitSet hosts) {
     BitSet sure = (BitSet) hosts.clone();

@@ -10,6 +10,7 @@ import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.votes.Poll.Option;
 import io.quorate.fabric.hosts.votes.Poll.Round;
 import io.quorate.fabric.stream.StreamEdge;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class ReplyVotes {
   private final Electorate electorate;
   private final Disputes disputes;
   private final ReplyOutlet outlet;
-  private final PastVotes past;
+  private final Doubts doubts;
 
   /** By the request's offset, oldest first. */
   private final LinkedHashMap<Long, Poll> polls = new LinkedHashMap<>();
@@ -76,8 +77,8 @@ public final class ReplyVotes {
     this.service = site.fabric.service();
     this.electorate = new Electorate(site.hosts.size());
     this.mark = new AnsweredMark(site, answeredRegister);
-    this.past = new PastVotes(polls.sequencedValues(), electorate);
-    this.disputes = new Disputes(site, format, electorate, past, this::withdraw);
+    this.doubts = new Doubts(site, electorate, polls.values());
+    this.disputes = new Disputes(site, format, electorate, doubts, this::withdraw);
     this.outlet = new ReplyOutlet(site, format, answeredRegister);
     this.streams = outlet.streams;
     HostSetup.Deterministic sources = site.setup.deterministic();
@@ -157,6 +158,7 @@ public final class ReplyVotes {
       answered.add(poll.number);
     }
     disputes.close(poll);
+    doubts.close(poll);
     if (timed.remove(poll) && poll.isOpen()) {
       site.output.count(Count.UNDECIDED_REPLY);
     }
@@ -204,6 +206,7 @@ public final class ReplyVotes {
       }
     }
     long dueNs = Math.min(disputes.pump(), Math.min(format.askForVotes(timed), mark.pump()));
+    dueNs = Math.min(dueNs, doubts.pump());
     return timed.isEmpty() ? dueNs : Math.min(dueNs, timed.getFirst().openedNs + site.patienceNs);
   }
 
@@ -252,6 +255,9 @@ public final class ReplyVotes {
       if (poll.differs) {
         disputes.report(poll, round);
       }
+      return false;
+    }
+    if (doubts.covers(leading.hosts)) {
       return false;
     }
     if (!electorate.hasOriginal(leading.hosts) && service.agree() == Service.MAJORITY) {
@@ -312,7 +318,23 @@ public final class ReplyVotes {
       return byOrigin;
     }
     boolean isTie = bySize == 0 && round.options.size() == 2;
-    return isTie ? past.compare(one.hosts, other.hosts) : bySize;
+    return isTie ? breakTie(one.hosts, other.hosts) : bySize;
+  }
+
+  /**
+   * Finds the latest datagram that a client has got from only one of two groups of hosts. Returns 1
+   * if the first group has sent that datagram, -1 if the second has, and 0 if there is none.
+   */
+  private int breakTie(BitSet one, BitSet other) {
+    for (Poll poll : polls.sequencedValues().reversed()) {
+      for (Round round : poll.rounds) {
+        Option got = round.passed;
+        if (got != null && got.senders.intersects(one) != got.senders.intersects(other)) {
+          return got.senders.intersects(one) ? 1 : -1;
+        }
+      }
+    }
+    return 0;
   }
 
   private void pass(Poll poll, Option option) {
