@@ -176,8 +176,43 @@ class UnsureRepliesTest {
     int[] lost = {0};
     rack.losesNote = note -> note instanceof Note.Doubted && lost[0]++ == 0;
     refuseAWriteOn("h2");
+    refusing.clear();
+    rack.run(10_000);
+
+    rack.ask("write");
 
     assertH2MustReplay();
+  }
+
+  @Test
+  void aHostInDoubtKeepsItsDataIfTheOthersHaveRestarted() {
+    refuseAWriteOn("h2");
+    Stream.of("h1", "h3").map(rack::server).forEach(Server::restart);
+
+    rack.run(10_000);
+
+    assertThat(rack.status("h2").state()).isEqualTo(State.KEPT_OUT);
+    assertThat(rack.server("h2").starts).isOne();
+    assertThat(rack.ask("get")).containsExactly("=3");
+  }
+
+  @Test
+  void ifEachHostDiffersInTurnOneKeepsItsServer() {
+    rack.started();
+    List<String> hosts = List.of("h1", "h2", "h3");
+    for (int index = 0; index < hosts.size(); index++) {
+      refusing.clear();
+      refusing.add(hosts.get(index));
+      rack.send(4_000 + index, "quiet");
+      rack.send(4_000 + index, "write");
+      rack.run(333);
+    }
+
+    rack.run(4_000);
+
+    assertThat(rack.events(Kind.IN_DOUBT)).hasSize(2);
+    assertThat(rack.server("h3").starts).isOne();
+    assertThat(rack.status("h3").state()).isEqualTo(State.IN_STEP);
   }
 
   @Test

@@ -50,10 +50,9 @@ final class WrongReplies {
     }
     saves.distrust();
     String replies = verdict.replies().text(verdict.isMajority() ? "a majority" : "other hosts");
-    String why = "answered " + request + " with " + replies + feed.likelyCause();
     life.spoilOrKeep(
         isUnsure ? Kind.IN_DOUBT : Kind.CONTRADICTED,
-        isUnsure ? why + ", and must replay the log" : why,
+        "answered " + request + " with " + replies + feed.likelyCause(),
         verdict.mayRestart());
     if (life.phase() == Phase.WRONG) {
       calls.backoff.extend();

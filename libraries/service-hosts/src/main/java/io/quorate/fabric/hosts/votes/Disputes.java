@@ -281,10 +281,7 @@ final class Disputes {
     for (Option each : round.options) {
       for (int host : each.hosts.stream().toArray()) {
         if (each != right && (hasOriginal || !electorate.isOriginal(host))) {
-          Difference difference = format.difference(each.payload, right.payload);
-          Note.Outvoted verdict =
-              new Note.Outvoted(electorate.voter(host), poll.request, true, false, difference);
-          doubts.raise(verdict, poll, each, right);
+          doubts.raise(host, poll, each, right);
         }
       }
     }

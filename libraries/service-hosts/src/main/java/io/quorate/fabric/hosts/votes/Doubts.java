@@ -1,7 +1,9 @@
 package io.quorate.fabric.hosts.votes;
 
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.site.Difference;
 import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.Note.Voter;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.votes.Poll.Option;
 import java.util.ArrayList;
@@ -17,31 +19,42 @@ import java.util.List;
  */
 final class Doubts {
 
-  private static final int OPEN_MAX = 64;
+  private static final int OPEN_PER_HOST_MAX = 16;
 
-  /** The note that demands a replay may be lost, so the host's switch gets it this many times. */
+  /**
+   * How often a host's switch is asked to replay the host. A request may be lost. A switch that
+   * ignores them all knows that the user lets the reply differ.
+   */
   private static final int REPORTS = 3;
 
   /** In one poll, a host has sent the datagram {@code own}, and the client has got {@code got}. */
   private final class Doubt {
-    final Note.Outvoted verdict;
+    final Voter voter;
     final int host;
     final Poll disputed;
     final Option own;
     final Option got;
+
+    /** The hosts that have sent the client's datagram, and have not been told to replay since. */
+    final List<Voter> witnesses = new ArrayList<>();
+
     long dueNs = site.nowNs() + site.lateNs;
+    long reportedNs;
     int reports;
 
-    Doubt(Note.Outvoted verdict, Poll disputed, Option own, Option got) {
-      this.verdict = verdict;
-      this.host = verdict.voter().host();
+    Doubt(int host, Poll disputed, Option own, Option got) {
+      this.voter = electorate.voter(host);
+      this.host = host;
       this.disputed = disputed;
       this.own = own;
       this.got = got;
+      got.senders.stream().mapToObj(electorate::voter).forEach(witnesses::add);
     }
 
     boolean stands() {
-      return electorate.admits(verdict.voter()) && polls.stream().noneMatch(this::isExplainedBy);
+      return electorate.admits(voter)
+          && !witnesses.isEmpty()
+          && polls.stream().noneMatch(this::isExplainedBy);
     }
 
     /**
@@ -52,7 +65,9 @@ final class Doubts {
       if (poll == disputed) {
         return poll.isShifted(own, got);
       }
-      if (poll.socket != disputed.socket || !electorate.spans(host, poll)) {
+      if (poll.socket != disputed.socket
+          || Math.abs(poll.openedNs - disputed.openedNs) > site.lateNs
+          || !electorate.spans(host, poll)) {
         return false;
       }
       List<Integer> others =
@@ -60,6 +75,12 @@ final class Doubts {
       return !others.isEmpty()
           && (others.stream().anyMatch(each -> poll.hasMore(each, host, own.payload))
               || others.stream().allMatch(each -> poll.hasMore(host, each, got.payload)));
+    }
+
+    /** A restart must not erase the last copy of the data, so a witness must still have its own. */
+    boolean mayRestart() {
+      return witnesses.stream()
+          .anyMatch(each -> electorate.admits(each) && (each.isOriginal() || !voter.isOriginal()));
     }
   }
 
@@ -76,23 +97,31 @@ final class Doubts {
   }
 
   /** Begins to follow a host that has sent {@code own} where the client has got {@code got}. */
-  void raise(Note.Outvoted verdict, Poll poll, Option own, Option got) {
-    Doubt doubt = new Doubt(verdict, poll, own, got);
-    if (open.stream().anyMatch(each -> each.own == own && each.host == doubt.host)) {
+  void raise(int host, Poll poll, Option own, Option got) {
+    List<Doubt> earlier = open.stream().filter(each -> each.host == host).toList();
+    if (earlier.stream().anyMatch(each -> each.own == own)) {
       return;
     }
-    if (open.size() == OPEN_MAX) {
+    Doubt doubt = new Doubt(host, poll, own, got);
+    if (earlier.size() == OPEN_PER_HOST_MAX) {
       site.output.count(Count.DIFFERING_REPLIES);
     } else if (doubt.stands()) {
       open.add(doubt);
     }
   }
 
+  /** A host has voted. If its switch was told to replay the host, that switch is told again. */
+  void voted(int host) {
+    for (Doubt each : open) {
+      if (each.host == host && each.reports > 0) {
+        each.dueNs = each.reportedNs + site.patienceNs;
+      }
+    }
+  }
+
   /** Takes a last look at the votes on a request, which the switch is about to forget. */
   void close(Poll poll) {
-    if (!open.isEmpty()) {
-      open.removeIf(each -> each.isExplainedBy(poll));
-    }
+    open.removeIf(each -> each.isExplainedBy(poll));
   }
 
   /** True if each of these hosts is in doubt for contradicting hosts that are not among them. */
@@ -108,20 +137,28 @@ final class Doubts {
 
   /** Demands a replay for each doubt that no late reply has ended. Returns when to call again. */
   long pump() {
-    if (open.isEmpty()) {
-      return Long.MAX_VALUE;
-    }
-    long nowNs = site.nowNs();
-    open.removeIf(each -> each.dueNs <= nowNs && (each.reports == REPORTS || !each.stands()));
     long dueNs = Long.MAX_VALUE;
-    for (Doubt each : open) {
-      if (each.dueNs <= nowNs) {
-        site.toMemberOf(each.host, new Note.Doubted(each.verdict));
-        each.reports++;
-        each.dueNs = nowNs + site.patienceNs;
+    for (Doubt each : List.copyOf(open)) {
+      if (each.dueNs > site.nowNs()) {
+        dueNs = Math.min(dueNs, each.dueNs);
+      } else if (each.reports < REPORTS && each.stands()) {
+        report(each);
+      } else {
+        open.remove(each);
       }
-      dueNs = Math.min(dueNs, each.dueNs);
     }
     return dueNs;
+  }
+
+  private void report(Doubt doubt) {
+    Difference replies = Difference.of(doubt.own.payload, doubt.got.payload);
+    Note.Outvoted verdict =
+        new Note.Outvoted(doubt.voter, doubt.disputed.request, doubt.mayRestart(), false, replies);
+    site.toMemberOf(doubt.host, new Note.Doubted(verdict));
+    doubt.reports++;
+    doubt.reportedNs = site.nowNs();
+    doubt.dueNs = Long.MAX_VALUE;
+    // If all hosts contradict each other in turn, the last one stays.
+    open.forEach(each -> each.witnesses.remove(doubt.voter));
   }
 }

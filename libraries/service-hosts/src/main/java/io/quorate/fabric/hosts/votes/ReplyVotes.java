@@ -136,6 +136,7 @@ public final class ReplyVotes {
       return;
     }
     electorate.voted(voter.host(), poll.request, !isOverdue(poll));
+    doubts.voted(voter.host());
     if (vote.mayDiffer()) {
       poll.unsure.set(voter.host());
     }
