@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * On a starved machine, replies reach their switches late and are matched with later requests.
@@ -23,12 +24,27 @@ class StalledLinksTest {
   static IntStream seeds() {
     return IntStream.concat(
         IntStream.range(0, Integer.getInteger("seeds", 20)),
-        IntStream.of(164, 198, 2_043, 3_140, 3_676));
+        IntStream.of(164, 198, 701, 1_150, 2_043, 3_140, 3_676));
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void everyHostComesBack(int seed) {
+    play(seed);
+
+    assertThat(rack.failedProofs()).as("seed " + seed).isEmpty();
+  }
+
+  /** In these runs, the switches cannot tell from a host's first replies that the host is sound. */
+  @ParameterizedTest
+  @ValueSource(ints = {451, 3_619})
+  void aHostInDoubtComesBackByAReplay(int seed) {
+    play(seed);
+
+    assertThat(rack.events(Kind.IN_DOUBT)).hasSize(1);
+  }
+
+  private void play(int seed) {
     Random random = new Random(seed * 7_919L);
     Random crashes = new Random(~seed * 7_919L);
     int[] latest = new int[1 + random.nextInt(3)];
@@ -56,7 +72,7 @@ class StalledLinksTest {
     all.getFirst().restart();
     rack.run(10_000);
 
-    assertThat(rack.failedProofs()).as("seed " + seed).isEmpty();
+    assertThat(rack.events(Kind.UNPROVEN)).as("seed " + seed).isEmpty();
     assertThat(rack.events(Kind.CONTRADICTED)).as("seed " + seed).isEmpty();
     rack.assertAllInStep();
   }

@@ -240,7 +240,7 @@ final class Proof {
         sent.isAwaited = false;
         all.remove();
       } else if (Math.min(waitedNs, askedNs - reply.causedNs) >= waitNs(reply)) {
-        return new Failure(kindOfMissing(reply, isReplayed), sent.request, reply.suspect);
+        return new Failure(kindOfMissing(reply), sent.request, reply.suspect);
       }
     }
     return null;
@@ -270,12 +270,11 @@ final class Proof {
         : longestNs;
   }
 
-  private Failure.Kind kindOfMissing(Expected reply, boolean isReplayed) {
+  private Failure.Kind kindOfMissing(Expected reply) {
     if (losses.recent() > 0) {
       return Failure.Kind.LOST;
     }
-    boolean mayBeShifted = !isReplayed && !reply.digest.isBinding();
-    return losses.total() > 0 || reply.digest.isLate() || mayBeShifted
+    return losses.total() > 0 || reply.digest.isLate() || !reply.digest.isBinding()
         ? Failure.Kind.MISSING
         : Failure.Kind.WRONG;
   }

@@ -280,7 +280,9 @@ final class Disputes {
     boolean hasOriginal = electorate.hasOriginal(right.senders);
     for (Option each : round.options) {
       for (int host : each.hosts.stream().toArray()) {
-        if (each != right && (hasOriginal || !electorate.isOriginal(host))) {
+        if (each != right
+            && poll.unsure.get(host)
+            && (hasOriginal || !electorate.isOriginal(host))) {
           doubts.raise(host, poll, each, right);
         }
       }

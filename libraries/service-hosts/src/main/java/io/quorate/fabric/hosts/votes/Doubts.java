@@ -71,7 +71,11 @@ final class Doubts {
         return false;
       }
       List<Integer> others =
-          got.senders.stream().filter(each -> electorate.spans(each, poll)).boxed().toList();
+          witnesses.stream()
+              .filter(electorate::admits)
+              .map(Voter::host)
+              .filter(each -> electorate.spans(each, poll))
+              .toList();
       return !others.isEmpty()
           && (others.stream().anyMatch(each -> poll.hasMore(each, host, own.payload))
               || others.stream().allMatch(each -> poll.hasMore(host, each, got.payload)));

@@ -242,7 +242,7 @@ final class Poll {
     return rounds.stream()
             .flatMap(round -> round.options.stream())
             .filter(each -> Arrays.equals(each.payload, payload))
-            .mapToInt(each -> Boolean.compare(each.senders.get(host), each.senders.get(other)))
+            .mapToInt(each -> Boolean.compare(each.hosts.get(host), each.hosts.get(other)))
             .sum()
         > 0;
   }
