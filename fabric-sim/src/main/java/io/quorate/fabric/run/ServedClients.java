@@ -9,6 +9,7 @@ import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.ServerHabit;
+import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.supervision.RestartStatus;
 import io.quorate.fabric.observe.ViolationSink;
@@ -85,7 +86,10 @@ final class ServedClients {
     long nowNs = context.simulator.nowNs();
     Seen now =
         new Seen(conditions(), hostsInStep(), context.faults.begunCount(), context.overflows());
-    boolean isOverloaded = isOverloaded() || SimulatedKeeper.isOverloaded(context.habits(), nowNs);
+    boolean isOverloaded =
+        isOverloaded()
+            || SimulatedKeeper.isOverloaded(context.habits(), nowNs)
+            || areLooksTooSlow();
     if (!now.equals(seen)
         || isOverloaded
         || isRestarting()
@@ -218,5 +222,20 @@ final class ServedClients {
       refusals += member.counters().get(Reason.REFUSED_EXPIRED);
     }
     return refusals != refusalsBefore && answers != answersBefore;
+  }
+
+  /**
+   * True if requests come faster than slow inspections of the hosts can confirm them. After a
+   * silent or late request, a reply no longer shows that its request was read. A host then gets at
+   * most one window of requests for each inspection, and every host lags by more than that window.
+   */
+  private boolean areLooksTooSlow() {
+    Set<ServerHabit> habits = context.habits();
+    return habits.contains(ServerHabit.SLOW_LOOKS)
+        && !habits.contains(ServerHabit.DETERMINISTIC)
+        && (habits.contains(ServerHabit.QUIET) || habits.contains(ServerHabit.LATE))
+        && service.members().stream()
+            .flatMap(member -> member.hosts().stream())
+            .allMatch(host -> host.behind() > Feed.WINDOW);
   }
 }
