@@ -3,6 +3,7 @@ package io.quorate.fabric.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.supervision.HostStatus.State;
 import java.util.List;
@@ -185,6 +186,20 @@ class UnsureRepliesTest {
   }
 
   @Test
+  void aSwitchFollowsSixteenDoubtsAboutAHostAndCountsTheRest() {
+    rack.started().ask("write");
+    refusing.add("h2");
+    for (int port = 4_000; port < 4_020; port++) {
+      rack.send(port, "quiet");
+      rack.send(port, "write");
+    }
+    rack.run(1_000);
+
+    assertThat(rack.count(Count.DIFFERING_REPLIES)).isEqualTo(4);
+    assertH2MustReplay();
+  }
+
+  @Test
   void aHostInDoubtKeepsItsDataIfTheOthersHaveRestarted() {
     refuseAWriteOn("h2");
     Stream.of("h1", "h3").map(rack::server).forEach(Server::restart);
@@ -241,8 +256,7 @@ class UnsureRepliesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"h2", "h3"})
-  void aHostThatHasDifferedLosesATieAlthoughItsSwitchWasNotTold(String host) {
-    rack.losesNote = Note.Doubted.class::isInstance;
+  void aHostThatHasDifferedLosesATie(String host) {
     refuseAWriteOn(host);
     rack.node("S1").isOff = true;
 
