@@ -361,8 +361,8 @@ final class MemberHosts {
 
   /**
    * Handles a report from a client's switch that a host's reply was outvoted. Returns false if the
-   * host belongs to another member. If the reply is one that the user allows to differ between
-   * hosts, the report is ignored.
+   * host belongs to another member. An unsure report is ignored if the user allows the reply to
+   * differ between hosts. A sure report always counts.
    */
   private boolean take(Note.Outvoted verdict, boolean isUnsure) {
     HostSupervisor host = byIndex[verdict.voter().host()];

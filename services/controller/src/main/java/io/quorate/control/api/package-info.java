@@ -2,10 +2,6 @@
  * The web API without sockets: a table of routes, which both answers requests and gives the OpenAPI
  * document. Start with {@link io.quorate.control.api.WebApi}.
  *
- * <p><b>Limits.</b> A bulk POST creates all its resources or none, and may have up to about 1,000
- * ports. Each project may have 256 requests open, and further requests get 429. There can be up to
- * 16,000 networks. The same limit applies to routers, to floating addresses and to security groups.
- *
  * <p><b>Failures.</b> If a request fails with 503, the error message says whether the change may
  * have been made anyway.
  *

@@ -62,12 +62,8 @@
  * the connections that the rule allowed end. To share an address, as VRRP does, reserve the address
  * with a port that is not plugged in.
  *
- * <p><b>The budget of flows.</b> A security rule costs one flow, or up to 30 flows with a range of
- * ports. When a switch is full, the controller closes projects on that switch until the remaining
- * projects fit. The projects that need the most flows are closed first.
- *
- * <p><b>Broadcasts.</b> With the userspace datapath, a broadcast reaches at most about 2,000 ports
- * of one network on one switch. Expect far fewer with the kernel's datapath.
+ * <p><b>The budget of flows.</b> When a switch is full, the controller closes projects on that
+ * switch until the remaining projects fit. The projects that need the most flows are closed first.
  *
  * <p>Offered to programs. See {@code docs/built-on/logical-networks.md}.
  */
