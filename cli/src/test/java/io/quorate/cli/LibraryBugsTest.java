@@ -51,9 +51,9 @@ final class LibraryBugsTest {
               "liveness"),
           new Bug(
               "only-first-waiter-polled",
-              "scheduler.c",
-              "i < each->wait.count; i++",
-              "i < each->wait.count && count == 0; i++",
+              "parked.c",
+              "ready && i < LOANS.count; i++",
+              "ready && i < LOANS.count && LOANS.owners[i] == LOANS.owners[0]; i++",
               MEMCACHED,
               "the server does not hang"),
           new Bug(
