@@ -53,7 +53,9 @@ def gather(file: Path, into: Path) -> None:
         if target.is_dir():
             return link[1]
         gather(target, into)
-        return f"[{link[1]}]({os.path.relpath(into / place(target), copy.parent)}{link[3] or ''})"
+        # A file that is shown as text has no anchors.
+        anchor = link[3] if link[3] and place(target).suffix == ".md" else ""
+        return f"[{link[1]}]({os.path.relpath(into / place(target), copy.parent)}{anchor})"
 
     if copy.suffix == ".md":
         copy.write_text(LINK.sub(relink, file.read_text("utf-8")).replace(*SAMPLE_RUNS), "utf-8")
