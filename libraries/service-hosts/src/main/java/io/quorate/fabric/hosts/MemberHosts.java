@@ -361,14 +361,13 @@ final class MemberHosts {
 
   /**
    * Handles a report from a client's switch that a host's reply was outvoted. Returns false if the
-   * host belongs to another member. An unsure report is ignored if the user allows the reply to
-   * differ between hosts. A sure report always counts.
+   * host belongs to another member. An unsure report is ignored if the user lets the reply differ
+   * between hosts, because the client's switch may not have learned that.
    */
   private boolean take(Note.Outvoted verdict, boolean isUnsure) {
     HostSupervisor host = byIndex[verdict.voter().host()];
     Request request = requestAt(verdict.request());
-    boolean isExempt =
-        isUnsure && (request == null ? site.setup.mayDiffer() != null : site.mayDiffer(request));
+    boolean isExempt = isUnsure && request != null && site.mayDiffer(request);
     if (host != null && !isExempt) {
       host.outvoted(
           verdict,

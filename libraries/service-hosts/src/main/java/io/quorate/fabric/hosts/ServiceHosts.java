@@ -288,6 +288,7 @@ public final class ServiceHosts {
     switch (note) {
       case Note.Withdrawn withdrawn -> votes.take(withdrawn);
       case Note.Unproven unproven -> votes.take(unproven);
+      case Note.Exempt exempt -> votes.take(exempt);
       case Note.Paused paused -> votes.take(paused);
       case Note.End end -> votes.mark.take(end);
       case Note.Skipped(long connection) -> {

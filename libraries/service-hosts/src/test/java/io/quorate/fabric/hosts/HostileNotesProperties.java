@@ -69,6 +69,7 @@ class HostileNotesProperties {
           new Note.Withdrawn(VOTER).encode(),
           OUTVOTED.encode(),
           new Note.Doubted(OUTVOTED).encode(),
+          new Note.Exempt(0).encode(),
           new Note.Unproven(VOTER, 0, new byte[3]).encode(),
           new Note.RefeedFails().encode(),
           new Note.KeepsFiles().encode(),

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,9 @@ class UnsureRepliesTest {
   private Function<String, List<String>> counter(String host) {
     Function<String, List<String>> counter = Programs.counter(host);
     return request -> {
+      if (request.startsWith("stats")) {
+        return List.of(request.endsWith(host) ? "busy" : "idle");
+      }
       if (!request.equals("write")) {
         return counter.apply(request);
       }
@@ -126,8 +130,39 @@ class UnsureRepliesTest {
     assertNoHostIsBlamed();
   }
 
+  @ParameterizedTest
+  @CsvSource({"h2,100", "h1 h3,1"})
+  void repliesThatMayDifferHideNoRefusal(String differing, int times) {
+    rack.mayDiffer = Pattern.compile("stats");
+    rack.started().ask("write");
+    int port = 5_000;
+    for (String host : differing.split(" ")) {
+      for (int sent = 0; sent < times; sent++) {
+        rack.send(port++, "stats of " + host);
+      }
+      rack.run(300);
+    }
+    refusing.add("h2");
+    rack.send("quiet");
+    rack.ask("write");
+
+    assertH2MustReplay();
+  }
+
   @Test
-  void aReplyThatMayDifferCostsNoHostItsPlace() {
+  void aHostWhoseReplyMayDifferStillAnswersAlone() {
+    rack.mayDiffer = Pattern.compile("stats");
+    rack.started().ask("stats of h2");
+    rack.node("S1").isOff = true;
+    rack.node("S3").isOff = true;
+
+    assertThat(rack.ask("write")).containsExactly("done");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReplyThatMayDifferCostsNoHostItsPlace(boolean losesExemptions) {
+    rack.losesNote = note -> losesExemptions && note instanceof Note.Exempt;
     rack.mayDiffer = Pattern.compile("write");
     refuseAWriteOn("h2");
 
@@ -186,17 +221,40 @@ class UnsureRepliesTest {
   }
 
   @Test
-  void aSwitchFollowsSixteenDoubtsAboutAHostAndCountsTheRest() {
+  void aHostWithMoreDoubtsThanASwitchFollowsMustReplayAtOnce() {
     rack.started().ask("write");
     refusing.add("h2");
-    for (int port = 4_000; port < 4_020; port++) {
+    for (int port = 4_000; port < 4_070; port++) {
       rack.send(port, "quiet");
       rack.send(port, "write");
     }
     rack.run(1_000);
 
-    assertThat(rack.count(Count.DIFFERING_REPLIES)).isEqualTo(4);
-    assertH2MustReplay();
+    assertThat(rack.count(Count.DIFFERING_REPLIES)).isPositive();
+    assertThat(rack.events(Kind.IN_DOUBT)).first().asString().startsWith("h2 answered");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,0", "true,1"})
+  void doubtsThatLateRepliesHaveExplainedHideNoRefusal(boolean refuses, int replays) {
+    Server early = rack.started().server("h2");
+    for (int first = 5_000; first < 5_100; first += 20) {
+      int[] ports = IntStream.range(first, first + 20).toArray();
+      IntStream.of(ports).forEach(port -> rack.send(port, "quiet"));
+      IntStream.of(ports).forEach(port -> rack.send(port, "stats of h2"));
+      rack.run(400);
+      IntStream.of(ports).forEach(port -> early.send(7_000, port, "idle"));
+    }
+    if (refuses) {
+      refusing.add("h2");
+    }
+    rack.send("quiet");
+    rack.send("write");
+    rack.run(1_000);
+    refusing.clear();
+    rack.run(5_000);
+
+    assertThat(rack.events(Kind.IN_DOUBT)).hasSize(replays).allMatch(it -> it.contains("expired"));
   }
 
   @Test

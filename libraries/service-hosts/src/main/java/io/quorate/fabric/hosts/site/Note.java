@@ -93,6 +93,12 @@ public sealed interface Note {
    */
   record Doubted(Outvoted verdict) implements Note {}
 
+  /**
+   * Tells a client's switch that the user lets the replies to the request at this offset differ. A
+   * vote cannot say so, because release 0.6.0 has one flag for such replies and for unsure replies.
+   */
+  record Exempt(long request) implements Note {}
+
   /** To the client's edge: the host has failed its proof with a datagram that begins like this. */
   record Unproven(Voter voter, long request, byte[] bytes) implements Note {}
 
@@ -214,6 +220,7 @@ public sealed interface Note {
           case Withdrawn(Voter voter) -> put(begin(2, 0), voter);
           case Outvoted outvoted -> encode(8, outvoted);
           case Doubted(Outvoted verdict) -> encode(29, verdict);
+          case Exempt(long request) -> begin(30, 0).putLong(request);
           case Unproven(Voter voter, long request, byte[] bytes) ->
               put(begin(9, bytes.length), voter).putLong(request).put(bytes);
           case RefeedFails _ -> begin(10, 0);
@@ -345,6 +352,7 @@ public sealed interface Note {
         case 27 -> new FilesWanted(offset(in), offset(in));
         case 28 -> new Restarting(offset(in));
         case 29 -> new Doubted(outvoted(in, hosts));
+        case 30 -> new Exempt(offset(in));
         default -> null;
       };
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {

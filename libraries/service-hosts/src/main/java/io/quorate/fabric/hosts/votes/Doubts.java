@@ -19,7 +19,8 @@ import java.util.List;
  */
 final class Doubts {
 
-  private static final int OPEN_PER_HOST_MAX = 16;
+  /** If a host is in more doubts than this at a time, its oldest doubt is decided early. */
+  private static final int OPEN_PER_HOST_MAX = 64;
 
   /**
    * How often a host's switch is asked to replay the host. A request may be lost. A switch that
@@ -42,6 +43,9 @@ final class Doubts {
     long reportedNs;
     int reports;
 
+    /** True once the host must replay the log, whatever late replies still come. */
+    boolean isFinal;
+
     Doubt(int host, Poll disputed, Option own, Option got) {
       this.voter = electorate.voter(host);
       this.host = host;
@@ -54,7 +58,8 @@ final class Doubts {
     boolean stands() {
       return electorate.admits(voter)
           && !witnesses.isEmpty()
-          && polls.stream().noneMatch(this::isExplainedBy);
+          && !disputed.isExempt
+          && (isFinal || polls.stream().noneMatch(this::isExplainedBy));
     }
 
     /**
@@ -107,11 +112,26 @@ final class Doubts {
       return;
     }
     Doubt doubt = new Doubt(host, poll, own, got);
-    if (earlier.size() == OPEN_PER_HOST_MAX) {
-      site.output.count(Count.DIFFERING_REPLIES);
-    } else if (doubt.stands()) {
+    if (doubt.stands() && (earlier.size() < OPEN_PER_HOST_MAX || makeRoom(earlier.getFirst()))) {
       open.add(doubt);
     }
+  }
+
+  /**
+   * Decides a host's oldest doubt early, because a new doubt needs its place. Returns false if the
+   * old doubt stands. The host must then replay the log at once. That replay checks the newly
+   * doubted reply too, so the new doubt is only counted.
+   */
+  private boolean makeRoom(Doubt oldest) {
+    if (!oldest.stands()) {
+      return open.remove(oldest);
+    }
+    if (!oldest.isFinal) {
+      oldest.isFinal = true;
+      oldest.dueNs = site.nowNs();
+    }
+    site.output.count(Count.DIFFERING_REPLIES);
+    return false;
   }
 
   /** A host has voted. If its switch was told to replay the host, that switch is told again. */
@@ -125,7 +145,7 @@ final class Doubts {
 
   /** Takes a last look at the votes on a request, which the switch is about to forget. */
   void close(Poll poll) {
-    open.removeIf(each -> each.isExplainedBy(poll));
+    open.removeIf(each -> !each.isFinal && each.isExplainedBy(poll));
   }
 
   /** True if each of these hosts is in doubt for contradicting hosts that are not among them. */

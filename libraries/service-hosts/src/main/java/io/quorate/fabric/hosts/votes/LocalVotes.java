@@ -171,5 +171,9 @@ public final class LocalVotes {
       site.output.toEdge(client, socket, request.number(), vote.encode());
       from += step;
     } while (from < payload.length);
+    if (!site.isStepped && reply.mayDiffer() && site.mayDiffer(request)) {
+      site.output.toEdge(
+          client, socket, request.number(), new Note.Exempt(request.offset()).encode());
+    }
   }
 }

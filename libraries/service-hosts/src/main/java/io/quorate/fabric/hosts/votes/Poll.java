@@ -93,6 +93,9 @@ final class Poll {
   /** Hosts whose votes say that they may differ. */
   final BitSet unsure = new BitSet(0);
 
+  /** True if the user lets the replies to this request differ between hosts. */
+  boolean isExempt;
+
   /** The client has got the rounds below this one. */
   int passed;
 

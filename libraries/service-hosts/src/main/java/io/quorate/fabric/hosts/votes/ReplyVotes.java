@@ -187,6 +187,13 @@ public final class ReplyVotes {
     }
   }
 
+  public void take(Note.Exempt note) {
+    Poll poll = polls.get(note.request());
+    if (poll != null) {
+      poll.isExempt = true;
+    }
+  }
+
   private void withdraw(int host) {
     polls.values().forEach(poll -> poll.rounds.forEach(round -> round.withdraw(host)));
     List.copyOf(timed).forEach(this::decide);
