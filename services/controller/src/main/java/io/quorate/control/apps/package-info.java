@@ -24,8 +24,8 @@
  * <p><b>Work without a controller.</b> Switches need only their flows to forward, route and filter
  * packets, and to answer ARP. So traffic goes on while no controller runs. Four kinds of packet
  * need a controller: DHCP, the first packet to an unknown next hop, ICMP errors and fragments. A
- * switch limits each kind to 100 packets a second for each project. A switch has a fixed number of
- * meters for these limits, so two projects may have to share one limit.
+ * switch limits the rate of each kind for each project. A switch has a fixed number of meters for
+ * these limits, so two projects may have to share one limit.
  *
  * <p><b>Tracked connections.</b> A controller cannot limit the tracked connections of a tenant,
  * because Open vSwitch 3.1 cannot keep that limit in its database.
