@@ -116,6 +116,28 @@ CASE(epoll_gets_a_descriptor_while_it_waits) {
   join(thread);
 }
 
+static int other_ends[2];
+
+static void read_pipe(void) {
+  show_read(ends[0]);
+}
+
+static void read_other_pipe(void) {
+  show_read(other_ends[0]);
+}
+
+CASE(second_of_two_waiting_threads_is_woken_first) {
+  MUST(pipe(ends));
+  MUST(pipe(other_ends));
+  pthread_t first = in_thread(read_pipe);
+  pthread_t second = in_thread(read_other_pipe);
+  nap();
+  put(other_ends[1], "other");
+  join(second);
+  put_word();
+  join(first);
+}
+
 CASE(epoll_has_the_listener_before_its_bind) {
   watcher = MUST(epoll_create1(0));
   int listener = MUST(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0));
