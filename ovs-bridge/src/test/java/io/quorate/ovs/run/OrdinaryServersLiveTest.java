@@ -67,6 +67,7 @@ final class OrdinaryServersLiveTest {
   private final List<DatagramSocket> sockets = new ArrayList<>();
   private int requests;
   private boolean isDeterministic;
+  private @Nullable String mayDiffer;
 
   /** The command has several parts, and gives each host a working directory that outlasts it. */
   private TestFabric start(String habits) throws IOException {
@@ -79,7 +80,7 @@ final class OrdinaryServersLiveTest {
   private TestFabric startCommand(String command) throws IOException {
     HostOptions hosts =
         new HostOptions(
-            null, HostSetup.LOG_BYTES_MIN, null, null, false, null, isDeterministic, false);
+            null, HostSetup.LOG_BYTES_MIN, null, null, false, mayDiffer, isDeterministic, false);
     LaunchOptions options = new LaunchOptions(PortKind.FFM, 1, false).withHosts(hosts);
     Path file = Files.writeString(folder.resolve("habits.yaml"), FABRIC);
     started =
@@ -193,6 +194,30 @@ final class OrdinaryServersLiveTest {
 
     assertThat(count(fabric, Kind.BACK)).isZero();
     assertThat(ask(client, "get")).isEqualTo("2");
+  }
+
+  @Tag("long")
+  @Test
+  void repliesThatMayDifferHideNoRefusedWrite() throws IOException {
+    mayDiffer = "list stats";
+    TestFabric fabric = start("");
+    for (String host : HOSTS) {
+      Files.writeString(folder.resolve(host).resolve("stats"), host.equals("h2") ? "busy" : "idle");
+    }
+    Files.createFile(folder.resolve("h2/expired"));
+    requests = 10_000; // All requests begin with the same two bytes, so the switches see no ids.
+    for (int asked = 0; asked < 100; asked++) {
+      assertThat(ask(client(fabric), "list stats")).isEqualTo("first");
+    }
+
+    DatagramSocket writer = client(fabric);
+    assertThat(ask(writer, "get")).isEqualTo("0");
+    send(writer, "quiet");
+    send(writer, "until expired");
+
+    Patience.until("no host is judged", () -> failedProofs(fabric) > 0);
+    assertThat(fabric.processes.notes(0).events())
+        .anyMatch(each -> each.text().contains("until expired"));
   }
 
   @Tag("long")

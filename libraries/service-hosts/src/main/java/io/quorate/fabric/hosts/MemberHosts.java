@@ -361,14 +361,15 @@ final class MemberHosts {
 
   /**
    * Handles a report from a client's switch that a host's reply was outvoted. Returns false if the
-   * host belongs to another member. An unsure report is ignored if the user lets the reply differ
-   * between hosts, because the client's switch may not have learned that.
+   * host belongs to another member. If the report is only a doubt, and the user lets the reply
+   * differ between hosts, the client's switch is told so instead.
    */
   private boolean take(Note.Outvoted verdict, boolean isUnsure) {
     HostSupervisor host = byIndex[verdict.voter().host()];
     Request request = requestAt(verdict.request());
-    boolean isExempt = isUnsure && request != null && site.mayDiffer(request);
-    if (host != null && !isExempt) {
+    if (isUnsure && request != null && site.mayDiffer(request)) {
+      votes.exempt(request);
+    } else if (host != null) {
       host.outvoted(
           verdict,
           request == null ? "a request that has left the log" : request.describe(),

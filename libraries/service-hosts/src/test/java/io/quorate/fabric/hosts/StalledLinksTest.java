@@ -24,7 +24,7 @@ class StalledLinksTest {
   static IntStream seeds() {
     return IntStream.concat(
         IntStream.range(0, Integer.getInteger("seeds", 20)),
-        IntStream.of(164, 198, 701, 1_150, 2_043, 3_140, 3_676));
+        IntStream.of(164, 198, 701, 1_136, 1_150, 2_043, 3_140, 3_676));
   }
 
   @ParameterizedTest

@@ -149,10 +149,14 @@ class UnsureRepliesTest {
     assertH2MustReplay();
   }
 
-  @Test
-  void aHostWhoseReplyMayDifferStillAnswersAlone() {
+  @ParameterizedTest
+  @CsvSource({"false,0", "true,4000"})
+  void aHostWhoseReplyMayDifferStillAnswersAlone(boolean losesFirstExemptions, int afterMs) {
     rack.mayDiffer = Pattern.compile("stats");
+    rack.losesNote = note -> losesFirstExemptions && note instanceof Note.Exempt;
     rack.started().ask("stats of h2");
+    rack.losesNote = _ -> false;
+    rack.run(afterMs);
     rack.node("S1").isOff = true;
     rack.node("S3").isOff = true;
 
@@ -210,28 +214,74 @@ class UnsureRepliesTest {
   @Test
   void theDemandForAReplayIsRepeated() {
     int[] lost = {0};
-    rack.losesNote = note -> note instanceof Note.Doubted && lost[0]++ == 0;
+    rack.losesNote = note -> note instanceof Note.Doubted && lost[0]++ < 5;
     refuseAWriteOn("h2");
     refusing.clear();
     rack.run(10_000);
 
-    rack.ask("write");
+    for (int asked = 0; asked < 5; asked++) {
+      rack.ask("write");
+    }
 
     assertH2MustReplay();
   }
 
   @Test
-  void aHostWithMoreDoubtsThanASwitchFollowsMustReplayAtOnce() {
+  void aHostWithMoreDoubtsThanASwitchFollowsMustReplayDespiteLateReplies() {
     rack.started().ask("write");
     refusing.add("h2");
-    for (int port = 4_000; port < 4_070; port++) {
+    for (int port = 4_000; port < 4_100; port++) {
       rack.send(port, "quiet");
       rack.send(port, "write");
     }
     rack.run(1_000);
 
+    IntStream.range(4_000, 4_100).forEach(port -> rack.server("h2").send(7_000, port, "done"));
+
     assertThat(rack.count(Count.DIFFERING_REPLIES)).isPositive();
+    assertH2MustReplay();
+  }
+
+  @Test
+  void manyDoubtsAboutTheWitnessesDoNotOvertakeAnOlderDoubt() {
+    refuseAWriteOn("h2");
+    for (int port = 5_000; port < 5_140; port++) {
+      rack.send(port, "quiet");
+      rack.send(port, port < 5_070 ? "stats of h1" : "stats of h3");
+    }
+
+    rack.run(4_000);
+
     assertThat(rack.events(Kind.IN_DOUBT)).first().asString().startsWith("h2 answered");
+  }
+
+  @Test
+  void theRefusalsOfTwoHostsDoNotExplainEachOther() {
+    refuseAWriteOn("h2");
+    refusing.clear();
+    refusing.add("h1");
+    rack.ask("write");
+    refusing.clear();
+
+    rack.run(10_000);
+
+    assertThat(rack.events(Kind.IN_DOUBT)).hasSize(2);
+    assertThat(rack.server("h3").starts).isOne();
+  }
+
+  @Test
+  void aSureRefusalIsDoubtedIfTheOtherRepliesAreUnsure() {
+    rack.started().ask("write");
+    List<Server> others = List.of(rack.server("h1"), rack.server("h3"));
+    others.forEach(each -> each.loses = text -> text.startsWith("="));
+    rack.ask("get");
+    others.forEach(each -> each.loses = _ -> false);
+    rack.ask("get"); // The edge waits for these hosts again after their next vote.
+    refusing.add("h2");
+
+    assertThat(rack.ask("write")).containsExactly("done");
+
+    assertH2MustReplay();
   }
 
   @ParameterizedTest

@@ -273,15 +273,17 @@ final class Disputes {
   }
 
   /**
-   * Puts each host in doubt whose datagram differs from the agreed one. A host that has never
-   * restarted is spared unless another such host has sent the agreed datagram.
+   * Puts each host in doubt whose datagram differs from the agreed one, if either datagram may be a
+   * late reply to another request. A host that has never restarted is spared unless another such
+   * host has sent the agreed datagram.
    */
   private void doubt(Poll poll, Round round, Option right) {
     boolean hasOriginal = electorate.hasOriginal(right.senders);
+    boolean isMajorityUnsure = !right.hosts.isEmpty() && poll.sure(right.hosts).isEmpty();
     for (Option each : round.options) {
       for (int host : each.hosts.stream().toArray()) {
         if (each != right
-            && poll.unsure.get(host)
+            && (isMajorityUnsure || poll.unsure.get(host))
             && (hasOriginal || !electorate.isOriginal(host))) {
           doubts.raise(host, poll, each, right);
         }

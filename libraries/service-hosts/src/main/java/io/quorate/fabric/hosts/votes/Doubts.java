@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * At a client's switch, follows hosts whose reply differs from the client's, but may be a late
@@ -19,14 +20,8 @@ import java.util.List;
  */
 final class Doubts {
 
-  /** If a host is in more doubts than this at a time, its oldest doubt is decided early. */
+  /** If a host has more unexplained replies than this, no late reply spares the host a replay. */
   private static final int OPEN_PER_HOST_MAX = 64;
-
-  /**
-   * How often a host's switch is asked to replay the host. A request may be lost. A switch that
-   * ignores them all knows that the user lets the reply differ.
-   */
-  private static final int REPORTS = 3;
 
   /** In one poll, a host has sent the datagram {@code own}, and the client has got {@code got}. */
   private final class Doubt {
@@ -41,9 +36,9 @@ final class Doubts {
 
     long dueNs = site.nowNs() + site.lateNs;
     long reportedNs;
-    int reports;
+    boolean isReported;
 
-    /** True once the host must replay the log, whatever late replies still come. */
+    /** True once late replies can no longer explain the host's differing reply. */
     boolean isFinal;
 
     Doubt(int host, Poll disputed, Option own, Option got) {
@@ -58,7 +53,6 @@ final class Doubts {
     boolean stands() {
       return electorate.admits(voter)
           && !witnesses.isEmpty()
-          && !disputed.isExempt
           && (isFinal || polls.stream().noneMatch(this::isExplainedBy));
     }
 
@@ -68,7 +62,9 @@ final class Doubts {
      */
     boolean isExplainedBy(Poll poll) {
       if (poll == disputed) {
-        return poll.isShifted(own, got);
+        boolean isAhead =
+            !poll.unsure.get(host) && poll.senders(own.payload).intersects(got.senders);
+        return isAhead || poll.isShifted(own, got);
       }
       if (poll.socket != disputed.socket
           || Math.abs(poll.openedNs - disputed.openedNs) > site.lateNs
@@ -81,9 +77,13 @@ final class Doubts {
               .map(Voter::host)
               .filter(each -> electorate.spans(each, poll))
               .toList();
-      return !others.isEmpty()
-          && (others.stream().anyMatch(each -> poll.hasMore(each, host, own.payload))
-              || others.stream().allMatch(each -> poll.hasMore(host, each, got.payload)));
+      // A datagram that was outvoted again explains nothing, since two hosts may fail alike.
+      boolean haveOthersSentOwn =
+          others.stream().anyMatch(each -> poll.hasMore(each, host, own.payload))
+              && !poll.wasOutvoted(own.payload);
+      return haveOthersSentOwn
+          || (!others.isEmpty()
+              && others.stream().allMatch(each -> poll.hasMore(host, each, got.payload)));
     }
 
     /** A restart must not erase the last copy of the data, so a witness must still have its own. */
@@ -107,37 +107,49 @@ final class Doubts {
 
   /** Begins to follow a host that has sent {@code own} where the client has got {@code got}. */
   void raise(int host, Poll poll, Option own, Option got) {
-    List<Doubt> earlier = open.stream().filter(each -> each.host == host).toList();
-    if (earlier.stream().anyMatch(each -> each.own == own)) {
+    if (poll.isExempt || about(host).anyMatch(each -> each.own == own)) {
+      return;
+    }
+    if (isFull(host) && !makeRoom(host)) {
+      site.output.count(Count.DIFFERING_REPLIES);
       return;
     }
     Doubt doubt = new Doubt(host, poll, own, got);
-    if (doubt.stands() && (earlier.size() < OPEN_PER_HOST_MAX || makeRoom(earlier.getFirst()))) {
+    if (doubt.stands()) {
       open.add(doubt);
     }
   }
 
+  private Stream<Doubt> about(int host) {
+    return open.stream().filter(each -> each.host == host);
+  }
+
+  private boolean isFull(int host) {
+    return about(host).count() == OPEN_PER_HOST_MAX;
+  }
+
   /**
-   * Decides a host's oldest doubt early, because a new doubt needs its place. Returns false if the
-   * old doubt stands. The host must then replay the log at once. That replay checks the newly
-   * doubted reply too, so the new doubt is only counted.
+   * Forgets the doubts about a host that have ended, and returns whether there were any. Otherwise
+   * all doubts about the host become final. The replay that follows also checks the replies for
+   * which there was no room.
    */
-  private boolean makeRoom(Doubt oldest) {
-    if (!oldest.stands()) {
-      return open.remove(oldest);
+  private boolean makeRoom(int host) {
+    if (open.removeIf(each -> each.host == host && !each.stands())) {
+      return true;
     }
-    if (!oldest.isFinal) {
-      oldest.isFinal = true;
-      oldest.dueNs = site.nowNs();
-    }
-    site.output.count(Count.DIFFERING_REPLIES);
+    about(host).forEach(each -> each.isFinal = true);
     return false;
+  }
+
+  /** Ends the doubts about the request at this offset, because the user lets its replies differ. */
+  void exempt(long request) {
+    open.removeIf(each -> each.disputed.request == request);
   }
 
   /** A host has voted. If its switch was told to replay the host, that switch is told again. */
   void voted(int host) {
     for (Doubt each : open) {
-      if (each.host == host && each.reports > 0) {
+      if (each.host == host && each.isReported) {
         each.dueNs = each.reportedNs + site.patienceNs;
       }
     }
@@ -165,7 +177,7 @@ final class Doubts {
     for (Doubt each : List.copyOf(open)) {
       if (each.dueNs > site.nowNs()) {
         dueNs = Math.min(dueNs, each.dueNs);
-      } else if (each.reports < REPORTS && each.stands()) {
+      } else if (each.stands()) {
         report(each);
       } else {
         open.remove(each);
@@ -179,7 +191,8 @@ final class Doubts {
     Note.Outvoted verdict =
         new Note.Outvoted(doubt.voter, doubt.disputed.request, doubt.mayRestart(), false, replies);
     site.toMemberOf(doubt.host, new Note.Doubted(verdict));
-    doubt.reports++;
+    doubt.isReported = true;
+    doubt.isFinal = true;
     doubt.reportedNs = site.nowNs();
     doubt.dueNs = Long.MAX_VALUE;
     // If all hosts contradict each other in turn, the last one stays.

@@ -172,8 +172,16 @@ public final class LocalVotes {
       from += step;
     } while (from < payload.length);
     if (!site.isStepped && reply.mayDiffer() && site.mayDiffer(request)) {
-      site.output.toEdge(
-          client, socket, request.number(), new Note.Exempt(request.offset()).encode());
+      exempt(request);
+    }
+  }
+
+  /** Tells the client's switch that the user lets the replies to this request differ. */
+  public void exempt(Request request) {
+    Host client = site.client(Request.address(request.socket()));
+    if (client != null) {
+      byte[] note = new Note.Exempt(request.offset()).encode();
+      site.output.toEdge(client, request.socket(), request.number(), note);
     }
   }
 }

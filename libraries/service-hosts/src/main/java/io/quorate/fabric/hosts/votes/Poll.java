@@ -240,6 +240,19 @@ final class Poll {
         .anyMatch(each -> each != null && Arrays.equals(each.payload, payload));
   }
 
+  /** True if a majority has sent another datagram wherever a host has sent this datagram. */
+  boolean wasOutvoted(byte[] payload) {
+    for (Round round : rounds) {
+      for (Option each : round.options) {
+        if ((round.agreed == null || round.agreed == each)
+            && Arrays.equals(each.payload, payload)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
   /** True if one host has sent more copies of a datagram for this request than another host. */
   boolean hasMore(int host, int other, byte[] payload) {
     return rounds.stream()
@@ -258,7 +271,7 @@ final class Poll {
   }
 
   /** The hosts that have sent this datagram in any round. */
-  private BitSet senders(byte[] payload) {
+  BitSet senders(byte[] payload) {
     BitSet hosts = new BitSet();
     for (Round round : rounds) {
       round.options.stream()

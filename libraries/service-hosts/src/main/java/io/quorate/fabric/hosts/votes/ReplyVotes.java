@@ -192,6 +192,7 @@ public final class ReplyVotes {
     if (poll != null) {
       poll.isExempt = true;
     }
+    doubts.exempt(note.request());
   }
 
   private void withdraw(int host) {
