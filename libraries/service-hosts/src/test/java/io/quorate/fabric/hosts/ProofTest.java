@@ -448,6 +448,23 @@ class ProofTest {
   }
 
   @Test
+  void aReplayOfOneRequestAtATimeWaitsForNoBatch() {
+    Server server = rack.started().server("h2");
+    for (int sent = 0; sent < 400; sent++) {
+      rack.send(4_000 + sent % 8, "add");
+      rack.run(2);
+    }
+    // After two losses that lie far apart, the third replay sends each request alone.
+    server.loses = text -> server.starts < 4 && text.equals(server.starts == 2 ? "=10" : "=200");
+    server.restart();
+    rack.runUntil(() -> server.starts == 4);
+
+    rack.run(1_500);
+
+    assertThat(rack.status("h2").behind()).isZero();
+  }
+
+  @Test
   void aDatagramThatAllLinksLostAtFirstFailsNoProof() {
     List<Server> all = List.of(rack.server("h1"), rack.server("h2"), rack.server("h3"));
     all.forEach(each -> each.loses = "=0.1"::equals);

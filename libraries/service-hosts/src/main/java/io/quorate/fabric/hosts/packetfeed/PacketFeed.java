@@ -247,11 +247,17 @@ public final class PacketFeed extends Feed {
     // An unsure reply needs a look. With a backlog, one look must serve many such replies.
     if (first.datagrams > 0
         && log.requests() - lastSent() >= BACKLOG
+        && !goesAlone(sent(), lastSent() + 1)
         && unread.hasRoomFor(first.request)) {
       return Math.min(
           first.sentNs + site.patienceNs / 4, port.sentNs() + BLOCKED_NS + ReplyMatcher.LINGER_NS);
     }
     return first.sentNs + (held.isAnyAhead() ? 0 : isBlocked ? BLOCKED_NS : SUSPECT_NS);
+  }
+
+  /** True if a replay must not send this request while the server has another one to read. */
+  private boolean goesAlone(long offset, long number) {
+    return !counts(offset) && range.isSlowAt(number);
   }
 
   @Override
@@ -304,10 +310,9 @@ public final class PacketFeed extends Feed {
       range.fallBehind();
     }
     if (!port.isFull()) {
-      boolean goesAlone = !counts(offset) && range.isSlowAt(request.number());
       boolean isFull =
           held.size() >= BEHIND_MAX
-              || (goesAlone && !unread.isEmpty())
+              || (goesAlone(offset, request.number()) && !unread.isEmpty())
               || !unread.hasRoomFor(request);
       long untilNs = isFull ? Long.MAX_VALUE : matcher.holdsBackUntil(request);
       untilNs = untilNs > nowNs ? untilNs : proof.allowsNs(request.number(), !counts(offset));
