@@ -69,7 +69,7 @@ final class WrongReplies {
     }
     if (failure.kind() == Feed.Failure.Kind.MISSING && feed.hasCounted()) {
       life.spoilOrKeep(
-          Kind.MISSED,
+          Kind.IN_DOUBT,
           "must replay the log, because its reply to %s is in doubt"
               .formatted(failure.request().describe()),
           true);
