@@ -7,6 +7,7 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.report.Line;
 import io.quorate.fabric.scenario.HealthyQuorum;
 import io.quorate.fabric.scenario.ServiceBound;
 import java.util.ArrayList;
@@ -60,6 +61,9 @@ final class ClientWaits {
         },
         mark ->
             waits.changed(String.valueOf(mark.value()), "start".equals(mark.f()), mark.timeNs()));
+    if (!waits.pending.isEmpty()) {
+      return "unknown, with " + Line.counted(waits.pending.size(), "request") + " open at the end";
+    }
     long boundNs = ServiceBound.of(fabric, workload).ns();
     return String.format(
         Locale.ROOT,

@@ -121,8 +121,8 @@ final class LiveLoad {
   }
 
   /**
-   * Waits for all answers and membership changes; returns the time of the last answer, or 0 if an
-   * obstacle prevents them.
+   * Waits for all answers and membership changes; returns the time of the last answer, or 0 if a
+   * request stays unanswered or an obstacle ends the wait.
    */
   private long drain(Clients clients) {
     long until = System.nanoTime() + TIMEOUT_NS + scenario.patienceNs();
@@ -150,7 +150,7 @@ final class LiveLoad {
         operators
             .pending()
             .forEach(change -> problems.add("not settled after healing: reconfigure " + change));
-        return System.nanoTime();
+        return answeredNs;
       }
       operators.goOn();
       Wait.sleep(LOOK_MS);
