@@ -202,9 +202,21 @@ class NoOptions(Network):
         # The controller is a learning switch, so it needs a spanning tree, and must wait for it.
         self.mn("fattree", "ovs,datapath=user", "remote,ip=127.0.0.1,port=6653")
         set_bridges("rstp_enable=true")
-        self.start(["ovs-testcontroller", "-vconsole:off", "ptcp:6653:127.0.0.1"])
-        await_that(lambda: shell("ovs-vsctl show").count("is_connected: true") == 16)
+        # One controller takes only 16 of the 20 switches.
+        for each in bridges()[:10]:
+            shell(f"ovs-vsctl set-controller {each} tcp:127.0.0.1:6633")
+        for port in 6633, 6653:
+            self.start(["ovs-testcontroller", "-vconsole:off", f"ptcp:{port}:127.0.0.1"])
+        await_that(lambda: shell("ovs-vsctl show").count("is_connected: true") == 20)
         self.verdict()
+
+    def test_no_forwarding(self):
+        # These switches wait for a controller, so no server gets an answer to its ARP request for the client.
+        self.mn("linear,3", "ovs,datapath=user")
+        result = command("attach", "--mininet", "--duration", "500ms")
+        self.assertEqual(result.returncode, 1, result.stdout + result.stderr)
+        self.assertRegex(result.stdout, r"longest wait +unknown, with 2 requests open at the end")
+        self.assertNotIn("all answered", result.stdout)
 
     def test_linuxrouter(self):
         self.example("linuxrouter.py")

@@ -19,6 +19,7 @@ final class AttachShapesIT extends BesideMininet {
         "tree",
         "torus",
         "fat_tree",
+        "no_forwarding",
         "linuxrouter",
         "nat",
         "controllers"
