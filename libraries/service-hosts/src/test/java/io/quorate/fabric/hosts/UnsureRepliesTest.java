@@ -136,7 +136,7 @@ class UnsureRepliesTest {
     rack.mayDiffer = Pattern.compile("stats");
     rack.started().ask("write");
     int port = 5_000;
-    for (String host : differing.split(" ")) {
+    for (String host : differing.split(" ", -1)) {
       for (int sent = 0; sent < times; sent++) {
         rack.send(port++, "stats of " + host);
       }
