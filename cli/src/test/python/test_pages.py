@@ -45,6 +45,15 @@ class Pages(Case):
         self.assertEqual(done.returncode, code, done.stdout)
         return done.stdout
 
+    def type_into(self, mininet, dialogue):
+        """Types the lines that begin with Mininet's prompt, and expects the other lines as answers."""
+        for line in dialogue.splitlines():
+            if line.startswith("mininet> "):
+                print(line.removeprefix("mininet> "), file=mininet.stdin, flush=True)
+                printed = self.read_until(mininet, "mininet> ")
+            else:
+                self.assertIn(line, printed)
+
     def test_tour(self):
         self.type(block("run/doctor.md", "doctor"))
         self.assertRegex(self.type(block("start/tour.md", "sudo")), r"history +linearizable")
@@ -115,14 +124,22 @@ class Pages(Case):
             self.assertRegex(self.type(line), r"history +linearizable")
         attach = self.start(bash(endless), start_new_session=True)
         self.read_until(attach, "Ctrl-C")
-        for line in block(page, "mininet> ").splitlines():
-            if line.startswith("mininet> "):
-                print(line.removeprefix("mininet> "), file=mn.stdin, flush=True)
-                printed = self.read_until(mn, "mininet> ")
-            else:
-                self.assertIn(line, printed)
+        self.type_into(mn, block(page, "mininet> link"))
         os.killpg(attach.pid, signal.SIGINT)
         self.assertRegex(self.finish(attach, 130), r"history +linearizable")
+
+    def test_attach_redis(self):
+        page = "run/attach.md"
+        mn = self.start(bash(block(page, "sudo mn").replace("linear,3", "linear,4")), stdin=subprocess.PIPE)
+        self.read_until(mn, "mininet> ")
+        self.type_into(mn, block(page, "preload"))
+        for host in "h2", "h3", "h4":
+            self.type_into(mn, f"mininet> {host} until ss -uln | grep -q :7000; do sleep 1; done")
+        attach = self.start(bash(block(page, "--tcp")), start_new_session=True)
+        self.read_until(attach, "Ctrl-C")
+        self.type_into(mn, block(page, "redis-cli"))
+        os.killpg(attach.pid, signal.SIGINT)
+        self.assertIn("clients that use TCP", self.finish(attach, 130))
 
     def test_controller(self):
         page, api = "built-on/controller.md", "built-on/controller-api.md"

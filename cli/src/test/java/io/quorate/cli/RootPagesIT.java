@@ -21,6 +21,7 @@ final class RootPagesIT extends BesideMininet {
         "recipes",
         "redis",
         "attach",
+        "attach_redis",
         "controller",
         "trunks"
       })
