@@ -17,11 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program in docs/built-on/nodes.md compiles, and replicates its map over three JVMs. */
+/** The program in docs/built-on/nodes.md replicates its map over three JVMs, or within one. */
 @Tag("real")
 final class NodesPageTest {
 
   private static final String CLASS_PATH = System.getProperty("java.class.path");
+  private static final List<String> CONFIGS = List.of("a.yaml", "b.yaml", "c.yaml");
 
   private final Path folder;
   private final List<Process> processes = new CopyOnWriteArrayList<>();
@@ -56,7 +57,10 @@ final class NodesPageTest {
             ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, "-cp", CLASS_PATH, source.toString()))
         .isZero();
-    startThree();
+    writeConfigs();
+    for (String config : CONFIGS) {
+      start("ReplicatedMap", config);
+    }
 
     assertThat(ask(0, "colour=blue")).isEqualTo("null");
     processes.getFirst().destroyForcibly().waitFor();
@@ -66,7 +70,22 @@ final class NodesPageTest {
     assertThat(processes.getLast().waitFor()).isZero();
   }
 
-  private void startThree() throws IOException {
+  @Test
+  @Tag("long")
+  @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void threeNodesShareOneProcess() throws Exception {
+    String otherMain = page().split("```java\n", 3)[2].split("```", 2)[0];
+    String program = block("java").split("void main", 2)[0] + otherMain;
+    Files.writeString(folder.resolve("Together.java"), program);
+    writeConfigs();
+
+    Process process = start("Together.java");
+
+    assertThat(process.inputReader(UTF_8).lines()).containsExactly("blue", "blue", "blue");
+    assertThat(process.waitFor()).isZero();
+  }
+
+  private void writeConfigs() throws IOException {
     List<Integer> ports = Stream.generate(ReservedPorts::take).limit(3).toList();
     for (int id = 1; id <= 3; id++) {
       String yaml =
@@ -77,21 +96,20 @@ final class NodesPageTest {
       for (int peer = 1; peer <= 3; peer++) {
         yaml = yaml.replace(":740" + peer, ":" + ports.get(peer - 1));
       }
-      Path file = Files.writeString(folder.resolve(id + ".yaml"), yaml + "request-timeout: 120s\n");
-      String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-      String classPath = folder + System.getProperty("path.separator") + CLASS_PATH;
-      processes.add(
-          new ProcessBuilder(
-                  java,
-                  "-XX:TieredStopAtLevel=1",
-                  "-XX:+UseSerialGC",
-                  "-cp",
-                  classPath,
-                  "ReplicatedMap",
-                  file.toString())
-              .redirectError(ProcessBuilder.Redirect.INHERIT)
-              .start());
+      Files.writeString(folder.resolve(CONFIGS.get(id - 1)), yaml + "request-timeout: 120s\n");
     }
+  }
+
+  private Process start(String... program) throws IOException {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    String classPath = folder + System.getProperty("path.separator") + CLASS_PATH;
+    ProcessBuilder builder =
+        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath);
+    builder.command().addAll(List.of(program));
+    Process process =
+        builder.directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    processes.add(process);
+    return process;
   }
 
   private String ask(int index, String line) throws IOException {
