@@ -139,7 +139,7 @@ class Pages(Case):
         self.read_until(attach, "Ctrl-C")
         self.type_into(mn, block(page, "redis-cli"))
         os.killpg(attach.pid, signal.SIGINT)
-        self.assertIn("clients that use TCP", self.finish(attach, 130))
+        self.assertRegex(self.finish(attach, 130), r"no client sent a datagram\nnot checked .* clients that use TCP")
 
     def test_controller(self):
         page, api = "built-on/controller.md", "built-on/controller-api.md"

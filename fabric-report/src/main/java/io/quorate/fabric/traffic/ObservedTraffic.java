@@ -43,7 +43,7 @@ public record ObservedTraffic(
     return unchecked(
         datagrams,
         datagrams.isEmpty()
-            ? "no client sent a request"
+            ? "no client sent a datagram"
             : "the protocol is neither kv nor memcached; describe it with --model PATH:CLASS");
   }
 
