@@ -121,7 +121,8 @@ final class RootlessQualifyTest {
                 client))
         .contains("--deterministic");
     assertThat(qualify(hasNamespaces, ExitCode.FINE, server, client, "--deterministic"))
-        .contains("equal     4 datagrams", "on plain Linux the client succeeded");
+        .containsPattern("equal +([4-9]|\\d\\d) datagrams") // The client repeats a slow request.
+        .contains("on plain Linux the client succeeded");
   }
 
   @Tag("long")

@@ -30,9 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * the random faults last longer, {@code -Dquorate.seed} draws others, and {@code -Dquorate.recipe}
  * chooses one recipe.
  */
-@Live(
-    openVSwitch = true,
-    programs = {"memcached", "socat"})
+@Live(openVSwitch = true, programs = "memcached")
 final class RecipesLiveTest {
 
   private static final Duration FAULTS =
