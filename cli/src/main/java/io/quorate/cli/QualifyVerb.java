@@ -70,7 +70,7 @@ final class QualifyVerb implements Callable<Integer> {
       paramLabel = "COMMAND",
       description =
           "Shell command that uses the server at $SERVICE_ADDRESS and $SERVICE_PORT, and"
-              + " exits with 0. The command may be run twice.")
+              + " exits with 0. The command may be run several times.")
   private String client = "";
 
   @Option(

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.qualify.Recording;
+import io.quorate.fixture.OutsideTmp;
 import io.quorate.fixture.Programs;
 import io.quorate.ovs.Live;
 import java.io.IOException;
@@ -107,6 +108,16 @@ final class RootlessQualifyTest {
   }
 
   @Tag("long")
+  @Test
+  void aClientThatFailsOnlyOnceGivesNoVerdictAgainstTheServer(
+      @TempDir(factory = OutsideTmp.class) Path shared) throws Exception {
+    String client = CLI + "ping && ! mkdir " + shared.resolve("begun");
+
+    assertThat(qualify(true, ExitCode.UNKNOWN, REDIS, client, "--tcp"))
+        .contains("on plain Linux the client succeeded", "succeeded in a second run");
+  }
+
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aUdpServerIsFineWithTheOptionThatIsRecommended(boolean hasNamespaces) throws Exception {
@@ -120,8 +131,9 @@ final class RootlessQualifyTest {
                 server,
                 client))
         .contains("--deterministic");
+    // The client sends four requests, and repeats a request if its reply is slow.
     assertThat(qualify(hasNamespaces, ExitCode.FINE, server, client, "--deterministic"))
-        .containsPattern("equal +([4-9]|\\d\\d) datagrams") // The client repeats a slow request.
+        .containsPattern("(?s)recorded +([4-9]|\\d\\d) requests.*equal +\\1 datagrams")
         .contains("on plain Linux the client succeeded");
   }
 

@@ -149,10 +149,7 @@ public final class Qualification {
       findings.say("refused", Findings.count(others, "packet") + " of TCP");
       return findings.end(Answer.UNKNOWN, "unknown: the client uses TCP; add --tcp");
     } else if (failure != null && worksOnLinux.getAsBoolean()) {
-      String said = first.warning().isEmpty() ? "" : " (" + first.warning() + ")";
-      findings.cause(
-          Cause.UNLIKE_LINUX, "the client succeeds on plain Linux, and fails in this mode" + said);
-      return cannot(findings);
+      return failedOnlyUnderLibrary(first, findings);
     } else if (replies(first) == 0) {
       return findings.end(
           Answer.UNKNOWN, "unknown: the server never answered, so nothing could be compared");
@@ -173,6 +170,23 @@ public final class Qualification {
       findings.say("note", "the server's only answer was " + firstAnswer(first));
     }
     return null;
+  }
+
+  /**
+   * Blames deterministic mode only if the client fails there a second time. A single failure may be
+   * the client's own timeout on a busy machine.
+   */
+  private Verdict failedOnlyUnderLibrary(Transcript first, Findings findings) {
+    if (record(Conditions.underLibrary(lab.nowNs()), findings).client().failure() == null) {
+      return findings.end(
+          Answer.UNKNOWN,
+          "unknown: the client failed once in this mode, and succeeded in a second run;"
+              + " if the client has timed out, let it wait longer");
+    }
+    String said = first.warning().isEmpty() ? "" : " (" + first.warning() + ")";
+    findings.cause(
+        Cause.UNLIKE_LINUX, "the client succeeds on plain Linux, and fails in this mode" + said);
+    return cannot(findings);
   }
 
   private static Stream<Datagram> answers(Transcript of) {

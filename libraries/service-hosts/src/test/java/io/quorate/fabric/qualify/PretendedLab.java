@@ -96,6 +96,9 @@ final class PretendedLab implements Lab {
   boolean startsUnderLibrary = true;
   ClientRun client = new ClientRun(null, 0);
 
+  /** The client times out against the copy with this serial number; 0 for none. */
+  int timesOutAt;
+
   /** Request number n comes from port n. */
   PretendedLab(BiConsumer<Server, String> server, String... requests) {
     this.server = server;
@@ -133,6 +136,6 @@ final class PretendedLab implements Lab {
       nowNs += SECOND_NS;
       copy.take(nowNs, null);
     }
-    return client;
+    return copies == timesOutAt ? new ClientRun("timed out", 0) : client;
   }
 }

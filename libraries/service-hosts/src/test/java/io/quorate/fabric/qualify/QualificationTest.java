@@ -240,6 +240,15 @@ final class QualificationTest {
   }
 
   @Test
+  void oneFailureOfTheClientIsNotBlamedOnDeterministicMode() {
+    PretendedLab lab = answering(_ -> "blue");
+    lab.timesOutAt = 1;
+
+    assertThat(is(underLibrary(lab), Answer.UNKNOWN))
+        .contains("client    timed out", "succeeded in a second run");
+  }
+
+  @Test
   void aDifferenceStandsWhenTheSearchForItsCauseFails() {
     PretendedLab lab = answering(Server::random);
     lab.startsUnderLibrary = false;
