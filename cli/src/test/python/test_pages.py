@@ -139,7 +139,9 @@ class Pages(Case):
         self.read_until(attach, "Ctrl-C")
         self.type_into(mn, block(page, "redis-cli"))
         os.killpg(attach.pid, signal.SIGINT)
-        self.assertRegex(self.finish(attach, 130), r"no client sent a datagram\nnot checked .* clients that use TCP")
+        summary = self.finish(attach, 130)
+        self.assertRegex(summary, r"no client sent a datagram\nnot checked .* clients that use TCP")
+        self.assertRegex(summary, r"hosts +3 received \d+ packets, all the same in the same order")
 
     def test_controller(self):
         page, api = "built-on/controller.md", "built-on/controller-api.md"
