@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ final class ControlDemoTest {
     return output.lines().takeWhile(line -> !line.startsWith("Press Ctrl-C")).toList();
   }
 
+  @Tag("long")
   @Test
   void whatItPrintsWorksAlsoAfterAKilledDemoAndNothingIsLeft(@TempDir Path elsewhere)
       throws IOException {

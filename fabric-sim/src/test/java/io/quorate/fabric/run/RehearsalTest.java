@@ -58,7 +58,7 @@ final class RehearsalTest {
     assertThat(result.violations()).isEqualTo(whole.violations());
   }
 
-  @Tag("slow")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"wan-three", "wan-three-kv-leases", "wan-three-volatile"})
   void withTheFaultsOfACampaign(String name) {

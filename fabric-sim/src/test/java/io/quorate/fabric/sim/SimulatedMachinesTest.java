@@ -52,7 +52,7 @@ class SimulatedMachinesTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("long")
   @Test
   void noMachineGetsInitialLogsOfOneGroupTwiceAndOneThatStaysOutIsNamed() {
     int stayedOut = 0;

@@ -187,6 +187,7 @@ final class LiveRunTest {
     }
   }
 
+  @Tag("long")
   @Test
   void aServiceInsideTheSwitchesAnswersAndItsRunIsExecutedAgainOffLine() throws IOException {
     try (TestFabric standing = new TestFabric("wan-three-kv.yaml", LinkMode.DIRECT)) {

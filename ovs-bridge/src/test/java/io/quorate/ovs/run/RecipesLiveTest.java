@@ -49,6 +49,7 @@ final class RecipesLiveTest {
   }
 
   /** Without deterministic mode, a replay would bring back the key that has expired. */
+  @Tag("long")
   @Test
   void aKeyThatHasExpiredStaysGoneWhenEveryHostHasCrashed() throws IOException {
     try (RecipeFabric service = new RecipeFabric("memcached")) {

@@ -115,6 +115,7 @@ final class RestoreTest {
   }
 
   @Tag("real")
+  @Tag("long")
   @Test
   void leasesAndUsersSurviveInTheBackupOfAStoppedMember() {
     long lease;
