@@ -151,7 +151,10 @@ final class ControlPlane implements AutoCloseable {
             .replaceFirst("(?s).*ETCD_INITIAL_CLUSTER=\"([^\"]*)\".*", "$1");
     describe(host, name, "--initial-cluster-state=existing --initial-cluster=" + cluster);
     start(host);
-    etcdctl.run("member promote " + id(etcdctl, host));
+    // The store refuses a promotion until the asked member has a connection to the learner.
+    // kubeadm repeats a refused promotion too.
+    String promotion = "member promote " + id(etcdctl, host);
+    eventually(() -> etcdctl.run(promotion));
   }
 
   /** kubeadm finds a member by the text of its peer URL. */
