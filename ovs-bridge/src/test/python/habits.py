@@ -47,6 +47,8 @@ class Counter:
         """`until FILE` adds while that file is absent, as a signature is valid for a time."""
         if verb == "until" and Path(argument).exists():
             return "expired"
+        if verb == "until":
+            Path("accepted").touch()
         if verb in ("add", "quiet", "until"):
             self.count += 1
             self.note(".")

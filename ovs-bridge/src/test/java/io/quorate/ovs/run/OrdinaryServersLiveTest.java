@@ -159,6 +159,11 @@ final class OrdinaryServersLiveTest {
     DatagramSocket client = client(fabric);
     Path expiry = folder.resolve("expired");
     assertThat(ask(client, "until " + expiry)).isEqualTo("done");
+    // Two hosts are enough for that answer, and the third must not find the write expired.
+    for (String host : HOSTS) {
+      Path accepted = folder.resolve(host).resolve("accepted");
+      Patience.until(host + " has not accepted the write", () -> Files.exists(accepted));
+    }
     Files.createFile(expiry);
 
     List.of("h1", "h2").forEach(host -> crash(fabric, host));
