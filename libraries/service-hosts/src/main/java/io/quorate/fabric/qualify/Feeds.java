@@ -101,6 +101,28 @@ final class Feeds {
     }
   }
 
+  /**
+   * Feeds a server that runs in real time. A reply that such a server has not sent may only be
+   * late, so the experiment is repeated once.
+   *
+   * @throws LabFailure if a reply was missing, and the repetition showed no difference
+   */
+  Transcript plain(Conditions conditions, Pace pace, Comparison comparison) {
+    Transcript fed = paced(conditions, pace);
+    Mismatch seen = comparison.bySocket(fed);
+    if (seen != null
+        && seen.second() == null
+        && fed.keptFile().isEmpty()
+        && comparison.bySocket(paced(conditions, pace)) == null) {
+      throw new LabFailure(
+          LabFailure.Kind.UNFINISHED,
+          seen.subject()
+              + " was missing in one try, and came in the next; if the server is slow, raise"
+              + " --budget");
+    }
+    return fed;
+  }
+
   private Request request(int number) {
     return first.requests.get(number - 1);
   }

@@ -330,7 +330,7 @@ public final class Qualification {
     Feeds feeds = new Feeds(lab, first, patienceNs);
     Comparison comparison = new Comparison(first, mayDiffer);
     lab.waitUntil(first.nowNs() + LATER_NS);
-    Transcript second = feeds.paced(Conditions.PLAIN.on(2), Pace.BACK_TO_BACK);
+    Transcript second = feeds.plain(Conditions.PLAIN.on(2), Pace.BACK_TO_BACK, comparison);
     Mismatch seen = comparison.bySocket(second);
     if (seen == null) {
       findings.say("equal", compared(first) + " on another host, seconds later and back to back");
@@ -354,9 +354,10 @@ public final class Qualification {
       findings.say("untested", "races between threads, which take several requests");
       return;
     }
+    Comparison comparison = new Comparison(first, mayDiffer);
     for (int i = 0; i < RACES; i++) {
       Mismatch raced =
-          new Comparison(first, mayDiffer).bySocket(feeds.paced(Conditions.PLAIN, Pace.TOGETHER));
+          comparison.bySocket(feeds.plain(Conditions.PLAIN, Pace.TOGETHER, comparison));
       if (raced != null) {
         findings.differs(raced, "when requests come together, as from several clients");
         findings.cause(Cause.THREADS, "the overlap of requests alone changes that reply");

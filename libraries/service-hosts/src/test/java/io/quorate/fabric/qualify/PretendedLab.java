@@ -64,7 +64,7 @@ final class PretendedLab implements Lab {
         sender = request.port();
         server.accept(this, new String(request.payload(), StandardCharsets.UTF_8));
       }
-      if (request == null || conditions.underLibrary()) {
+      if (conditions.underLibrary() || (request == null && serial != stallsAt)) {
         pending.forEach(transcript::sent);
         pending.clear();
       }
@@ -89,8 +89,8 @@ final class PretendedLab implements Lab {
   private final BiConsumer<Server, String> server;
   private final List<String> requests;
   private long nowNs = 1_800_000_000 * SECOND_NS;
-  private int copies;
 
+  int copies;
   int running;
   boolean startsPlain = true;
   boolean startsUnderLibrary = true;
@@ -98,6 +98,9 @@ final class PretendedLab implements Lab {
 
   /** The client times out against the copy with this serial number; 0 for none. */
   int timesOutAt;
+
+  /** The plain copy with this serial number is too slow to reply; 0 for none. */
+  int stallsAt;
 
   /** Request number n comes from port n. */
   PretendedLab(BiConsumer<Server, String> server, String... requests) {

@@ -249,6 +249,19 @@ final class QualificationTest {
   }
 
   @Test
+  void onePlainCopyThatStallsIsNotCalledDifferent() {
+    PretendedLab healthy = answering(_ -> "blue");
+    is(plain(healthy), Answer.FINE);
+
+    for (int serial : new int[] {2, healthy.copies}) {
+      PretendedLab lab = answering(_ -> "blue");
+      lab.stallsAt = serial;
+
+      assertThat(is(plain(lab), Answer.UNKNOWN)).contains("request 1 'set'", "--budget");
+    }
+  }
+
+  @Test
   void aDifferenceStandsWhenTheSearchForItsCauseFails() {
     PretendedLab lab = answering(Server::random);
     lab.startsUnderLibrary = false;
