@@ -89,6 +89,55 @@ class UnsureRepliesTest {
     assertThat(rack.status("h2").state()).isEqualTo(end);
   }
 
+  private void assertItsReplayFails(String host) {
+    rack.server(host).restart();
+    rack.run(60_000);
+    assertThat(rack.events(Kind.BACK)).isEmpty();
+    assertThat(rack.status(host).state()).isEqualTo(State.KEPT_OUT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"h1,false", "h2,false", "h2,true"})
+  void aCrashJustAfterARefusalDoesNotHideIt(String host, boolean isTie) {
+    rack.started().ask("quiet");
+    rack.server("h3").stall(isTie);
+    refusing.add(host);
+    rack.send("write");
+    rack.run(30);
+
+    assertItsReplayFails(host);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"h1,false", "h2,false", "h2,true"})
+  void aRefusalIsOutweighedIfTheEdgesReportIsLost(String host, boolean isRefusalSure) {
+    rack.losesNote = Note.Settled.class::isInstance;
+    rack.started().ask(isRefusalSure ? "add" : "quiet");
+    if (isRefusalSure) {
+      makeH1AndH3Unsure();
+    }
+    refusing.add(host);
+    assertThat(rack.ask("write")).containsExactly("done");
+
+    assertItsReplayFails(host);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReplayWaitsForTheThirdHostsReplyUnlessItMayDiffer(boolean mayDiffer) {
+    rack.mayDiffer = mayDiffer ? Pattern.compile("write") : null;
+    rack.losesNote = Note.Settled.class::isInstance;
+    rack.started().ask("quiet");
+    refusing.add("h2");
+    rack.ask("write");
+    rack.node("S3").isOff = true;
+
+    rack.server("h2").restart();
+    rack.run(60_000);
+
+    assertThat(rack.events(Kind.BACK)).hasSize(mayDiffer ? 1 : 0);
+  }
+
   @Test
   void aLostVoteOfAnotherHostDoesNotHideTheRefusal() {
     rack.losesNote = note -> note instanceof Note.Vote vote && vote.request() == 0 && isOfH1(vote);
@@ -269,14 +318,18 @@ class UnsureRepliesTest {
     assertThat(rack.server("h3").starts).isOne();
   }
 
-  @Test
-  void aSureRefusalIsDoubtedIfTheOtherRepliesAreUnsure() {
-    rack.started().ask("write");
+  private void makeH1AndH3Unsure() {
     List<Server> others = List.of(rack.server("h1"), rack.server("h3"));
     others.forEach(each -> each.loses = text -> text.startsWith("="));
     rack.ask("get");
     others.forEach(each -> each.loses = _ -> false);
     rack.ask("get"); // The edge waits for these hosts again after their next vote.
+  }
+
+  @Test
+  void aSureRefusalIsDoubtedIfTheOtherRepliesAreUnsure() {
+    rack.started().ask("write");
+    makeH1AndH3Unsure();
     refusing.add("h2");
 
     assertThat(rack.ask("write")).containsExactly("done");

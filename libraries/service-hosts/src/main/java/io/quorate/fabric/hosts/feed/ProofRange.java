@@ -162,12 +162,16 @@ public final class ProofRange {
     }
   }
 
-  /** Returns the present time if the request awaits no digest, and otherwise when to ask again. */
-  public long knownNs(long number, boolean isWithheld) {
+  /**
+   * Returns the present time if the request awaits no digest, and otherwise when to ask again.
+   *
+   * @param mayDiffer true if the user lets the replies differ, so that no majority is needed
+   */
+  public long knownNs(long number, boolean isWithheld, boolean mayDiffer) {
     if (!covers(number)) {
       return site.nowNs();
     }
-    int dissenters = digests.testimony(number).dissenters(site.hosts.size());
+    int dissenters = mayDiffer ? 0 : digests.testimony(number).dissenters(site.hosts.size());
     return fetch.knownNs(number, last, isWithheld && !isWaived, dissenters);
   }
 

@@ -125,15 +125,26 @@ public record ReplyDigest(
   }
 
   /**
-   * True if two hosts have recorded different replies, and both were certain which request they
-   * answered. If {@code areWhole} is false, a reply that may be a part of the other does not
-   * differ.
+   * True if two hosts have recorded different replies. If {@code areWhole} is false, a reply that
+   * may be a part of the other does not differ.
    */
   boolean contradicts(ReplyDigest other, boolean areWhole) {
-    return source == Source.HOST
-        && other.source == Source.HOST
+    return isTestimony(areWhole)
+        && other.isTestimony(areWhole)
         && (first != other.first
             || (sum != other.sum && (areWhole || datagrams == other.datagrams)));
+  }
+
+  /** In deterministic mode, an unsure record is only a draft, or a reply that may differ. */
+  private boolean isTestimony(boolean isDeterministic) {
+    return source == Source.HOST
+        || (source == Source.UNSURE_HOST && !isDeterministic && hasReply());
+  }
+
+  /** This reply, with the other digest's knowledge of when the hosts' replies came. */
+  ReplyDigest timedAs(ReplyDigest other) {
+    return new ReplyDigest(
+        source, first, sum, datagrams, other.overlap, other.isLate, isGapless, other.isMissed);
   }
 
   /**

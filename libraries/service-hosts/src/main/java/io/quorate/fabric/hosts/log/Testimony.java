@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
  * @param leading the reply that the client's switch has reported, or else the most common reply
  * @param rival the most common reply that contradicts the leading one, if the client's switch has
  *     reported nothing
- * @param isVaried true if hosts have given at least three different replies
+ * @param isVaried true if hosts have given at least three different sure replies
  */
 public record Testimony(Claim leading, Claim rival, boolean isVaried) {
   public static final int BYTES = 2 * (ReplyDigest.BYTES + Short.BYTES);
@@ -31,6 +31,13 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
 
     private int weight() {
       return digest.hasReply() ? Math.max(1, Integer.bitCount(hosts)) : 0;
+    }
+
+    /** A claim ranks higher if more hosts back it, and then if its hosts were sure. */
+    private boolean isBelow(Claim other) {
+      return weight() == other.weight()
+          ? other.digest.isBinding() && !digest.isBinding()
+          : weight() < other.weight();
     }
 
     private Claim merged(Claim other) {
@@ -68,6 +75,9 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
   }
 
   private Testimony with(Claim claim, boolean areWhole) {
+    if (claim.digest.overrulesHosts() && isUnsureDispute()) {
+      return ranked(leading.merged(rival).merged(claim), Claim.NONE, false);
+    }
     boolean backsRival =
         isDisputed() && claim.digest.sum() == rival.digest.sum() && !claim.digest.overrulesHosts();
     if (!backsRival && !leading.digest.contradicts(claim.digest, areWhole)) {
@@ -76,16 +86,17 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
     if (!rival.digest.contradicts(claim.digest, areWhole)) {
       return ranked(leading, rival.merged(claim), isVaried);
     }
-    return ranked(leading, claim.weight() >= rival.weight() ? claim : rival, true);
+    boolean areAllSure = claim.digest.isBinding() && !isUnsureDispute();
+    return ranked(leading, claim.isBelow(rival) ? rival : claim, isVaried || areAllSure);
   }
 
   private static Testimony ranked(Claim one, Claim other, boolean isVaried) {
     if (one.digest.overrulesHosts()) {
       return new Testimony(one, Claim.NONE, false);
     }
-    return one.weight() >= other.weight()
-        ? new Testimony(one, other, isVaried)
-        : new Testimony(other, one, isVaried);
+    return one.isBelow(other)
+        ? new Testimony(other, one, isVaried)
+        : new Testimony(one, other, isVaried);
   }
 
   public boolean hasReplyOf(int host) {
@@ -100,17 +111,26 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
     return rival.digest.hasReply();
   }
 
+  /** True if the two replies may differ only because one of them belongs to another request. */
+  private boolean isUnsureDispute() {
+    return isDisputed() && !(leading.digest.isBinding() && rival.digest.isBinding());
+  }
+
   private boolean hasMajority(int allHosts) {
     return 2 * leading.weight() > Math.min(allHosts, HOST_BITS);
   }
 
   /**
-   * The reply that a replay must give. If hosts have given three different replies and none has a
-   * majority, any reply is accepted. Such a reply varies by its nature, as statistics do.
+   * The reply that a replay must give. If hosts have given three different sure replies and none
+   * has a majority, any reply is accepted. Such a reply varies by its nature, as statistics do.
    */
   public ReplyDigest agreed(int allHosts) {
     if (!isDisputed()) {
       return leading.digest;
+    }
+    if (isUnsureDispute()) {
+      ReplyDigest both = leading.digest.merged(rival.digest);
+      return leading.weight() > rival.weight() ? leading.digest.timedAs(both) : both;
     }
     return leading.digest.disputed(
         isVaried && !hasMajority(allHosts)
@@ -119,11 +139,14 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
   }
 
   /**
-   * If two different replies to a request were given by equally many hosts, returns the hash of the
-   * second reply, which a replay may also give. Returns {@link ReplyDigest#NONE} without a tie.
+   * If two different sure replies to a request were given by equally many hosts, returns the hash
+   * of the second reply, which a replay may also give. Returns {@link ReplyDigest#NONE} without a
+   * tie.
    */
   public ReplyDigest tied() {
-    return rival.weight() == leading.weight() ? rival.digest : ReplyDigest.NONE;
+    return rival.weight() == leading.weight() && !isUnsureDispute()
+        ? rival.digest
+        : ReplyDigest.NONE;
   }
 
   /** How many hosts have given the second most common reply; 0 once one reply has a majority. */

@@ -315,7 +315,7 @@ public final class PacketFeed extends Feed {
               || (goesAlone(offset, request.number()) && !unread.isEmpty())
               || !unread.hasRoomFor(request);
       long untilNs = isFull ? Long.MAX_VALUE : matcher.holdsBackUntil(request);
-      untilNs = untilNs > nowNs ? untilNs : proof.allowsNs(request.number(), !counts(offset));
+      untilNs = untilNs > nowNs ? untilNs : proof.allowsNs(request, !counts(offset));
       if (untilNs > nowNs) {
         return untilNs;
       }

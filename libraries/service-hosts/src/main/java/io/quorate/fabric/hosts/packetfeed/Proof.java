@@ -11,6 +11,7 @@ import io.quorate.fabric.hosts.feed.Feed.Failure;
 import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.feed.ProofRange;
 import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.Site;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -105,7 +106,8 @@ final class Proof {
    * Returns the present time if this request may be sent, and otherwise when to ask again, unless a
    * reply or a look comes first.
    */
-  long allowsNs(long number, boolean isWithheld) {
+  long allowsNs(Request request, boolean isWithheld) {
+    long number = request.number();
     range.extendFor(number, isWithheld);
     boolean isSlow = isWithheld && range.isSlowAt(number);
     for (Expected each : expected) {
@@ -117,7 +119,9 @@ final class Proof {
         return each.sent.sentNs + site.patienceNs;
       }
     }
-    return expected.size() == EXPECTED_MAX ? Long.MAX_VALUE : range.knownNs(number, isWithheld);
+    return expected.size() == EXPECTED_MAX
+        ? Long.MAX_VALUE
+        : range.knownNs(number, isWithheld, isWithheld && site.mayDiffer(request));
   }
 
   void sent(SentRequest sent) {

@@ -29,7 +29,7 @@ final class StepProof {
   /** Returns the present time if this step may be sent, and otherwise when to ask again. */
   long allowsNs(long number, boolean isWithheld) {
     range.extendFor(number, isWithheld);
-    return range.knownNs(number, isWithheld);
+    return range.knownNs(number, isWithheld, false);
   }
 
   /** Null unless the step has failed. */

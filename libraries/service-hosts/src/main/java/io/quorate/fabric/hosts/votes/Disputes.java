@@ -165,12 +165,21 @@ final class Disputes {
    * True if the members must be told which reply the client got, since their records may differ.
    */
   boolean isWorthTelling(Poll poll) {
-    return poll.hasDissent() || isKnownToFew(poll) || hasSurplus(poll);
+    return hadDissent(poll) || isKnownToFew(poll) || hasSurplus(poll);
+  }
+
+  /** A withdrawn vote counts too, because the host's member keeps its record of that reply. */
+  private boolean hadDissent(Poll poll) {
+    return poll.hasDissent() || (poll.hadDissent && isPlainMajority());
   }
 
   private boolean hasSurplus(Poll poll) {
-    return poll.hadSurplus
-        || (!site.isStepped && poll.isOpen() && site.fabric.service().agree() == Service.MAJORITY);
+    return poll.hadSurplus || (poll.isOpen() && isPlainMajority());
+  }
+
+  /** True if a majority decides each reply, and the servers are not in deterministic mode. */
+  private boolean isPlainMajority() {
+    return !site.isStepped && site.fabric.service().agree() == Service.MAJORITY;
   }
 
   /**
@@ -204,7 +213,7 @@ final class Disputes {
     } else if (witnessesOf(poll).isEmpty() && !site.isStepped) {
       settleUnsure(
           poll,
-          poll.hasDissent() || poll.hadSurplus ? Source.UNSURE_EDGE : Source.UNSURE_HOST,
+          hadDissent(poll) || poll.hadSurplus ? Source.UNSURE_EDGE : Source.UNSURE_HOST,
           poll.passed);
     }
   }

@@ -114,6 +114,9 @@ final class Poll {
    */
   boolean hadSurplus;
 
+  /** True once two hosts have differed, even if one of the votes was withdrawn afterwards. */
+  boolean hadDissent;
+
   /** When it was opened, or the members were last asked for their votes. */
   long askedNs;
 
@@ -176,6 +179,7 @@ final class Poll {
         return;
       }
     }
+    hadDissent |= !round.options.isEmpty();
     round.options.add(new Option(payload, tos));
     round.options.getLast().add(host);
     bytes += OVERHEAD_BYTES + payload.length;
