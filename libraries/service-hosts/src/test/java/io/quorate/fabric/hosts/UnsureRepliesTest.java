@@ -114,7 +114,7 @@ class UnsureRepliesTest {
     rack.losesNote = Note.Settled.class::isInstance;
     rack.started().ask(isRefusalSure ? "add" : "quiet");
     if (isRefusalSure) {
-      makeH1AndH3Unsure();
+      makeUnsure("h1", "h3");
     }
     refusing.add(host);
     assertThat(rack.ask("write")).containsExactly("done");
@@ -136,6 +136,44 @@ class UnsureRepliesTest {
     rack.run(60_000);
 
     assertThat(rack.events(Kind.BACK)).hasSize(mayDiffer ? 1 : 0);
+  }
+
+  @Test
+  void aRefusalThatIsWithdrawnBeforeTheOtherVoteComesIsNotHidden() {
+    rack.started().ask("quiet");
+    Stream.of("h1", "h3").forEach(host -> rack.server(host).stall(true));
+    refusing.add("h2");
+    rack.send("write");
+    rack.run(10);
+    rack.server("h2").restart();
+    rack.server("h2").stall(true);
+    rack.runUntil(() -> !rack.events(Kind.RESTARTED).isEmpty());
+    rack.run(10);
+    rack.server("h1").stall(false);
+    rack.run(1_000);
+    assertThat(rack.replies).containsExactly("done");
+    rack.server("h2").stall(false);
+
+    assertItsReplayFails("h2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,1", "true,0"})
+  void afterATieOfASureAndAnUnsureReplyTheReplayDecides(boolean refusesAgain, int returns) {
+    rack.started().ask("add");
+    rack.node("S3").isOff = true;
+    makeUnsure("h2");
+    refusing.add("h2");
+    assertThat(rack.ask("write")).containsExactly("done");
+    if (!refusesAgain) {
+      refusing.clear();
+    }
+
+    rack.server("h2").restart();
+    rack.run(30_000);
+
+    assertThat(rack.events(Kind.BACK)).hasSize(returns);
+    assertThat(rack.failedProofs().isEmpty()).isNotEqualTo(refusesAgain);
   }
 
   @Test
@@ -318,18 +356,18 @@ class UnsureRepliesTest {
     assertThat(rack.server("h3").starts).isOne();
   }
 
-  private void makeH1AndH3Unsure() {
-    List<Server> others = List.of(rack.server("h1"), rack.server("h3"));
-    others.forEach(each -> each.loses = text -> text.startsWith("="));
+  private void makeUnsure(String... hosts) {
+    List<Server> servers = Stream.of(hosts).map(rack::server).toList();
+    servers.forEach(each -> each.loses = text -> text.startsWith("="));
     rack.ask("get");
-    others.forEach(each -> each.loses = _ -> false);
+    servers.forEach(each -> each.loses = _ -> false);
     rack.ask("get"); // The edge waits for these hosts again after their next vote.
   }
 
   @Test
   void aSureRefusalIsDoubtedIfTheOtherRepliesAreUnsure() {
     rack.started().ask("write");
-    makeH1AndH3Unsure();
+    makeUnsure("h1", "h3");
     refusing.add("h2");
 
     assertThat(rack.ask("write")).containsExactly("done");

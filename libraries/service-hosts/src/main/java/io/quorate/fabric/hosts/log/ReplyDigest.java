@@ -125,17 +125,20 @@ public record ReplyDigest(
   }
 
   /**
-   * True if two hosts have recorded different replies. If {@code areWhole} is false, a reply that
-   * may be a part of the other does not differ.
+   * True if two hosts have recorded different replies. Outside deterministic mode, a reply that may
+   * be a part of the other does not differ.
    */
-  boolean contradicts(ReplyDigest other, boolean areWhole) {
-    return isTestimony(areWhole)
-        && other.isTestimony(areWhole)
+  boolean contradicts(ReplyDigest other, boolean isDeterministic) {
+    return isTestimony(isDeterministic)
+        && other.isTestimony(isDeterministic)
         && (first != other.first
-            || (sum != other.sum && (areWhole || datagrams == other.datagrams)));
+            || (sum != other.sum && (isDeterministic || datagrams == other.datagrams)));
   }
 
-  /** In deterministic mode, an unsure record is only a draft, or a reply that may differ. */
+  /**
+   * True if this record counts as a host's word on the reply. In deterministic mode an unsure
+   * record does not count, because it is only a draft, or a reply that the user lets differ.
+   */
   private boolean isTestimony(boolean isDeterministic) {
     return source == Source.HOST
         || (source == Source.UNSURE_HOST && !isDeterministic && hasReply());

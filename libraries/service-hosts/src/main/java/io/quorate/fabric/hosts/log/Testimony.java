@@ -63,27 +63,27 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
   /**
    * Combines two records of the replies to the same request.
    *
-   * @param areWhole true if a host's digest always covers its whole reply, as in deterministic mode
+   * @param isDeterministic true in deterministic mode, where a sure digest covers a whole reply
    */
-  public Testimony merged(Testimony other, boolean areWhole) {
-    Testimony both = with(other.leading, areWhole);
+  public Testimony merged(Testimony other, boolean isDeterministic) {
+    Testimony both = with(other.leading, isDeterministic);
     if (!other.isDisputed()) {
       return both;
     }
-    both = both.with(other.rival, areWhole);
+    both = both.with(other.rival, isDeterministic);
     return ranked(both.leading, both.rival, both.isVaried || other.isVaried);
   }
 
-  private Testimony with(Claim claim, boolean areWhole) {
+  private Testimony with(Claim claim, boolean isDeterministic) {
     if (claim.digest.overrulesHosts() && isUnsureDispute()) {
       return ranked(leading.merged(rival).merged(claim), Claim.NONE, false);
     }
     boolean backsRival =
         isDisputed() && claim.digest.sum() == rival.digest.sum() && !claim.digest.overrulesHosts();
-    if (!backsRival && !leading.digest.contradicts(claim.digest, areWhole)) {
+    if (!backsRival && !leading.digest.contradicts(claim.digest, isDeterministic)) {
       return ranked(leading.merged(claim), rival, isVaried);
     }
-    if (!rival.digest.contradicts(claim.digest, areWhole)) {
+    if (!rival.digest.contradicts(claim.digest, isDeterministic)) {
       return ranked(leading, rival.merged(claim), isVaried);
     }
     boolean areAllSure = claim.digest.isBinding() && !isUnsureDispute();
@@ -111,7 +111,7 @@ public record Testimony(Claim leading, Claim rival, boolean isVaried) {
     return rival.digest.hasReply();
   }
 
-  /** True if the two replies may differ only because one of them belongs to another request. */
+  /** True if hosts have given two different replies, and at least one of the records is unsure. */
   private boolean isUnsureDispute() {
     return isDisputed() && !(leading.digest.isBinding() && rival.digest.isBinding());
   }

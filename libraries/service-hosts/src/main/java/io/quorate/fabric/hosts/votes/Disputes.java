@@ -183,8 +183,8 @@ final class Disputes {
   }
 
   /**
-   * Tells the Paxos members which reply the client got after the hosts were split between two
-   * replies. Later replays must give that reply.
+   * Tells the Paxos members which reply the client got after no reply had a majority. Later replays
+   * must give that reply.
    */
   void settleTie(Poll poll) {
     settleUnsure(poll, Source.UNSURE_EDGE, poll.passed);
@@ -226,9 +226,7 @@ final class Disputes {
     List<Integer> hashes = new ArrayList<>();
     for (Round round :
         poll.rounds.subList(0, site.fabric.service().agree() == Service.MAJORITY ? rounds : 0)) {
-      // If the hosts sent three or more different datagrams and none has a majority, record no
-      // hash. Such a reply probably varies by nature, as statistics do.
-      Option got = round.agreed != null || round.options.size() > 2 ? round.agreed : round.passed;
+      Option got = round.agreed != null || varies(poll, round) ? round.agreed : round.passed;
       if (got == null && site.isStepped) {
         // In deterministic mode, a reply's hash covers only the datagrams before the first missing
         // one.
@@ -246,6 +244,19 @@ final class Disputes {
               source, first, sum, Math.max(1, hashes.size()), ReplyDigest.OVERLAP_UNKNOWN, false);
       site.toAllMembers(new Note.Settled(poll.number, digest));
     }
+  }
+
+  /**
+   * True if a reply probably varies by nature, as statistics do, so that no replay need repeat it.
+   * The hosts have sent three or more different datagrams. If exactly one of those is sure, the
+   * others may only be late.
+   */
+  private boolean varies(Poll poll, Round round) {
+    return round.options.size() > 2 && (site.isStepped || sureOptions(poll, round).size() != 1);
+  }
+
+  private static List<Option> sureOptions(Poll poll, Round round) {
+    return round.options.stream().filter(each -> !poll.sure(each.hosts).isEmpty()).toList();
   }
 
   /** The hosts whose word on the reply counts, or else those that have restarted since. */
@@ -378,9 +389,9 @@ final class Disputes {
 
   /** A round has no majority, and cannot get one. */
   void report(Poll poll, Round round) {
-    List<Option> sure =
-        round.options.stream().filter(each -> !poll.sure(each.hosts).isEmpty()).toList();
+    List<Option> sure = sureOptions(poll, round);
     if (sure.size() < 2) {
+      poll.isTied = sure.size() == 1 && isPlainMajority();
       contest(poll);
       return;
     }

@@ -44,6 +44,9 @@ final class Poll {
     final List<Option> options = new ArrayList<>(1);
     final BitSet voted = new BitSet();
 
+    /** The datagram of the first vote, which is kept even if that vote is withdrawn. */
+    byte @Nullable [] firstPayload;
+
     /** The option that had a majority of the hosts that counted then. */
     @Nullable Option agreed;
 
@@ -105,7 +108,7 @@ final class Poll {
   /** True once a round has had no majority, and cannot get one. */
   boolean differs;
 
-  /** True if the hosts were split between exactly two datagrams, and neither had a majority. */
+  /** True if no datagram had a majority, and replays must give the one that the client gets. */
   boolean isTied;
 
   /**
@@ -179,7 +182,8 @@ final class Poll {
         return;
       }
     }
-    hadDissent |= !round.options.isEmpty();
+    round.firstPayload = round.firstPayload == null ? payload : round.firstPayload;
+    hadDissent |= !Arrays.equals(round.firstPayload, payload);
     round.options.add(new Option(payload, tos));
     round.options.getLast().add(host);
     bytes += OVERHEAD_BYTES + payload.length;
