@@ -33,6 +33,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that, with a fabric and a seed, decide a run. */
@@ -88,6 +89,8 @@ sealed class ScenarioOptions permits SimulatorOptions {
       description = "Real-time limit for checking a history. Default: 60s.")
   private long budgetNs = BUDGET_NS;
 
+  @Mixin private BaselineOption baseline = new BaselineOption();
+
   private long durationNs() {
     return Objects.requireNonNullElse(givenDurationNs, DURATION_NS);
   }
@@ -126,7 +129,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
     ProjectFiles files = new ProjectFiles(console.home());
 
     requireLongEnough(durationNs());
-    Fabric fabric = KeptTables.fabric(console, fabricName);
+    Fabric fabric = baseline.applyTo(KeptTables.fabric(console, fabricName));
     boolean isController = ProvidedController.isIn(fabric);
     long defaultNs = isController ? ProvidedController.DURATION_NS : DURATION_NS;
     long durationNs = Objects.requireNonNullElse(givenDurationNs, defaultNs);
@@ -304,6 +307,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
     if (givenDurationNs != null) {
       words.add("--duration=" + givenDurationNs + "ns");
     }
+    words.addAll(baseline.words());
     words.add("--budget=" + budgetNs + "ns");
     if (service != null) {
       int end = service.lastIndexOf(':');
@@ -328,6 +332,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
   /** The options that are not at their defaults, each with a space before it. */
   private String settings(long durationNs, long defaultNs) {
     StringBuilder text = new StringBuilder();
+    baseline.words().forEach(each -> text.append(' ').append(each));
     if (!workload.equals(WORKLOAD)) {
       text.append(" --workload ").append(ShellText.word(workload));
     }

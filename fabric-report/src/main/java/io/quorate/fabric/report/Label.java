@@ -10,6 +10,16 @@ public enum Label {
       "fabric",
       "The fabric's name, and how it ran: with which seed, and for how much virtual or real"
           + " time."),
+  BASELINE(
+      Part.EVERY_RUN,
+      "baseline",
+      "With [`--baseline`](../files/fabric-file.md#baselines): where the service ran, and which"
+          + " members' hosts have the default link."),
+  COST(
+      Part.EVERY_RUN,
+      "cost",
+      "The [time that processing takes](../files/fabric-file.md#processing-takes-time) in the"
+          + " simulator. Without it, only the links limit the rate."),
   OPERATIONS(
       Part.EVERY_RUN,
       "operations",

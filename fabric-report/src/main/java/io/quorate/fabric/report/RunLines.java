@@ -2,6 +2,7 @@ package io.quorate.fabric.report;
 
 import io.quorate.check.judge.HistoryJudge;
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Workload;
@@ -24,9 +25,13 @@ public final class RunLines {
 
   private RunLines() {}
 
-  /** The first line: the fabric's name, then how it was run. */
+  /** The first line: the fabric's name and baseline, then how it was run. */
   public static Line fabric(Fabric fabric, String how) {
-    return Line.of(Label.FABRIC, fabric.name() + ", " + how).with("fabric", fabric.name());
+    String baseline = fabric.baseline().word();
+    String named = fabric.baseline() == Baseline.SWITCHES ? "" : ", baseline " + baseline;
+    return Line.of(Label.FABRIC, fabric.name() + named + ", " + how)
+        .with("fabric", fabric.name())
+        .with("baseline", fabric.hasPaxos() ? baseline : null);
   }
 
   public static Line outcome(RunOutcome outcome) {

@@ -244,14 +244,15 @@ public final class NodeScenarios {
               link.backup()));
     }
     return new Fabric(
-        fabric.name(),
-        fabric.mtuBytes(),
-        fabric.service(),
-        fabric.switches(),
-        fabric.hosts(),
-        links,
-        fabric.group(),
-        fabric.flows());
+            fabric.name(),
+            fabric.mtuBytes(),
+            fabric.service(),
+            fabric.switches(),
+            fabric.hosts(),
+            links,
+            fabric.group(),
+            fabric.flows())
+        .withCosts(fabric.costs());
   }
 
   private FaultSchedule read(Path file) {

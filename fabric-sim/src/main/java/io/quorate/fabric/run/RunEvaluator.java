@@ -238,6 +238,10 @@ final class RunEvaluator {
         drops.merge(
             "frames without the right authentication code", each.framesRefused(), Long::sum);
       }
+      if (each.messagesOverflowed() > 0) {
+        drops.merge(
+            "messages that found a member's queue full", each.messagesOverflowed(), Long::sum);
+      }
       if (each.framesLostWhileDown() > 0) {
         drops.merge(
             "frames that reached a switch that was down", each.framesLostWhileDown(), Long::sum);

@@ -17,6 +17,7 @@ import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.report.RunOutcome;
+import io.quorate.fabric.report.SetUpLines;
 import io.quorate.fabric.sampling.SamplerResult;
 import io.quorate.fabric.scenario.LongWaits;
 import io.quorate.fabric.scenario.WaitCauses;
@@ -135,6 +136,7 @@ public final class SimulatedReport {
             RunLines.fabric(scenario.fabric(), how).with("seed", scenario.seed()),
             RunLines.outcome(outcome),
             Line.fields(byWord(result.counts(), Figure::word)))
+        .plus(SetUpLines.baseline(scenario.fabric()), cost())
         .plus(figures())
         .plus(RealServerRuns.lines(result.outcome(), result.counts(), 1))
         .plus(
@@ -146,6 +148,14 @@ public final class SimulatedReport {
         .plus(histories())
         .plus(line(Label.DIGEST, digest + " over {events} events").with("digest", digest))
         .plus(Line.field("drops", result.drops()));
+  }
+
+  private Line cost() {
+    if (scenario.application() instanceof OwnMachine
+        || ProvidedController.isIn(scenario.fabric())) {
+      return SetUpLines.ignoredCost(scenario.fabric(), "simulated nodes take no time");
+    }
+    return SetUpLines.cost(scenario.fabric());
   }
 
   private PlayedFaults played() {

@@ -68,6 +68,9 @@ public final class HostNode implements FabricNode, ClientHost {
   private @Nullable ServedPort server;
   private final HostLinks links;
 
+  /** The time that a server which is started here takes for each datagram. */
+  long serverCostNs;
+
   /**
    * Sees IPv4 packets before the stack checks their destination address, as a packet socket does.
    */
@@ -231,7 +234,7 @@ public final class HostNode implements FabricNode, ClientHost {
 
   /** As above, with a new server at each start. */
   public ServedPort serve(int port, Supplier<SimulatedServer> servers) {
-    ServedPort served = new ServedPort(this, port, servers);
+    ServedPort served = new ServedPort(simulator, this, port, serverCostNs, servers);
     listen(port, served);
     server = served;
     return served;

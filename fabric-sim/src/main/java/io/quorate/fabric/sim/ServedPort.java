@@ -1,5 +1,6 @@
 package io.quorate.fabric.sim;
 
+import io.quorate.fabric.Costs;
 import io.quorate.fabric.client.DatagramHandler;
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import java.util.ArrayDeque;
@@ -70,8 +71,10 @@ public final class ServedPort implements DatagramHandler {
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   record Datagram(int sourceIp, int sourcePort, byte[] payload) {}
 
+  private final Simulator simulator;
   private final HostNode host;
   private final int port;
+  private final long costNs;
   private final Supplier<SimulatedServer> servers;
   private final ArrayDeque<Datagram> queue = new ArrayDeque<>();
 
@@ -102,7 +105,20 @@ public final class ServedPort implements DatagramHandler {
 
   private Manner manner = new Manner() {};
 
-  ServedPort(HostNode host, int port, Supplier<SimulatedServer> servers) {
+  /** The socket whose server is spending the cost of its next datagram; 0 for none. */
+  private long busySocket;
+
+  /** The socket whose server has spent that cost; 0 for none. */
+  private long readySocket;
+
+  ServedPort(
+      Simulator simulator,
+      HostNode host,
+      int port,
+      long costNs,
+      Supplier<SimulatedServer> servers) {
+    this.simulator = simulator;
+    this.costNs = costNs;
     this.host = host;
     this.port = port;
     this.servers = servers;
@@ -111,7 +127,7 @@ public final class ServedPort implements DatagramHandler {
 
   @Override
   public void received(int sourceIp, int sourcePort, byte[] payload) {
-    if (!isBound() || queue.size() == QUEUE_MAX) {
+    if (!isBound() || queue.size() == (costNs == 0 ? QUEUE_MAX : Costs.QUEUE_MESSAGES)) {
       host.count(isBound() ? HostCount.SOCKET_FULL : HostCount.PORT_UNREACHABLE, 1);
       return;
     }
@@ -125,7 +141,8 @@ public final class ServedPort implements DatagramHandler {
   }
 
   private void serve() {
-    while (isRunning() && unsent.isEmpty() && !queue.isEmpty()) {
+    while (isRunning() && unsent.isEmpty() && !queue.isEmpty() && hasSpentCost()) {
+      readySocket = 0;
       Datagram next = manner.isConnected() ? queue.removeLast() : queue.remove();
       read++;
       List<byte[]> answer = server.received(next.sourceIp(), next.sourcePort(), next.payload());
@@ -135,6 +152,26 @@ public final class ServedPort implements DatagramHandler {
       if (watcher != null) {
         watcher.received(this, next.sourceIp(), next.sourcePort(), next.payload());
       }
+    }
+  }
+
+  /** If the server has not, it begins to, and serves again afterwards. */
+  private boolean hasSpentCost() {
+    if (costNs == 0 || readySocket == socket) {
+      return true;
+    }
+    if (busySocket != socket) {
+      busySocket = socket;
+      simulator.after(costNs, this::costSpent, socket, null);
+    }
+    return false;
+  }
+
+  private void costSpent(long spender, @Nullable Object payload) {
+    if (spender == socket) {
+      busySocket = 0;
+      readySocket = socket;
+      serve();
     }
   }
 

@@ -187,7 +187,9 @@ public final class SimulatedFabric {
 
   private void connect(List<Host> newHosts, List<Link> newLinks) {
     for (Host each : newHosts) {
-      hosts.put(each.name(), new HostNode(simulator, random, each, fabric.mtuBytes()));
+      HostNode host = new HostNode(simulator, random, each, fabric.mtuBytes());
+      host.serverCostNs = each.role() == Host.Role.SERVICE ? fabric.costs().hostNs() : 0;
+      hosts.put(each.name(), host);
     }
     LinkPorts plugs = new LinkPorts(fabric);
     newLinks.forEach(link -> lay(link, plugs));

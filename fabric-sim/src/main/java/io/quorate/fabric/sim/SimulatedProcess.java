@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The process behind a simulated switch's Paxos port. It gives a {@link SwitchTurn} frames, events
  * and virtual time, and carries out the effects. A turn takes no time, and ends after each event.
+ * If the fabric gives members a cost, their messages spend it in a {@link MemberQueue} first.
  */
 final class SimulatedProcess implements SwitchTurn.Driver {
 
@@ -32,6 +33,9 @@ final class SimulatedProcess implements SwitchTurn.Driver {
 
   /** In service order. */
   final List<SimulatedInstance> instances = new ArrayList<>();
+
+  /** Null if members take no time. */
+  final @Nullable MemberQueue queue;
 
   private final Simulator simulator;
   private final SwitchNode at;
@@ -69,13 +73,15 @@ final class SimulatedProcess implements SwitchTurn.Driver {
             (frame, length) ->
                 inject(length == frame.length ? frame : Arrays.copyOf(frame, length)));
     this.turn = new SwitchTurn(fabric, port, this);
+    long costNs = fabric.costs().memberNs();
+    this.queue = costNs == 0 ? null : new MemberQueue(simulator, at, costNs, this::served);
     for (SimulatedInstance.Assignment each : assignments) {
       instances.add(new SimulatedInstance(simulator, at, this, plane, each));
       turn.put(each.serviceIndex(), instances.getLast().logic());
     }
   }
 
-  /** Takes a frame from the pipeline. One for a member meets its faults and its fast path first. */
+  /** Takes a frame from the pipeline. One for a member meets its faults and its queue first. */
   Verdict receive(int program, Frame frame, int inPort) {
     if (program == Programs.PROXY_ARP) {
       return read(program, frame);
@@ -84,6 +90,19 @@ final class SimulatedProcess implements SwitchTurn.Driver {
     if (!instance.inbox.admits(inPort, frame.bytes())) {
       return Verdict.STOP;
     }
+    if (queue != null && program <= Programs.ON_CONTROL) {
+      queue.add(program, frame);
+      return Verdict.STOP;
+    }
+    return take(instance, program, frame);
+  }
+
+  private void served(Frame message, int program) {
+    var _ = take(instances.get(classifier.serviceIndexOf(message.bytes())), program, message);
+    settle();
+  }
+
+  private Verdict take(SimulatedInstance instance, int program, Frame frame) {
     SimulatedFastPath fastPath = instance.fastPath();
     if (fastPath == null || program > Programs.ON_CONTROL) {
       return read(program, frame);

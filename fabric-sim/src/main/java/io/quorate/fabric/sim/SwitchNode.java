@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -248,6 +249,11 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     return process == null ? 0 : process.port.framesSaved();
   }
 
+  /** Messages that found the queue of the switch's members full. */
+  public long messagesOverflowed() {
+    return process == null || process.queue == null ? 0 : process.queue.overflowed();
+  }
+
   /** Messages that lacked the right authentication code. */
   public long framesRefused() {
     return process == null ? 0 : Objects.requireNonNullElse(process.port.refused(), 0L);
@@ -297,7 +303,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     framesLostWhileDown += waiting.size();
     waiting.clear();
     cables.forEach(Cable::takeDown);
-    members.forEach(SimulatedMember::crash);
+    stopMembers(SimulatedMember::crash);
     machines().forEach(each -> each.cutPower(true));
     instances.forEach(instance -> instance.conditionChanged("crashed"));
   }
@@ -313,6 +319,13 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     restartMembers();
   }
 
+  private void stopMembers(Consumer<SimulatedMember> how) {
+    members.forEach(how);
+    if (process != null && process.queue != null) {
+      framesLostWhileDown += process.queue.clear();
+    }
+  }
+
   private void restartMembers() {
     members.forEach(SimulatedMember::restart);
     wake();
@@ -320,13 +333,13 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   @Override
   public void reboot() {
-    members.forEach(SimulatedMember::crash);
+    stopMembers(SimulatedMember::crash);
     restartMembers();
   }
 
   @Override
   public void tearLog() {
-    members.forEach(SimulatedMember::tearLog);
+    stopMembers(SimulatedMember::tearLog);
     restartMembers();
   }
 
@@ -356,7 +369,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   private void whileStopped(Runnable change) {
     if (!down) {
-      members.forEach(SimulatedMember::crash);
+      stopMembers(SimulatedMember::crash);
     }
     change.run();
     if (isRunning()) {
@@ -410,6 +423,9 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     act(
         () -> {
           members.forEach(SimulatedMember::resume);
+          if (process != null && process.queue != null) {
+            process.queue.serve();
+          }
           for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
             receive(next.port(), next.frame());
           }

@@ -3,6 +3,7 @@ package io.quorate.fabric;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -57,7 +58,7 @@ public record Fabric(
     if (pipeline == null && hasPlainHost(hosts)) {
       pipeline = paxosBesideLearningSwitch();
     }
-    expect = List.copyOf(expect);
+    expect = LaterKeys.in(expect);
     switches = List.copyOf(switches);
     hosts = List.copyOf(hosts);
     links = List.copyOf(links);
@@ -187,6 +188,16 @@ public record Fabric(
         CONTROLLER_LATENCY_DEFAULT);
   }
 
+  /** The simulated time that members and servers take for each message. */
+  public Costs costs() {
+    return LaterKeys.in(expect).costs;
+  }
+
+  /** What the fabric has been rewritten as; {@link Baseline#SWITCHES} if it has not been. */
+  public Baseline baseline() {
+    return LaterKeys.in(expect).baseline;
+  }
+
   /** False for a plain network, which has no service, no group and no {@link #tenants}. */
   public boolean hasPaxos() {
     return group != null;
@@ -314,9 +325,11 @@ public record Fabric(
     return perService();
   }
 
-  /** True if the host is a service host of {@link #service}. */
+  /** True if the host runs a server of {@link #service}. A state machine has no servers. */
   public boolean serves(Host host) {
-    return host.role() == Host.Role.SERVICE && host.group() == group().id();
+    return host.role() == Host.Role.SERVICE
+        && host.group() == group().id()
+        && service().delivery() == Service.Delivery.PACKETS;
   }
 
   /** The same fabric where a group has another id. */
@@ -377,6 +390,53 @@ public record Fabric(
         expect,
         controllerLatency,
         sampling);
+  }
+
+  /** The same fabric with other costs. */
+  public Fabric withCosts(Costs otherCosts) {
+    return new Fabric(
+        name,
+        mtuBytes,
+        service,
+        switches,
+        hosts,
+        links,
+        group,
+        flows,
+        others,
+        pipeline,
+        new LaterKeys(expect, otherCosts, baseline()),
+        controllerLatency,
+        sampling);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Fabric that && values().equals(that.values());
+  }
+
+  @Override
+  public int hashCode() {
+    return values().hashCode();
+  }
+
+  private List<@Nullable Object> values() {
+    return Arrays.asList(
+        name,
+        mtuBytes,
+        service,
+        switches,
+        hosts,
+        links,
+        group,
+        flows,
+        others,
+        pipeline,
+        expect,
+        controllerLatency,
+        sampling,
+        costs(),
+        baseline());
   }
 
   /** The same fabric with other user-defined flow entries. */

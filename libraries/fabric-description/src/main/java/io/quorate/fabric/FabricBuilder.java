@@ -201,6 +201,22 @@ public final class FabricBuilder extends Draft {
   }
 
   /**
+   * The simulated time that a member, and the server on a service host, take for each message.
+   *
+   * @see Costs
+   */
+  public FabricBuilder cost(Duration member, Duration host) {
+    ProgramLine here = here();
+    put(
+        Costs.KEY,
+        here.table(
+            List.of(
+                new Entry.Keyed(here.text("member"), here.text(text(member))),
+                new Entry.Keyed(here.text("host"), here.text(text(host))))));
+    return this;
+  }
+
+  /**
    * The fabric.
    *
    * @throws IllegalArgumentException if anything is wrong: one line with the location of the

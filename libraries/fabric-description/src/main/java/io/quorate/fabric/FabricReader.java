@@ -48,6 +48,12 @@ final class FabricReader {
    *   <dd>The largest Ethernet payload on any link, 576 to 9216 bytes. Default: 1500.
    *   <dt>{@code bfd}
    *   <dd>The default {@code bfd} of the links. Default: {@code no}; with {@code machines}, 100ms.
+   *   <dt>{@code cost}
+   *   <dd>The simulated time that members and servers take for each message, like {@code {member:
+   *       10us, host: 20us}}. Default: none.
+   *   <dt>{@code rewritten-as}
+   *   <dd>In a file that a run has saved: the {@code --baseline} that was applied. It rewrites
+   *       nothing.
    *   <dt>{@code flows}
    *   <dd>Flow entries of your own, in {@code ovs-ofctl} syntax, as a list or a block of lines.
    *   <dt>{@code pipeline}
@@ -76,6 +82,8 @@ final class FabricReader {
           "hosts",
           "links",
           "bfd",
+          Costs.KEY,
+          Baseline.KEY,
           "flows",
           PipelineFile.KEY,
           "controller",
@@ -142,6 +150,8 @@ final class FabricReader {
 
   private Fabric plain(String name, int mtuBytes, List<Switch> switches) {
     refuseKey("service", "a service needs a Paxos group", "add \"paxos: {members: [S1]}\"");
+    refuseKey(Costs.KEY, "a plain network has no members or servers to take time", "remove it");
+    refuseKey(Baseline.KEY, "a plain network has no baselines", "remove it");
     if (nodes.hosts().isEmpty()) {
       throw Objects.requireNonNullElse(top.key("hosts"), top.whole())
           .bad(
@@ -173,10 +183,15 @@ final class FabricReader {
           "\"expect\" is about ordinary hosts, and this fabric has none",
           "remove it, or add one, like {host: pc, on: " + switches.getFirst().name() + "}");
     }
+    Entry rewritten = top.get(Baseline.KEY);
+    Baseline baseline = rewritten == null ? Baseline.SWITCHES : Baseline.read(rewritten);
     ServiceListReader services =
         new ServiceListReader(
-            nodes, top.need("paxos", "paxos: {members: [S1]}"), top.get("service"));
+            nodes, top.need("paxos", "paxos: {members: [S1]}"), top.get("service"), baseline);
     List<PaxosGroup> groups = services.groups();
+    if (rewritten != null) {
+      groups.forEach(group -> requireRewritten(rewritten, baseline, group));
+    }
     groups.forEach(group -> wiring.requireAllReachableFrom(group.leader()));
     HostReader reader = hostReader();
     List<Tenant> all = services.withServices(reader.addresses());
@@ -199,9 +214,22 @@ final class FabricReader {
         lines,
         all.subList(1, all.size()),
         pipeline(),
-        expect(hosts.stream().filter(host -> host.role() != Host.Role.SERVICE).toList()),
+        new LaterKeys(
+            expect(hosts.stream().filter(host -> host.role() != Host.Role.SERVICE).toList()),
+            Costs.read(top.get(Costs.KEY)),
+            baseline),
         controllerLatency(),
         SamplingReader.read(top.get("sampling"), switches));
+  }
+
+  /** Reports would give a fabric the name of a baseline that it is not. */
+  private void requireRewritten(Entry where, Baseline baseline, PaxosGroup group) {
+    if ((!baseline.isReplicated() && group.members().size() > 1)
+        || (baseline.isOnHosts() && !group.members().stream().allMatch(wiring::isLeaf))) {
+      throw where.bad(
+          "this fabric is not the baseline " + baseline.word(),
+          "remove this key, and pass --baseline " + baseline.word());
+    }
   }
 
   private void refuseKey(String key, String what, String advice) {
@@ -310,12 +338,6 @@ final class FabricReader {
   }
 
   private static void refuseUnserved(HostDraft host, String place, Tenant own) {
-    if (own.service().delivery() == Service.Delivery.STATE_MACHINE) {
-      throw host.where()
-          .bad(
-              "service host " + Entry.quoted(host.name()) + " would receive no packets",
-              "remove it, or write \"delivery: packets\"");
-    }
     if (!own.group().members().contains(host.on())) {
       throw host.where()
           .bad(

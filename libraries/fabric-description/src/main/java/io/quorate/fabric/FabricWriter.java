@@ -20,6 +20,10 @@ final class FabricWriter {
     FabricWriter writer = new FabricWriter();
     writer.line("fabric: %s", fabric.name());
     writer.line("mtu: %d bytes", fabric.mtuBytes());
+    if (fabric.baseline() != Baseline.SWITCHES) {
+      writer.line("%s: %s", Baseline.KEY, fabric.baseline().word());
+    }
+    writer.costs(fabric.costs());
     if (fabric.services().size() == 1) {
       writer.service(fabric.service());
       writer.group(fabric.group());
@@ -54,6 +58,13 @@ final class FabricWriter {
       writer.out.append(sampling.yaml().indent(2));
     }
     return writer.out.toString();
+  }
+
+  private void costs(Costs costs) {
+    if (!costs.equals(Costs.NONE)) {
+      line(
+          "cost: {member: %s, host: %s}", Units.time(costs.memberNs()), Units.time(costs.hostNs()));
+    }
   }
 
   private void expectation(Expectation rule) {

@@ -78,6 +78,11 @@ public record Host(
         name, role, attachedTo, address, mac, group, prefixLength, gateway, listens, aliases);
   }
 
+  Host on(String otherSwitch) {
+    return new Host(
+        name, role, otherSwitch, ipv4, mac, group, prefixLength, gateway, listens, aliases);
+  }
+
   Host of(int otherGroup) {
     return new Host(
         name, role, attachedTo, ipv4, mac, otherGroup, prefixLength, gateway, listens, aliases);

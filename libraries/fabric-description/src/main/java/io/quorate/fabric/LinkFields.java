@@ -4,6 +4,7 @@ import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
 import io.quorate.fabric.file.Units;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The properties of a link, as both a link and a host with its access link may give them. */
@@ -24,6 +25,10 @@ record LinkFields(Latency latency, long bitsPerSecond, int queueFrames, double l
 
   private static final List<String> SHAPES = List.of("normal", "exponential");
 
+  static LinkFields of(Link link) {
+    return new LinkFields(link.latency(), link.bitsPerSecond(), link.queueFrames(), link.loss());
+  }
+
   static LinkFields read(Fields fields, LinkFields defaults) {
     Entry latency = fields.get("latency");
     Entry bandwidth = fields.get("bandwidth");
@@ -36,6 +41,39 @@ record LinkFields(Latency latency, long bitsPerSecond, int queueFrames, double l
             ? defaults.queueFrames
             : (int) Units.count(queue, "frames", 1, QUEUE_FRAMES_MAX),
         loss == null ? defaults.loss : Units.probability(loss));
+  }
+
+  /** One link in place of this one and the next. The mean latency is exact. */
+  LinkFields then(LinkFields next) {
+    long slowest =
+        LongStream.of(bitsPerSecond, next.bitsPerSecond).filter(each -> each > 0).min().orElse(0);
+    return new LinkFields(
+        latency instanceof Latency.Constant
+            ? sum(next.latency, latency)
+            : sum(latency, next.latency),
+        slowest,
+        Math.min(queueFrames, next.queueFrames),
+        loss + next.loss - loss * next.loss);
+  }
+
+  /** The result has the shape of the first. */
+  private static Latency sum(Latency first, Latency second) {
+    long moreNs =
+        switch (second) {
+          case Latency.Constant(long delayNs) -> delayNs;
+          case Latency.Uniform(long minNs, long maxNs) -> (minNs + maxNs) / 2;
+          case Latency.Normal each -> each.meanNs();
+          case Latency.Exponential each -> each.meanNs();
+        };
+    return switch (first) {
+      case Latency.Constant(long delayNs) -> new Latency.Constant(delayNs + moreNs);
+      case Latency.Uniform(long minNs, long maxNs) ->
+          new Latency.Uniform(minNs + moreNs, maxNs + moreNs);
+      case Latency.Normal(long meanNs, long deviationNs, long minNs) ->
+          new Latency.Normal(meanNs + moreNs, deviationNs, minNs + moreNs);
+      case Latency.Exponential(long minNs, long meanNs) ->
+          new Latency.Exponential(minNs + moreNs, meanNs + moreNs);
+    };
   }
 
   static Latency latency(Entry entry) {

@@ -50,7 +50,8 @@ final class Nodes {
    *   <dt>{@code client}, {@code clients}
    *   <dd>Hosts that use the service, on any switch.
    *   <dt>{@code service-host}, {@code service-hosts}
-   *   <dd>Hosts that run the service, on a member of the group.
+   *   <dd>Hosts that run the service, on a member of the group. With a state machine they are idle,
+   *       and only give a baseline the link to a member's host.
    *   <dt>{@code host}, {@code hosts}
    *   <dd>Ordinary hosts, which the switches' apps connect.
    *   <dt>{@code on}

@@ -7,6 +7,7 @@ import io.quorate.paxos.Quorums;
 import io.quorate.paxos.ReplicaConfig;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * One Paxos group.
@@ -173,6 +174,30 @@ public record PaxosGroup(
         durability,
         otherDisk,
         roles);
+  }
+
+  /** The same group, with each member at another place. */
+  PaxosGroup moved(UnaryOperator<String> place) {
+    return new PaxosGroup(
+        id,
+        members.stream().map(place).toList(),
+        place.apply(leader),
+        tickNs,
+        heartbeatTicks,
+        electionTicksMin,
+        electionTicksMax,
+        retransmitTicks,
+        windowSlots,
+        quorums,
+        backup.isEmpty() ? "" : place.apply(backup),
+        handBackTicks,
+        limits,
+        reads,
+        durability,
+        disk,
+        new Roles(
+            roles.learners().stream().map(place).toList(),
+            roles.standby().stream().map(place).toList()));
   }
 
   PaxosGroup withId(int other) {

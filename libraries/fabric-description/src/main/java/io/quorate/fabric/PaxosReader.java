@@ -120,8 +120,10 @@ final class PaxosReader {
   private static final int TICKS_MAX = 1_000_000;
 
   private final Nodes nodes;
+  private final Baseline baseline;
 
-  PaxosReader(Nodes nodes) {
+  PaxosReader(Nodes nodes, Baseline baseline) {
+    this.baseline = baseline;
     this.nodes = nodes;
   }
 
@@ -190,8 +192,8 @@ final class PaxosReader {
         given2 == null ? Math.max(1, members - phase1 + 1) : phase2);
   }
 
-  /** A volatile group needs enough members to recover one that restarts. */
-  private static Durability durability(Fields fields, Quorums quorums) {
+  /** A volatile group needs enough members to recover one, unless it is meant to be lost. */
+  private Durability durability(Fields fields, Quorums quorums) {
     Entry given = fields.get("durability");
     String text = given == null ? "durable" : given.word("durable, or volatile");
     if (given == null || text.equals("durable")) {
@@ -200,7 +202,7 @@ final class PaxosReader {
     if (!text.equals("volatile")) {
       throw given.bad("unknown durability " + Entry.quoted(text), "write durable, or volatile");
     }
-    if (quorums.recovery() >= quorums.members()) {
+    if (baseline.isReplicated() && quorums.recovery() >= quorums.members()) {
       throw given.bad(
           "a recovering member needs answers from "
               + quorums.recovery()

@@ -23,9 +23,9 @@ final class ServiceListReader {
   private final Map<Integer, PaxosGroup> groups = new LinkedHashMap<>();
   private final List<@Nullable Entry> services = new ArrayList<>();
 
-  ServiceListReader(Nodes nodes, Entry paxos, @Nullable Entry service) {
+  ServiceListReader(Nodes nodes, Entry paxos, @Nullable Entry service, Baseline baseline) {
     this.nodes = nodes;
-    PaxosReader reader = new PaxosReader(nodes);
+    PaxosReader reader = new PaxosReader(nodes, baseline);
     if (paxos.isTable()) {
       PaxosGroup only = reader.read(paxos);
       groups.put(only.id(), only);

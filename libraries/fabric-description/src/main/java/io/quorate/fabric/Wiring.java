@@ -91,6 +91,11 @@ final class Wiring {
         new PortNumberReader(draft.name(), of(draft.name())).read(draft.ports(), running));
   }
 
+  /** True if the switch has exactly one link to another switch. */
+  boolean isLeaf(String switchName) {
+    return of(switchName).stream().filter(nodes::isSwitch).count() == 1;
+  }
+
   /** Refuses the first switch that has no path to the given one. */
   void requireAllReachableFrom(String start) {
     SequencedSet<String> reached = new LinkedHashSet<>(List.of(start));

@@ -1,0 +1,42 @@
+package io.quorate.fabric;
+
+import java.util.AbstractList;
+import java.util.List;
+
+/**
+ * Holds the keys of a fabric file for which {@link Fabric} has no component.
+ *
+ * <p>A released record may not grow, and a record has no other fields. So these values travel in
+ * the list of its component {@code expect}, which copies of a fabric pass on unchanged. To a caller
+ * it is an ordinary list. Only {@code Fabric} knows better, and compares the values in {@code
+ * equals}.
+ */
+final class LaterKeys extends AbstractList<Expectation> {
+
+  final Costs costs;
+  final Baseline baseline;
+  private final List<Expectation> expect;
+
+  LaterKeys(List<Expectation> expect, Costs costs, Baseline baseline) {
+    this.expect = List.copyOf(expect);
+    this.costs = costs;
+    this.baseline = baseline;
+  }
+
+  /** Any other list gets the keys' defaults. */
+  static LaterKeys in(List<Expectation> expect) {
+    return expect instanceof LaterKeys keys
+        ? keys
+        : new LaterKeys(expect, Costs.NONE, Baseline.SWITCHES);
+  }
+
+  @Override
+  public Expectation get(int index) {
+    return expect.get(index);
+  }
+
+  @Override
+  public int size() {
+    return expect.size();
+  }
+}
