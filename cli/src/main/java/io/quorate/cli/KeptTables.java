@@ -2,7 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.base.disk.FileErrors;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.FabricSetting;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import io.quorate.fabric.pipeline.TablesFile;
@@ -10,6 +10,7 @@ import io.quorate.fabric.plan.FlowBook;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Loads a user's pipeline, with the table numbers stored in the file beside it. */
@@ -54,7 +55,11 @@ final class KeptTables {
   }
 
   static Fabric fabric(Console console, ProjectFiles.Found file) {
-    Fabric fabric = FabricFile.parse(file.text());
+    return fabric(console, file, List.of());
+  }
+
+  static Fabric fabric(Console console, ProjectFiles.Found file, List<FabricSetting> settings) {
+    Fabric fabric = FabricSetting.read(file.text(), settings);
     PipelineDesign design = fabric.pipeline();
     if (design == null) {
       return fabric;

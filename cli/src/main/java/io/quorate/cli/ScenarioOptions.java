@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricSetting;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnService;
@@ -91,6 +92,14 @@ sealed class ScenarioOptions permits SimulatorOptions {
 
   @Mixin private BaselineOption baseline = new BaselineOption();
 
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description =
+          "Change a key of the fabric file, like paxos.leader=S2 or links.loss=1%%"
+              + " (docs/test/experiments.md). May be repeated.")
+  private List<String> changes = List.of();
+
   private long durationNs() {
     return Objects.requireNonNullElse(givenDurationNs, DURATION_NS);
   }
@@ -108,7 +117,12 @@ sealed class ScenarioOptions permits SimulatorOptions {
     return null;
   }
 
-  /** The options that name that server and its requests. */
+  /** Null unless a user's protocol orders the requests, in place of Paxos. */
+  @Nullable Application ownProtocol(Fabric fabric, Application served) {
+    return null;
+  }
+
+  /** The options that name a real server and its requests, or a user's protocol. */
   List<String> serverWords(boolean isAbsolute) {
     return List.of();
   }
@@ -129,7 +143,9 @@ sealed class ScenarioOptions permits SimulatorOptions {
     ProjectFiles files = new ProjectFiles(console.home());
 
     requireLongEnough(durationNs());
-    Fabric fabric = baseline.applyTo(KeptTables.fabric(console, fabricName));
+    List<FabricSetting> settings = changes.stream().map(FabricSetting::parse).toList();
+    Fabric fabric =
+        baseline.applyTo(KeptTables.fabric(console, files.foundFabric(fabricName), settings));
     boolean isController = ProvidedController.isIn(fabric);
     long defaultNs = isController ? ProvidedController.DURATION_NS : DURATION_NS;
     long durationNs = Objects.requireNonNullElse(givenDurationNs, defaultNs);
@@ -149,7 +165,8 @@ sealed class ScenarioOptions permits SimulatorOptions {
     if (isDeterministic()) {
       requireHosts(fabric, fabricName);
     }
-    Application application = application(console, fabric, asked);
+    Application served = application(console, fabric, asked);
+    Application application = Objects.requireNonNullElse(ownProtocol(fabric, served), served);
     boolean drawsKnobs = knobs && fabric.hasPaxos() && !isController && faultsName.equals(RANDOM);
     LongFunction<Scenario> bySeed;
     if (isLasting()) {
@@ -304,6 +321,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
   List<String> words() {
     List<String> words = new ArrayList<>();
     words.add("--workload=" + workload);
+    changes.forEach(each -> words.add("--set=" + each));
     if (givenDurationNs != null) {
       words.add("--duration=" + givenDurationNs + "ns");
     }
@@ -333,6 +351,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
   private String settings(long durationNs, long defaultNs) {
     StringBuilder text = new StringBuilder();
     baseline.words().forEach(each -> text.append(' ').append(each));
+    changes.forEach(each -> text.append(" --set ").append(ShellText.word(each)));
     if (!workload.equals(WORKLOAD)) {
       text.append(" --workload ").append(ShellText.word(workload));
     }

@@ -2,6 +2,7 @@ package io.quorate.testkit;
 
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.app.OwnProtocol;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
@@ -32,7 +33,7 @@ final class FirstException {
     return switch (tried) {
       case OwnService service -> watch(service);
       case OwnMachine machine -> machine.reportingTo(this::note);
-      case Protocol _, ProvidedStore _, RealServer _ -> tried;
+      case Protocol _, ProvidedStore _, OwnProtocol _, RealServer _ -> tried;
     };
   }
 

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The application under test: the clients' requests, the service that answers them and the model
- * that checks the history. It is a built-in {@link Protocol}, the store, a user's service, a real
- * server, or a user's state machine in nodes.
+ * that checks the history. It is a built-in {@link Protocol}, the store, a user's service or
+ * ordering protocol, a real server, or a user's state machine in nodes.
  */
 public sealed interface Application
-    permits Protocol, ProvidedStore, OwnService, OwnMachine, RealServer {
+    permits Protocol, ProvidedStore, OwnService, OwnProtocol, OwnMachine, RealServer {
 
   /** Creates an empty instance of the service for a service host. */
   UdpService service();

@@ -6,6 +6,7 @@ import io.quorate.fabric.Reads;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.app.OwnProtocol;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
@@ -58,6 +59,7 @@ public final class ClientProcesses {
                 new KeyValueRequests(name, spoken, workload, onlyReads, own.split("requests"));
             case ProvidedStore store -> store.requests(workload, onlyReads, own.split("requests"));
             case RealServer server -> new ScriptRequests(server, own.split("requests"));
+            case OwnProtocol _ -> throw new AssertionError("its clients speak a built-in protocol");
             case OwnService service -> service.requests(own.split("requests"));
             case OwnMachine machine -> machine.asService().requests(own.split("requests"));
           };

@@ -4,6 +4,7 @@ import io.quorate.check.model.Model;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Nearest;
+import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.TextService;
 import java.io.File;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,15 +81,31 @@ public record ServiceSource(String service, @Nullable String model) {
    * @throws BadFile as {@link #load} does
    */
   public static Model<?> loadModel(String source) {
+    ServiceModel<?> specification = create(constructor("model", source, ServiceModel.class));
+    return new RequestModel<>(specification);
+  }
+
+  /**
+   * Loads an {@link OrderingProtocol} from {@code PATH:CLASS}.
+   *
+   * @throws BadFile as {@link #load} does
+   */
+  public static Supplier<OrderingProtocol> loadProtocol(String source) {
+    Constructor<? extends OrderingProtocol> members =
+        constructor("protocol", source, OrderingProtocol.class);
+    var _ = create(members);
+    return () -> create(members);
+  }
+
+  private static <T> Constructor<? extends T> constructor(
+      String noun, String source, Class<T> kind) {
     int colon = source.lastIndexOf(File.pathSeparatorChar);
-    String subject = "model \"" + source + "\"";
+    String subject = noun + " \"" + source + "\"";
     if (colon < 1 || colon == source.length() - 1) {
       throw BadFile.whole(subject, "is not of the form PATH:CLASS", EXAMPLE);
     }
     List<Path> path = path(subject, source.substring(0, colon), EXAMPLE);
-    ServiceModel<?> specification =
-        create(constructor(loader(path), path, source.substring(colon + 1), ServiceModel.class));
-    return new RequestModel<>(specification);
+    return constructor(loader(path), path, source.substring(colon + 1), kind);
   }
 
   /**

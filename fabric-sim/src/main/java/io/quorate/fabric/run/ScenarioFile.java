@@ -5,6 +5,7 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.app.OwnProtocol;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.ProvidedStore;
@@ -27,6 +28,7 @@ final class ScenarioFile {
 
   private static final String SERVICE = "service";
   private static final String MODEL = "model";
+  private static final String PROTOCOL = "protocol";
 
   /** Marks a service that was passed as an object and has no class name. */
   private static final String GIVEN = "of a program";
@@ -48,6 +50,7 @@ final class ScenarioFile {
           "digest",
           SERVICE,
           MODEL,
+          PROTOCOL,
           RequestListText.KEY);
 
   static final long DURATION_NS_MAX = 24L * 3_600 * 1_000_000_000;
@@ -85,6 +88,7 @@ final class ScenarioFile {
     return switch (application) {
       case Protocol _, ProvidedStore _ -> "";
       case OwnService own -> sourceText(own.source());
+      case OwnProtocol own -> PROTOCOL + ": " + quoted(own.source()) + "\n";
       case RealServer server -> SERVICE + ": " + (server.dialect() == null ? REAL : GIVEN) + "\n";
       case OwnMachine _ -> SERVICE + ": " + GIVEN_FOR_NODES + "\n";
     };
@@ -137,6 +141,10 @@ final class ScenarioFile {
   private static Application application(Fields fields, Fabric fabric, Workload workload) {
     Entry service = fields.get(SERVICE);
     Entry model = fields.get(MODEL);
+    Entry protocol = fields.get(PROTOCOL);
+    if (protocol != null) {
+      return OwnProtocol.load(workload.protocol(), protocol.text("a class"));
+    }
     if (service == null) {
       return ProvidedStore.orProtocol(fabric, workload);
     }

@@ -72,7 +72,7 @@ final class FabricReader {
    *   <dd>The ports that those machines use between them.
    * </dl>
    */
-  private static final List<String> KEYS =
+  static final List<String> KEYS =
       List.of(
           "fabric",
           "mtu",

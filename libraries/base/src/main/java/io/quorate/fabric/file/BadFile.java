@@ -22,9 +22,9 @@ public final class BadFile extends RuntimeException {
     this.column = column;
   }
 
-  /** Creates an error at a position. Column 0 means the whole line. */
+  /** Creates an error at a position. Column 0 means the whole line, and line 0 no position. */
   public static BadFile at(String file, int line, int column, String problem, String remedy) {
-    String place = file + ":" + line + (column == 0 ? "" : ":" + column) + ": ";
+    String place = file + (line == 0 ? "" : ":" + line) + (column == 0 ? "" : ":" + column) + ": ";
     return new BadFile(file, line, column, Printable.line(place + problem + "; " + remedy));
   }
 
