@@ -2,10 +2,12 @@ package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.client.OfferedRate;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.server.ServiceSource;
 import io.quorate.fabric.traffic.Datagram;
@@ -66,6 +68,8 @@ final class AttachRunOptions {
       description = "Seed of the built-in clients, the replicas and the faults. Default: 1.")
   private long seed = 1;
 
+  @Mixin private MeasuringOptions measuring = new MeasuringOptions();
+
   @Mixin private BudgetOption check = new BudgetOption();
 
   @Mixin private KnossosOption knossos = new KnossosOption();
@@ -114,9 +118,11 @@ final class AttachRunOptions {
     long lengthNs = Objects.requireNonNullElse(durationNs, Long.MAX_VALUE);
     ScenarioOptions.requireLongEnough(lengthNs);
     Function<List<Datagram>, ObservedTraffic> reader = AttachPlan.reader(model, ownServers);
+    MeasureOptions measured = measuring.read(lengthNs);
     return schedule -> {
       ScenarioOptions.warnOfLate(console, schedule, faults, lengthNs);
-      return new AttachPlan(ownServers, parsed, lengthNs, schedule, reader, seed, check.budget());
+      return new AttachPlan(
+          ownServers, parsed, lengthNs, schedule, reader, seed, check.budget(), measured);
     };
   }
 
@@ -155,6 +161,7 @@ final class AttachRunOptions {
           "the built-in servers speak only kv and redis",
           "start your servers and add --own-servers");
     }
+    OfferedRate.requirePossible(parsed, 1, parsed.protocol(), durationNs);
     return parsed;
   }
 

@@ -79,6 +79,7 @@ final class LiveRunVerb implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ScenarioOptions options = new ScenarioOptions();
 
+  @Mixin private MeasuringOptions measuring = new MeasuringOptions();
   @Mixin private KnossosOption knossos = new KnossosOption();
   @Mixin private LiveBuildOptions building = new LiveBuildOptions();
 
@@ -172,7 +173,8 @@ final class LiveRunVerb implements Callable<Integer> {
         faults(scenario, links),
         scenario.seed(),
         scenario.durationNs(),
-        scenario.application());
+        scenario.application(),
+        measuring.read(scenario.fabric(), scenario.durationNs()));
   }
 
   /** A reload keeps the ports and addresses that the file leaves to defaults. */

@@ -1,9 +1,11 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.cause.SavedRun;
+import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.report.RunOutcome;
+import io.quorate.fabric.run.MeasuredRuns;
 import io.quorate.fabric.run.RunDirectory;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.SavedServer;
@@ -68,7 +70,8 @@ final class ReplayVerb implements Callable<Integer> {
       return live();
     }
     RunDirectory.Recorded recorded = server.read(run, classes);
-    SimulatedRuns runs = new SimulatedRuns(console, check.budget());
+    SimulatedRuns runs =
+        new SimulatedRuns(console, check.budget(), DatagramSink.NONE, MeasuredRuns.recorded(run));
     RunResult result =
         out == null
             ? runs.run(recorded.scenario(), !json)

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.fabric.Sampling;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.run.ProvidedController;
 import io.quorate.fabric.run.RunResult;
@@ -66,6 +67,8 @@ final class RunVerb implements Callable<Integer> {
 
   @Mixin private SimulatorOptions options = new SimulatorOptions();
 
+  @Mixin private MeasuringOptions measuring = new MeasuringOptions();
+
   @Mixin private KnossosOption knossos = new KnossosOption();
 
   @ArgGroup private Place where = new Place();
@@ -110,18 +113,21 @@ final class RunVerb implements Callable<Integer> {
     }
     Scenario scenario = scenarios.bySeed().apply(seed);
     knossos.requireUsable(scenario);
+    MeasureOptions measured = measuring.read(scenario.fabric(), scenario.durationNs());
     Sampling sampling = scenario.fabric().sampling();
     try (ExportSocket collector =
         new ExportSocket(sampling == null ? null : sampling.collector(), console::complain)) {
-      return run(scenarios, scenario, new SimulatedRuns(console, options.budget(), collector));
+      return run(
+          scenarios.command(console, seed) + measured.arguments(),
+          scenario,
+          new SimulatedRuns(console, options.budget(), collector, measured));
     }
   }
 
-  private int run(Scenarios scenarios, Scenario scenario, SimulatedRuns runs) {
+  private int run(String command, Scenario scenario, SimulatedRuns runs) {
     if (where.none) {
       Report report = report(scenario, runs.run(scenario, !json));
-      return console.print(
-          report.plus(SimulatedRuns.runItAgain(scenarios.command(console, seed))), json);
+      return console.print(report.plus(SimulatedRuns.runItAgain(command)), json);
     }
     SimulatedRuns.Saved saved =
         where.out == null

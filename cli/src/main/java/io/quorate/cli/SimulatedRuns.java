@@ -4,8 +4,10 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.export.DatagramSink;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.RunLines;
+import io.quorate.fabric.run.MeasuredRuns;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
@@ -30,12 +32,14 @@ final class SimulatedRuns {
   private final Console console;
   private final Budget budget;
   private final DatagramSink collector;
+  private final MeasureOptions measuring;
 
   SimulatedRuns(Console console, Budget budget) {
-    this(console, budget, DatagramSink.NONE);
+    this(console, budget, DatagramSink.NONE, MeasureOptions.DEFAULT);
   }
 
-  SimulatedRuns(Console console, Budget budget, DatagramSink collector) {
+  SimulatedRuns(Console console, Budget budget, DatagramSink collector, MeasureOptions measuring) {
+    this.measuring = measuring;
     this.collector = collector;
     this.console = console;
     this.budget = budget;
@@ -121,6 +125,10 @@ final class SimulatedRuns {
   }
 
   private RunResult run(Scenario scenario, Outputs files, boolean showsProgress) {
+    return MeasuredRuns.with(measuring, scenario, execute(scenario, files, showsProgress));
+  }
+
+  private RunResult execute(Scenario scenario, Outputs files, boolean showsProgress) {
     Outputs outputs = files.exportingTo(collector);
     if (!showsProgress) {
       return Run.execute(scenario, outputs, status -> {}, budget);

@@ -19,19 +19,21 @@ import org.jspecify.annotations.Nullable;
  * @param protocol the name before the colon. With state-machine delivery, clients use the native
  *     protocol instead
  * @param processesPerClient {@code clients}: processes per client host, each with one outstanding
- *     request, 1..1000
+ *     request, 1..1000. With a rate, the most that a host may start, 1..4096
  * @param keys {@code keys}: distinct keys, 1..100000
  * @param readPercent {@code reads}: percentage of reads, 0..100
  * @param readers {@code readers}: the first n client hosts only read, 0..1000
  * @param askers {@code askers}: only the first n client hosts send requests, 1..1000
- * @param requests {@code requests}: requests per process, up to 1000000; 0 for no limit
+ * @param requests {@code requests}: requests per process, up to 1000000; 0 for no limit. With a
+ *     rate, the requests of all clients of a service
  * @param puts {@code puts}: weight of puts among the writes, 0..1000
  * @param appends {@code appends}: weight of appends
  * @param compares {@code cas}: weight of compare-and-set
  * @param deletes {@code deletes}: weight of deletes; one of the four weights must be positive
  *     unless all requests are reads
  * @param thinkNs {@code think}: mean pause between a reply and the next request, uniform between 0
- *     and twice the mean
+ *     and twice the mean. A workload with a {@link #rate} has no pause, and keeps the rate here as
+ *     a negative number
  * @param timeoutNs {@code timeout}: time until the first retry; doubles with each retry
  * @param timeoutMaxNs {@code timeout-max}: maximum time between retries
  * @param sharing {@code sharing}: processes of a host per native session, and thus requests in
@@ -76,6 +78,11 @@ public record Workload(
           1_000_000,
           20_000_000,
           160_000_000);
+
+  /** With a rate, the most processes of a service. A {@code kv} server remembers no more. */
+  public static final int POOL_MAX = 4_096;
+
+  private static final int RATE_MAX = 10_000_000;
 
   private static final String EXAMPLE =
       "write something like kv:clients=2,keys=5,reads=50, memcached, memcached-retry, dns or redis";
@@ -160,7 +167,7 @@ public record Workload(
 
   public Workload {
     listed = listed == null ? null : List.copyOf(listed);
-    require(processesPerClient, 1, 1_000, "clients");
+    require(processesPerClient, 1, thinkNs < 0 ? POOL_MAX : 1_000, "clients");
     require(keys, 1, 100_000, "keys");
     require(readPercent, 0, 100, "reads");
     require(readers, 0, 1_000, "readers");
@@ -174,11 +181,25 @@ public record Workload(
       throw new IllegalArgumentException(
           "puts, appends, cas and deletes are all 0, but reads is not 100");
     }
-    requireTime(thinkNs, 0, "think");
+    if (thinkNs < 0) {
+      require(-thinkNs, 1, RATE_MAX, "rate");
+    } else {
+      requireTime(thinkNs, 0, "think");
+    }
     requireTime(timeoutNs, 1, "timeout");
     requireTime(timeoutMaxNs, timeoutNs, "timeout-max");
     require(sharing, 1, SHARING_MAX, "sharing");
     require(valueBytes, 0, protocol.valueBytesMax(), "bytes");
+  }
+
+  /** {@code rate}: requests a second that all clients of a service offer; 0 for a closed loop. */
+  public int rate() {
+    return (int) Math.max(0, -thinkNs);
+  }
+
+  /** True if clients send at the rate. Listed requests have their own times instead. */
+  public boolean isOpenLoop() {
+    return rate() > 0 && listed == null;
   }
 
   /** Returns a copy with the same request mix but different concurrency and timing. */
@@ -188,6 +209,7 @@ public record Workload(
     settings.put("clients", (long) processes);
     settings.put("readers", (long) reading);
     settings.put("keys", (long) keyCount);
+    settings.remove("rate");
     settings.put("think", think);
     settings.put("timeout", timeout);
     settings.put("timeout-max", timeoutMax);
@@ -246,6 +268,7 @@ public record Workload(
         Protocol.named(kind)
             .orElseThrow(() -> bad(text, "unknown kind \"" + kind + "\"", adviceOn(kind)));
     Map<String, Long> settings = DEFAULT.settings();
+    settings.put("rate", 0L);
     Set<String> given = new LinkedHashSet<>();
     for (String part : colon < 0 ? new String[0] : text.substring(colon + 1).split(",", -1)) {
       int equals = part.indexOf('=');
@@ -264,14 +287,26 @@ public record Workload(
       }
       settings.put(name, value(text, name, part.substring(equals + 1).strip()));
     }
-    if (!given.contains("timeout-max")) {
-      settings.put("timeout-max", Math.min(TIME_NS_MAX, 8 * settings.getOrDefault("timeout", 0L)));
-    }
+    complete(text, settings, given);
     try {
       return of(protocol, settings, null);
     } catch (IllegalArgumentException e) {
       throw bad(
           text, String.valueOf(e.getMessage()), "docs/files/workload.md explains the settings");
+    }
+  }
+
+  /** Sets the defaults that depend on other settings. */
+  private static void complete(String text, Map<String, Long> settings, Set<String> given) {
+    if (!given.contains("timeout-max")) {
+      settings.put("timeout-max", Math.min(TIME_NS_MAX, 8 * settings.getOrDefault("timeout", 0L)));
+    }
+    if (!given.contains("rate")) {
+      settings.remove("rate");
+    } else if (given.contains("think")) {
+      throw bad(text, "clients with a rate do not pause", "leave out rate or think");
+    } else if (!given.contains("clients")) {
+      settings.put("clients", (long) POOL_MAX);
     }
   }
 
@@ -307,6 +342,10 @@ public record Workload(
 
   private static Workload of(
       Protocol protocol, Map<String, Long> settings, @Nullable List<ListedRequest> listed) {
+    Long rate = settings.get("rate");
+    if (rate != null) {
+      require(rate, 1, RATE_MAX, "rate");
+    }
     return new Workload(
         protocol,
         count(settings, "clients"),
@@ -319,7 +358,7 @@ public record Workload(
         count(settings, "appends"),
         count(settings, "cas"),
         count(settings, "deletes"),
-        settings.getOrDefault("think", 0L),
+        rate == null ? settings.getOrDefault("think", 0L) : -rate,
         settings.getOrDefault("timeout", 0L),
         settings.getOrDefault("timeout-max", 0L),
         count(settings, "sharing"),
@@ -344,7 +383,7 @@ public record Workload(
     settings.put("appends", (long) appends);
     settings.put("cas", (long) compares);
     settings.put("deletes", (long) deletes);
-    settings.put("think", thinkNs);
+    settings.put(rate() == 0 ? "think" : "rate", Math.abs(thinkNs));
     settings.put("timeout", timeoutNs);
     settings.put("timeout-max", timeoutMaxNs);
     settings.put("sharing", (long) sharing);

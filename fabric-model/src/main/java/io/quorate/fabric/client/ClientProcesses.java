@@ -5,6 +5,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Reads;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.OwnProtocol;
 import io.quorate.fabric.app.OwnService;
@@ -22,12 +23,16 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntFunction;
-import org.HdrHistogram.Histogram;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The closed-loop client processes of one host for one service. They use UDP, TCP or sessions of
- * the native protocol, and record their operations in a history.
+ * The client processes of one host for one service. They use UDP, TCP or sessions of the native
+ * protocol, and record their operations in a history.
  */
 public final class ClientProcesses {
 
@@ -36,46 +41,86 @@ public final class ClientProcesses {
 
   private final List<ClosedLoopClient> processes = new ArrayList<>();
 
+  /** Null in a closed loop. */
+  private final @Nullable ProcessPool pool;
+
+  private final IntFunction<ClosedLoopClient> newProcess;
+  private boolean measuresTimeouts;
+
   private ClientProcesses(
       Agenda agenda,
       SeededRandom random,
       ClientHost host,
       IntFunction<RequestChannel> channels,
       Application application,
-      Workload workload,
+      OfferedRate offer,
       Records records,
       int firstProcess,
       int firstNumber) {
-    boolean onlyReads = firstProcess < workload.readers() * workload.processesPerClient();
-    boolean active = firstProcess < workload.askers() * workload.processesPerClient();
-    for (int i = 0; i < workload.processesPerClient(); i++) {
-      int number = firstNumber + i;
-      String name = processName(host, number);
-      SeededRandom own = random.split("client/" + name);
-      RequestSource requests =
-          switch (RealServer.spokenBy(application, number)) {
-            case Protocol.DNS -> new DnsRequests(workload.keys(), own.split("requests"));
-            case Protocol spoken ->
-                new KeyValueRequests(name, spoken, workload, onlyReads, own.split("requests"));
-            case ProvidedStore store -> store.requests(workload, onlyReads, own.split("requests"));
-            case RealServer server -> new ScriptRequests(server, own.split("requests"));
-            case OwnProtocol _ -> throw new AssertionError("its clients speak a built-in protocol");
-            case OwnService service -> service.requests(own.split("requests"));
-            case OwnMachine machine -> machine.asService().requests(own.split("requests"));
-          };
-      processes.add(
-          new ClosedLoopClient(
+    Workload workload = offer.workload();
+    int many = workload.processesPerClient();
+    int place = firstProcess / many;
+    this.pool =
+        workload.isOpenLoop()
+            ? new ProcessPool(
+                agenda,
+                offer.arrivals(random, place, firstNumber / many),
+                offer.processesMax(),
+                () -> add(processes.size()))
+            : null;
+    this.newProcess =
+        index -> {
+          int number = firstNumber + index;
+          String name = processName(host, number);
+          SeededRandom own = random.split("client/" + name);
+          Application spoken = RealServer.spokenBy(application, number);
+          return new ClosedLoopClient(
               agenda,
               own.split("pauses"),
               channels.apply(number),
               name,
               host.name(),
               workload,
-              requests,
+              requests(spoken, name, workload, place < workload.readers(), own.split("requests")),
               records,
-              firstProcess + i,
-              active));
+              firstProcess + index,
+              place < workload.askers(),
+              pool);
+        };
+    needed(workload, index -> processName(host, firstNumber + index)).forEach(this::add);
+  }
+
+  /** The processes that exist from the start. Of a rate's thousands, only the listed ones do. */
+  private static IntStream needed(Workload workload, IntFunction<String> names) {
+    IntStream all = IntStream.range(0, workload.processesPerClient());
+    if (workload.rate() == 0) {
+      return all;
     }
+    List<ListedRequest> listed = Objects.requireNonNullElse(workload.listed(), List.of());
+    Set<String> named = listed.stream().map(ListedRequest::client).collect(Collectors.toSet());
+    return all.filter(index -> named.contains(names.apply(index)));
+  }
+
+  private ClosedLoopClient add(int index) {
+    ClosedLoopClient process = newProcess.apply(index);
+    if (measuresTimeouts) {
+      process.measureTimeouts();
+    }
+    processes.add(process);
+    return process;
+  }
+
+  private static RequestSource requests(
+      Application spoken, String name, Workload workload, boolean onlyReads, SeededRandom random) {
+    return switch (spoken) {
+      case Protocol.DNS -> new DnsRequests(workload.keys(), random);
+      case Protocol builtIn -> new KeyValueRequests(name, builtIn, workload, onlyReads, random);
+      case ProvidedStore store -> store.requests(workload, onlyReads, random);
+      case RealServer server -> new ScriptRequests(server, random);
+      case OwnProtocol _ -> throw new AssertionError("its clients speak a built-in protocol");
+      case OwnService service -> service.requests(random);
+      case OwnMachine machine -> machine.asService().requests(random);
+    };
   }
 
   /** The name of a process, which is also the prefix of its requests. */
@@ -88,8 +133,8 @@ public final class ClientProcesses {
   }
 
   /**
-   * Creates clients that speak the application's protocol over UDP or TCP. They open their ports at
-   * once and send nothing before {@link #start}.
+   * Creates clients that speak the application's protocol over UDP or TCP, and offer all of a rate.
+   * They open their ports at once and send nothing before {@link #start}.
    *
    * @param random the run's generator; each process splits its own from it
    * @param records shared by all clients of a run
@@ -110,29 +155,37 @@ public final class ClientProcesses {
         agenda,
         random,
         host,
-        i ->
-            switch (RealServer.spokenBy(application, i)) {
-              case RealServer server when server.hasStreams() ->
-                  new ScriptStreamChannel(
-                      agenda, host, processName(host, i), service, server, workload);
-              case RealServer server ->
-                  new ScriptDatagramChannel(agenda, host, processName(host, i), service, server);
-              case Protocol.MEMCACHED -> new MemcachedChannel(host, FIRST_PORT + i, service, false);
-              case Protocol.MEMCACHED_RETRY ->
-                  new MemcachedChannel(host, FIRST_PORT + i, service, true);
-              case Protocol.DNS -> new DnsChannel(host, FIRST_PORT + i, service);
-              case Protocol.REDIS ->
-                  new StreamChannel(agenda, host, processName(host, i), service, new RedisCodec());
-              case OwnService own when own.copies().get() instanceof StreamService stream ->
-                  new StreamChannel(
-                      agenda, host, processName(host, i), service, new OwnCodec(stream));
-              default -> new UdpChannel(host, FIRST_PORT + i, service, processName(host, i));
-            },
+        packetChannels(agenda, host, service, application, workload),
         application,
-        workload,
+        new OfferedRate(workload, 1),
         records,
         firstProcess,
         firstNumber);
+  }
+
+  private static IntFunction<RequestChannel> packetChannels(
+      Agenda agenda,
+      ClientHost host,
+      ServiceAddress service,
+      Application application,
+      Workload workload) {
+    return i ->
+        switch (RealServer.spokenBy(application, i)) {
+          case RealServer server when server.hasStreams() ->
+              new ScriptStreamChannel(
+                  agenda, host, processName(host, i), service, server, workload);
+          case RealServer server ->
+              new ScriptDatagramChannel(agenda, host, processName(host, i), service, server);
+          case Protocol.MEMCACHED -> new MemcachedChannel(host, FIRST_PORT + i, service, false);
+          case Protocol.MEMCACHED_RETRY ->
+              new MemcachedChannel(host, FIRST_PORT + i, service, true);
+          case Protocol.DNS -> new DnsChannel(host, FIRST_PORT + i, service);
+          case Protocol.REDIS ->
+              new StreamChannel(agenda, host, processName(host, i), service, new RedisCodec());
+          case OwnService own when own.copies().get() instanceof StreamService stream ->
+              new StreamChannel(agenda, host, processName(host, i), service, new OwnCodec(stream));
+          default -> new UdpChannel(host, FIRST_PORT + i, service, processName(host, i));
+        };
   }
 
   /**
@@ -150,34 +203,40 @@ public final class ClientProcesses {
       int firstProcess,
       int firstNumber) {
     Service service = serviceFabric.service();
-    if (service.delivery() == Service.Delivery.PACKETS) {
-      ServiceAddress address = new ServiceAddress(service.ipv4(), service.udpPort());
-      return udp(
-          agenda, random, host, address, application, workload, records, firstProcess, firstNumber);
-    }
-    int group = serviceFabric.group().id();
-    boolean readsTakeSlots = serviceFabric.group().reads().path() == Reads.Path.LOG;
-    Map<Long, SharedSession> shared = new LinkedHashMap<>();
-    boolean allTakeSlots = readsTakeSlots || !application.hasQuestions();
+    ServiceAddress address = new ServiceAddress(service.ipv4(), service.udpPort());
     return new ClientProcesses(
         agenda,
         random,
         host,
-        i -> {
-          SessionPlace place = SessionPlace.of(host.mac(), firstNumber, i, workload.sharing());
-          return place.of() == 1
-              ? new SessionChannel(host, group, i, allTakeSlots)
-              : shared
-                  .computeIfAbsent(
-                      place.session(),
-                      session -> new SharedSession(host, group, session, place.of()))
-                  .channel(place.index(), allTakeSlots);
-        },
+        service.delivery() == Service.Delivery.PACKETS
+            ? packetChannels(agenda, host, address, application, workload)
+            : sessionChannels(host, serviceFabric, application, workload, firstNumber),
         application,
-        workload,
+        OfferedRate.of(workload, serviceFabric),
         records,
         firstProcess,
         firstNumber);
+  }
+
+  private static IntFunction<RequestChannel> sessionChannels(
+      ClientHost host,
+      Fabric serviceFabric,
+      Application application,
+      Workload workload,
+      int firstNumber) {
+    int group = serviceFabric.group().id();
+    boolean readsTakeSlots = serviceFabric.group().reads().path() == Reads.Path.LOG;
+    Map<Long, SharedSession> shared = new LinkedHashMap<>();
+    boolean allTakeSlots = readsTakeSlots || !application.hasQuestions();
+    return i -> {
+      SessionPlace place = SessionPlace.of(host.mac(), firstNumber, i, workload.sharing());
+      return place.of() == 1
+          ? new SessionChannel(host, group, i, allTakeSlots)
+          : shared
+              .computeIfAbsent(
+                  place.session(), session -> new SharedSession(host, group, session, place.of()))
+              .channel(place.index(), allTakeSlots);
+    };
   }
 
   /** The IPv4 address and UDP port of a service. */
@@ -187,22 +246,27 @@ public final class ClientProcesses {
    * The outputs of a run's clients.
    *
    * @param history receives each operation's invocation and completion
-   * @param latencies receives nanoseconds of virtual time from the first datagram of a request to
-   *     its answer
    * @param log receives requests, retries and answers
    */
-  public record Records(HistoryRecorder history, Histogram latencies, TraceLog log) {}
+  public record Records(HistoryRecorder history, TraceLog log) {}
 
   /**
    * Adapts the retry timeout to measured round-trip times, for live runs. Call before {@link
    * #start}.
    */
   public void measureTimeouts() {
+    measuresTimeouts = true;
     processes.forEach(ClosedLoopClient::measureTimeouts);
   }
 
-  /** Starts the processes. Each sends its first request within twice the think time. */
+  /**
+   * Starts the processes. In a closed loop, each sends its first request within twice the think
+   * time.
+   */
   public void start() {
+    if (pool != null) {
+      pool.start();
+    }
     processes.forEach(ClosedLoopClient::start);
   }
 
@@ -211,6 +275,9 @@ public final class ClientProcesses {
    * until they are answered.
    */
   public void drain() {
+    if (pool != null) {
+      pool.stop();
+    }
     processes.forEach(ClosedLoopClient::drain);
   }
 
@@ -218,6 +285,9 @@ public final class ClientProcesses {
    * Stops new requests and retries, for a service that cannot answer. Pending requests stay open.
    */
   public void hush() {
+    if (pool != null) {
+      pool.stop();
+    }
     processes.forEach(ClosedLoopClient::hush);
   }
 
@@ -228,7 +298,7 @@ public final class ClientProcesses {
 
   /** True if no process has a request pending or left to send. */
   public boolean isDone() {
-    return processes.stream().allMatch(ClosedLoopClient::isDone);
+    return (pool == null || pool.isDone()) && processes.stream().allMatch(ClosedLoopClient::isDone);
   }
 
   /** The number of requests that await a reply. */
@@ -247,9 +317,19 @@ public final class ClientProcesses {
     return processes.stream().flatMap(each -> each.breaks().stream()).toList();
   }
 
-  /** When the oldest pending request was first sent; {@code Long.MAX_VALUE} if there is none. */
+  /**
+   * When the oldest pending request was first sent; {@code Long.MAX_VALUE} if there is none. An
+   * offered rate can make any queue long, so then only the time without any progress counts.
+   */
   public long waitingSinceNs() {
-    return longestWaiting().waitingSinceNs();
+    return processes.isEmpty()
+        ? Long.MAX_VALUE
+        : Math.max(longestWaiting().waitingSinceNs(), progressNs());
+  }
+
+  /** In an open loop, when a request last ended; otherwise {@code Long.MIN_VALUE}. */
+  public long progressNs() {
+    return pool == null ? Long.MIN_VALUE : pool.lastEndNs();
   }
 
   /** When the newest request was first sent; 0 if there is none. */

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client process with at most one outstanding request. It retries with capped exponential backoff
  * and jitter, and pauses between requests. A request that is unsafe to retry is abandoned after the
- * maximum timeout, and any other when its channel allows no more retries.
+ * maximum timeout, and any other when its channel allows no more retries. In an open loop, a {@link
+ * ProcessPool} says when to send.
  */
 final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
 
@@ -31,6 +32,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
   private final boolean active;
   private final RetryTimeout retryTimeout;
   private final @Nullable RequestPlan plan;
+  private final @Nullable ProcessPool pool;
 
   private boolean draining;
   private boolean stopped;
@@ -61,6 +63,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
    * @param host name of its host, for traces
    * @param process its number in the history
    * @param active false for a process that sends no requests
+   * @param pool null in a closed loop
    */
   ClosedLoopClient(
       Agenda agenda,
@@ -72,7 +75,8 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
       RequestSource requests,
       ClientProcesses.Records records,
       int process,
-      boolean active) {
+      boolean active,
+      @Nullable ProcessPool pool) {
     this.agenda = agenda;
     this.random = random;
     this.channel = channel;
@@ -83,6 +87,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     this.records = records;
     this.process = process;
     this.active = active;
+    this.pool = pool;
     this.retryTimeout = new RetryTimeout(workload, random.split("retries"));
     this.plan = RequestPlan.of(workload, name);
     channel.open(this);
@@ -101,6 +106,9 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
   }
 
   private boolean hasMoreRequests() {
+    if (pool != null) {
+      return !pool.isDone();
+    }
     boolean more = workload.requests() == 0 || requestId < workload.requests();
     return plan == null ? active && more && !draining : !plan.isDone() && !stopped;
   }
@@ -152,11 +160,19 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
   private void pause() {
     if (!hasMoreRequests()) {
       channel.close();
-      return;
     }
-    long thinkNs = workload.thinkNs();
-    long pauseNs = thinkNs == 0 ? 0 : random.nextLong(2 * thinkNs + 1);
-    agenda.after(plan == null ? pauseNs : plan.waitNs(agenda.nowNs()), this, NEXT_REQUEST, null);
+    if (pool != null) {
+      pool.release(this);
+    } else if (hasMoreRequests()) {
+      long thinkNs = workload.thinkNs();
+      long pauseNs = thinkNs <= 0 ? 0 : random.nextLong(2 * thinkNs + 1);
+      agenda.after(plan == null ? pauseNs : plan.waitNs(agenda.nowNs()), this, NEXT_REQUEST, null);
+    }
+  }
+
+  void sendNext() {
+    assert pending == null;
+    invoke(plan == null ? requests.next() : requests.listed(plan.take().text()));
   }
 
   /** Handles a timer. The code is {@link #NEXT_REQUEST} or the id of the request that timed out. */
@@ -164,7 +180,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
   public void act(long code, @Nullable Object payload) {
     if (code == NEXT_REQUEST) {
       if (hasMoreRequests()) {
-        invoke(plan == null ? requests.next() : requests.listed(plan.take().text()));
+        sendNext();
       }
     } else if (pending == null || stopped || code != requestId) {
       // The timer is obsolete.
@@ -261,7 +277,6 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     pending = null;
     answeredCount++;
     retryTimeout.answered(nowNs - invokedNs, sends);
-    records.latencies().recordValue(nowNs - invokedNs);
     log(Kind.REPLY, answer);
     refusedCount += requests.answered(answer, records.history(), process, nowNs) ? 0 : 1;
     pause();

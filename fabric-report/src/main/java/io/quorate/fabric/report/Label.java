@@ -51,7 +51,35 @@ public enum Label {
       Part.EVERY_RUN,
       "long wait",
       "How long a client waited, from when, and [why](../test/runs.md#why-clients-waited). It is no part of the verdict."),
-  LATENCY(Part.EVERY_RUN, "latency", "From a request's first sending to its first answer."),
+  MEASURED(
+      Part.EVERY_RUN,
+      "measured",
+      "The time and the requests that [the figures](../files/workload.md#what-is-measured) cover:"
+          + " from the end of the warm-up to the end of the load."),
+  OFFERED(
+      Part.EVERY_RUN,
+      "offered",
+      "With [a rate](../files/workload.md#an-offered-rate): the requests that were planned in that"
+          + " time, and whether they were sent on time."),
+  THROUGHPUT(Part.EVERY_RUN, "throughput", "The answers that arrived in that time."),
+  LATENCY(
+      Part.EVERY_RUN,
+      "latency",
+      "From a measured request's first sending to its first answer. With a rate, from its planned"
+          + " time."),
+  OVERLOAD(
+      Part.EVERY_RUN,
+      "overload",
+      "What [could not keep up](../files/workload.md#overload) with the rate. It is no part of the"
+          + " verdict."),
+  OVER_TIME(
+      Part.EVERY_RUN, "over time", "With `--interval`: the fewest and the most answers in one."),
+  LONGEST_WAIT(
+      Part.EVERY_RUN,
+      "longest wait",
+      "The longest time that a client waited, also in the warm-up. A live run compares it with [the"
+          + " bound](../guarantees/replication.md#a-minority-stops-nobody). It is no part of the"
+          + " verdict."),
   HEALING(Part.EVERY_RUN, "healing", "The time from the end of the faults to the last answer."),
   DROPPED(
       Part.EVERY_RUN,
@@ -137,12 +165,6 @@ public enum Label {
       Part.SIMULATED,
       "digest",
       "A hash of all that happened. The same version, files and seed give the same."),
-  LONGEST_WAIT(
-      Part.LIVE,
-      "longest wait",
-      "The longest time that a client waited, beside [the"
-          + " bound](../guarantees/replication.md#a-minority-stops-nobody). It is no part of the"
-          + " verdict."),
   FAST_PATH(
       Part.LIVE,
       "fast path",

@@ -11,9 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
-/** The lines that reports of different kinds share. A null figure is left out. */
+/** The lines that reports of different kinds share. */
 public final class RunLines {
 
   /** Labels what a verdict does not cover. */
@@ -74,29 +73,14 @@ public final class RunLines {
     if (workload.listed() != null) {
       return workload.listed().size();
     }
+    if (workload.rate() > 0) {
+      return (long) workload.requests() * fabric.services().size();
+    }
     long clients = fabric.hosts().stream().filter(each -> each.role() == Host.Role.CLIENT).count();
     return Math.min(clients, workload.askers())
         * workload.processesPerClient()
         * workload.requests()
         * fabric.services().size();
-  }
-
-  /** The latencies of answered requests; {@code clock} says how they were measured. */
-  public static Line latency(
-      long p50Ns, long p90Ns, long p99Ns, @Nullable Long p999Ns, long maxNs, String clock) {
-    String p999 = p999Ns == null ? "" : ", p99.9 " + ms(p999Ns);
-    return Line.format(
-            Label.LATENCY,
-            "p50 %s ms, p90 %s, p99 %s%s, max %s (%s)",
-            ms(p50Ns),
-            ms(p90Ns),
-            ms(p99Ns),
-            p999,
-            ms(maxNs),
-            clock)
-        .with(
-            "latency-ns",
-            Line.object("p50", p50Ns, "p90", p90Ns, "p99", p99Ns, "p99.9", p999Ns, "max", maxNs));
   }
 
   /** Milliseconds with two decimals, without the unit. */

@@ -18,7 +18,7 @@ final class ReportTest {
           new Line("a label that is long", List.of("one", "two"), Map.of()),
           RunLines.explanation(List.of("because")),
           RunLines.violations(List.of()).with("violations", List.of()),
-          RunLines.latency(1_500_000, 2_000_000, 3_000_000, null, 4_000_000, "real time"));
+          Line.of(Label.LATENCY, "p50 1.50 ms").with("latency-ns", Line.object("p50", 1_500_000)));
 
   @Test
   void textHasALabelBeforeEachLine() {
@@ -29,7 +29,7 @@ final class ReportTest {
             a label that is long one
             a label that is long two
               because
-            latency        p50 1.50 ms, p90 2.00, p99 3.00, max 4.00 (real time)
+            latency        p50 1.50 ms
             """);
   }
 
@@ -39,7 +39,7 @@ final class ReportTest {
         .isEqualTo(
             """
             {"outcome":"unknown","packets":1,"violations":[],\
-            "latency-ns":{"p50":1500000,"p90":2000000,"p99":3000000,"max":4000000}}
+            "latency-ns":{"p50":1500000}}
             """);
   }
 }

@@ -17,9 +17,6 @@ public interface ClusterWatcher {
   /** The first member has applied the command at this position, from 0. */
   void applied(long position, byte[] command);
 
-  /** A client has a result, this long after its first attempt. */
-  void answered(long latencyNs);
-
   /** Ends the run. */
   void violated(Breach breach);
 }

@@ -229,7 +229,6 @@ final class NodeClient {
       if (failure == null) {
         log(at, TraceEvent.Kind.REPLY, () -> "gets " + ledger.show(reply));
         context.history().ok(process, context.machine().text(reply), nowNs);
-        context.watcher().answered(nowNs - startNs);
         answered++;
         if (!isQuestion) {
           onResult.accept(at);

@@ -160,7 +160,9 @@ public enum Figure {
   FILE_REQUESTS_SENT("of these, requests that were sent"),
 
   /** Counted only by campaigns. */
-  FAULTS_LEFT_OUT("scheduled faults that did not begin");
+  FAULTS_LEFT_OUT("scheduled faults that did not begin"),
+  WARM_UP_NS("the warm-up, if one was given (ns)"),
+  INTERVAL_NS("the interval in which answers are counted, if one was given (ns)");
 
   private final String meaning;
 

@@ -32,7 +32,6 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +44,6 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
   private final Outputs outputs;
   private final Simulator simulator = new Simulator();
   private final HistoryRecorder history = new HistoryRecorder();
-  private final Histogram latencies = new Histogram(2);
   private final List<Violation> violations = new ArrayList<>();
   private final List<Long> leaderLossesNs = new ArrayList<>();
   private final NodeNetwork network;
@@ -107,14 +105,16 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
     Map<Figure, Long> figures = new TreeMap<>(figures(recorded));
     figures.put(Figure.HISTORIES_CHECKED, judged.hasCheckedReplies() ? 1L : 0L);
     int group = scenario.fabric().group().id();
+    List<ServiceVerdict> services =
+        List.of(
+            new ServiceVerdict(
+                group, judged.verdict(), judged.history(), cluster.answered(), cluster.commands()));
     return new RunResult(
         recorder.digest(),
         violations,
-        List.of(
-            new ServiceVerdict(
-                group, judged.verdict(), judged.history(), cluster.answered(), cluster.commands())),
+        services,
         figures,
-        RunEvaluator.percentiles(latencies),
+        MeasuredRuns.latencies(scenario, services, figures),
         FailOvers.of(leaderLossesNs, recorded, scenario.fabric().group()),
         new TreeMap<>(),
         new FlowTallies(network.fabric()).counted(),
@@ -252,11 +252,6 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
   public void applied(long position, byte[] command) {
     recorder.applied(position, command);
     faults.decided(Moment.FIRST_GROUP, position);
-  }
-
-  @Override
-  public void answered(long latencyNs) {
-    latencies.recordValue(latencyNs);
   }
 
   /** Keeps only the first violation, since later ones follow from it. */

@@ -94,8 +94,8 @@ final class PaxosRun implements Simulation {
     context.fabric.readers().forEach(ProtocolReaders::drain);
     long sinceNs = context.drainingSinceNs();
     while (loop.goesOn() && isPending()) {
-      if (context.drainingSinceNs() > sinceNs) {
-        sinceNs = context.drainingSinceNs();
+      if (context.progressNs() > sinceNs) {
+        sinceNs = context.progressNs();
         limitFrames();
       }
       if (context.simulator.nowNs() >= context.setbacks.after(sinceNs) + patienceNs

@@ -55,7 +55,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +66,6 @@ final class RunContext {
   private static final int ROUNDS_MIN = 8;
   private static final long SERVER_POLL_NS = 1_000_000;
   private static final int EARLY_CLIENTS_ONE_IN = 8;
-  private static final long LATENCY_MAX_NS = 3_600_000_000_000L;
 
   /** A rehearsal that goes on as the run replaces its faults and its duration. */
   Scenario scenario;
@@ -77,7 +75,6 @@ final class RunContext {
   final WallClocks clocks;
   final TraceDigest digest = new TraceDigest();
   final List<Violation> violations = new ArrayList<>();
-  final Histogram latencies = new Histogram(LATENCY_MAX_NS, 3);
 
   /** One for each of the fabric's services, in their order. */
   final List<ServiceRun> serviceRuns = new ArrayList<>();
@@ -377,6 +374,14 @@ final class RunContext {
         .flatMap(each -> each.clients.stream())
         .mapToLong(ClientProcesses::lastRequestNs)
         .reduce(scenario.durationNs(), Math::max);
+  }
+
+  /** As above, or the last answer to an open loop, whose backlog may take any time. */
+  long progressNs() {
+    return serviceRuns.stream()
+        .flatMap(each -> each.clients.stream())
+        .mapToLong(ClientProcesses::progressNs)
+        .reduce(drainingSinceNs(), Math::max);
   }
 
   /** What happened to members without memory, over all services. */

@@ -13,6 +13,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.YamlFile;
+import io.quorate.fabric.measure.RequestsFile;
 import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.scenario.ProgramVersion;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  *   server.yaml      a real server's command and version; requests.txt has the user's requests
  *   history.edn      the clients' requests and answers, as Jepsen's tools read it
  *   history.jsonl    the same, a JSON object a line; history-2.edn and so on of a further group
+ *   requests.csv     the times of each request
  *   verdict.json     what the check of the history found, if the model is the user's own
  *   violation.json   the nodes, slots and requests of the first violation
  *   trace.pcapng     every frame, on every port
@@ -56,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunDirectory implements AutoCloseable {
 
-  private static final String SCENARIO = "scenario.yaml";
+  static final String SCENARIO = "scenario.yaml";
   static final String FABRIC = "fabric.yaml";
   static final String FAULTS = "faults.yaml";
   private static final String SUMMARY = "summary.txt";
@@ -182,6 +184,7 @@ public final class RunDirectory implements AutoCloseable {
         ScenarioModels.judged(scenario, service)
             .save(draft.path(), first ? "" : "-" + service.group());
       }
+      RequestsFile.write(result.measurement(scenario), draft.path());
       ViolationFile.write(draft.file(ViolationFile.NAME), breaches, 0);
       if (scenario.application() instanceof RealServer server) {
         SavedServer.write(server, draft);

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import org.HdrHistogram.Histogram;
 
 /** Judges a run that is over: checks the history that it recorded, and counts what happened. */
 final class RunEvaluator {
@@ -49,12 +48,13 @@ final class RunEvaluator {
   RunResult judge(Budget budget) {
     List<ServiceVerdict> verdicts =
         context.serviceRuns.stream().map(each -> judge(each, budget)).toList();
+    Map<Figure, Long> figures = figures(verdicts);
     return new RunResult(
         context.digest.value(),
         context.violations,
         verdicts,
-        figures(verdicts),
-        percentiles(context.latencies),
+        figures,
+        MeasuredRuns.latencies(context.scenario, verdicts, figures),
         failOvers(verdicts),
         drops(),
         context.tallies.counted(),
@@ -72,15 +72,6 @@ final class RunEvaluator {
       all.addAll(context.networkChecks.warnings());
     }
     return all;
-  }
-
-  static RunResult.Latencies percentiles(Histogram latenciesNs) {
-    return new RunResult.Latencies(
-        latenciesNs.getValueAtPercentile(50),
-        latenciesNs.getValueAtPercentile(90),
-        latenciesNs.getValueAtPercentile(99),
-        latenciesNs.getValueAtPercentile(99.9),
-        latenciesNs.getMaxValue());
   }
 
   private FailOvers failOvers(List<ServiceVerdict> verdicts) {

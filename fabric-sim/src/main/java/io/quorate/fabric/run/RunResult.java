@@ -4,9 +4,12 @@ import io.quorate.check.history.History;
 import io.quorate.check.judge.HistoryJudge;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.fault.TimedMoment;
+import io.quorate.fabric.measure.MeasureOptions;
+import io.quorate.fabric.measure.Measurement;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.sampling.SamplerResult;
 import io.quorate.fabric.tally.SwitchTally;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +24,7 @@ import java.util.TreeMap;
  * @param services verdict and history of each of the fabric's services, in their order; empty for a
  *     plain network, which has no {@link #verdict} and no {@link #history}
  * @param counts figures, by name; see {@link Figure}
- * @param latency of answered requests, in virtual time
+ * @param latency of the answered requests after the warm-up, as in {@link #measurement}
  * @param failOvers how long clients waited when a leader was lost
  * @param drops packets and frames that programs did not pass on, by reason
  * @param flows what each flow entry has counted since the first frame that a client sent
@@ -129,7 +132,7 @@ public record RunResult(
         List.of());
   }
 
-  /** Latencies of answered requests, first sending to first answer, virtual nanoseconds. */
+  /** Virtual nanoseconds from a request's planned or first sending to its first answer. */
   public record Latencies(long p50Ns, long p90Ns, long p99Ns, long p999Ns, long maxNs) {}
 
   public enum Outcome {
@@ -187,6 +190,31 @@ public record RunResult(
               ? verdict().explanation().lines().toList()
               : violations.stream().map(each -> each.invariant() + ": " + each.what()).toList();
     };
+  }
+
+  /** The throughput, latencies and waits of this run of the scenario. */
+  public Measurement measurement(Scenario scenario) {
+    return MeasuredRuns.measure(scenario, services, counts);
+  }
+
+  /**
+   * Returns this run of the scenario with another warm-up than the first tenth of the load.
+   *
+   * @throws io.quorate.fabric.file.BadFile unless the warm-up is shorter than the scenario
+   */
+  public RunResult withWarmUp(Scenario scenario, Duration warmUp) {
+    MeasureOptions options = new MeasureOptions(warmUp.toNanos(), counts.get(Figure.INTERVAL_NS));
+    return MeasuredRuns.with(options.fitting(scenario.durationNs()), scenario, this);
+  }
+
+  /**
+   * Returns this run of the scenario with its answers counted in intervals of this length.
+   *
+   * @throws io.quorate.fabric.file.BadFile if that makes more than 10,000 intervals
+   */
+  public RunResult withInterval(Scenario scenario, Duration interval) {
+    MeasureOptions options = new MeasureOptions(counts.get(Figure.WARM_UP_NS), interval.toNanos());
+    return MeasuredRuns.with(options.fitting(scenario.durationNs()), scenario, this);
   }
 
   public long count(Figure figure) {

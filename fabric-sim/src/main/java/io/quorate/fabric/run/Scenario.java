@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Application;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.client.OfferedRate;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.scenario.LivenessBound;
@@ -30,6 +31,13 @@ public record Scenario(
 
   /** The timeouts in a fabric file are those of Paxos; a user's protocol may have longer ones. */
   private static final long UNKNOWN_TIMEOUTS_NS = 10_000_000_000L;
+
+  /**
+   * @throws io.quorate.fabric.file.BadFile if the workload has a rate that cannot be offered
+   */
+  public Scenario {
+    OfferedRate.requirePossible(workload, fabric.services().size(), application, durationNs);
+  }
 
   /** Uses the built-in service that the fabric or the workload names. */
   public Scenario(

@@ -16,6 +16,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.file.Fields;
 import io.quorate.fabric.file.Units;
+import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.fabric.server.ServiceSource;
 import java.nio.file.Path;
@@ -29,6 +30,8 @@ final class ScenarioFile {
   private static final String SERVICE = "service";
   private static final String MODEL = "model";
   private static final String PROTOCOL = "protocol";
+  private static final String WARM_UP = "warm-up";
+  private static final String INTERVAL = "interval";
 
   /** Marks a service that was passed as an object and has no class name. */
   private static final String GIVEN = "of a program";
@@ -48,6 +51,8 @@ final class ScenarioFile {
           "fabric",
           "faults",
           "digest",
+          WARM_UP,
+          INTERVAL,
           SERVICE,
           MODEL,
           PROTOCOL,
@@ -70,7 +75,7 @@ final class ScenarioFile {
         fabric: %s
         faults: %s
         digest: "%s"
-        %s%s"""
+        %s%s%s%s"""
         .formatted(
             ProgramVersion.current(),
             scenario.seed(),
@@ -79,8 +84,24 @@ final class ScenarioFile {
             RunDirectory.FABRIC,
             RunDirectory.FAULTS,
             result.digestText(),
+            timeText(WARM_UP, result.counts().get(Figure.WARM_UP_NS)),
+            timeText(INTERVAL, result.counts().get(Figure.INTERVAL_NS)),
             serviceText(scenario.application()),
             listed == null ? "" : RequestListText.write(listed));
+  }
+
+  private static String timeText(String key, @Nullable Long ns) {
+    return ns == null ? "" : key + ": " + Units.time(ns) + "\n";
+  }
+
+  /** How the recorded run was measured. */
+  static MeasureOptions measureOptions(Entry root) {
+    Fields fields = root.fields("a scenario", KEYS);
+    return new MeasureOptions(timeNs(fields.get(WARM_UP), 0), timeNs(fields.get(INTERVAL), 1));
+  }
+
+  private static @Nullable Long timeNs(@Nullable Entry entry, long minNs) {
+    return entry == null ? null : Units.timeNs(entry, minNs, DURATION_NS_MAX);
   }
 
   /** What is needed to find a service that does not ship. */

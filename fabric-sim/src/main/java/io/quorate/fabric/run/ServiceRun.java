@@ -7,6 +7,7 @@ import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
+import io.quorate.fabric.client.OfferedRate;
 import io.quorate.fabric.client.SessionPlace;
 import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.invariant.Conversation;
@@ -121,13 +122,14 @@ final class ServiceRun {
       streams.addClient(host);
     }
     clients.add(client(random, host, serviceIndex * many));
-    for (int i = 0; i < many; i++) {
+    int used = OfferedRate.of(context.scenario.workload(), serviceFabric).processesMax();
+    for (int i = 0; i < used; i++) {
       int number = serviceIndex * many + i;
-      logOrder.expect(processes, ClientProcesses.processName(host, number));
+      logOrder.expect(processes + i, ClientProcesses.processName(host, number));
       logOrder.expect(
-          processes, SessionPlace.of(host.mac(), serviceIndex * many, number, sharing()));
-      processes++;
+          processes + i, SessionPlace.of(host.mac(), serviceIndex * many, number, sharing()));
     }
+    processes += many;
   }
 
   private int sharing() {
@@ -135,8 +137,7 @@ final class ServiceRun {
   }
 
   private ClientProcesses client(SeededRandom random, HostNode host, int firstNumber) {
-    ClientProcesses.Records records =
-        new ClientProcesses.Records(history, context.latencies, context.requests);
+    ClientProcesses.Records records = new ClientProcesses.Records(history, context.requests);
     return ClientProcesses.of(
         context.simulator,
         random,

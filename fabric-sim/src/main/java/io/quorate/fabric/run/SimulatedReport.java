@@ -10,6 +10,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.fault.PlayedFaults;
+import io.quorate.fabric.measure.MeasuredLines;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.real.RealCopies;
 import io.quorate.fabric.report.Label;
@@ -202,6 +203,10 @@ public final class SimulatedReport {
           .toList();
     }
     List<Line> lines = new ArrayList<>(scenario.fabric().hasPaxos() ? paxos() : network());
+    if (scenario.fabric().hasPaxos()) {
+      lines.addAll(MeasuredLines.of(result.measurement(scenario)));
+      lines.addAll(List.of(failOver(), Line.of(Label.HEALING, healing())));
+    }
     lines.addAll(scenario.fabric().hasNetwork() ? expect() : List.of());
     return lines;
   }
@@ -268,10 +273,7 @@ public final class SimulatedReport {
         line(Label.CONFIGURATION, changes).when(has(Figure.CHANGES_ASKED)),
         line(Label.ELECTIONS, "{elections} won; {faults fault}"),
         disks(result::count).when(has(Figure.SYNCS)),
-        troubles(Label.NEEDS_HELP),
-        latency(),
-        failOver(),
-        Line.of(Label.HEALING, healing()));
+        troubles(Label.NEEDS_HELP));
   }
 
   private List<Line> network() {
@@ -370,16 +372,6 @@ public final class SimulatedReport {
 
   private static boolean isPrinted(String trouble) {
     return trouble.startsWith(RealCopies.PRINTED);
-  }
-
-  private Line latency() {
-    RunResult.Latencies of = result.latency();
-    Line line =
-        RunLines.latency(
-            of.p50Ns(), of.p90Ns(), of.p99Ns(), of.p999Ns(), of.maxNs(), "virtual time");
-    return has(Figure.ANSWERED)
-        ? line
-        : new Line(line.label(), List.of("no answers"), line.fields());
   }
 
   private String healing() {

@@ -29,7 +29,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +41,6 @@ class ClientProcessesTest {
   private final KeyValueService service = new KeyValueService();
   private final ServedPort served = lan.right.serve(PORT, service);
   private final HistoryRecorder history = new HistoryRecorder();
-  private final Histogram latencies = new Histogram(3);
   private final List<TraceEvent> events = new ArrayList<>();
 
   private ClientProcesses client(String workload) {
@@ -54,7 +52,7 @@ class ClientProcessesTest {
         new ServiceAddress(lan.right.ipv4(), PORT),
         Protocol.KEY_VALUE,
         Workload.parse(workload),
-        new Records(history, latencies, log),
+        new Records(history, log),
         0,
         0);
   }
@@ -78,8 +76,12 @@ class ClientProcessesTest {
     assertThat(counts.retries()).isZero();
     assertThat(counts.answers()).isEqualTo(counts.datagrams()).isEqualTo(counts.requests());
     assertThat(served.receivedCount()).isEqualTo(counts.datagrams());
-    assertThat(latencies.getTotalCount()).isEqualTo(counts.requests());
-    assertThat(latencies.getMinValue())
+    assertThat(
+            IntStream.range(0, history.operations())
+                .mapToObj(history.history()::operation)
+                .mapToLong(each -> each.returnedNs() - each.invokedNs())
+                .min()
+                .orElseThrow())
         .isCloseTo(20_000, org.assertj.core.api.Assertions.within(50L));
     assertThat(history.history().size()).isEqualTo((int) counts.requests());
     assertThat(functions(history.history()))

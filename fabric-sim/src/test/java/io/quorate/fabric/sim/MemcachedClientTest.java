@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +52,7 @@ class MemcachedClientTest {
         new ServiceAddress(lan.right.ipv4(), PORT),
         workload.protocol(),
         workload,
-        new Records(history, new Histogram(3), new KeptTimeline(new ArrayList<>())),
+        new Records(history, new KeptTimeline(new ArrayList<>())),
         0,
         0);
   }

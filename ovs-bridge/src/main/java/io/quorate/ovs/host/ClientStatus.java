@@ -10,7 +10,6 @@ import java.util.List;
  * @param done true if they have made all requests of the workload, and all were answered
  * @param pending the number of unanswered requests, which {@code pendingRequests} describes
  * @param unsent datagrams that the host's socket did not take
- * @param p50Ns like the other latencies, from the first sending to the first answer
  * @param breaks the TCP connections that have broken, at times of the machine's monotonic clock
  */
 public record ClientStatus(
@@ -19,8 +18,4 @@ public record ClientStatus(
     List<String> pendingRequests,
     ClientCounts counts,
     long unsent,
-    long p50Ns,
-    long p90Ns,
-    long p99Ns,
-    long maxNs,
     List<BrokenConnection> breaks) {}

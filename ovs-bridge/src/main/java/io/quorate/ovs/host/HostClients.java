@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
-import org.HdrHistogram.Histogram;
 
 /**
  * The clients of one host, on one thread in its namespace. Each command is answered with a {@link
@@ -35,7 +34,6 @@ import org.HdrHistogram.Histogram;
 final class HostClients {
 
   private static final long WAIT_MAX_NS = 2_000_000;
-  private static final long LATENCY_MAX_NS = 3_600_000_000_000L;
 
   /** Ends the thread; no input line produces it. */
   static final String END = "";
@@ -44,7 +42,6 @@ final class HostClients {
   private final WallClockAgenda agenda = new WallClockAgenda();
   private final List<HistoryRecorder> histories = new ArrayList<>();
   private final List<ClientProcesses> clients = new ArrayList<>();
-  private final Histogram latencies = new Histogram(LATENCY_MAX_NS, 3);
   private final Path directory;
 
   /**
@@ -64,8 +61,7 @@ final class HostClients {
     int firstNumber = histories.size() * config.workload().processesPerClient();
     HistoryRecorder history = new HistoryRecorder();
     histories.add(history);
-    ClientProcesses.Records records =
-        new ClientProcesses.Records(history, latencies, TraceLog.NONE);
+    ClientProcesses.Records records = new ClientProcesses.Records(history, TraceLog.NONE);
     ClientProcesses client =
         ClientProcesses.of(
             agenda,
@@ -128,10 +124,6 @@ final class HostClients {
         clients.stream().flatMap(each -> each.pending().stream()).toList(),
         clients.stream().map(ClientProcesses::counts).reduce(ClientCounts.NONE, ClientCounts::plus),
         host.unsent(),
-        latencies.getValueAtPercentile(50),
-        latencies.getValueAtPercentile(90),
-        latencies.getValueAtPercentile(99),
-        latencies.getMaxValue(),
         clients.stream().flatMap(each -> each.breaks().stream()).toList());
   }
 }

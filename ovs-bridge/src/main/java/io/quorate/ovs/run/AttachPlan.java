@@ -6,6 +6,7 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.server.ServiceSource;
 import io.quorate.fabric.traffic.Datagram;
 import io.quorate.fabric.traffic.ObservedTraffic;
@@ -29,7 +30,8 @@ public record AttachPlan(
     FaultSchedule faults,
     Function<List<Datagram>, ObservedTraffic> reader,
     long seed,
-    Budget budget) {
+    Budget budget,
+    MeasureOptions measuring) {
 
   /**
    * Returns the reader for a value of {@code --model}: {@code kv}, {@code memcached}, {@code none},

@@ -25,6 +25,7 @@ final class AttachedHistory {
   private final @Nullable Model<?> model;
   private final boolean keyValue;
   private final String operations;
+  private final long retries;
   private @Nullable Workload recordedBy;
 
   /** {@code ofClients} is null if only the user's clients ran. */
@@ -37,6 +38,7 @@ final class AttachedHistory {
             ? plan.reader().apply(recorded.datagrams())
             : ObservedTraffic.of(recorded.datagrams(), workload.protocol());
     long requests = recorded.datagrams().stream().filter(Datagram::request).count();
+    retries = traffic.history().size() == 0 ? 0 : requests - traffic.history().size();
     // The built-in clients take the first reply, so only the ports show that hosts disagree.
     problems.addAll(traffic.violations());
     keyValue = List.of("kv", "memcached").contains(traffic.protocol());
@@ -120,6 +122,11 @@ final class AttachedHistory {
   /** The counts of what was seen at the clients' ports. */
   String operations() {
     return operations;
+  }
+
+  /** The datagrams at the clients' ports that repeated a request of the history. */
+  long retries() {
+    return retries;
   }
 
   List<String> problems() {

@@ -5,6 +5,7 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.measure.Load;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.scenario.WaitCauses;
@@ -267,13 +268,11 @@ public final class AttachedRun {
     HostVerdict said = hostVerdict();
     boolean settled = calm && slots.equals(progress.nextSlots());
     Map<String, String> figures = load == null ? new LinkedHashMap<>() : load.figures();
-    AttachedHistory observed =
-        new AttachedHistory(
-            plan,
-            recorded,
-            load == null
-                ? null
-                : LiveLoad.histories(attached.fabric().hosts(), directory.resolve("clients"), 0));
+    List<History> ofClients =
+        load == null
+            ? null
+            : LiveLoad.histories(attached.fabric().hosts(), directory.resolve("clients"), 0);
+    AttachedHistory observed = new AttachedHistory(plan, recorded, ofClients);
     figures.putIfAbsent(Label.OPERATIONS.word(), observed.operations());
     figures.put(Label.SLOTS.word(), progress.positions());
     figures.put(
@@ -293,6 +292,11 @@ public final class AttachedRun {
             directory);
     ending.addFigures(figures);
     ending.addService(new RunEnding.Seen(history, history, said, settled), observed::judge);
+    // The built-in clients are measured by their own history, whichever one is checked.
+    ending.measure(
+        asked(load, ofClients == null ? history : MergedHistory.of(ofClients, List.of(), originNs)),
+        plan.measuring(),
+        load == null ? observed.retries() : load.counts().retries());
     problems.addAll(observed.problems());
     unchecked.addAll(observed.unchecked());
     if (load != null) {
@@ -303,6 +307,17 @@ public final class AttachedRun {
     LiveResult result =
         ending.finish(counters, observed.recordedBy(), originNs, problems, unchecked);
     return result.withFigure(Label.MEMBERS.word(), members(result.replayed()));
+  }
+
+  private Load asked(@Nullable LiveLoad load, History history) {
+    return new Load(
+        Load.Kind.LIVE,
+        attached.fabric(),
+        plan.workload(),
+        plan.seed(),
+        elapsedNs,
+        load == null ? elapsedNs : load.endedNs() - originNs,
+        List.of(history));
   }
 
   /** The user's servers may end with the run, and do end with Mininet. */

@@ -21,8 +21,6 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /**
  * Runs a scenario's clients in the simulator's two phases: load with faults, then healing, after
@@ -60,6 +58,7 @@ final class LiveLoad {
   private List<ClientStatus> answers = List.of();
   private long healedNs;
   private long drainedNs;
+  private long endedNs;
   private int looks;
 
   /**
@@ -102,6 +101,7 @@ final class LiveLoad {
       var _ = clients.all("drain");
       recovery.run();
       drainedNs = drain(clients);
+      endedNs = System.nanoTime();
       answers = clients.all("finish");
     }
     awaitCaughtUp();
@@ -127,9 +127,16 @@ final class LiveLoad {
   private long drain(Clients clients) {
     long until = System.nanoTime() + TIMEOUT_NS + scenario.patienceNs();
     long answeredNs = 0;
+    long pendingBefore = Long.MAX_VALUE;
     while (true) {
       List<ClientStatus> status = clients.all("status");
-      if (answeredNs == 0 && status.stream().allMatch(each -> each.pending() == 0)) {
+      long pendingNow = status.stream().mapToLong(ClientStatus::pending).sum();
+      // The backlog of an offered rate may take any time, as long as it shrinks.
+      if (scenario.workload().isOpenLoop() && pendingNow < pendingBefore) {
+        until = System.nanoTime() + TIMEOUT_NS + scenario.patienceNs();
+      }
+      pendingBefore = pendingNow;
+      if (answeredNs == 0 && pendingNow == 0) {
         answeredNs = System.nanoTime();
       }
       if (answeredNs > 0 && operators.pending().isEmpty()) {
@@ -203,6 +210,16 @@ final class LiveLoad {
             .toList());
   }
 
+  /** When the clients were to stop sending. */
+  long healedNs() {
+    return healedNs;
+  }
+
+  /** When the run stopped waiting for answers. */
+  long endedNs() {
+    return endedNs;
+  }
+
   List<String> problems() {
     return problems;
   }
@@ -217,8 +234,7 @@ final class LiveLoad {
 
   /** The texts of the report's lines about the load, by label. */
   Map<String, String> figures() {
-    ClientCounts counts =
-        answers.stream().map(ClientStatus::counts).reduce(ClientCounts.NONE, ClientCounts::plus);
+    ClientCounts counts = counts();
     String spare =
         counts.repeatedAnswers() == 0 ? "" : ", " + counts.repeatedAnswers() + " spare replies";
     String losses =
@@ -226,20 +242,13 @@ final class LiveLoad {
             ? counted(breaks().size(), "broken connection")
             : counts.retries() + " retries";
     Map<String, String> figures = new LinkedHashMap<>();
-    Stream.of(
-            RunLines.operations(
-                counts.requests(),
-                counts.answered(),
-                counts.expired() + counts.givenUp(),
-                ", " + losses + spare),
-            RunLines.latency(
-                most(ClientStatus::p50Ns),
-                most(ClientStatus::p90Ns),
-                most(ClientStatus::p99Ns),
-                null,
-                most(ClientStatus::maxNs),
-                "real time; of the slowest client host"))
-        .forEach(line -> figures.put(line.label(), line.texts().getFirst()));
+    Line operations =
+        RunLines.operations(
+            counts.requests(),
+            counts.answered(),
+            counts.expired() + counts.givenUp(),
+            ", " + losses + spare);
+    figures.put(operations.label(), operations.texts().getFirst());
     figures.put(Label.SLOTS.word(), progress.positions());
     figures.put(Label.FAST_PATH.word(), progress.fastPath());
     if (!operators.summary().isEmpty()) {
@@ -262,7 +271,7 @@ final class LiveLoad {
     return figures;
   }
 
-  private long most(ToLongFunction<ClientStatus> figure) {
-    return answers.stream().mapToLong(figure).max().orElse(0);
+  ClientCounts counts() {
+    return answers.stream().map(ClientStatus::counts).reduce(ClientCounts.NONE, ClientCounts::plus);
   }
 }

@@ -40,7 +40,7 @@ public final class LiveReport {
     return begin(heading.fabric(), heading.kind(), heading.durationNs(), result.outcome())
         .plus(Line.field("seed", heading.seed()).with("workload", heading.workload()))
         .plus(labelled(result.figures()))
-        .plus(Line.field("figures", result.figures()))
+        .plus(Line.fields(result.numbers()), Line.field("figures", result.figures()))
         .plus(hosts)
         .plus(
             RunLines.violations(result.problems()).with("problems", result.problems()),

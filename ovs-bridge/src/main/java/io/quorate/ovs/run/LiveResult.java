@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param unchecked what the verdict does not cover, each with the reason
  * @param figures further lines for the run's summary, as label and text, in display order
  * @param faults the schedule to save; a target such as "leader" is replaced by the member it hit
+ * @param numbers the counts and the measurement, by their JSON keys
  */
 public record LiveResult(
     List<ServiceResult> services,
@@ -26,7 +27,8 @@ public record LiveResult(
     List<String> problems,
     List<String> unchecked,
     Map<String, String> figures,
-    FaultSchedule faults) {
+    FaultSchedule faults,
+    Map<String, Object> numbers) {
 
   /**
    * The verdicts of a live run about one replicated service. {@code hosts}, the logs of the service
@@ -59,12 +61,13 @@ public record LiveResult(
             .distinct()
             .toList();
     figures = Collections.unmodifiableMap(new LinkedHashMap<>(figures));
+    numbers = Collections.unmodifiableMap(new LinkedHashMap<>(numbers));
   }
 
   LiveResult withFigure(String label, String text) {
     Map<String, String> more = new LinkedHashMap<>(figures);
     more.put(label, text);
-    return new LiveResult(services, replayed, problems, unchecked, more, faults);
+    return new LiveResult(services, replayed, problems, unchecked, more, faults, numbers);
   }
 
   public RunOutcome outcome() {

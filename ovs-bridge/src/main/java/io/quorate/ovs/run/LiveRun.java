@@ -159,6 +159,7 @@ public final class LiveRun {
           new RunEnding.Seen(history, history, said, true),
           merged -> JudgedHistory.of(merged, scenario.application(), budget));
     }
+    ending.measure(scenario, load, originNs);
     problems.addAll(ending.judge(load.breaks(), faults.player().begun(), originNs));
     return ending.finish(tally, scenario.workload(), originNs, problems, List.of());
   }

@@ -8,6 +8,7 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.scenario.LivenessBound;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.ServersMain;
@@ -30,7 +31,19 @@ public record LiveScenario(
     FaultSchedule faults,
     long seed,
     long durationNs,
-    Application application) {
+    Application application,
+    MeasureOptions measuring) {
+
+  /** Is measured in the default way. */
+  public LiveScenario(
+      Fabric fabric,
+      Workload workload,
+      FaultSchedule faults,
+      long seed,
+      long durationNs,
+      Application application) {
+    this(fabric, workload, faults, seed, durationNs, application, MeasureOptions.DEFAULT);
+  }
 
   /** Uses the built-in service that the workload names. */
   public LiveScenario(

@@ -210,6 +210,7 @@ public final class MachineRun implements AutoCloseable {
                 Label.CLOCKS.word(), "operations are widened by up to %.1f ms".formatted(errorMs)));
       }
     }
+    ending.measure(scenario, load, originNs);
     List<String> problems = new ArrayList<>(load.problems());
     problems.addAll(
         ending.judge(breaks(load, clocks), withOutages(player.begun()).faults(), originNs));

@@ -9,8 +9,14 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.measure.Load;
+import io.quorate.fabric.measure.MeasureOptions;
+import io.quorate.fabric.measure.MeasuredLines;
+import io.quorate.fabric.measure.Measurement;
+import io.quorate.fabric.measure.RequestsFile;
 import io.quorate.fabric.observe.BreachLog;
 import io.quorate.fabric.report.Label;
+import io.quorate.fabric.report.Line;
 import io.quorate.fabric.scenario.LongWaits;
 import io.quorate.fabric.scenario.WaitCauses;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
@@ -24,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -52,6 +59,7 @@ final class RunEnding {
   private final GroupProgress progress;
   private final Path directory;
   private final Map<String, String> figures = new LinkedHashMap<>();
+  private final Map<String, Object> numbers = new LinkedHashMap<>();
   private final List<LiveResult.ServiceResult> services = new ArrayList<>();
   private final List<History> estimates = new ArrayList<>();
   private final List<String> unsettled = new ArrayList<>();
@@ -101,6 +109,34 @@ final class RunEnding {
     services.add(
         new LiveResult.ServiceResult(group, judge.apply(seen.history()), hosts, seen.said()));
     estimates.add(seen.estimate());
+  }
+
+  /** Measures the built-in clients of a scenario; call it after {@link #addService}. */
+  void measure(LiveScenario scenario, LiveLoad ran, long originNs) throws IOException {
+    Load load =
+        new Load(
+            Load.Kind.LIVE,
+            fabric,
+            workload,
+            scenario.seed(),
+            Math.min(scenario.durationNs(), ran.healedNs() - originNs),
+            ran.endedNs() - originNs,
+            estimates);
+    measure(load, scenario.measuring(), ran.counts().retries());
+  }
+
+  /** Adds the load's figures after the line of operations, and writes its table of requests. */
+  void measure(Load load, MeasureOptions options, long retries) throws IOException {
+    Measurement measurement = load.measure(options);
+    RequestsFile.write(measurement, directory);
+    Map<String, String> later = new LinkedHashMap<>(figures);
+    figures.keySet().retainAll(Set.of(Label.OPERATIONS.word()));
+    numbers.putAll(MeasuredLines.counts(measurement, retries));
+    for (Line line : MeasuredLines.of(measurement)) {
+      line.texts().forEach(text -> figures.put(line.label(), text));
+      numbers.putAll(line.fields());
+    }
+    figures.putAll(later);
   }
 
   /**
@@ -159,7 +195,7 @@ final class RunEnding {
               log);
       ViolationFile.write(directory.resolve(ViolationFile.NAME), log, originNs);
       List<String> open = Stream.concat(unchecked.stream(), unsettled.stream()).toList();
-      return new LiveResult(services, replayed, problems, open, figures, faults);
+      return new LiveResult(services, replayed, problems, open, figures, faults, numbers);
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

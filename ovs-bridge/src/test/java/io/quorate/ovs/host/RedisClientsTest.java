@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
-import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +73,7 @@ final class RedisClientsTest {
             new ClientProcesses.ServiceAddress(LOOPBACK, port),
             Protocol.REDIS,
             Workload.parse("redis:think=0s," + settings),
-            new ClientProcesses.Records(history, new Histogram(3), TraceLog.NONE),
+            new ClientProcesses.Records(history, TraceLog.NONE),
             0,
             0);
     clients.start();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.traffic.Datagram;
 import io.quorate.ovs.host.PortRecorder;
 import io.quorate.spi.ServiceModel;
@@ -36,7 +37,8 @@ final class AttachedHistoryTest {
             FaultSchedule.NONE,
             AttachPlan.reader(".:" + Incomplete.class.getName(), true),
             1,
-            Budget.of(Duration.ofMinutes(5)));
+            Budget.of(Duration.ofMinutes(5)),
+            MeasureOptions.DEFAULT);
     List<Datagram> datagrams =
         List.of(new Datagram(true, "h1:9", 1, "take"), new Datagram(false, "h1:9", 2, "1"));
     AttachedHistory observed =

@@ -1,0 +1,134 @@
+package io.quorate.fabric.measure;
+
+import io.quorate.fabric.measure.RequestTimes.Request;
+import io.quorate.fabric.scenario.ClientWait;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The figures of a run, over all its services. A request is measured if it was planned between the
+ * end of the warm-up and the end of the load, whenever its answer came. Not thread-safe.
+ */
+public final class Measurement {
+
+  final Load load;
+  final MeasureOptions options;
+  final List<RequestTimes> services;
+  final Window window;
+  private final Durations latencies;
+  long answered;
+  private long sentInWindow;
+  private @Nullable OpenLoop openLoop;
+
+  Measurement(Load load, MeasureOptions options) {
+    this.load = load;
+    this.options = options;
+    this.services =
+        IntStream.range(0, load.histories().size())
+            .mapToObj(service -> new RequestTimes(load, service))
+            .toList();
+    this.window = Window.of(load, services, options);
+    LongStream.Builder latenciesNs = LongStream.builder();
+    forEach(
+        each -> {
+          answered += each.isAnswered() ? 1 : 0;
+          if (window.hasRequest(each.plannedNs())) {
+            sentInWindow++;
+            if (each.isAnswered()) {
+              latenciesNs.add(each.latencyNs());
+            }
+          }
+        });
+    this.latencies = new Durations(latenciesNs);
+  }
+
+  private void forEach(Consumer<Request> visitor) {
+    services.forEach(each -> each.forEach(visitor));
+  }
+
+  /** Null without a rate. Computed on demand, since campaigns need only the latencies. */
+  @Nullable OpenLoop openLoop() {
+    if (openLoop == null && load.isOpenLoop() && window.ns() > 0) {
+      openLoop = new OpenLoop(services, window);
+    }
+    return openLoop;
+  }
+
+  /** The measured requests, answered or not. */
+  public long requests() {
+    OpenLoop loop = openLoop();
+    return sentInWindow + (loop == null ? 0 : loop.unsentInWindow());
+  }
+
+  /** The measured requests that have no latency: given up, open at the end, or never sent. */
+  public long unanswered() {
+    return requests() - latencies.count();
+  }
+
+  /** The exact percentile by nearest rank; 0 if no measured request was answered. */
+  public long latencyNs(double percent) {
+    return latencies.percentileNs(percent);
+  }
+
+  public long meanLatencyNs() {
+    return latencies.meanNs();
+  }
+
+  public double answersPerSecond() {
+    return load.isOpenLoop()
+        ? AnswerRate.ofOpenLoop(services, window)
+        : AnswerRate.ofClosedLoop(services, window);
+  }
+
+  /** The rate that was really planned in the window; 0 without a rate. */
+  public double offeredPerSecond() {
+    OpenLoop loop = openLoop();
+    return loop == null ? 0 : loop.offeredPerSecond();
+  }
+
+  public boolean isOverloaded() {
+    OpenLoop loop = openLoop();
+    return loop != null && loop.overload() != OpenLoop.Overload.NONE;
+  }
+
+  /** Over the whole run, and also of requests that got no answer. */
+  public long longestWaitNs() {
+    if (!load.isOpenLoop()) {
+      return load.histories().stream()
+          .flatMap(each -> ClientWait.in(each, load.endNs(), (_, _, _) -> {}).stream())
+          .mapToLong(ClientWait::ns)
+          .max()
+          .orElse(0);
+    }
+    OpenLoop loop = openLoop();
+    long[] longestNs = {loop == null ? 0 : loop.unsentWaitNs()};
+    forEach(
+        each -> {
+          long endNs = each.endedNs() == RequestTimes.NEVER ? load.endNs() : each.endedNs();
+          longestNs[0] = Math.max(longestNs[0], endNs - each.plannedNs());
+        });
+    return longestNs[0];
+  }
+
+  /** The answers in each interval from 0 to the duration; empty if no interval was given. */
+  public List<Long> answersOverTime() {
+    Long intervalNs = options.intervalNs();
+    if (intervalNs == null) {
+      return List.of();
+    }
+    long intervals = Math.ceilDiv(load.durationNs(), intervalNs);
+    long[] counts = new long[Math.clamp(intervals, 0, MeasureOptions.INTERVALS_MAX)];
+    long endNs = Math.min(load.durationNs(), counts.length * intervalNs);
+    forEach(
+        each -> {
+          if (each.isAnswered() && each.endedNs() < endNs) {
+            counts[(int) (each.endedNs() / intervalNs)]++;
+          }
+        });
+    return Arrays.stream(counts).boxed().toList();
+  }
+}

@@ -1,0 +1,74 @@
+package io.quorate.fabric.run;
+
+import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.file.YamlFile;
+import io.quorate.fabric.measure.Load;
+import io.quorate.fabric.measure.MeasureOptions;
+import io.quorate.fabric.measure.Measurement;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Measures simulated runs. A result keeps the options that it was measured with as figures. */
+public final class MeasuredRuns {
+
+  private MeasuredRuns() {}
+
+  /** Returns the same run, measured with these options. */
+  public static RunResult with(MeasureOptions options, Scenario scenario, RunResult result) {
+    if (options.equals(options(result.counts()))) {
+      return result;
+    }
+    Map<Figure, Long> counts = new TreeMap<>(result.counts());
+    counts.compute(Figure.WARM_UP_NS, (_, _) -> options.warmUpNs());
+    counts.compute(Figure.INTERVAL_NS, (_, _) -> options.intervalNs());
+    return new RunResult(
+        result.digest(),
+        result.violations(),
+        result.services(),
+        counts,
+        latencies(scenario, result.services(), counts),
+        result.failOvers(),
+        result.drops(),
+        result.flows(),
+        result.troubles(),
+        result.moments(),
+        result.samplers());
+  }
+
+  /** The options with which the run in this directory was measured. */
+  public static MeasureOptions recorded(Path directory) {
+    Path file = directory.resolve(RunDirectory.SCENARIO);
+    return ScenarioFile.measureOptions(YamlFile.parse(TextFile.read(file)));
+  }
+
+  private static MeasureOptions options(Map<Figure, Long> counts) {
+    return new MeasureOptions(counts.get(Figure.WARM_UP_NS), counts.get(Figure.INTERVAL_NS));
+  }
+
+  static Measurement measure(
+      Scenario scenario, List<ServiceVerdict> services, Map<Figure, Long> counts) {
+    return new Load(
+            scenario.application() instanceof OwnMachine ? Load.Kind.NODES : Load.Kind.SIMULATED,
+            scenario.fabric(),
+            scenario.workload(),
+            scenario.seed(),
+            scenario.durationNs(),
+            counts.getOrDefault(Figure.END_NS, 0L),
+            services.stream().map(ServiceVerdict::history).toList())
+        .measure(options(counts));
+  }
+
+  static RunResult.Latencies latencies(
+      Scenario scenario, List<ServiceVerdict> services, Map<Figure, Long> counts) {
+    Measurement of = measure(scenario, services, counts);
+    return new RunResult.Latencies(
+        of.latencyNs(50),
+        of.latencyNs(90),
+        of.latencyNs(99),
+        of.latencyNs(99.9),
+        of.latencyNs(100));
+  }
+}
