@@ -210,7 +210,12 @@ public final class ClientProcesses {
         host,
         service.delivery() == Service.Delivery.PACKETS
             ? packetChannels(agenda, host, address, application, workload)
-            : sessionChannels(host, serviceFabric, application, workload, firstNumber),
+            : sessionChannels(
+                SteeredHost.of(host, serviceFabric, agenda),
+                serviceFabric,
+                application,
+                workload,
+                firstNumber),
         application,
         OfferedRate.of(workload, serviceFabric),
         records,

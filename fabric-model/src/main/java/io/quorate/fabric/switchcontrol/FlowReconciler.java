@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.fabric.plan.Routes;
+import io.quorate.fabric.plan.SteeringEdges;
 import io.quorate.fabric.switchcontrol.FlowUpdate.Trust;
 import io.quorate.paxos.Ballot;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * this class: a frame that wrong flows lose is sent again. Not thread-safe.
  *
  * <ul>
- *   <li>A leader claims and redirects every participant, again at each check, because a switch's
- *       own member may be dead, stuck or unable to hear it. It releases its claims when it stops
- *       leading.
+ *   <li>A leader claims and redirects every participant and the {@link SteeringEdges}, again at
+ *       each check, because a switch's own member may be dead, stuck or unable to hear it. It
+ *       releases its claims when it stops leading.
  *   <li>The own switch follows the participants, the links, and the highest ballot that its replica
  *       trusts or that claims it. So neither a member that has missed an election nor a deposed
  *       leader undoes a redirect.
@@ -56,6 +58,10 @@ public final class FlowReconciler {
   private final Fabric fabric;
   private final String switchName;
   private final List<Trust> trusts = new ArrayList<>();
+
+  /** By service index. */
+  private final List<List<String>> edges;
+
   private List<Participants> participants;
   private Set<String> linksDown = new LinkedHashSet<>();
   private Routes routes;
@@ -78,6 +84,7 @@ public final class FlowReconciler {
     this.switchName = switchName;
     this.participants = List.copyOf(participants);
     this.routes = new Routes(fabric, _ -> true);
+    this.edges = fabric.perService().stream().map(SteeringEdges::of).toList();
     for (int serviceIndex = 0; serviceIndex < participants.size(); serviceIndex++) {
       trusts.add(new Trust(group(serviceIndex).node(switchName), null));
       if (trusts.getLast().self() > 0) {
@@ -113,9 +120,9 @@ public final class FlowReconciler {
     return trust.self() > 0 && trust.leader() == trust.self();
   }
 
-  /** The own switch comes last: its check has pointed it already. */
+  /** Adds the edges too. The own switch comes last: its check has pointed it already. */
   private void enqueue(int serviceIndex, List<String> switches) {
-    switches.stream()
+    Stream.concat(switches.stream(), edges.get(serviceIndex).stream())
         .sorted(Comparator.comparing(switchName::equals))
         .forEach(each -> unsent.add(new Target(each, serviceIndex)));
   }

@@ -7,6 +7,7 @@ import io.quorate.ovs.auth.FrameSeal;
 import io.quorate.ovs.auth.GroupKey;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ public final class PaxosPort implements SwitchInstance.Outlet {
 
   private final Coalescer coalescer;
   private final @Nullable FrameSeal seal;
+  private UnaryOperator<byte[]> steering = frame -> frame;
 
   /**
    * @param sharesFrames ignored if the fabric has samplers, whose readers take a frame for a
@@ -39,6 +41,11 @@ public final class PaxosPort implements SwitchInstance.Outlet {
         : FrameSeal.Clients.AT_INGRESS;
   }
 
+  /** Each frame that leaves passes through {@code steering}, which may return a changed copy. */
+  void steerBy(UnaryOperator<byte[]> steering) {
+    this.steering = steering;
+  }
+
   /** Hands on each authentic message of an untagged frame, as a frame of its own. */
   void receive(byte[] frame, Consumer<byte[]> handler) {
     FrameSeal check = seal;
@@ -55,7 +62,7 @@ public final class PaxosPort implements SwitchInstance.Outlet {
 
   @Override
   public void emit(byte[] frame) {
-    coalescer.send(sealed(frame));
+    coalescer.send(sealed(steering.apply(frame)));
   }
 
   @Override
@@ -70,7 +77,8 @@ public final class PaxosPort implements SwitchInstance.Outlet {
 
   /** A frame that goes on may still be read by its program, so only a copy is changed. */
   byte[] sealedCopy(byte[] frame) {
-    return seal == null ? frame : sealed(frame.clone());
+    byte[] steered = steering.apply(frame);
+    return seal == null ? steered : sealed(steered.clone());
   }
 
   private byte[] sealed(byte[] frame) {

@@ -22,6 +22,7 @@ import io.quorate.fabric.switchprogram.ProtocolProcess;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
+import io.quorate.fabric.switchprogram.WayToLeader;
 import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
@@ -146,6 +147,10 @@ public final class SwitchInstance {
     if (paxos != null && setup.disk() != null) {
       paxos.keepOn(setup.disk(), setup.replicas().revision());
     }
+  }
+
+  WayToLeader newWayToLeader() {
+    return WayToLeader.from(setup.at().name(), setup.directory().fabric());
   }
 
   /** Paxos node id; 0 if the switch is not a member. */

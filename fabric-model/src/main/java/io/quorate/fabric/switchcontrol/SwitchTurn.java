@@ -2,9 +2,11 @@ package io.quorate.fabric.switchcontrol;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.flow.Verdict;
+import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.switchprogram.Classifier;
+import io.quorate.fabric.switchprogram.WayToLeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -41,6 +43,13 @@ public final class SwitchTurn {
   private final PaxosPort port;
   private final Driver driver;
   private final List<SwitchInstance> instances = new ArrayList<>();
+
+  /** By service index. */
+  private final List<WayToLeader> ways = new ArrayList<>();
+
+  /** When this turn began, or the last one ended. */
+  private long turnNs;
+
   private boolean haveLeases;
   private boolean isAsleep;
 
@@ -49,12 +58,14 @@ public final class SwitchTurn {
     this.classifier = new Classifier(fabric);
     this.port = port;
     this.driver = driver;
+    port.steerBy(this::steered);
   }
 
   /** Adds the instance of the next service, or replaces that of an earlier one. */
   public void put(int serviceIndex, SwitchInstance instance) {
     if (serviceIndex == instances.size()) {
       instances.add(instance);
+      ways.add(instance.newWayToLeader());
     } else {
       instances.set(serviceIndex, instance);
     }
@@ -95,7 +106,11 @@ public final class SwitchTurn {
   /** An ARP request is offered to each service until one knows the address. */
   private Verdict dispatch(int program, int tag, Frame frame) {
     if (program != Programs.PROXY_ARP) {
-      return instances.get(classifier.serviceIndexOf(frame.bytes())).receive(program, tag, frame);
+      int serviceIndex = classifier.serviceIndexOf(frame.bytes());
+      if (program == Programs.CONSOLIDATE) {
+        ways.get(serviceIndex).answered();
+      }
+      return instances.get(serviceIndex).receive(program, tag, frame);
     }
     for (int i = 0; i < instances.size(); i++) {
       if (instances.get(i).run(program, frame) == Verdict.GO_ON) {
@@ -103,6 +118,20 @@ public final class SwitchTurn {
       }
     }
     return Verdict.STOP;
+  }
+
+  /** Gives a request of this edge its address. The program's own frame is left for its digest. */
+  private byte[] steered(byte[] frame) {
+    long given = Ethernet.destination(frame);
+    for (int i = 0; i < ways.size(); i++) {
+      long chosen = ways.get(i).isFor(given) ? ways.get(i).send(turnNs) : given;
+      if (chosen != given) {
+        byte[] copy = frame.clone();
+        Ethernet.setDestination(copy, chosen);
+        return copy;
+      }
+    }
+    return frame;
   }
 
   /** Handles an event other than a frame: a command, a completed sync, or a look at a host. */
@@ -122,9 +151,9 @@ public final class SwitchTurn {
   private void wake() {
     if (isAsleep || haveLeases) {
       isAsleep = false;
-      long nowNs = driver.readClock();
+      turnNs = driver.readClock();
       for (int i = 0; i < instances.size(); i++) {
-        instances.get(i).wake(nowNs);
+        instances.get(i).wake(turnNs);
       }
     }
   }
@@ -151,6 +180,7 @@ public final class SwitchTurn {
       sleepNs = Math.min(sleepNs, instances.get(i).tendFastPath(isEnding));
     }
     nowNs = driver.readClock();
+    turnNs = nowNs;
     for (int i = 0; i < instances.size(); i++) {
       instances.get(i).pump();
     }

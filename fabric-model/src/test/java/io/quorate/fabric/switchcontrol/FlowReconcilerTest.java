@@ -94,7 +94,7 @@ final class FlowReconcilerTest {
   }
 
   @Test
-  void aRedirectConcernsOnlyTheServiceThatIsLed() {
+  void aRedirectConcernsOnlyTheServiceThatIsLedAndItsEdges() {
     Fabric two = TestFabrics.shipped("two-groups");
     List<String> members = two.services().get(1).group().members();
     FlowReconciler leader = reconciler(two, members.getFirst());
@@ -103,7 +103,9 @@ final class FlowReconcilerTest {
     List<Redirect> sent = run(members.getFirst(), leader);
 
     assertThat(sent).extracting(Redirect::serviceIndex).containsOnly(1);
-    assertThat(sent).extracting(Redirect::switchName).hasSameElementsAs(members);
+    assertThat(sent)
+        .extracting(Redirect::switchName)
+        .containsExactlyInAnyOrder("S3", "S4", "S5", "WAN0");
   }
 
   @Test

@@ -8,9 +8,9 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FrameHarm;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.fabric.plan.Routes;
+import io.quorate.fabric.plan.SteeringEdges;
 import io.quorate.paxos.Configuration;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -124,12 +124,16 @@ public final class HealthyQuorum {
 
   // ---------------------------------------------------------------- ways
 
-  /** A request goes to the nearest participant, which readdresses it; the reply goes directly. */
+  /**
+   * A request goes straight to the member from a steering edge, or else through the nearest
+   * participant.
+   */
   private boolean reaches(Host client, String member) {
     String edge = client.attachedTo();
     String entry =
-        Collections.min(
-            participants.members(), Comparator.comparingInt(each -> routes.distance(edge, each)));
+        SteeringEdges.of(fabric).contains(edge)
+            ? edge
+            : routes.nearest(edge, participants.members());
     return isPlugged(client)
         && hasWay(edge, entry)
         && hasWay(entry, member)

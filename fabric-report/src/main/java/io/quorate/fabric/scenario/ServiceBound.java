@@ -10,6 +10,7 @@ import io.quorate.fabric.plan.GroupCapacity;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.stream.StreamEdge;
 import io.quorate.fabric.switchcontrol.FlowReconciler;
+import io.quorate.fabric.switchprogram.WayToLeader;
 
 /**
  * The time within which a request must be answered while a {@link HealthyQuorum} can serve it.
@@ -50,6 +51,7 @@ public record ServiceBound(long withLeaderNs, long ns) {
         FLOWS_NS
             + electionNs
             + RETRIES * retryNs
+            + WayToLeader.changeNs(fabric, retryNs)
             + transferNs(fabric, workload)
             + 2 * silenceNs
             + new RoundTrips(fabric).requestNs()

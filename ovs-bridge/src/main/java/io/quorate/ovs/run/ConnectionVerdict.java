@@ -108,9 +108,7 @@ record ConnectionVerdict(
   /** Flows do not avoid these faults. */
   private static boolean blocks(Fault fault, String edge, String member, Routes routes) {
     return switch (fault) {
-      case Fault.Pause _ ->
-          routes.distance(edge, fault.target()) + routes.distance(fault.target(), member)
-              == routes.distance(edge, member);
+      case Fault.Pause _ -> routes.passes(edge, fault.target(), member);
       case Fault.Partition _, Fault.DataPlaneDown _ -> true;
       default -> false;
     };

@@ -84,11 +84,12 @@ public final class RandomFaults {
   }
 
   private static boolean joinsAny(Set<String> ends, Link link, Routes routes) {
-    long length = routes.distance(link.a(), link.b());
+    if (routes.distance(link.a(), link.b()) > 1) {
+      return false;
+    }
     for (String from : ends) {
       for (String to : ends) {
-        if (routes.distance(from, link.a()) + length + routes.distance(link.b(), to)
-            == routes.distance(from, to)) {
+        if (routes.passes(from, link.a(), to) && routes.passes(link.a(), link.b(), to)) {
           return true;
         }
       }

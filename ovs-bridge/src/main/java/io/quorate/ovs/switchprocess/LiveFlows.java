@@ -3,6 +3,7 @@ package io.quorate.ovs.switchprocess;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Participants;
+import io.quorate.fabric.plan.SteeringEdges;
 import io.quorate.fabric.switchcontrol.FlowReconciler;
 import io.quorate.fabric.switchcontrol.FlowUpdate;
 import io.quorate.ovs.openflow.Change;
@@ -42,7 +43,10 @@ final class LiveFlows implements AutoCloseable {
 
   private final Deployment live;
   private final Switch of;
-  private final boolean isMember;
+
+  /** True if a leader may claim this switch. */
+  private final boolean isClaimed;
+
   private final FlowBook book;
   private final DesiredTables own;
   private final LinkStates links;
@@ -79,8 +83,11 @@ final class LiveFlows implements AutoCloseable {
       Consumer<String> logger) {
     this.of = of;
     this.live = live;
-    this.isMember =
-        live.fabric().services().stream().anyMatch(each -> each.group().node(of.name()) > 0);
+    this.isClaimed =
+        live.fabric().perService().stream()
+            .anyMatch(
+                each ->
+                    each.group().node(of.name()) > 0 || SteeringEdges.of(each).contains(of.name()));
     this.logger = logger;
     boolean isRestart = Files.exists(new SwitchFiles(live, of.name()).ready());
     this.graceEndNs = System.nanoTime() + (isRestart ? RESTART_GRACE_NS : FIRST_GRACE_NS);
@@ -223,14 +230,14 @@ final class LiveFlows implements AutoCloseable {
   }
 
   private void check(FlowUpdate.Check check) {
-    List<SwitchFlow> held = isMember ? connection().readFlows() : List.of();
+    List<SwitchFlow> held = isClaimed ? connection().readFlows() : List.of();
     FlowUpdate.Synchronise wanted = check.wanted(index -> own.claims(index).among(held));
     List<Change> changes =
         cache.synchronise(
             connection(),
             own.all(wanted),
             own.scope(),
-            isMember ? () -> held : connection()::readFlows);
+            isClaimed ? () -> held : connection()::readFlows);
     pointed = wanted.leaders();
     if (!changes.isEmpty()) {
       repairs.incrementAndGet();

@@ -120,9 +120,9 @@ final class AdmissionApp extends PaxosApp {
           run(Programs.INGRESS),
           onward);
     } else {
-      group
-          .requests()
-          .forEach(type -> admit(own, 300, in + "," + message(type, group.leaderMac()), onward));
+      for (String mac : group.requestMacs()) {
+        group.requests().forEach(type -> admit(own, 300, in + "," + message(type, mac), onward));
+      }
     }
     if (alone && service.delivery() == Service.Delivery.PACKETS) {
       admit(own, 101, in + ",icmp," + fromService(group), "drop");

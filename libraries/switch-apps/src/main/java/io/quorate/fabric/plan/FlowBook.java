@@ -238,6 +238,7 @@ public final class FlowBook {
       macs.put(member + of, Addressing.ofNode(group.id(), plan.node(member)));
     }
     macs.put("leader" + of, Addressing.ofLeader(group.id()));
+    macs.putIfAbsent("nearest-member" + of, Addressing.ofNearestMember(group.id()));
   }
 
   /** Everything for a switch of a fabric with one group. */

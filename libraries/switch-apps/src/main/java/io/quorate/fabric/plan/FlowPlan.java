@@ -51,6 +51,7 @@ public final class FlowPlan {
   private final Fabric fabric;
   private final int serviceIndex;
   private final AppPipeline pipeline;
+  private final List<String> edges;
   private final App admission;
   private final App ordering;
   private final App forwarding;
@@ -68,6 +69,7 @@ public final class FlowPlan {
     this.fabric = fabric;
     this.serviceIndex = serviceIndex;
     this.pipeline = pipeline;
+    this.edges = SteeringEdges.of(fabric);
     this.admission = only(pipeline, AdmissionApp.NAME);
     this.ordering = only(pipeline, OrderingApp.NAME);
     this.forwarding = only(pipeline, ForwardingApp.NAME);
@@ -190,7 +192,7 @@ public final class FlowPlan {
   }
 
   private GroupState group(Participants now, int leader) {
-    return new GroupState(fabric, now, leader, leaderCookie());
+    return new GroupState(fabric, now, edges, leader, leaderCookie());
   }
 
   private List<String> texts(Table table, boolean ofLeader) {

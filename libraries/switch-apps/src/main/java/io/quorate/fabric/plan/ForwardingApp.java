@@ -5,8 +5,6 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.switchapp.SwitchView;
 import io.quorate.fabric.switchapp.Table;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,14 +37,13 @@ final class ForwardingApp extends PaxosApp {
     for (String member : group.fabric().group().members()) {
       String mac = group.nodeMac(group.node(member));
       forward(own, mac, towards.get(member));
-      hairpin(own, at, routes.ports(at.name(), member), mac, participants);
+      if (participants.includes(at.name()) || group.edges().contains(at.name())) {
+        hairpin(own, at, routes.ports(at.name(), member), mac, participants);
+      }
     }
     if (!participants.includes(at.name())) {
-      String nearest =
-          Collections.min(
-              participants.members(),
-              Comparator.comparingInt(member -> routes.distance(at.name(), member)));
-      forward(own, group.leaderMac(), towards.get(nearest));
+      String nearest = routes.nearest(at.name(), participants.members());
+      group.requestMacs().forEach(mac -> forward(own, mac, towards.get(nearest)));
     }
     for (Host host : group.fabric().hosts()) {
       if (host.role() != Host.Role.PLAIN) {
@@ -70,7 +67,7 @@ final class ForwardingApp extends PaxosApp {
   /** Where the path to a member leaves the group, a readdressed packet may have come from there. */
   private static void hairpin(
       Table own, Switch at, List<Integer> ports, String mac, Participants participants) {
-    if (!participants.includes(at.name()) || ports.isEmpty()) {
+    if (ports.isEmpty()) {
       return;
     }
     int out = ports.getFirst();

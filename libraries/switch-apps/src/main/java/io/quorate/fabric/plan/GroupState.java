@@ -9,10 +9,12 @@ import java.util.List;
  * The fact from which the three Paxos apps make the entries of one group.
  *
  * @param fabric as the group's service sees it
+ * @param edges see {@link SteeringEdges}
  * @param leader node id of the leader that the switch trusts; 0 for none
  * @param leaderCookie of the entries that depend on the leader
  */
-record GroupState(Fabric fabric, Participants participants, int leader, long leaderCookie) {
+record GroupState(
+    Fabric fabric, Participants participants, List<String> edges, int leader, long leaderCookie) {
 
   /** The fact that tells forwarding the shortest paths over the links that are up. */
   record Paths(Routes routes) {}
@@ -28,6 +30,14 @@ record GroupState(Fabric fabric, Participants participants, int leader, long lea
 
   String leaderMac() {
     return MacAddress.format(Addressing.ofLeader(fabric.group().id()));
+  }
+
+  /** The addresses to which requests may be sent. */
+  List<String> requestMacs() {
+    long nearest = Addressing.ofNearestMember(fabric.group().id());
+    return edges.isEmpty()
+        ? List.of(leaderMac())
+        : List.of(leaderMac(), MacAddress.format(nearest));
   }
 
   /** The messages that clients, or their ingress switch, send to the leader. */

@@ -53,12 +53,17 @@ final class OrderingApp extends PaxosApp {
     own.addWithCookie(FlowPlan.COOKIE_PAXOS, 0, "", onward);
     if (takesPart) {
       towardsLeader(own, node, group, onward);
+    } else if (group.edges().contains(at.name()) && group.leader() != 0 && group.leader() != node) {
+      for (EtherType type : group.requests()) {
+        own.addWithCookie(
+            group.leaderCookie(), 200, message(type, group.leaderMac()), readdress(group, onward));
+      }
     }
   }
 
   /**
-   * The first member that a packet for "the leader" meets readdresses it. A member that does not
-   * lead drops a readdressed packet, so none can loop.
+   * The first member that a packet for "the leader" meets readdresses it, unless its edge has. A
+   * member that does not lead drops a readdressed packet, so none can loop.
    *
    * <p>The path to the leader may lead back through the non-member from which the packet came. A
    * frame leaves by its input port only if an entry says so; the mark tells forwarding to do that.
@@ -66,15 +71,18 @@ final class OrderingApp extends PaxosApp {
   private static void towardsLeader(Table own, int node, GroupState group, String onward) {
     int leader = group.leader();
     String here = leader == node ? run(Programs.ON_CLIENT) : "drop";
-    String first =
-        leader == node || leader == 0
-            ? here
-            : Table.join(
-                "set_field:0x1->" + READDRESSED, "mod_dl_dst:" + group.nodeMac(leader), onward);
+    String first = leader == node || leader == 0 ? here : readdress(group, onward);
     for (EtherType type : group.requests()) {
-      own.addWithCookie(group.leaderCookie(), 200, message(type, group.leaderMac()), first);
+      for (String mac : group.requestMacs()) {
+        own.addWithCookie(group.leaderCookie(), 200, message(type, mac), first);
+      }
       own.addWithCookie(group.leaderCookie(), 200, message(type, group.nodeMac(node)), here);
     }
+  }
+
+  private static String readdress(GroupState group, String onward) {
+    return Table.join(
+        "set_field:0x1->" + READDRESSED, "mod_dl_dst:" + group.nodeMac(group.leader()), onward);
   }
 
   private static void add(Table own, String match, String... actions) {

@@ -7,6 +7,7 @@ import io.quorate.fabric.Switch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,8 +17,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Shortest paths between switches over the links that are up. Backup links cost so much that they
- * are used only where there is no other path.
+ * Shortest paths between switches over the links that are up. The shortest path is the one on which
+ * a small frame takes the least time. Backup links are used only where there is no other path. Ties
+ * go by names, so the order of a file's lists changes no path.
  *
  * <p>Beside the shortest path, a switch knows the neighbours it can hand a frame to at once when
  * its own port goes down: those from which the frame cannot come back (loop-free alternates, RFC
@@ -25,16 +27,22 @@ import java.util.function.Predicate;
  */
 public final class Routes {
 
-  private static final int COST_NORMAL = 1;
-  private static final int COST_BACKUP = 1000;
-  private static final int UNREACHABLE = 1 << 28;
+  private static final int LENGTH_OF_BACKUP = 1000;
+  private static final int LENGTH_OF_NO_PATH = 1 << 28;
+  private static final long FRAME_BITS = 1000;
+
+  /** Above any latency that a file may have. */
+  private static final long LINK_NS_MAX = 1L << 36;
+
+  private static final long BACKUP_NS = 1L << 48;
+  private static final long UNREACHABLE = 1L << 61;
 
   /** One neighbour of a switch. */
-  private record Hop(int port, int neighbour, int cost) {}
+  private record Hop(int port, int neighbour, long cost) {}
 
   private final Map<String, Integer> indexes = new LinkedHashMap<>();
   private final List<List<Hop>> hops = new ArrayList<>();
-  private final int[][] distances;
+  private final long[][] costs;
 
   /**
    * @param fabric the description
@@ -50,12 +58,12 @@ public final class Routes {
     for (Switch each : fabric.switches()) {
       hops.add(neighbours(each, plugs, up));
     }
-    distances = distances();
+    costs = costs();
   }
 
   private List<Hop> neighbours(Switch of, LinkPorts plugs, Set<String> up) {
     List<Hop> found = new ArrayList<>();
-    for (Switch.Port port : of.ports()) {
+    for (Switch.Port port : of.ports().stream().sorted(byNames(of, plugs)).toList()) {
       Integer neighbour = indexes.get(port.peer());
       Link link = plugs.link(of.name(), port.number());
       if (neighbour != null && link != null && up.contains(link.name())) {
@@ -65,19 +73,30 @@ public final class Routes {
     return found;
   }
 
-  private static int cost(Link link) {
-    return link.backup() ? COST_BACKUP : COST_NORMAL;
+  private static Comparator<Switch.Port> byNames(Switch of, LinkPorts plugs) {
+    return Comparator.comparing(Switch.Port::peer)
+        .thenComparing(
+            port -> plugs.link(of.name(), port.number()),
+            Comparator.nullsLast(Comparator.comparing(Link::name)));
+  }
+
+  /** In nanoseconds, and never 0, so that no path has a loop. */
+  private static long cost(Link link) {
+    long sendingNs =
+        link.bitsPerSecond() == 0 ? 0 : FRAME_BITS * 1_000_000_000 / link.bitsPerSecond();
+    long crossingNs = Math.min(UsedLinks.meanNs(link.latency()), LINK_NS_MAX);
+    return 1 + sendingNs + crossingNs + (link.backup() ? BACKUP_NS : 0);
   }
 
   /** Fabrics have few links for each switch, so a search from each is cheap. */
-  private int[][] distances() {
-    int[][] all = new int[hops.size()][];
-    Arrays.setAll(all, this::distancesFrom);
+  private long[][] costs() {
+    long[][] all = new long[hops.size()][];
+    Arrays.setAll(all, this::costsFrom);
     return all;
   }
 
-  private int[] distancesFrom(int source) {
-    int[] d = new int[hops.size()];
+  private long[] costsFrom(int source) {
+    long[] d = new long[hops.size()];
     Arrays.fill(d, UNREACHABLE);
     d[source] = 0;
     ArrayDeque<Integer> nearer = new ArrayDeque<>(List.of(source));
@@ -93,13 +112,41 @@ public final class Routes {
     return d;
   }
 
-  /** Length of the path; large when there is none. */
+  /**
+   * The links of the shortest path, where a backup link counts as 1,000; large if there is none.
+   */
   public int distance(String from, String to) {
-    return distances[index(from)][index(to)];
+    if (!reaches(from, to)) {
+      return LENGTH_OF_NO_PATH;
+    }
+    int length = 0;
+    for (int at = index(from); at != index(to); ) {
+      Hop next = ways(at, index(to)).getFirst();
+      length += next.cost() > BACKUP_NS ? LENGTH_OF_BACKUP : 1;
+      at = next.neighbour();
+    }
+    return length;
+  }
+
+  /** True if {@code via} lies on a shortest path between two switches, or is one of them. */
+  public boolean passes(String from, String via, String to) {
+    return reaches(from, to) && cost(from, via) + cost(via, to) == cost(from, to);
+  }
+
+  /** The switch among some to which the path is shortest. */
+  public String nearest(String from, List<String> among) {
+    return Collections.min(
+        among,
+        Comparator.<String>comparingLong(to -> cost(from, to))
+            .thenComparing(Comparator.naturalOrder()));
+  }
+
+  private long cost(String from, String to) {
+    return costs[index(from)][index(to)];
   }
 
   public boolean reaches(String from, String to) {
-    return distance(from, to) < UNREACHABLE;
+    return cost(from, to) < UNREACHABLE;
   }
 
   /**
@@ -107,24 +154,23 @@ public final class Routes {
    * nearer ones first; empty if there is no path.
    */
   public List<Integer> ports(String from, String to) {
-    int s = index(from);
-    int d = index(to);
-    if (s == d || !reaches(from, to)) {
-      return List.of();
-    }
+    return from.equals(to) || !reaches(from, to)
+        ? List.of()
+        : ways(index(from), index(to)).stream().map(Hop::port).toList();
+  }
+
+  private List<Hop> ways(int s, int d) {
     List<Hop> candidates = new ArrayList<>();
     for (Hop hop : hops.get(s)) {
       int n = hop.neighbour();
-      boolean shortest = hop.cost() + distances[n][d] == distances[s][d];
-      boolean loopFree = distances[n][d] < distances[n][s] + distances[s][d];
+      boolean shortest = hop.cost() + costs[n][d] == costs[s][d];
+      boolean loopFree = costs[n][d] < costs[n][s] + costs[s][d];
       if (shortest || loopFree) {
         candidates.add(hop);
       }
     }
-    candidates.sort(
-        Comparator.<Hop>comparingInt(hop -> hop.cost() + distances[hop.neighbour()][d])
-            .thenComparingInt(Hop::port));
-    return candidates.stream().map(Hop::port).toList();
+    candidates.sort(Comparator.comparingLong(hop -> hop.cost() + costs[hop.neighbour()][d]));
+    return candidates;
   }
 
   /** Equal for routes of one fabric over the same links. */

@@ -1,0 +1,85 @@
+package io.quorate.fabric.switchprogram;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.plan.Addressing;
+import io.quorate.fabric.plan.SteeringEdges;
+
+/**
+ * Chooses the address of the requests that enter at one edge. They go straight to the leader. If no
+ * answer comes, the edge may be out of date or cut off from the leader, so they go through the
+ * nearest member for a while. Not thread-safe.
+ */
+public final class WayToLeader {
+  /** The first silence may be a fail-over, so a retry after it still takes the same way. */
+  private static final int SILENCES = 2;
+
+  /** A detour lasts for this many election timeouts. */
+  private static final int DETOUR_TIMEOUTS = 16;
+
+  private final int group;
+
+  /** 0 for an edge that has only one way. */
+  private final long silenceNs;
+
+  private boolean isDetour;
+  private long detourEndNs;
+
+  /** When a silence is complete, counted from a request; meaningless unless one is unanswered. */
+  private long silenceEndNs;
+
+  private boolean isWaiting;
+  private int silences;
+
+  private WayToLeader(int group, long silenceNs) {
+    this.group = group;
+    this.silenceNs = silenceNs;
+  }
+
+  /** {@code fabric} is as one service sees it. */
+  public static WayToLeader from(String edge, Fabric fabric) {
+    return new WayToLeader(
+        fabric.group().id(), SteeringEdges.of(fabric).contains(edge) ? silenceNs(fabric) : 0);
+  }
+
+  private static long silenceNs(Fabric fabric) {
+    return fabric.group().electionTicksMax() * fabric.group().tickNs();
+  }
+
+  /**
+   * The longest that unanswered requests keep their way, if they are sent every {@code retryNs}.
+   */
+  public static long changeNs(Fabric fabric, long retryNs) {
+    return SteeringEdges.of(fabric).isEmpty() ? 0 : SILENCES * (silenceNs(fabric) + retryNs);
+  }
+
+  /** True for the address that senders give their requests. */
+  public boolean isFor(long mac) {
+    return mac == Addressing.ofLeader(group);
+  }
+
+  /** The destination of a request that is sent now. */
+  public long send(long nowNs) {
+    if (isDetour && nowNs - detourEndNs >= 0) {
+      isDetour = false;
+      isWaiting = false;
+    }
+    if (!isWaiting) {
+      isWaiting = true;
+      silences = 0;
+      silenceEndNs = nowNs + silenceNs;
+    } else if (silenceNs > 0 && nowNs - silenceEndNs >= 0) {
+      silenceEndNs = nowNs + silenceNs;
+      if (++silences == SILENCES) {
+        silences = 0;
+        isDetour = !isDetour;
+        detourEndNs = nowNs + DETOUR_TIMEOUTS * silenceNs;
+      }
+    }
+    return isDetour ? Addressing.ofNearestMember(group) : Addressing.ofLeader(group);
+  }
+
+  /** An answer of the group has come. */
+  public void answered() {
+    isWaiting = false;
+  }
+}

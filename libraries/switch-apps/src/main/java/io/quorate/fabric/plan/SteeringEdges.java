@@ -1,0 +1,51 @@
+package io.quorate.fabric.plan;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Link;
+import io.quorate.fabric.PaxosGroup;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The clients' switches that send requests straight to the leader, which claims them as it claims
+ * its members. An edge behind a single member is not among them, since it has no shorter way.
+ */
+public final class SteeringEdges {
+  private SteeringEdges() {}
+
+  /** {@code fabric} is as one service sees it. */
+  public static List<String> of(Fabric fabric) {
+    Map<String, List<String>> neighbours = new LinkedHashMap<>();
+    for (Link link : fabric.switchLinks()) {
+      neighbours.computeIfAbsent(link.a(), _ -> new ArrayList<>()).add(link.b());
+      neighbours.computeIfAbsent(link.b(), _ -> new ArrayList<>()).add(link.a());
+    }
+    Participants first = Participants.initial(fabric.group());
+    return fabric.hosts().stream()
+        .filter(host -> host.role() == Host.Role.CLIENT)
+        .map(Host::attachedTo)
+        .distinct()
+        .filter(edge -> membersMet(edge, neighbours, first, fabric.group()) > 1)
+        .toList();
+  }
+
+  /** Counts the members that a frame from the edge can meet before any other participant. */
+  private static long membersMet(
+      String edge, Map<String, List<String>> neighbours, Participants first, PaxosGroup group) {
+    Set<String> met = new LinkedHashSet<>(List.of(edge));
+    ArrayDeque<String> open = new ArrayDeque<>(met);
+    while (!open.isEmpty()) {
+      String at = open.remove();
+      if (!first.includes(at)) {
+        neighbours.getOrDefault(at, List.of()).stream().filter(met::add).forEach(open::add);
+      }
+    }
+    return group.members().stream().filter(met::contains).count();
+  }
+}
