@@ -91,7 +91,7 @@
   -->
   <properties>
     <!-- Quorate's version. The manual and examples/starter spell it too, which LibrariesTest checks. -->
-    <revision>0.7.0</revision>
+    <revision>0.8.0</revision>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -704,7 +704,7 @@
         <quorate.short>false</quorate.short>
       </properties>
     </profile>
-    <!-- Beside each library its sources, its Javadoc and its former versions; build/install uses it. -->
+    <!-- Beside each library its sources and its Javadoc; build/install uses it. -->
     <profile>
       <id>libraries</id>
       <properties>
@@ -752,66 +752,32 @@
               </execution>
             </executions>
           </plugin>
-          <!-- For each former version, a POM that leads to the current one. 0.1.0-SNAPSHOT is what 0.1 to 0.4 called themselves. -->
+        </plugins>
+      </build>
+    </profile>
+    <!-- Installs a POM that leads from the version former.revision to the current one; build/install uses it. -->
+    <profile>
+      <id>former-version</id>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-resources-plugin</artifactId>
             <executions>
               <execution>
-                <id>former-0.1.0-SNAPSHOT</id>
-                <phase>package</phase>
+                <id>former-version</id>
+                <phase>validate</phase>
                 <goals>
                   <goal>copy-resources</goal>
                 </goals>
                 <configuration>
-                  <filters>
-                    <filter>${quorate.root}/build/former-version/0.1.0-SNAPSHOT.properties</filter>
-                  </filters>
                   <resources>
                     <resource>
                       <directory>${quorate.root}/build/former-version</directory>
                       <filtering>true</filtering>
                     </resource>
                   </resources>
-                  <outputDirectory>${project.build.directory}/former-0.1.0-SNAPSHOT</outputDirectory>
-                </configuration>
-              </execution>
-              <execution>
-                <id>former-0.5.0</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>copy-resources</goal>
-                </goals>
-                <configuration>
-                  <filters>
-                    <filter>${quorate.root}/build/former-version/0.5.0.properties</filter>
-                  </filters>
-                  <resources>
-                    <resource>
-                      <directory>${quorate.root}/build/former-version</directory>
-                      <filtering>true</filtering>
-                    </resource>
-                  </resources>
-                  <outputDirectory>${project.build.directory}/former-0.5.0</outputDirectory>
-                </configuration>
-              </execution>
-              <execution>
-                <id>former-0.6.0</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>copy-resources</goal>
-                </goals>
-                <configuration>
-                  <filters>
-                    <filter>${quorate.root}/build/former-version/0.6.0.properties</filter>
-                  </filters>
-                  <resources>
-                    <resource>
-                      <directory>${quorate.root}/build/former-version</directory>
-                      <filtering>true</filtering>
-                    </resource>
-                  </resources>
-                  <outputDirectory>${project.build.directory}/former-0.6.0</outputDirectory>
+                  <outputDirectory>${project.build.directory}/former-${former.revision}</outputDirectory>
                 </configuration>
               </execution>
             </executions>
@@ -821,48 +787,16 @@
             <artifactId>maven-install-plugin</artifactId>
             <executions>
               <execution>
-                <id>former-0.1.0-SNAPSHOT</id>
-                <phase>install</phase>
+                <id>former-version</id>
+                <phase>initialize</phase>
                 <goals>
                   <goal>install-file</goal>
                 </goals>
                 <configuration>
-                  <file>${project.build.directory}/former-0.1.0-SNAPSHOT/for-${project.packaging}.xml</file>
+                  <file>${project.build.directory}/former-${former.revision}/for-${project.packaging}.xml</file>
                   <groupId>${project.groupId}</groupId>
                   <artifactId>${project.artifactId}</artifactId>
-                  <version>0.1.0-SNAPSHOT</version>
-                  <packaging>pom</packaging>
-                  <extension>pom</extension>
-                  <generatePom>false</generatePom>
-                </configuration>
-              </execution>
-              <execution>
-                <id>former-0.5.0</id>
-                <phase>install</phase>
-                <goals>
-                  <goal>install-file</goal>
-                </goals>
-                <configuration>
-                  <file>${project.build.directory}/former-0.5.0/for-${project.packaging}.xml</file>
-                  <groupId>${project.groupId}</groupId>
-                  <artifactId>${project.artifactId}</artifactId>
-                  <version>0.5.0</version>
-                  <packaging>pom</packaging>
-                  <extension>pom</extension>
-                  <generatePom>false</generatePom>
-                </configuration>
-              </execution>
-              <execution>
-                <id>former-0.6.0</id>
-                <phase>install</phase>
-                <goals>
-                  <goal>install-file</goal>
-                </goals>
-                <configuration>
-                  <file>${project.build.directory}/former-0.6.0/for-${project.packaging}.xml</file>
-                  <groupId>${project.groupId}</groupId>
-                  <artifactId>${project.artifactId}</artifactId>
-                  <version>0.6.0</version>
+                  <version>${former.revision}</version>
                   <packaging>pom</packaging>
                   <extension>pom</extension>
                   <generatePom>false</generatePom>

@@ -31,7 +31,8 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** The command lines, files and programs that a release showed, as Git has them, still work. */
 @ParameterizedClass
-@ValueSource(strings = {"8906a56", "e45452b7", "32a25b8c", "e70acd71", "f965e84e", "d1913ee9"})
+@ValueSource(
+    strings = {"8906a56", "e45452b7", "32a25b8c", "e70acd71", "f965e84e", "d1913ee9", "b9c56866"})
 @Tag("real")
 @Tag("long")
 final class ReleasedExamplesTest {
