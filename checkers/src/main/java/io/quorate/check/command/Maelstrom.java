@@ -4,6 +4,7 @@ import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryBuilder;
+import io.quorate.check.history.HistoryInternals;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ final class Maelstrom {
    * the last operation of its process, and begins after all additions have ended.
    */
   private static History withFinalReads(History history) {
-    List<Event> events = history.events();
+    List<Event> events = HistoryInternals.eventsWithClaims(history);
     Map<Integer, Integer> lastInvocations = new HashMap<>();
     int lastAdd = -1;
     for (int at = 0; at < events.size(); at++) {

@@ -87,7 +87,8 @@ final class DrainSteps {
   private History rewritten() {
     Map<Integer, Integer> latest = new HashMap<>();
     int[] invoked = new int[1];
-    history.forEachEvent(
+    HistoryInternals.forEachWithClaim(
+        history,
         event -> {
           if (event.type() == EventType.INVOKE) {
             latest.put(event.process(), invoked[0]++);

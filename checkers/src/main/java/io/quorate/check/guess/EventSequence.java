@@ -88,11 +88,10 @@ final class EventSequence {
   private ReorderBuffer taken() {
     ReorderBuffer arrivals = new ReorderBuffer(file, unnumberedLine);
     int[] place = new int[1];
-    builder
-        .build()
-        .forEachEvent(
-            event -> arrivals.add(new SourceEvent(null, event, lines.get(place[0]++))),
-            note -> arrivals.add(SourceEvent.of(note, lines.get(place[0]++))));
+    HistoryInternals.forEachWithClaim(
+        builder.build(),
+        event -> arrivals.add(new SourceEvent(null, event, lines.get(place[0]++))),
+        note -> arrivals.add(SourceEvent.of(note, lines.get(place[0]++))));
     return arrivals;
   }
 

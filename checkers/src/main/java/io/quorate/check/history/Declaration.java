@@ -60,6 +60,7 @@ public final class Declaration {
     String model = history.model();
     Map<Integer, @Nullable Object> arguments = new HashMap<>();
     history.forEachEvent(
+        true,
         event -> {
           if (model == null) {
             onEvent.accept(event, Map.of());

@@ -285,6 +285,17 @@ public final class History {
     return errors.get(operation);
   }
 
+  /**
+   * What the reply to a write of a run says about its key, such as {@code #old "a"}; otherwise
+   * null. The {@linkplain io.quorate.check.history package} lists the tags.
+   */
+  public @Nullable Tagged claimOf(int operation) {
+    Call made = call(operation);
+    // In another tool's history, a tagged result is just a result.
+    boolean mayClaim = model != null || made.outcome() == Outcome.FAIL;
+    return mayClaim && ReplyClaims.isClaim(made.output()) ? (Tagged) made.output() : null;
+  }
+
   /** Returns the operation with this id, from 0 to {@link #size()} - 1. */
   public Operation operation(int id) {
     return new Operation(
@@ -299,12 +310,18 @@ public final class History {
 
   /** Visits all events in order. An operation pending at the end has only an invocation. */
   public void forEachEvent(Consumer<Event> onEvent, Consumer<Annotation> onAnnotation) {
+    forEachEvent(false, onEvent, onAnnotation);
+  }
+
+  /** With {@code showsClaims}, a completion that has a claim carries that claim as its value. */
+  void forEachEvent(
+      boolean showsClaims, Consumer<Event> onEvent, Consumer<Annotation> onAnnotation) {
     for (int at = 0; at < eventCount; at++) {
       int code = eventOf[at];
       if (code < 0) {
         onAnnotation.accept(annotations.get(-1 - code));
       } else {
-        onEvent.accept(event(at, code >> 1, (code & 1) == 1));
+        onEvent.accept(event(at, code >> 1, (code & 1) == 1, showsClaims));
       }
     }
   }
@@ -350,7 +367,7 @@ public final class History {
     return indexes == null ? at : indexes[at];
   }
 
-  private Event event(int at, int operation, boolean completion) {
+  private Event event(int at, int operation, boolean completion, boolean showsClaims) {
     Call c = calls.get(call[operation]);
     if (!completion) {
       return new Event(
@@ -364,12 +381,13 @@ public final class History {
           indexOf(at),
           completedAt[operation] < 0 ? positionOf(operation) : Event.NO_POSITION);
     }
+    boolean showsOutput = claimOf(operation) == null ? c.outcome() == Outcome.OK : showsClaims;
     return new Event(
         c.outcome().eventType(),
         process[operation],
         c.f(),
         c.key(),
-        c.outcome() == Outcome.OK || ReplyClaims.isClaim(c.output()) ? c.output() : c.input(),
+        showsOutput ? c.output() : c.input(),
         errors.get(operation),
         completedNs[operation],
         indexOf(at),

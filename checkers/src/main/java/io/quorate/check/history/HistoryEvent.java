@@ -24,7 +24,10 @@ public sealed interface HistoryEvent permits Event {
   /** The key, or null in a history of one object. */
   @Nullable Object key();
 
-  /** The result in an {@code OK} event, otherwise the argument. */
+  /**
+   * The result in an {@code OK} event, otherwise the argument. The completion of a run's write
+   * repeats the argument, and {@link History#claimOf} has what the reply says about the key.
+   */
   @Nullable Object value();
 
   /** The reason for a {@code FAIL} or {@code INFO}, if known. */

@@ -1,7 +1,9 @@
 package io.quorate.check.history;
 
 import io.quorate.check.collect.IntList;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Lets the other packages of this module use members of offered types that are not offered. */
@@ -61,6 +63,19 @@ public final class HistoryInternals {
     return outcome.eventType();
   }
 
+  /** Visits the events with claims as their values, so that a copy of them loses no claim. */
+  public static void forEachWithClaim(
+      History history, Consumer<Event> onEvent, Consumer<Annotation> onAnnotation) {
+    history.forEachEvent(true, onEvent, onAnnotation);
+  }
+
+  /** Lists the events as {@link #forEachWithClaim} visits them. */
+  public static List<Event> eventsWithClaims(History history) {
+    List<Event> events = new ArrayList<>(history.eventCount());
+    forEachWithClaim(history, events::add, _ -> {});
+    return events;
+  }
+
   /**
    * Returns a copy of the history in which the given function has rewritten each request and reply.
    * The copy does not record which model should check it.
@@ -68,6 +83,7 @@ public final class HistoryInternals {
   public static History withEvents(History history, UnaryOperator<Event> rewriting) {
     HistoryBuilder builder = new HistoryBuilder();
     history.forEachEvent(
+        true,
         event -> builder.copy(rewriting.apply(event)),
         note ->
             builder.annotate(

@@ -9,7 +9,8 @@
  * <p>The first invocation of a run's history has a field such as {@code :quorate {:format 2, :model
  * "kv"}}. If the reply to a write says something about its key, the completion has a <i>claim</i>,
  * such as {@code :quorate-claim ["old" "a"]}. Explanations print that claim as {@code #old "a"}.
- * Other tools ignore both fields. The claims are:
+ * Other tools ignore both fields. {@link History#claimOf} returns the claim, and a model gets it as
+ * the {@link Call#output}. The claims are:
  *
  * <ul>
  *   <li>{@code old}, {@code new}: the key's value before or after the call. A number is the length

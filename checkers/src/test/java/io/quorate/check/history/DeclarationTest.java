@@ -80,6 +80,7 @@ class DeclarationTest {
       String text = written(history, asJson);
 
       assertThat(read(text).events()).as(text).isEqualTo(history.events());
+      assertThat(read(text).calls()).as(text).hasSameElementsAs(history.calls());
       assertThat(Declaration.modelOf(read(text))).isEqualTo("kv");
       assertThat(text).as("other tools cannot read tags").doesNotContain("#");
     }
@@ -99,6 +100,19 @@ class DeclarationTest {
           .as("%s for %s", thrown, damaged)
           .isTrue();
     }
+  }
+
+  @Test
+  void anotherToolsTaggedResultIsNoClaim() {
+    History history =
+        read(
+            """
+            {:process 0, :type :invoke, :f :add, :value 1}
+            {:process 0, :type :ok, :f :add, :value #new 5}
+            """);
+
+    assertThat(history.events().getLast().value()).isEqualTo(new Tagged("new", 5L));
+    assertThat(history.claimOf(0)).isNull();
   }
 
   @Test

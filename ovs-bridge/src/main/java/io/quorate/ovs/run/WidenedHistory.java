@@ -3,6 +3,7 @@ package io.quorate.ovs.run;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
+import io.quorate.check.history.HistoryInternals;
 import io.quorate.fabric.machines.RemoteClock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +17,11 @@ import java.util.Objects;
  */
 final class WidenedHistory {
   /** What a client host has recorded, and the clock by which it did. */
-  record Recorded(History history, RemoteClock clock) {}
+  record Recorded(History history, RemoteClock clock) {
+    List<Event> events() {
+      return HistoryInternals.eventsWithClaims(history);
+    }
+  }
 
   private WidenedHistory() {}
 
@@ -25,8 +30,7 @@ final class WidenedHistory {
     List<Event> events = new ArrayList<>();
     for (Recorded each : all) {
       long offsetNs = each.clock().offsetNs();
-      each.history()
-          .events()
+      each.events()
           .forEach(event -> events.add(moved(event, event.process(), event.timeNs() + offsetNs)));
     }
     return events;
@@ -41,7 +45,7 @@ final class WidenedHistory {
     for (Recorded each : all) {
       Map<Integer, Long> freeNs = new HashMap<>();
       Map<Integer, Integer> pending = new HashMap<>();
-      for (Event event : each.history().events()) {
+      for (Event event : each.events()) {
         if (event.type() == EventType.INVOKE) {
           long timeNs = each.clock().earliestNs(event.timeNs());
           int process = event.process();

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.check.Checker;
 import io.quorate.check.history.Event;
+import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryRecorder;
+import io.quorate.check.history.ReplyClaims;
+import io.quorate.check.history.Tagged;
 import io.quorate.check.model.Models;
 import io.quorate.check.model.Reading;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.machines.RemoteClock;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.verdict.DeclaredModels;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
@@ -120,5 +124,23 @@ class WidenedHistoryTest {
           .as("seed %d", seed)
           .isInstanceOf(Verdict.Invalid.class);
     }
+  }
+
+  @Test
+  void claimsSurviveEveryWayOfMerging() {
+    Skewed machine = new Skewed(new SeededRandom(1));
+    Tagged claim = new Tagged(ReplyClaims.NEW, "ab");
+    machine.recorder.invoke(0, "append", "k", "b", machine.shows(0));
+    machine.recorder.ok(0, claim, machine.shows(MS));
+    History history = DeclaredModels.declare(machine.recorder.history(), null);
+    var all = List.of(new WidenedHistory.Recorded(history, machine.clock));
+
+    assertThat(
+            List.of(
+                MergedHistory.of(List.of(history), List.of(), 0),
+                MergedHistory.ofEvents(WidenedHistory.estimated(all), List.of(), 0),
+                MergedHistory.ofEvents(WidenedHistory.widened(all, 2), List.of(), 0)))
+        .map(merged -> merged.call(0).output())
+        .containsOnly(claim);
   }
 }
