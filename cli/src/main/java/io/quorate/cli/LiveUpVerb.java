@@ -60,6 +60,7 @@ final class LiveUpVerb implements Callable<Integer> {
 
   @Mixin private MetricsOption metrics = new MetricsOption();
 
+  @Mixin private BaselineOption baseline = new BaselineOption();
   @Mixin private ListenOption listen = new ListenOption();
   @Mixin private LiveBuildOptions building = new LiveBuildOptions();
 
@@ -69,7 +70,7 @@ final class LiveUpVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Fabric fabric = KeptTables.fabric(console, fabricName);
+    Fabric fabric = baseline.applyTo(KeptTables.fabric(console, fabricName));
     if (metrics.address() != null && !fabric.hasPaxos()) {
       throw BadFile.whole(
           fabric.name(), "is a plain network, which has no metrics", "leave out --metrics");

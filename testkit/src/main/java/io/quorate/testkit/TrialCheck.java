@@ -192,6 +192,9 @@ final class TrialCheck {
     if (report.done() < report.seeds().size()) {
       throw inconclusive("it was interrupted after " + counted(report.done(), "run"));
     }
+    if (report.total(Figure.SATURATED) > 0) {
+      throw inconclusive("the fabric's costs kept a member or a server saturated after healing");
+    }
     if (report.count(RunResult.Outcome.UNKNOWN) > 0) {
       throw inconclusive(
           "the checker ran out of time on the history of seed "

@@ -65,6 +65,7 @@ public record LivenessBound(Fabric fabric, Workload workload, FaultSchedule faul
         + hostsNs()
         + ServiceBound.transferNs(fabric, workload)
         + BFD_INTERVALS * fabric.links().stream().mapToLong(Link::bfdIntervalNs).max().orElse(0)
+        + GroupCapacity.processingNs(fabric, workload.processesPerClient())
         + GroupCapacity.backlogNs(fabric, workload.processesPerClient());
   }
 

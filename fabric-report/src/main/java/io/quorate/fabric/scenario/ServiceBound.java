@@ -55,6 +55,7 @@ public record ServiceBound(long withLeaderNs, long ns) {
             + transferNs(fabric, workload)
             + 2 * silenceNs
             + new RoundTrips(fabric).requestNs()
+            + GroupCapacity.processingNs(fabric, workload.processesPerClient())
             + GroupCapacity.backlogNs(fabric, workload.processesPerClient());
     long leaseNs = group.reads().lease().endedAfter() * group.tickNs();
     return new ServiceBound(withLeaderNs, withLeaderNs + ELECTIONS * electionNs + 2 * leaseNs);

@@ -22,6 +22,8 @@ public enum Figure {
   EXPIRED("requests of forgotten clients"),
   /** Requests with an unknown outcome that may not be sent twice. */
   GIVEN_UP("requests given up"),
+  /** Runs that were given up after healing, because a member or a server stayed saturated. */
+  SATURATED("runs that stayed saturated"),
   /** Elections won. */
   ELECTIONS("elections"),
   /** Times that a replica became a candidate. */

@@ -94,6 +94,9 @@ final class PaxosRun implements Simulation {
     context.fabric.readers().forEach(ProtocolReaders::drain);
     long sinceNs = context.drainingSinceNs();
     while (loop.goesOn() && isPending()) {
+      if (!context.saturation.allowsAnswers()) {
+        return;
+      }
       if (context.progressNs() > sinceNs) {
         sinceNs = context.progressNs();
         limitFrames();
@@ -111,6 +114,9 @@ final class PaxosRun implements Simulation {
     awaitClosing(loop, patienceNs);
     awaitTimers(loop);
     awaitCalm(loop, patienceNs);
+    if (context.saturation.isEndless) {
+      return;
+    }
     watchIdle(loop);
     context.serviceRuns.forEach(ServiceRun::demandReports);
     context.serviceRuns.forEach(ServiceRun::demandWholeSnapshots);
@@ -194,6 +200,9 @@ final class PaxosRun implements Simulation {
     boolean calm = caughtUp();
     long before = slotsThatEnd();
     while (loop.goesOn() && !(calm && context.simulator.nowNs() - caughtUpNs >= CALM_NS)) {
+      if (!calm && !context.saturation.allowsCatchingUp()) {
+        return;
+      }
       long graceNs =
           (calm ? CALM_NS : 0)
               + context.serviceRuns.stream()

@@ -72,6 +72,7 @@ final class RunContext {
 
   final Simulator simulator = new Simulator();
   final Setbacks setbacks = new Setbacks();
+  final Saturation saturation = new Saturation(this);
   final WallClocks clocks;
   final TraceDigest digest = new TraceDigest();
   final List<Violation> violations = new ArrayList<>();
@@ -206,6 +207,7 @@ final class RunContext {
   boolean losesFramesWithoutFaults() {
     return !setbacks.isEmpty()
         || scenario.fabric().links().stream().anyMatch(link -> link.loss() > 0)
+        || fabric.switches().values().stream().anyMatch(each -> each.messagesOverflowed() > 0)
         || overflows() > 0;
   }
 

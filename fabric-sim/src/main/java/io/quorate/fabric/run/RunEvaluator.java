@@ -123,6 +123,9 @@ final class RunEvaluator {
     context.serviceRuns.stream()
         .filter(each -> each.serviceFabric.service().delivery() == Service.Delivery.PACKETS)
         .forEach(each -> ofPackets(each, figures));
+    if (context.saturation.isEndless) {
+      figures.put(Figure.SATURATED, 1L);
+    }
     figures.put(Figure.EXPIRED, counts.expired());
     figures.put(Figure.GIVEN_UP, counts.givenUp());
     figures.put(Figure.ELECTIONS, context.counted(each -> each.leaders().elections()));

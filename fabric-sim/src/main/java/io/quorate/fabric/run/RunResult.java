@@ -143,7 +143,7 @@ public record RunResult(
     FINE,
     /** An invariant did not hold or the history is not linearizable. */
     VIOLATION,
-    /** No invariant was violated, and the checker's budget ended before it knew. */
+    /** No invariant was violated, but the checker's budget ended, or a saturation did not. */
     UNKNOWN
   }
 
@@ -165,6 +165,10 @@ public record RunResult(
     return services.getFirst().history();
   }
 
+  static final String SATURATED =
+      "the costs kept a member or a server saturated after healing, so liveness is unknown;"
+          + " lengthen the timeouts, or lower the load";
+
   public Outcome outcome() {
     if (!violations.isEmpty()) {
       return Outcome.VIOLATION;
@@ -172,11 +176,12 @@ public record RunResult(
     if (services.isEmpty()) {
       return Outcome.FINE;
     }
+    Outcome finished = count(Figure.SATURATED) == 0 ? Outcome.FINE : Outcome.UNKNOWN;
     return switch (verdict()) {
-      case Verdict.Valid valid -> Outcome.FINE;
+      case Verdict.Valid valid -> finished;
       case Verdict.Invalid invalid -> Outcome.VIOLATION;
       case Verdict.Unknown unknown ->
-          HistoryJudge.hasCheckedNothing(unknown) ? Outcome.FINE : Outcome.UNKNOWN;
+          HistoryJudge.hasCheckedNothing(unknown) ? finished : Outcome.UNKNOWN;
     };
   }
 
@@ -184,7 +189,8 @@ public record RunResult(
   public List<String> problems() {
     return switch (outcome()) {
       case FINE -> List.of();
-      case UNKNOWN -> List.of("the checker's budget was spent");
+      case UNKNOWN ->
+          List.of(count(Figure.SATURATED) == 0 ? "the checker's budget was spent" : SATURATED);
       case VIOLATION ->
           violations.isEmpty()
               ? verdict().explanation().lines().toList()

@@ -88,6 +88,7 @@ final class ServedClients {
         new Seen(conditions(), hostsInStep(), context.faults.begunCount(), context.overflows());
     boolean isOverloaded =
         isOverloaded()
+            || context.saturation.holds()
             || SimulatedKeeper.isOverloaded(context.habits(), nowNs)
             || areLooksTooSlow();
     if (!now.equals(seen)

@@ -146,6 +146,7 @@ public final class SimulatedReport {
                 result.troubles().stream().filter(SimulatedReport::isPrinted).toList()))
         .plus(roles(), longWaits(), leftOut())
         .plus(samplers(), Line.of(Label.INVARIANTS, "all held").when(held()), violations())
+        .plus(Line.of(Label.NOT_CHECKED, RunResult.SATURATED).when(has(Figure.SATURATED)))
         .plus(histories())
         .plus(line(Label.DIGEST, digest + " over {events} events").with("digest", digest))
         .plus(Line.field("drops", result.drops()));

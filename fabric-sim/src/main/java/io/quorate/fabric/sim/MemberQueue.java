@@ -16,6 +16,8 @@ final class MemberQueue {
 
   private record Waiting(int program, Frame message) {}
 
+  final BusyTime busy = new BusyTime();
+
   private final Simulator simulator;
   private final SwitchNode at;
   private final long costNs;
@@ -55,7 +57,7 @@ final class MemberQueue {
   /** Begins with the next message, unless one is being served. */
   void serve() {
     if (servedNs < 0 && !waiting.isEmpty()) {
-      servedNs = simulator.nowNs() + costNs;
+      servedNs = busy.spend(simulator.nowNs(), costNs);
       simulator.at(servedNs, onServed, servedNs, null);
     }
   }

@@ -75,6 +75,7 @@ public final class ServedPort implements DatagramHandler {
   private final HostNode host;
   private final int port;
   private final long costNs;
+  private final BusyTime busy = new BusyTime();
   private final Supplier<SimulatedServer> servers;
   private final ArrayDeque<Datagram> queue = new ArrayDeque<>();
 
@@ -162,7 +163,7 @@ public final class ServedPort implements DatagramHandler {
     }
     if (busySocket != socket) {
       busySocket = socket;
-      simulator.after(costNs, this::costSpent, socket, null);
+      simulator.at(busy.spend(simulator.nowNs(), costNs), this::costSpent, socket, null);
     }
     return false;
   }
@@ -281,6 +282,11 @@ public final class ServedPort implements DatagramHandler {
   /** True unless the server has crashed, hangs or is paused. */
   public boolean isRunning() {
     return crashes == 0 && pauses == 0 && server.fate() == SimulatedServer.Fate.RUNS;
+  }
+
+  /** How long the cost of datagrams has kept the server busy without a break. */
+  public long busyNs() {
+    return busy.unbrokenNs(simulator.nowNs());
   }
 
   public boolean isBeingImaged() {

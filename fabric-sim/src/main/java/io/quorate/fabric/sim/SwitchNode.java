@@ -249,6 +249,13 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     return process == null ? 0 : process.port.framesSaved();
   }
 
+  /** How long the cost of messages has kept the switch's members busy without a break. */
+  public long busyNs() {
+    return process == null || process.queue == null
+        ? 0
+        : process.queue.busy.unbrokenNs(simulator.nowNs());
+  }
+
   /** Messages that found the queue of the switch's members full. */
   public long messagesOverflowed() {
     return process == null || process.queue == null ? 0 : process.queue.overflowed();

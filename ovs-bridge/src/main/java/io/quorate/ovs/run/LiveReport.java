@@ -13,6 +13,7 @@ import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.report.RunOutcome;
+import io.quorate.fabric.report.SetUpLines;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.fabric.switchprogram.ProgramCounters;
 import io.quorate.fabric.verdict.JudgedHistory;
@@ -137,6 +138,8 @@ public final class LiveReport {
         Line.field("format", FORMAT).with("version", ProgramVersion.current()),
         RunLines.fabric(fabric, kind + ", " + Units.time(durationNs) + " of real time")
             .with("duration-ns", durationNs),
+        SetUpLines.baseline(fabric),
+        SetUpLines.ignoredCost(fabric, "a live fabric takes the time that it really needs"),
         RunLines.outcome(outcome));
   }
 

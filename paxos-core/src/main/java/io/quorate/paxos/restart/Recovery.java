@@ -160,6 +160,9 @@ final class Recovery {
   void begin(EffectSink out) {
     repeatIn = member.config().timing().retransmitTicks();
     out.add(new Effect.Broadcast(question(0)));
+    if (emptyStore == null && members.size() == 1) {
+      reportIfLost(out); // No answer will come that could show the loss.
+    }
   }
 
   /** Repeats the question to members whose answer is incomplete, including recovering ones. */

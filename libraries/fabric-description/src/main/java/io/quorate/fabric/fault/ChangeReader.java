@@ -118,7 +118,7 @@ final class ChangeReader {
     }
     List<Entry> entries = given.oneOrMore("a list of members, like [S2, S4]");
     for (Entry entry : entries) {
-      String name = entry.text("the name of a member");
+      String name = member(entry, group);
       if (!group.members().contains(name) && !names.isRole(name)) {
         throw entry.bad(
             Entry.quoted(name) + " is not a member of Paxos group " + group.id(),
@@ -128,6 +128,15 @@ final class ChangeReader {
         throw entry.bad(Entry.quoted(name) + " is listed twice", "remove one");
       }
     }
-    return entries.stream().map(entry -> entry.text("the name of a member")).toList();
+    return entries.stream().map(entry -> member(entry, group)).toList();
+  }
+
+  /** In a baseline on hosts, a switch's name stands for its member. */
+  private String member(Entry entry, PaxosGroup group) {
+    String name = entry.text("the name of a member");
+    return names.hostsOfMembersAt(name).stream()
+        .filter(group.members()::contains)
+        .findFirst()
+        .orElse(name);
   }
 }

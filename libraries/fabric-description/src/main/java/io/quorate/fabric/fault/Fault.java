@@ -387,7 +387,7 @@ public sealed interface Fault {
     static Fault read(FaultNames names, Entry entry) {
       Fields fields = entry.fields("a clock's rate", List.of("on", "rate"));
       double rate = Units.factor(fields.need("rate", "rate: 1.3"), LEAST, MOST);
-      return new ClockRate(names.switchName(fields.need("on", "on: S1")), rate);
+      return new ClockRate(names.replicaPlace(fields.need("on", "on: S1")), rate);
     }
 
     @Override
@@ -421,7 +421,7 @@ public sealed interface Fault {
       String way = fields.exactlyOne(List.of("ahead", "back"), "ahead: 20 ticks");
       Entry given = fields.need(way, "ahead: 20 ticks");
       int ticks = (int) Units.count(given, "ticks", 1, TICKS_MOST);
-      String node = names.switchName(fields.need("on", "on: S1"));
+      String node = names.replicaPlace(fields.need("on", "on: S1"));
       return new ClockJump(node, way.equals("ahead") ? ticks : -ticks);
     }
 

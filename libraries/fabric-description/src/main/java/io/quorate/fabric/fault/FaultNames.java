@@ -3,6 +3,7 @@ package io.quorate.fabric.fault;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.MemberHost;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.Entry;
@@ -25,6 +26,7 @@ final class FaultNames {
   private final List<String> switches;
   private final List<String> hosts;
   private final List<String> linkNames;
+  private final List<MemberHost> memberHosts;
 
   /** Maps each accepted spelling to the link's name. */
   private final Map<String, String> links = new LinkedHashMap<>();
@@ -34,6 +36,7 @@ final class FaultNames {
     this.switches = fabric.switches().stream().map(Switch::name).toList();
     this.hosts = fabric.hosts().stream().map(Host::name).toList();
     this.linkNames = fabric.links().stream().map(Link::name).toList();
+    this.memberHosts = MemberHost.in(fabric);
     linkNames.forEach(name -> links.put(name, name));
     for (Link link : fabric.links()) {
       links.putIfAbsent(link.a() + "-" + link.b(), link.name());
@@ -56,7 +59,7 @@ final class FaultNames {
 
   /** A switch whose replica has a disk: a member of a durable group. */
   String diskOf(Entry entry) {
-    String name = switchName(entry);
+    String name = replicaPlace(entry);
     Role role = Role.parse(name, fabric);
     if (role == null ? !hasDisk(name) : !role.members().stream().allMatch(this::hasDisk)) {
       throw entry.bad(
@@ -64,6 +67,20 @@ final class FaultNames {
           "name a member of a durable group");
     }
     return name;
+  }
+
+  /** The named switch, or the host to which a baseline has moved that switch's member. */
+  String replicaPlace(Entry entry) {
+    String name = switchName(entry);
+    return hostsOfMembersAt(name).stream().findFirst().orElse(name);
+  }
+
+  /** Empty unless the fabric is a baseline on hosts. */
+  List<String> hostsOfMembersAt(String switchName) {
+    return memberHosts.stream()
+        .filter(each -> each.switchName().equals(switchName))
+        .map(MemberHost::name)
+        .toList();
   }
 
   private boolean hasDisk(String name) {
@@ -97,7 +114,7 @@ final class FaultNames {
 
   /** A switch that is in one of the groups; in a run of the controller, any machine. */
   String memberName(Entry entry) {
-    String name = switchName(entry);
+    String name = replicaPlace(entry);
     List<String> members =
         fabric.perService().stream()
             .flatMap(serviceFabric -> serviceFabric.group().members().stream())

@@ -2,7 +2,9 @@ package io.quorate.fabric.fault;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.MemberHost;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -69,9 +71,8 @@ final class FaultTargets {
     return switch (fault) {
       case Fault.OfSwitch each -> Optional.of(at(each, names.getFirst()));
       case Fault.HandOver _ -> Optional.of(new Fault.HandOver(names.getFirst()));
-      case Fault.OfLink each -> linkBetween(names).map(link -> on(each, link, names));
-      case Fault.Partition sides ->
-          parting(sides, names).filter(this::cutsALink).map(Fault.class::cast);
+      case Fault.OfLink each -> on(each, names).or(() -> on(each, switchesOf(names)));
+      case Fault.Partition sides -> cut(sides, names).map(Fault.class::cast);
       case Fault.Messages(FrameHarm harm, int count, Fault.Partition sides) ->
           parting(sides, names).map(each -> new Fault.Messages(harm, count, each));
       case Fault.Reconfigure(int group, Change change) ->
@@ -101,6 +102,28 @@ final class FaultTargets {
       case Fault.SlowDisk each -> new Fault.SlowDisk(node, each.times());
       case Fault.ControllerDelay each -> new Fault.ControllerDelay(node, each.extraNs());
     };
+  }
+
+  /** Replaces each member that a baseline has moved to a host by that host's switch. */
+  private List<String> switchesOf(List<String> names) {
+    List<String> switches = new ArrayList<>(names);
+    for (MemberHost host : MemberHost.in(fabric)) {
+      Collections.replaceAll(switches, host.name(), host.switchName());
+    }
+    return switches;
+  }
+
+  /** A member on a host is cut off alone if possible, and otherwise with its switch. */
+  private Optional<Fault.Partition> cut(Fault.Partition sides, List<String> names) {
+    Optional<Fault.Partition> named = parting(sides, names).filter(this::cutsALink);
+    if (!fabric.baseline().isOnHosts() || (sides.from().size() == 1 && named.isPresent())) {
+      return named;
+    }
+    return parting(sides, switchesOf(names)).filter(this::cutsALink);
+  }
+
+  private Optional<Fault> on(Fault.OfLink fault, List<String> ends) {
+    return linkBetween(ends).map(link -> on(fault, link, ends));
   }
 
   private Optional<String> linkBetween(List<String> ends) {

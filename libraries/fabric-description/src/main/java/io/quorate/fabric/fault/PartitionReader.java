@@ -18,8 +18,14 @@ public final class PartitionReader {
   /** A node apart from all switches but itself; a switch keeps its own hosts. */
   Fault readIsolation(Entry entry) {
     String node = names.nodeName(entry);
-    List<String> others = names.switches().stream().filter(other -> !other.equals(node)).toList();
-    return effective(entry, new Fault.Partition(List.of(node), others, false));
+    return effective(entry, new Fault.Partition(List.of(node), allBut(List.of(node)), false));
+  }
+
+  private List<String> allBut(List<String> side) {
+    List<String> others = new ArrayList<>(names.switches());
+    others.removeAll(side);
+    side.forEach(each -> others.removeAll(names.hostsOfMembersAt(each)));
+    return others;
   }
 
   Fault read(Entry entry) {
@@ -27,10 +33,7 @@ public final class PartitionReader {
     List<String> from = side(fields.need("from", "from: [S1]"), List.of());
     Entry to = fields.get("to");
     Entry oneWay = fields.get("one-way");
-    List<String> others =
-        to == null
-            ? names.switches().stream().filter(node -> !from.contains(node)).toList()
-            : side(to, from);
+    List<String> others = to == null ? allBut(from) : side(to, from);
     boolean single = oneWay != null && oneWay.yesOrNo();
     return effective(entry, new Fault.Partition(from, others, single));
   }

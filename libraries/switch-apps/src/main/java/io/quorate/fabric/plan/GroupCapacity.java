@@ -37,6 +37,17 @@ public final class GroupCapacity {
     return longestNs;
   }
 
+  /**
+   * The time that the fabric's costs add if all clients ask at once. A leader receives a message
+   * from each member for a request, and as many again for a heartbeat.
+   */
+  public static long processingNs(Fabric fabric, int processesPerClient) {
+    long hosts = fabric.hosts().stream().filter(host -> host.role() == Host.Role.CLIENT).count();
+    long messages = fabric.services().stream().mapToLong(e -> e.group().members().size()).sum();
+    long requestNs = messages * fabric.costs().memberNs() + fabric.costs().hostNs();
+    return (hosts * processesPerClient + 1) * requestNs;
+  }
+
   /** Batches form only where requests queue, behind a limit on slots in flight. */
   private static long requestsAtOnce(PaxosGroup group) {
     int inFlight = group.limits().inFlightSlots();
