@@ -87,7 +87,7 @@ final class ReplayVerb implements Callable<Integer> {
   private int live() {
     ReplayedRun replayed = LiveRunDirectory.replay(run);
     String version = LiveRunDirectory.version(run);
-    Report report = LiveReport.ofReplay(replayed, version);
+    Report report = LiveReport.ofReplay(replayed, version).plus(LiveRunDirectory.measured(run));
     int code =
         console.print(
             LiveReport.withVerdict(report, SavedRun.open(run), LiveRunDirectory.hasWorkload(run)),

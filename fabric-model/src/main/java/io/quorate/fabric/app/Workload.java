@@ -83,6 +83,7 @@ public record Workload(
   public static final int POOL_MAX = 4_096;
 
   private static final int RATE_MAX = 10_000_000;
+  private static final long KEYS_OF_A_RATE = 1_000;
 
   private static final String EXAMPLE =
       "write something like kv:clients=2,keys=5,reads=50, memcached, memcached-retry, dns or redis";
@@ -298,16 +299,22 @@ public record Workload(
 
   /** Sets the defaults that depend on other settings. */
   private static void complete(String text, Map<String, Long> settings, Set<String> given) {
-    if (!given.contains("timeout-max")) {
-      settings.put("timeout-max", Math.min(TIME_NS_MAX, 8 * settings.getOrDefault("timeout", 0L)));
-    }
-    if (!given.contains("rate")) {
-      settings.remove("rate");
-    } else if (given.contains("think")) {
+    boolean hasRate = given.contains("rate");
+    if (hasRate && given.contains("think")) {
       throw bad(text, "clients with a rate do not pause", "leave out rate or think");
-    } else if (!given.contains("clients")) {
-      settings.put("clients", (long) POOL_MAX);
     }
+    // Thousands of processes need longer pauses between retries, and more keys to be checked.
+    long timeoutMaxNs = (hasRate ? 64 : 8) * settings.getOrDefault("timeout", 0L);
+    Map<String, Long> defaults = new LinkedHashMap<>();
+    defaults.put("timeout-max", Math.min(TIME_NS_MAX, timeoutMaxNs));
+    if (hasRate) {
+      defaults.put("clients", (long) POOL_MAX);
+      defaults.put("keys", KEYS_OF_A_RATE);
+    } else {
+      settings.remove("rate");
+    }
+    defaults.keySet().removeAll(given);
+    settings.putAll(defaults);
   }
 
   private static String adviceOn(String kind) {

@@ -301,6 +301,13 @@ public final class ClientProcesses {
     processes.forEach(ClosedLoopClient::repeat);
   }
 
+  /** Creates so many of an open loop's processes now, so that no request waits for a socket. */
+  public void reserve(int count) {
+    if (pool != null) {
+      pool.reserve(count);
+    }
+  }
+
   /** True if no process has a request pending or left to send. */
   public boolean isDone() {
     return (pool == null || pool.isDone()) && processes.stream().allMatch(ClosedLoopClient::isDone);
@@ -374,8 +381,14 @@ public final class ClientProcesses {
 
   /** Describes the pending requests, to explain why a run does not finish. */
   public List<String> pending() {
+    return pending(Integer.MAX_VALUE);
+  }
+
+  /** The same for at most so many. */
+  public List<String> pending(int most) {
     return processes.stream()
         .filter(ClosedLoopClient::isPending)
+        .limit(most)
         .map(ClosedLoopClient::toString)
         .toList();
   }

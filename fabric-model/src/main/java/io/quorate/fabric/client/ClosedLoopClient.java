@@ -39,6 +39,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
   private RequestSource.@Nullable Request pending;
   private RequestSource.@Nullable Request latest;
   private long invokedNs;
+  private long sentNs;
   private long timeoutNs;
 
   /** The latest request's number; the first is 1. */
@@ -184,6 +185,8 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
       }
     } else if (pending == null || stopped || code != requestId) {
       // The timer is obsolete.
+    } else if (pool != null && pool.graceNs(sentNs, timeoutNs) > 0) {
+      agenda.after(pool.graceNs(sentNs, timeoutNs), this, requestId, null);
     } else if (!pending.mayRepeat() || sends >= channel.sendsMax()) {
       lost(requestId, "no answer");
     } else {
@@ -215,6 +218,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
 
   private void transmit(RequestSource.Request request) {
     sends++;
+    sentNs = agenda.nowNs();
     datagramCount++;
     channel.send(requestId, request.command());
   }
@@ -277,6 +281,9 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     pending = null;
     answeredCount++;
     retryTimeout.answered(nowNs - invokedNs, sends);
+    if (pool != null) {
+      pool.answered(sentNs);
+    }
     log(Kind.REPLY, answer);
     refusedCount += requests.answered(answer, records.history(), process, nowNs) ? 0 : 1;
     pause();

@@ -30,6 +30,12 @@ final class ProcessPool implements EventTarget {
   private int processes;
   private long originNs;
   private long lastEndNs;
+  private long lastAnswerNs = Long.MIN_VALUE;
+
+  /** The latest time at which a request that has an answer was sent. */
+  private long newestAnsweredNs = Long.MIN_VALUE;
+
+  private boolean hasSent;
   private boolean isTimerSet;
   private boolean isStopped;
 
@@ -42,6 +48,13 @@ final class ProcessPool implements EventTarget {
     this.arrivals = arrivals;
     this.processesMax = processesMax;
     this.newProcess = newProcess;
+  }
+
+  /** Creates processes ahead of their use. */
+  void reserve(int count) {
+    for (; processes < Math.min(count, processesMax); processes++) {
+      idle.addLast(newProcess.get());
+    }
   }
 
   void start() {
@@ -64,6 +77,20 @@ final class ProcessPool implements EventTarget {
     return lastEndNs;
   }
 
+  void answered(long sentNs) {
+    lastAnswerNs = agenda.nowNs();
+    newestAnsweredNs = Math.max(newestAnsweredNs, sentNs);
+  }
+
+  /**
+   * How much longer a request that has timed out should wait. While only older requests are being
+   * answered, it is in a queue and not lost, and its retry would lengthen that queue.
+   */
+  long graceNs(long sentNs, long timeoutNs) {
+    boolean isQueued = lastAnswerNs > sentNs && newestAnsweredNs < sentNs;
+    return isQueued ? Math.max(0, lastAnswerNs + timeoutNs - agenda.nowNs()) : 0;
+  }
+
   /** Takes back a process whose request has ended. */
   void release(ClosedLoopClient process) {
     lastEndNs = agenda.nowNs();
@@ -80,16 +107,13 @@ final class ProcessPool implements EventTarget {
 
   private void sendDue(int most) {
     for (int sent = 0; sent < most && canSend() && waitNs() == 0; sent++) {
-      boolean isFirst = processes == 0;
-      if (idle.isEmpty()) {
-        idle.push(newProcess.get());
-        processes++;
-      }
+      reserve(idle.isEmpty() ? processes + 1 : 0);
       ClosedLoopClient process = idle.pop();
       long plannedNs = arrivals.nextNs();
       arrivals.advance();
       process.sendNext();
-      if (isFirst) {
+      if (!hasSent) {
+        hasSent = true;
         originNs = process.lastRequestNs() - plannedNs;
       }
     }

@@ -19,9 +19,10 @@ import java.util.Map;
 /** A {@link Measurement} as lines of a summary. A figure that was not measured is left out. */
 public final class MeasuredLines {
 
-  /** The labels of the lines, in their order. */
+  /** The labels of the counts and the lines, in their order. */
   public static final List<Label> LABELS =
       List.of(
+          Label.OPERATIONS,
           Label.MEASURED,
           Label.OFFERED,
           Label.THROUGHPUT,

@@ -8,7 +8,7 @@ import java.util.List;
  * The status of the clients of one host, over all services.
  *
  * @param done true if they have made all requests of the workload, and all were answered
- * @param pending the number of unanswered requests, which {@code pendingRequests} describes
+ * @param pending the number of unanswered requests; {@code pendingRequests} describes the first few
  * @param unsent datagrams that the host's socket did not take
  * @param breaks the TCP connections that have broken, at times of the machine's monotonic clock
  */

@@ -7,6 +7,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
+import io.quorate.fabric.client.OfferedRate;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.trace.TraceLog;
 import io.quorate.fabric.verdict.DeclaredModels;
@@ -34,6 +35,8 @@ import java.util.function.Consumer;
 final class HostClients {
 
   private static final long WAIT_MAX_NS = 2_000_000;
+
+  private static final int PENDING_SHOWN = 20;
 
   /** Ends the thread; no input line produces it. */
   static final String END = "";
@@ -74,6 +77,8 @@ final class HostClients {
             firstProcess,
             firstNumber);
     client.measureTimeouts();
+    client.reserve(
+        config.workload().rate() / OfferedRate.of(config.workload(), serviceFabric).hosts());
     return client;
   }
 
@@ -121,7 +126,7 @@ final class HostClients {
     return new ClientStatus(
         clients.stream().allMatch(ClientProcesses::isDone),
         clients.stream().mapToLong(ClientProcesses::pendingCount).sum(),
-        clients.stream().flatMap(each -> each.pending().stream()).toList(),
+        clients.stream().flatMap(each -> each.pending(PENDING_SHOWN).stream()).toList(),
         clients.stream().map(ClientProcesses::counts).reduce(ClientCounts.NONE, ClientCounts::plus),
         host.unsent(),
         clients.stream().flatMap(each -> each.breaks().stream()).toList());

@@ -6,7 +6,6 @@ import io.quorate.fabric.client.ClientStream;
 import io.quorate.fabric.client.DatagramHandler;
 import io.quorate.fabric.client.ReplyHandler;
 import io.quorate.fabric.packet.Ethernet;
-import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.ovs.port.FrameHandler;
 import io.quorate.ovs.port.PortKind;
@@ -41,11 +40,11 @@ import org.jspecify.annotations.Nullable;
 final class SocketHost implements ClientHost, AutoCloseable {
 
   private static final int DATAGRAM_BYTES_MAX = 65_507;
-  private static final long MS = 1_000_000;
 
   private final Host host;
   private final String interfaceName;
   private final Selector selector;
+  private final SelectorAlarm alarm;
   private final Map<Integer, DatagramChannel> sockets = new HashMap<>();
   private final Map<Long, ReplyHandler> sessions = new HashMap<>();
   private final ByteBuffer buffer = ByteBuffer.allocate(DATAGRAM_BYTES_MAX);
@@ -57,6 +56,7 @@ final class SocketHost implements ClientHost, AutoCloseable {
     this.host = host;
     this.interfaceName = interfaceName;
     this.selector = Selector.open();
+    this.alarm = new SelectorAlarm(selector);
   }
 
   @Override
@@ -85,7 +85,7 @@ final class SocketHost implements ClientHost, AutoCloseable {
   }
 
   private static InetAddress address(int ipv4) throws UnknownHostException {
-    return InetAddress.getByName(Ipv4Address.format(ipv4));
+    return InetAddress.getByAddress(ByteBuffer.allocate(Integer.BYTES).putInt(ipv4).array());
   }
 
   /** A datagram that the kernel refuses counts as lost. */
@@ -151,10 +151,8 @@ final class SocketHost implements ClientHost, AutoCloseable {
       deferred.remove().run();
     } else if (port != null) {
       port.receive(timeoutNs, (memory, offset, length, time) -> taken(memory, offset, length));
-    } else if (timeoutNs < MS) {
-      selector.selectNow(this::taken);
     } else {
-      selector.select(this::taken, timeoutNs / MS);
+      alarm.select(this::taken, timeoutNs);
     }
   }
 
@@ -210,6 +208,7 @@ final class SocketHost implements ClientHost, AutoCloseable {
     for (SelectionKey each : selector.keys()) {
       each.channel().close();
     }
+    alarm.close();
     selector.close();
     if (frames != null) {
       frames.close();

@@ -26,12 +26,15 @@ final class WallClockAgenda implements Agenda {
     entries.add(new Entry(nowNs() + delayNs, number++, target, code, payload));
   }
 
-  /** Returns the nanoseconds until the next entry, or {@link Long#MAX_VALUE}. */
+  /**
+   * Runs the entries that were due when it was called, so that a busy caller still reads its
+   * sockets. Returns the nanoseconds until the next entry, or {@link Long#MAX_VALUE}.
+   */
   long runDue() {
+    long calledNs = nowNs();
     for (Entry next = entries.peek(); next != null; next = entries.peek()) {
-      long left = next.timeNs() - nowNs();
-      if (left > 0) {
-        return left;
+      if (next.timeNs() - calledNs > 0) {
+        return Math.max(0, next.timeNs() - nowNs());
       }
       entries.poll();
       next.target().act(next.code(), next.payload());

@@ -3,6 +3,7 @@ package io.quorate.ovs.run;
 import io.quorate.base.disk.StagedDirectory;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonText;
+import io.quorate.base.text.Printable;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.app.Workload;
@@ -10,6 +11,8 @@ import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
+import io.quorate.fabric.measure.MeasuredLines;
+import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.scenario.ProgramVersion;
@@ -18,6 +21,8 @@ import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -28,6 +33,7 @@ import java.util.function.Function;
  *   fabric.yaml      the fabric as it was
  *   faults.yaml      the fault schedule
  *   history.edn, history.jsonl    as a simulated run's; history-2.edn of a further group
+ *   requests.csv     the times of each request
  *   timeline.jsonl   messages, deliveries and elections from inputs/, with requests and faults
  *   clients/         the same, as each client host recorded it
  *   hosts/           what each service host received
@@ -126,6 +132,21 @@ public final class LiveRunDirectory implements AutoCloseable {
   /** True if a saved run used Quorate's built-in clients rather than the user's own. */
   public static boolean hasWorkload(Path directory) {
     return !field(directory, "workload", "").isEmpty();
+  }
+
+  /** The figures that a saved run measured. Runs before 0.8.0 have none. */
+  public static List<Line> measured(Path directory) {
+    return read(directory, fields -> fields.has("answered") ? measured(fields) : List.of());
+  }
+
+  private static List<Line> measured(JsonObject fields) {
+    JsonObject texts = fields.object("figures");
+    List<Line> lines = new ArrayList<>();
+    MeasuredLines.LABELS.stream()
+        .filter(label -> texts.has(label.word()))
+        .forEach(label -> lines.add(Line.of(label, Printable.visible(texts.text(label.word())))));
+    MeasuredLines.KEYS.forEach(key -> lines.add(Line.field(key, fields.get(key))));
+    return lines;
   }
 
   /** What was run. The default workload stands for clients that were the user's. */

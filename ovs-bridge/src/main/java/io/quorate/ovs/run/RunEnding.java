@@ -136,6 +136,13 @@ final class RunEnding {
       line.texts().forEach(text -> figures.put(line.label(), text));
       numbers.putAll(line.fields());
     }
+    if (workload != null && workload.isOpenLoop()) {
+      String planned =
+          figures.get(Label.LONGEST_WAIT.word()) + " from the planned time; once sent, ";
+      later.computeIfPresent(
+          Label.LONGEST_WAIT.word(),
+          (_, sent) -> measurement.requests() == 0 ? sent : planned + sent);
+    }
     figures.putAll(later);
   }
 

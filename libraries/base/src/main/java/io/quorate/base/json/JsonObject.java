@@ -20,7 +20,8 @@ public final class JsonObject {
     this.map = object;
   }
 
-  @Nullable Object get(String name) {
+  /** The value as {@link JsonText#parse} gives it; null if the field is missing. */
+  public @Nullable Object get(String name) {
     return map.get(name);
   }
 
