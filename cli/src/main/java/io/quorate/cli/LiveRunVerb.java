@@ -8,6 +8,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.YamlFile;
 import io.quorate.fabric.report.Report;
+import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.scenario.Spared;
 import io.quorate.ovs.machine.JoinedFabric;
@@ -90,7 +91,8 @@ final class LiveRunVerb implements Callable<Integer> {
   @Override
   public Integer call() {
     Scenario scenario =
-        options.read(console, fabricName, faultsName, false).bySeed().apply(building.seed());
+        Disturbed.without(
+            options.read(console, fabricName, faultsName, false).bySeed().apply(building.seed()));
     knossos.requireUsable(scenario);
     return LiveVerb.told(
         console,

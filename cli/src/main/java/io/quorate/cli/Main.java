@@ -7,6 +7,7 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.run.OtherVersionsRun;
 import io.quorate.fabric.server.ModelFailure;
 import io.quorate.ovs.process.HeapKeeper;
+import io.quorate.ovs.process.JavaCommand;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
@@ -28,6 +29,7 @@ public final class Main {
 
   public static void main(String[] args) {
     endOnFault(Thread.currentThread());
+    System.getProperties().putIfAbsent(JavaCommand.MACHINE_ID_PROPERTY, JavaCommand.MACHINE_ID);
     Thread.setDefaultUncaughtExceptionHandler(Main::endOnLackOfMemory);
     if (args.length > 0 && DAEMONS.contains(args[0])) {
       HeapKeeper.start(UNCOLLECTED_BYTES);

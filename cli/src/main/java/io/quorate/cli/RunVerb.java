@@ -65,6 +65,11 @@ final class RunVerb implements Callable<Integer> {
               + " --faults random.")
   private boolean knobs;
 
+  @Option(
+      names = "--disturb",
+      description = "Add the simulator's own random delays, as soak and --faults random do.")
+  private boolean disturb;
+
   @Mixin private SimulatorOptions options = new SimulatorOptions();
 
   @Mixin private MeasuringOptions measuring = new MeasuringOptions();
@@ -100,7 +105,8 @@ final class RunVerb implements Callable<Integer> {
           "randomizes the duration, which fixed faults may not fit",
           "add --faults random");
     }
-    Scenarios scenarios = options.read(console, fabricName, faultsName, knobs);
+    Scenarios written = options.read(console, fabricName, faultsName, knobs);
+    Scenarios scenarios = disturb ? written.disturbed() : written;
     if (knobs && !scenarios.fabric().hasPaxos()) {
       throw BadFile.whole(
           "--knobs",

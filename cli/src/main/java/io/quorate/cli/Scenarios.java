@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Scenario;
 import java.util.function.LongFunction;
 
@@ -11,6 +12,18 @@ record Scenarios(
     String fabricName,
     String faultsName,
     String settings) {
+
+  /** The same with a campaign's disturbances, which random faults have anyway. */
+  Scenarios disturbed() {
+    return faultsName.equals(ScenarioOptions.RANDOM) || !fabric.hasPaxos()
+        ? this
+        : new Scenarios(
+            fabric,
+            seed -> Disturbed.of(bySeed.apply(seed)),
+            fabricName,
+            faultsName,
+            " --disturb" + settings);
+  }
 
   /** The command that runs the scenario of a seed. */
   String command(Console console, long seed) {

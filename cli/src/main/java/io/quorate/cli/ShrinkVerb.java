@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.RealServer;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
@@ -149,7 +150,12 @@ final class ShrinkVerb implements Callable<Integer> {
 
   private Scenario simulated(LiveScenario live) {
     Scenario scenario =
-        new Scenario(live.fabric(), live.workload(), live.faults(), live.seed(), live.durationNs());
+        new Scenario(
+            live.fabric(),
+            live.workload(),
+            Disturbances.addTo(live.faults()),
+            live.seed(),
+            live.durationNs());
     RealServer real = server.read(live.workload(), null);
     if (real == null) {
       return scenario;
@@ -207,7 +213,7 @@ final class ShrinkVerb implements Callable<Integer> {
                         .formatted(
                             (System.nanoTime() - beganNs) / NS_PER_S,
                             number,
-                            scenario.faults().faults().size()));
+                            Disturbances.others(scenario.faults()).size()));
             return simulator.apply(scenario);
           },
           Objects.requireNonNullElse(

@@ -123,7 +123,7 @@ final class SoakVerb implements Callable<Integer> {
     List<Scenarios> fabrics =
         fabricNames.stream()
             .flatMap(name -> new ProjectFiles(console.home()).matching(name).stream())
-            .map(name -> options.read(console, name, faultsName, !asWritten))
+            .map(name -> options.read(console, name, faultsName, !asWritten).disturbed())
             .toList();
     try (ReportOnInterrupt _ = new ReportOnInterrupt();
         SparkDriver driver = master == null ? null : SparkDriver.start(console, master)) {

@@ -51,7 +51,7 @@ public final class SoakWorker implements UnaryOperator<String> {
             : Files.writeString(folder.resolve("faults.yaml"), task.faultFile()).toString();
     Console quiet =
         Console.of(OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), null);
-    Scenarios scenarios = options.read(quiet, fabric, faults, task.knobs());
+    Scenarios scenarios = options.read(quiet, fabric, faults, task.knobs()).disturbed();
     Budget budget =
         options.budget().withMemoryBytes(options.budget().memoryBytes() / MEMORY_SHARES);
     SoakPart part = SoakPart.run(scenarios.bySeed(), seeds, 1, budget, Soak.UNLIMITED, _ -> {});

@@ -7,6 +7,7 @@ import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.CauseText;
 import io.quorate.fabric.cause.SavedRun;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.run.Figure;
@@ -153,7 +154,7 @@ final class FailedRun {
 
   /** Many faults would only hide the story. */
   private static String describe(Shrunk shrunk) {
-    boolean areMany = shrunk.scenario().faults().faults().size() > FAULTS_SHOWN;
+    boolean areMany = Disturbances.others(shrunk.scenario().faults()).size() > FAULTS_SHOWN;
     return shrunk
         .describe()
         .lines()

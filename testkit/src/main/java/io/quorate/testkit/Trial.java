@@ -9,6 +9,7 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.FabricScenarios;
 import io.quorate.fabric.campaign.Knobs;
 import io.quorate.fabric.campaign.SoakReport;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -257,7 +258,10 @@ public final class Trial extends TrialSettings<Trial> {
               .filter(each -> each.isTimed() && each.atNs() >= longestNs)
               .mapToLong(each -> each.atNs() + longestNs)
               .reduce(longestNs, Math::max);
-      drawn = seed -> new Scenario(fabric, Workload.DEFAULT, written, seed, endNs, application);
+      drawn =
+          seed ->
+              new Scenario(
+                  fabric, Workload.DEFAULT, Disturbances.addTo(written), seed, endNs, application);
     } else if (faults && protocol != null && givenRequests.isEmpty()) {
       FabricScenarios limited =
           new FabricScenarios(fabric, Workload.DEFAULT, longestNs, application);
@@ -286,6 +290,7 @@ public final class Trial extends TrialSettings<Trial> {
   private boolean isAllowed(TimedFault timed, boolean hasChanges) {
     return switch (timed.fault()) {
       case Fault.Reconfigure _ -> faults && (protocol == null || hasChanges);
+      case Fault.Disturb _ -> true;
       case Fault.HandOver _ -> faults && protocol == null;
       case Fault.DiskLost _, Fault.DiskSetBack _, Fault.DiskForeign _, Fault.LogLost _ ->
           faults && protocol == null;

@@ -11,6 +11,7 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.campaign.Soak;
 import io.quorate.fabric.campaign.SoakReport;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
@@ -103,7 +104,7 @@ final class TrialCheck {
     requireAllOf("listed request", trial.givenRequests.size(), Figure.OPERATIONS, report);
     requireListAnswered(first, report);
     if (trial.faults && trial.schedule != null) {
-      int scheduled = first.faults().faults().size();
+      int scheduled = Disturbances.others(first.faults()).size();
       requireAllOf("fault of " + trial.schedule.getFileName(), scheduled, Figure.FAULTS, report);
     }
     requireTellingReplies(report);

@@ -1,5 +1,6 @@
 package io.quorate.testkit;
 
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.spi.ServiceModel;
@@ -58,7 +59,7 @@ public abstract sealed class TrialSettings<T extends TrialSettings<T>> permits T
 
   /** The scenario without faults, and without the random settings that can lose a request. */
   Scenario calm(Scenario drawn) {
-    return drawn.with(new FaultSchedule(List.of()));
+    return drawn.with(Disturbances.asIn(drawn.faults(), FaultSchedule.NONE));
   }
 
   String faultSource() {

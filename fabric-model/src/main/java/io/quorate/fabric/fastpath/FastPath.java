@@ -165,7 +165,7 @@ public final class FastPath {
       areTermsStale = true;
       framesAhead++;
       if (entry.program() == Programs.ON_CLIENT) {
-        awaitsVote = holds.shouldSpin();
+        awaitsVote = program.savesTime() && holds.shouldSpin();
       }
       holdEndNs = driver.nowNs() + (awaitsVote ? HOLD_NS : 0);
     }

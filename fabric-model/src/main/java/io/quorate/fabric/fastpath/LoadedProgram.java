@@ -23,6 +23,13 @@ public interface LoadedProgram {
   /** An atomic compare-and-set, across which no access to the memory moves. */
   boolean moveGate(long from, long to);
 
+  /**
+   * False where the process takes no time either, so that waiting for the program gains nothing.
+   */
+  default boolean savesTime() {
+    return true;
+  }
+
   /** Gives a run that is under way some time. */
   void awaitRun();
 

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * What the clients of a run were asked to do, and what they recorded.
  *
  * @param workload null if the clients were the user's
+ * @param startNs when the clients began
  * @param durationNs when the clients were to stop sending
  * @param endNs when the run ended, which a violation makes earlier than that
  * @param histories one for each service, with times from the run's start
@@ -19,6 +20,7 @@ public record Load(
     Fabric fabric,
     @Nullable Workload workload,
     long seed,
+    long startNs,
     long durationNs,
     long endNs,
     List<History> histories) {
@@ -33,6 +35,18 @@ public record Load(
 
   public Load {
     histories = List.copyOf(histories);
+  }
+
+  /** For clients that began at time 0. */
+  public Load(
+      Kind kind,
+      Fabric fabric,
+      @Nullable Workload workload,
+      long seed,
+      long durationNs,
+      long endNs,
+      List<History> histories) {
+    this(kind, fabric, workload, seed, 0, durationNs, endNs, histories);
   }
 
   public Measurement measure(MeasureOptions options) {

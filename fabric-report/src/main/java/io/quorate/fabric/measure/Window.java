@@ -1,9 +1,11 @@
 package io.quorate.fabric.measure;
 
+import io.quorate.fabric.Service;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.report.RunLines;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.stream.LongStream;
 
 /** The time that is measured: from the end of the warm-up to the end of the load. */
 record Window(long fromNs, long toNs) {
@@ -21,7 +23,7 @@ record Window(long fromNs, long toNs) {
             ended.accept(each.endedNs());
           });
     }
-    long startNs = 0;
+    long startNs = load.startNs();
     long endNs = Math.min(load.durationNs(), load.endNs());
     Workload workload = load.workload();
     if (planned.getCount() == 0) {
@@ -34,9 +36,30 @@ record Window(long fromNs, long toNs) {
     }
     Long givenNs = options.warmUpNs();
     long fromNs = startNs + (givenNs == null ? (endNs - startNs) / PARTS : givenNs);
+    if (givenNs == null && workload != null) {
+      fromNs = Math.max(fromNs, serversKnownNs(load, services, startNs + (endNs - startNs) / 2));
+    }
     // The default must not leave out the only requests.
     boolean hidesAll = givenNs == null && !load.isOpenLoop() && planned.getMax() < fromNs;
     return new Window(Math.min(hidesAll ? startNs : fromNs, endNs), endNs);
+  }
+
+  /**
+   * A switch holds its server's second request back for some milliseconds, to see where the first
+   * reply ends. Returns when that request was answered, or 0 if that is after the limit.
+   */
+  private static long serversKnownNs(Load load, List<RequestTimes> services, long limitNs) {
+    long knownNs = 0;
+    for (int i = 0; i < services.size(); i++) {
+      if (load.fabric().services().get(i).service().delivery() == Service.Delivery.PACKETS) {
+        LongStream.Builder ends = LongStream.builder();
+        services.get(i).forEach(each -> ends.add(each.endedNs()));
+        long secondNs =
+            ends.build().filter(each -> each <= limitNs).sorted().skip(1).findFirst().orElse(0);
+        knownNs = Math.max(knownNs, secondNs);
+      }
+    }
+    return knownNs;
   }
 
   long ns() {

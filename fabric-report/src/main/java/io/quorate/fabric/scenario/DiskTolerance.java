@@ -77,7 +77,8 @@ public final class DiskTolerance {
           Fault.Duplication _,
           Fault.HandOver _,
           Fault.OfHost _,
-          Fault.Servers _ ->
+          Fault.Servers _,
+          Fault.Disturb _ ->
           false;
       case Fault.OfLink on ->
           fabric.switchLinks().stream().anyMatch(each -> each.name().equals(on.link()));

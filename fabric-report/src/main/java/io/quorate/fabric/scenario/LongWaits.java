@@ -143,7 +143,7 @@ public final class LongWaits {
    * can express, such as a machine's silence.
    */
   private void mark(long timeNs, String description, @Nullable Fault fault, boolean begins) {
-    if (fault instanceof Fault.Servers) {
+    if (fault instanceof Fault.Servers || fault instanceof Fault.Disturb) {
       return;
     }
     WaitCauses.Period before = periods.lastEntry().getValue();

@@ -26,10 +26,17 @@ public final class InterpretedProgram implements LoadedProgram {
       ByteBuffer.allocate(Bytecode.MEMORY_BYTES).order(ByteOrder.LITTLE_ENDIAN);
   private final ArrayDeque<byte[]> journal = new ArrayDeque<>();
   private final Runnable awaited;
+  private final boolean savesTime;
 
   /** {@code awaited} must let the run proceed that is inside the gate. */
-  public InterpretedProgram(Runnable awaited) {
+  public InterpretedProgram(Runnable awaited, boolean savesTime) {
     this.awaited = awaited;
+    this.savesTime = savesTime;
+  }
+
+  @Override
+  public boolean savesTime() {
+    return savesTime;
   }
 
   /** A run on a tagged frame, which it may change, and lengthen to {@code bytesMax}. */

@@ -8,6 +8,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.nemesis.Coverage;
 import io.quorate.fabric.nemesis.Nemesis;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Rehearsal;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.swarm.DrawnServers;
@@ -118,7 +119,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
    */
   public Scenario lasting(long seed) {
     Scenario calm = Knobs.tight(fabric, workload, seed, Math.ceilDiv(durationNs, 2), application);
-    return withClock(LastingService.of(calm));
+    return Disturbed.of(withClock(LastingService.of(calm)));
   }
 
   SeedRun draw(long seed) {
@@ -127,7 +128,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
     }
     if (hasSickMinority(seed)) {
       Scenario calm = Knobs.tight(fabric, workload, seed, durationNs, application);
-      return new SeedRun(withClock(Knobs.withServers(SickMinority.of(calm))), null);
+      return new SeedRun(Disturbed.of(withClock(Knobs.withServers(SickMinority.of(calm)))), null);
     }
     if (!isAimed(seed)) {
       Scenario drawn = Knobs.drawn(fabric, workload, seed, durationNs, application);

@@ -14,6 +14,7 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.swarm.DrawnServers;
 import io.quorate.fabric.swarm.Swarm;
@@ -149,9 +150,8 @@ public final class Knobs {
             fabric, workload, application instanceof RealServer real ? real.processesMin() : 1);
     long lengthNs = knobs.lengthNs(durationNs);
     FaultSchedule faults = Swarm.drawFor(application, turned, random.split("faults"), lengthNs);
-    return withServers(
-        knobs.withDatagrams(
-            new Scenario(turned, paced, faults, seed, lengthNs, application), workload));
+    Scenario drawn = new Scenario(turned, paced, faults, seed, lengthNs, application);
+    return Disturbed.of(withServers(knobs.withDatagrams(drawn, workload)));
   }
 
   /** The scenario with the kind of servers that its seed draws. */

@@ -282,7 +282,7 @@ public final class NodeScenarios {
       case Fault.Reconfigure(int _, Change.Whole whole) ->
           whole.phase1() == Change.DEFAULT && whole.phase2() == Change.DEFAULT;
       case Fault.FlowWipe _, Fault.DataPlaneDown _, Fault.ControllerCut _ -> true;
-      case Fault.Messages _, Fault.OfHost _, Fault.Servers _ -> false;
+      case Fault.Messages _, Fault.OfHost _, Fault.Servers _, Fault.Disturb _ -> false;
       case Fault.ControllerDelay _, Fault.Reload _ -> false;
     };
   }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.campaign;
 
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.PlayedFaults;
@@ -40,7 +41,7 @@ record SeedReport(
   static SeedReport of(Scenario scenario, RunResult result, long elapsedNs) {
     List<Fault> begun = begun(scenario, result);
     Map<Figure, Long> figures = new TreeMap<>(result.counts());
-    long leftOut = (long) scenario.faults().faults().size() - begun.size();
+    long leftOut = (long) Disturbances.others(scenario.faults()).size() - begun.size();
     if (leftOut > 0) {
       figures.put(Figure.FAULTS_LEFT_OUT, leftOut);
     }

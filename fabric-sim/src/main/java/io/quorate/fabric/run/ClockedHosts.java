@@ -301,7 +301,7 @@ final class ClockedHosts {
   }
 
   private boolean getsTick(long timerNs) {
-    boolean gets = timerNs <= lastTimerNs(context.scenario.durationNs());
+    boolean gets = timerNs <= lastTimerNs(context.clientsStart.loadEndNs());
     latestTimerNs = Math.max(latestTimerNs, gets ? timerNs : 0);
     return gets;
   }

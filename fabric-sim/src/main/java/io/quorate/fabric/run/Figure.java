@@ -95,6 +95,10 @@ public enum Figure {
   EVENTS("simulator events"),
   /** Virtual time at the end, nanoseconds. */
   END_NS("virtual time at the end (ns)"),
+  /** Virtual time at which the clients began, if they waited for the start of a group. */
+  LOAD_START_NS("virtual time at which the clients began (ns)"),
+  /** Virtual time of the healing after such a wait, which may be later than the duration. */
+  LOAD_END_NS("virtual time at which the load ended (ns)"),
   /** Virtual time from healing until the last answer came, nanoseconds; 0 if none was pending. */
   DRAIN_NS("virtual time from healing to the last answer (ns)"),
   /** Virtual time from the last answer until all replicas had caught up, nanoseconds. */

@@ -55,7 +55,8 @@ public final class MeasuredRuns {
             scenario.fabric(),
             scenario.workload(),
             scenario.seed(),
-            scenario.durationNs(),
+            counts.getOrDefault(Figure.LOAD_START_NS, 0L),
+            counts.getOrDefault(Figure.LOAD_END_NS, scenario.durationNs()),
             counts.getOrDefault(Figure.END_NS, 0L),
             services.stream().map(ServiceVerdict::history).toList())
         .measure(options(counts));

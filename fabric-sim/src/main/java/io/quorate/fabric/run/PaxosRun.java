@@ -54,6 +54,11 @@ final class PaxosRun implements Simulation {
   }
 
   @Override
+  public long loadEndNs(long durationNs) {
+    return context.clientsStart.loadEndNs();
+  }
+
+  @Override
   public boolean load(RunLoop loop, long untilNs) {
     if (isDone()) {
       return false;
@@ -291,7 +296,7 @@ final class PaxosRun implements Simulation {
   public Progress.Status status() {
     return new Progress.Status(
         context.simulator.nowNs(),
-        context.scenario.durationNs(),
+        context.clientsStart.loadEndNs(),
         context.counts().answered(),
         slots(),
         (int) elections(),

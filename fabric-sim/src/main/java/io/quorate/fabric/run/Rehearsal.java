@@ -2,6 +2,7 @@ package io.quorate.fabric.run;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
@@ -33,8 +34,8 @@ public final class Rehearsal {
 
   /** Starts the fabric, the clients and the scenario's own faults. */
   public Rehearsal(Scenario scenario) {
-    this.scenario = scenario;
-    this.context = new RunContext(expectingFaults(scenario), Outputs.NONE);
+    this.scenario = Disturbed.without(scenario);
+    this.context = new RunContext(Disturbed.of(expectingFaults(scenario)), Outputs.NONE);
     this.run = new PaxosRun(context);
     this.steps =
         new StepRecorder(
@@ -155,7 +156,7 @@ public final class Rehearsal {
     return new Scenario(
         scenario.fabric(),
         scenario.workload(),
-        FaultSchedule.inOrder(faults),
+        Disturbances.addTo(FaultSchedule.inOrder(faults)),
         scenario.seed(),
         endNs,
         scenario.application());
@@ -192,14 +193,14 @@ public final class Rehearsal {
     return !run.isViolated()
         && !(scenario.application() instanceof OwnMachine)
         && !scenario.fabric().hasNetwork()
-        && !whole.faults().faults().isEmpty()
+        && !Disturbances.others(whole.faults()).isEmpty()
         && whole.faults().faults().stream().allMatch(TimedFault::isTimed)
         && run.fitsInto(whole.durationNs());
   }
 
   RunResult goOn(Budget budget) {
     Scenario whole = result();
-    context.scenario = whole;
+    context.scenario = Disturbed.without(whole);
     context.faults.closeAt(whole.durationNs());
     context.serviceRuns.getFirst().watch.steps = null;
     runUntil(() -> false, whole.durationNs());

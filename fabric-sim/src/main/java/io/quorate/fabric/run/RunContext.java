@@ -13,6 +13,7 @@ import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.GroupRoles;
 import io.quorate.fabric.fault.RoleResolver;
@@ -64,12 +65,16 @@ import org.jspecify.annotations.Nullable;
 final class RunContext {
 
   private static final int ROUNDS_MIN = 8;
-  private static final long SERVER_POLL_NS = 1_000_000;
-  private static final int EARLY_CLIENTS_ONE_IN = 8;
 
   /** A rehearsal that goes on as the run replaces its faults and its duration. */
   Scenario scenario;
 
+  /**
+   * True if the schedule asks for delays that no file names. {@link #scenario} lacks that entry.
+   */
+  final boolean hasDisturbances;
+
+  final ClientsStart clientsStart = new ClientsStart(this);
   final Simulator simulator = new Simulator();
   final Setbacks setbacks = new Setbacks();
   final Saturation saturation = new Saturation(this);
@@ -107,11 +112,12 @@ final class RunContext {
   /**
    * @throws io.quorate.fabric.file.BadFile if a flow in the fabric file is wrong
    */
-  RunContext(Scenario scenario, Outputs outputs) {
-    this.scenario = scenario;
+  RunContext(Scenario given, Outputs outputs) {
+    this.scenario = Disturbed.without(given);
+    this.hasDisturbances = Disturbances.areIn(given.faults());
     this.outputs = outputs;
     this.clocks =
-        scenario.faults().faults().isEmpty()
+        isPlain()
             ? new WallClocks(simulator, 0)
             : WallClocks.skewed(simulator, new SeededRandom(scenario.seed()).split("wall clocks"));
     Supplier<? extends OrderingProtocol> protocols = scenario.application().protocol();
@@ -153,7 +159,9 @@ final class RunContext {
             fabric::reconfigure,
             recorded(outputs.capture()));
     faults.resolveRolesBy(new RoleResolver(scenario.fabric(), scenario.seed(), this::roles));
-    fabric.disturbFastPaths(() -> this.faults.begunCount() > 0);
+    if (hasDisturbances) {
+      fabric.disturb(() -> this.faults.begunCount() > 0);
+    }
     // Campaigns draw runs that are shorter than the usual round.
     long roundNs = Math.min(NetworkChecks.ROUND_NS, scenario.durationNs() / ROUNDS_MIN);
     this.networkChecks = network == null ? null : new NetworkChecks(network, faults, roundNs);
@@ -169,9 +177,13 @@ final class RunContext {
     return run.watch.leaders().roles(run.members(), run.watch.changes().newest());
   }
 
-  /** A run without faults is plain, and so is a user's protocol, which never runs live. */
+  private boolean isPlain() {
+    return !hasDisturbances || scenario.faults().faults().isEmpty();
+  }
+
+  /** A user's protocol never runs live, so its processes are always plain. */
   private ProcessOptions processOptions() {
-    return scenario.faults().faults().isEmpty() || protocol != null
+    return isPlain() || protocol != null
         ? ProcessOptions.PLAIN
         : ProcessOptions.of(scenario.seed());
   }
@@ -235,25 +247,7 @@ final class RunContext {
       network.powerOn();
     }
     faults.schedule(scenario.faults());
-    startClients();
-  }
-
-  /**
-   * The log drops what comes before its first tick, and a short run would spend its time on the
-   * timeout. So the clients of a real server wait up to two heartbeats for that server's start, in
-   * most runs.
-   */
-  private void startClients() {
-    PaxosGroup group = scenario.fabric().group();
-    if (scenario.workload().listed() == null
-        && new SeededRandom(scenario.seed()).split("early clients").nextInt(EARLY_CLIENTS_ONE_IN)
-            != 0
-        && simulator.nowNs() < 2 * group.tickNs() * group.heartbeatTicks()
-        && realServers().stream().anyMatch(each -> each.steps() == 0)) {
-      simulator.after(SERVER_POLL_NS, this::startClients);
-    } else {
-      serviceRuns.forEach(each -> each.clients.forEach(ClientProcesses::start));
-    }
+    clientsStart.begin();
   }
 
   private void watchLanes(Outputs outputs) {
@@ -375,7 +369,7 @@ final class RunContext {
     return serviceRuns.stream()
         .flatMap(each -> each.clients.stream())
         .mapToLong(ClientProcesses::lastRequestNs)
-        .reduce(scenario.durationNs(), Math::max);
+        .reduce(clientsStart.loadEndNs(), Math::max);
   }
 
   /** As above, or the last answer to an open loop, whose backlog may take any time. */

@@ -166,6 +166,7 @@ final class RunEvaluator {
     RealServerRuns.addFigures(context, verdicts, figures);
     figures.put(Figure.EVENTS, context.simulator.eventCount());
     figures.put(Figure.END_NS, context.simulator.nowNs());
+    context.clientsStart.addFigures(figures);
     long lastNs = verdicts.stream().mapToLong(each -> lastAnswerNs(each.history())).max().orElse(0);
     figures.put(Figure.DRAIN_NS, Math.max(0, lastNs - context.drainingSinceNs()));
     figures.put(Figure.CATCH_UP_NS, Math.max(0, caughtUpNs - drainedNs));

@@ -30,8 +30,8 @@ final class RunLoop {
         () -> {
           simulation.start();
           boolean hasMoreLoad = true;
-          while (hasMoreLoad && goesOn() && nowNs() < durationNs) {
-            hasMoreLoad = simulation.load(this, durationNs);
+          while (hasMoreLoad && goesOn() && nowNs() < simulation.loadEndNs(durationNs)) {
+            hasMoreLoad = simulation.load(this, simulation.loadEndNs(durationNs));
           }
           simulation.recover(this);
         },

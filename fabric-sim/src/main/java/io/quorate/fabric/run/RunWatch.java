@@ -444,6 +444,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
           Fault.Partition _,
           Fault.DataPlaneDown _,
           Fault.Servers _,
+          Fault.Disturb _,
           Fault.Reload _ ->
           note("", TraceEvent.Kind.FAULT, before + fault.describe());
     }

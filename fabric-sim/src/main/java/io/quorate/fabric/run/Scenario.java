@@ -83,6 +83,6 @@ public record Scenario(
         ProvidedController.isIn(fabric)
             ? ProvidedController.of(fabric).faults(fabric, random, durationNs)
             : Swarm.drawFor(application, fabric, random, durationNs);
-    return new Scenario(fabric, workload, faults, seed, durationNs, application);
+    return Disturbed.of(new Scenario(fabric, workload, faults, seed, durationNs, application));
   }
 }

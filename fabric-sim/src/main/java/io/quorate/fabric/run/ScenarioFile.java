@@ -62,6 +62,9 @@ final class ScenarioFile {
 
   private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{16}");
 
+  /** The versions that disturbed every run, and did not say so in its schedule. */
+  private static final Pattern ALWAYS_DISTURBED = Pattern.compile("0\\.[1-7]\\.");
+
   private ScenarioFile() {}
 
   static String write(Scenario scenario, RunResult result) {
@@ -142,7 +145,9 @@ final class ScenarioFile {
     if (listed != null) {
       scenario = scenario.with(workload.listing(RequestListText.read(listed, scenario)));
     }
-    return new RunDirectory.Recorded(scenario, digest(fields), version);
+    boolean isDisturbed = ALWAYS_DISTURBED.matcher(version).lookingAt();
+    return new RunDirectory.Recorded(
+        isDisturbed ? Disturbed.of(scenario) : scenario, digest(fields), version);
   }
 
   /** Nodes and switches have different faults, so neither can repeat a run of the other. */

@@ -9,7 +9,9 @@ import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.client.ClientProcesses;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.PlayedFaults;
+import io.quorate.fabric.file.Units;
 import io.quorate.fabric.measure.MeasuredLines;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.real.RealCopies;
@@ -128,9 +130,7 @@ public final class SimulatedReport {
         result.services().stream()
             .map(ServiceVerdict::outcome)
             .reduce(outcome(result.outcome(), result.counts()), RunOutcome::worse);
-    double seconds = result.count(Figure.END_NS) / NS_PER_S;
-    String how =
-        String.format(Locale.ROOT, "seed %d, %.1f s of virtual time", scenario.seed(), seconds);
+    String how = "seed " + scenario.seed() + ", " + load();
     String digest = result.digestText();
     return Report.indented(
             outcome,
@@ -150,6 +150,17 @@ public final class SimulatedReport {
         .plus(histories())
         .plus(line(Label.DIGEST, digest + " over {events} events").with("digest", digest))
         .plus(Line.field("drops", result.drops()));
+  }
+
+  /** The run goes on after the load, for its checks. */
+  private String load() {
+    long startNs = result.count(Figure.LOAD_START_NS);
+    boolean isMoved = result.count(Figure.LOAD_END_NS) > scenario.durationNs();
+    long endNs = result.count(Figure.END_NS);
+    return Units.time(scenario.durationNs())
+        + " of virtual time"
+        + (isMoved ? " after a start of " + Units.time(startNs) : "")
+        + (endNs < scenario.durationNs() ? ", ended after " + ms(endNs) + " ms" : "");
   }
 
   private Line cost() {
@@ -191,7 +202,7 @@ public final class SimulatedReport {
     return RunLines.leftOut(
             hasClients ? RunLines.requests(scenario.workload(), scenario.fabric()) : 0,
             result.count(Figure.OPERATIONS),
-            scenario.faults().faults().size(),
+            Disturbances.others(scenario.faults()).size(),
             result.count(Figure.FAULTS))
         .when(held());
   }

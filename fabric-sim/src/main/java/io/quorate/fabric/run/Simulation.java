@@ -12,6 +12,11 @@ interface Simulation extends AutoCloseable {
   /** Powers everything on, and schedules the faults. */
   void start();
 
+  /** When the load ends, as far as that is known by now. */
+  default long loadEndNs(long durationNs) {
+    return durationNs;
+  }
+
   /**
    * Runs one step under load and faults, at most until this time, and checks what is due then.
    *

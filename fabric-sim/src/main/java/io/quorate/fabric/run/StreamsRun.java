@@ -85,8 +85,8 @@ final class StreamsRun {
   private OddClients.Dialled dial(HostNode host, ClientStream.Handler handler, int parity) {
     int port = FIRST_PORT + 2 * connections++ % PORTS + parity;
     SeededRandom own = random.split("connection/" + connections);
-    int bufferBytes =
-        (BUFFER_BYTES_MIN << own.nextInt(BUFFER_SCALES)) + context.scenario.workload().valueBytes();
+    int scale = context.hasDisturbances ? own.nextInt(BUFFER_SCALES) : BUFFER_SCALES - 1;
+    int bufferBytes = (BUFFER_BYTES_MIN << scale) + context.scenario.workload().valueBytes();
     Conversation conversation = checks.watch(host.host(), port, handler::requestName);
     context.requests.connected(SessionId.ofPacket(host.ipv4(), port), handler::requestName);
     return new OddClients.Dialled(

@@ -4,6 +4,7 @@ import io.quorate.base.text.Printable;
 import io.quorate.check.history.History;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.run.Figure;
@@ -33,7 +34,7 @@ public record Shrunk(
 
   /** A line of figures, then one line for each fault and, if they are few, each request. */
   public String describe() {
-    List<TimedFault> faults = scenario.faults().faults();
+    List<TimedFault> faults = Disturbances.others(scenario.faults());
     StringBuilder text = new StringBuilder();
     text.append(
         "%s, %s by %s, %s, %s of load"

@@ -4,6 +4,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.nemesis.Coverage;
 import io.quorate.fabric.nemesis.Nemesis;
+import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Scenario;
 
 /**
@@ -35,7 +36,7 @@ final class SingleTactics {
       }
       Scenario calm =
           Perturbations.reseeded(original.with(FaultSchedule.NONE), original.seed() + i);
-      Scenario aimed = Nemesis.aim(calm, 1, coverage);
+      Scenario aimed = Disturbed.without(Nemesis.aim(calm, 1, coverage));
       failures += faults(aimed) < faults(search.best()) && search.acceptIfFailing(aimed) ? 1 : 0;
     }
   }

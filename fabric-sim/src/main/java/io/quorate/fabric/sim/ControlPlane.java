@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.operate.Rollout;
 import io.quorate.fabric.plan.FlowBook;
 import io.quorate.fabric.plan.Participants;
+import io.quorate.fabric.plan.SteeringEdges;
 import io.quorate.fabric.switchcontrol.FlowReconciler;
 import io.quorate.fabric.switchcontrol.FlowUpdate;
 import io.quorate.fabric.time.EventTarget;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,6 +144,12 @@ final class ControlPlane implements SwitchControl {
       reconfiguring = true;
       after(RECONFIGURE_NS, this::announceParticipants);
     }
+  }
+
+  boolean pointsTo(int serviceIndex, int node) {
+    List<String> edges = SteeringEdges.of(fabric.perService().get(serviceIndex));
+    return Stream.concat(participants.get(serviceIndex).members().stream(), edges.stream())
+        .allMatch(each -> agent(each).tables.pointsTo(serviceIndex, node));
   }
 
   boolean isChanging(int serviceIndex) {

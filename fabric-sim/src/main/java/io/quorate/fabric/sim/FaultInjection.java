@@ -2,6 +2,7 @@ package io.quorate.fabric.sim;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TopologyChange;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.Moment;
@@ -185,7 +186,7 @@ public final class FaultInjection implements EventTarget {
         .takeWhile(fault -> !(fault instanceof Fault.Reload))
         .filter(fault -> roles == null || !roles.hasRoles(fault))
         .forEach(this::checkNames);
-    for (TimedFault timed : schedule.faults()) {
+    for (TimedFault timed : Disturbances.others(schedule)) {
       Entry entry = new Entry(scheduled.size(), timed);
       scheduled.add(entry);
       entries.add(entry);
@@ -413,7 +414,7 @@ public final class FaultInjection implements EventTarget {
       case Fault.HostCrash(String host) -> server(host).crash(on);
       case Fault.HostPause(String host) -> server(host).pause(on);
       case Fault.HostReboot(String host) -> server(host).restart();
-      case Fault.Servers _ -> {} // The run has built its servers so.
+      case Fault.Servers _, Fault.Disturb _ -> {} // The run was built so.
       case Fault.LinkDown(String link) -> carrier(cable(link), !on);
       case Fault.Partition partition -> partition(partition, on);
       case Fault.Loss(String link, double p) -> impair(link, new Impairment.Loss(p), on);
@@ -495,7 +496,7 @@ public final class FaultInjection implements EventTarget {
       case Fault.OfLink each -> cable(each.link());
       case Fault.HandOver(String to) -> condition(to);
       case Fault.Messages messages -> members(messages).forEach(this::condition);
-      case Fault.Servers _ -> {}
+      case Fault.Servers _, Fault.Disturb _ -> {}
       // The operator of the group knows its members.
       case Fault.Partition _, Fault.Reconfigure _, Fault.DataPlaneDown _, Fault.Reload _ -> {}
     }

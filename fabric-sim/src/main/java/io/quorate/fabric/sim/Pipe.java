@@ -31,10 +31,18 @@ final class Pipe {
   private final SwitchNode edge;
   private final LatencyDraw latency;
   private final ArrayDeque<Flight> flights = new ArrayDeque<>();
+  private final boolean cuts;
   private boolean isScheduled;
   private boolean isHeld;
 
-  Pipe(Simulator simulator, SeededRandom random, Cable cable, FabricNode from, SwitchNode edge) {
+  Pipe(
+      Simulator simulator,
+      SeededRandom random,
+      Cable cable,
+      FabricNode from,
+      SwitchNode edge,
+      boolean cuts) {
+    this.cuts = cuts;
     this.simulator = simulator;
     this.random = random;
     this.link = cable.link();
@@ -44,14 +52,14 @@ final class Pipe {
     this.latency = LatencyDraw.of(link.latency(), random);
   }
 
-  /** Sends bytes, which arrive in pieces of any length. */
+  /** Sends bytes. In a disturbed run they arrive in pieces of any length, with gaps. */
   void send(byte[] bytes, Consumer<byte[]> arrival) {
     for (int at = 0; at < bytes.length; ) {
       int most = Math.min(PIECE_BYTES_MAX, bytes.length - at);
-      int length = random.nextInt(CUT_ONE_IN) == 0 ? 1 + random.nextInt(most) : most;
+      int length = cuts && random.nextInt(CUT_ONE_IN) == 0 ? 1 + random.nextInt(most) : most;
       byte[] piece = Arrays.copyOfRange(bytes, at, at + length);
       long wireNs = link.bitsPerSecond() <= 0 ? 0 : 8_000_000_000L * length / link.bitsPerSecond();
-      add(wireNs + (at == 0 ? 0 : random.nextLong(GAP_NS)), () -> arrival.accept(piece));
+      add(wireNs + (at == 0 || !cuts ? 0 : random.nextLong(GAP_NS)), () -> arrival.accept(piece));
       at += length;
     }
   }

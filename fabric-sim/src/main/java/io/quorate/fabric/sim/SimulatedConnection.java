@@ -79,8 +79,8 @@ public final class SimulatedConnection implements WatchedStream {
     this.instance = edge.instances().get(serviceIndex);
     this.handler = handler;
     this.watcher = watcher;
-    this.up = new Pipe(simulator, random, cable, host, edge);
-    this.down = new Pipe(simulator, random, cable, edge, edge);
+    this.up = new Pipe(simulator, random, cable, host, edge, fabric.isDisturbed());
+    this.down = new Pipe(simulator, random, cable, edge, edge, fabric.isDisturbed());
     this.socket = new Socket(bufferBytes);
     up.signal(socket::accept);
   }

@@ -52,7 +52,8 @@ public final class SimulatedFabric {
   private final SimulatedKeeper.Settings hostSettings;
   private final SwitchControl control;
 
-  private BooleanSupplier isDisturbed = () -> false;
+  /** Null in a run that measures. */
+  private @Nullable BooleanSupplier races;
 
   /** Null in a plain network. */
   private @Nullable ControlPlane plane;
@@ -225,7 +226,8 @@ public final class SimulatedFabric {
         watcher,
         options.mayLoadProgram(random.split("switch/" + name + "/kernel")),
         new SimulatedFastPath.Disturbance(
-            () -> isDisturbed.getAsBoolean(),
+            this::isDisturbed,
+            () -> races != null && races.getAsBoolean(),
             random.split("switch/" + name + "/fast/" + serviceIndex)));
   }
 
@@ -321,9 +323,20 @@ public final class SimulatedFabric {
     readers.forEach(ProtocolReaders::start);
   }
 
-  /** While this holds, fast paths race with their processes; otherwise neither takes any time. */
-  public void disturbFastPaths(BooleanSupplier condition) {
-    isDisturbed = condition;
+  /** Turns on the delays that no file names. While the condition holds, fast paths race too. */
+  public void disturb(BooleanSupplier condition) {
+    races = condition;
+  }
+
+  boolean isDisturbed() {
+    return races != null;
+  }
+
+  /**
+   * True if every switch that follows the leader of a service's group sends requests to this node.
+   */
+  public boolean pointsTo(int serviceIndex, int node) {
+    return plane != null && plane.pointsTo(serviceIndex, node);
   }
 
   /** Passes every cable to the watcher: those that are there, and those that a reload adds. */

@@ -33,8 +33,12 @@ final class SimulatedFastPath {
   /** Above a round trip between neighbours, so that votes come back meanwhile. */
   private static final long DELAY_NS_MAX = 400_000;
 
-  /** When the program and the process are disturbed, and by what chance. */
-  record Disturbance(BooleanSupplier isOn, RandomGenerator random) {
+  /**
+   * When the program and the process are disturbed, and by what chance.
+   *
+   * @param holdsCopies false in a run that measures, where no copy of a proposal waits for a vote
+   */
+  record Disturbance(BooleanSupplier holdsCopies, BooleanSupplier isOn, RandomGenerator random) {
     boolean strikes() {
       return isOn.getAsBoolean() && random.nextInt(DISTURBED_ONE_IN) == 0;
     }
@@ -47,7 +51,7 @@ final class SimulatedFastPath {
   private final SimulatedProcess process;
   private final SwitchWatcher watcher;
   private final Disturbance disturbance;
-  private final InterpretedProgram program = new InterpretedProgram(this::resume);
+  private final InterpretedProgram program;
 
   /** Frames that the program has passed, and the process has yet to read. */
   private final ArrayDeque<Arrival> passed = new ArrayDeque<>();
@@ -65,6 +69,7 @@ final class SimulatedFastPath {
     this.process = process;
     this.watcher = watcher;
     this.disturbance = disturbance;
+    this.program = new InterpretedProgram(this::resume, disturbance.holdsCopies().getAsBoolean());
     instance.logic().runBehind(program);
   }
 

@@ -57,6 +57,11 @@ final class SimulatedTables {
     Arrays.fill(pointers, null);
   }
 
+  boolean pointsTo(int serviceIndex, int leader) {
+    Pointer pointer = pointers[serviceIndex];
+    return pointer != null && pointer.leader() == leader;
+  }
+
   boolean areLost() {
     return installed == null;
   }

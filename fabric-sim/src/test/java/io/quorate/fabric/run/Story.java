@@ -19,7 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scenario, told line by line:
+ * A scenario with the disturbances of a campaign, told line by line:
  *
  * <pre>
  *   scenario("wan-three").lasting("2s").at("500ms", "crash: S1", "for: 1s").isFine();
@@ -106,7 +106,7 @@ final class Story {
       schedule =
           FaultFile.parse(TextFile.of("story.yaml", text.getBytes(StandardCharsets.UTF_8)), fabric);
     }
-    return new Scenario(fabric, Workload.parse(workload), schedule, seed, durationNs);
+    return Disturbed.of(new Scenario(fabric, Workload.parse(workload), schedule, seed, durationNs));
   }
 
   RunResult run() {
@@ -151,7 +151,7 @@ final class Story {
   @Override
   public String toString() {
     Scenario scenario = scenario();
-    return "./quorate run %s --seed %d --workload %s --duration %dms --faults FILE, with\n%s"
+    return "./quorate run %s --seed %d --workload %s --duration %dms --disturb --faults FILE, with\n%s"
         .formatted(
             fabric.name(),
             seed,

@@ -38,7 +38,7 @@ final class WayToLeaderStoriesTest {
 
     RunResult result = run(fabric, "clients=1,think=20ms,timeout=1s", "", 1_000 * MS);
 
-    assertThat(result.latency().p50Ns() / 1_000).isEqualTo(4_020);
+    assertThat(latenciesUs(result, 0, 1_000 * MS)).containsOnly(4_020);
   }
 
   @Test
@@ -74,7 +74,7 @@ final class WayToLeaderStoriesTest {
     RunResult result =
         run(pod(delivery, VOLATILE + ", leader: " + leader), "clients=1,think=0", "", 50 * MS);
 
-    assertThat(result.latency().p50Ns() / 1_000).isEqualTo(expectedUs);
+    assertThat(latenciesUs(result, 10 * MS, 50 * MS)).containsOnly(expectedUs);
   }
 
   @Test

@@ -341,7 +341,7 @@ class SwarmProperties {
       case Fault.FlowWipe(String node) -> List.of(node);
       case Fault.Reboot(String node) -> List.of(node);
       case Fault.HandOver(String to) -> List.of(to);
-      case Fault.Reconfigure _, Fault.Reload _, Fault.Servers _ -> List.of();
+      case Fault.Reconfigure _, Fault.Reload _, Fault.Servers _, Fault.Disturb _ -> List.of();
       case Fault.ClockRate(String node, double _) -> List.of(node);
       case Fault.DiskFull(String node) -> List.of(node);
       case Fault.LogTorn(String node) -> List.of(node);

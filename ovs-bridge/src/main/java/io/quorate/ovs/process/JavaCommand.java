@@ -11,6 +11,11 @@ import java.util.stream.Stream;
 /** Builds commands that run another main class with this JVM and class path. */
 public final class JavaCommand {
 
+  /** Only part of channel ids; Netty warns if a namespace has no hardware address for it. */
+  public static final String MACHINE_ID_PROPERTY = "io.netty.machineId";
+
+  public static final String MACHINE_ID = "02:00:00:00:00:01";
+
   /** Options of this process that its children have too: assertions, and a quicker start. */
   private static final List<String> INHERITED = List.of("-ea", "-XX:AOTCache=", "-Xlog:");
 
@@ -110,8 +115,7 @@ public final class JavaCommand {
     command.add("-XX:+UseSerialGC");
     command.addAll(compilers);
     command.add(heap);
-    // Only part of channel ids; Netty warns if a namespace has no hardware address for it.
-    command.add("-Dio.netty.machineId=02:00:00:00:00:01");
+    command.add("-D" + MACHINE_ID_PROPERTY + "=" + MACHINE_ID);
     command.add("--enable-native-access=ALL-UNNAMED");
     command.addAll(WARNINGS_TO_STDERR);
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

@@ -1,6 +1,7 @@
 package io.quorate.ovs.run;
 
 import io.quorate.fabric.Link;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
@@ -35,18 +36,19 @@ public final class PlayableFaults {
 
   /** Returns the schedule, or throws {@link BadFile} for its first fault that cannot be played. */
   public FaultSchedule require(FaultSchedule schedule) {
-    for (TimedFault timed : schedule.faults()) {
+    for (TimedFault timed : Disturbances.others(schedule)) {
       Optional<Refusal> refusal = refusal(timed);
       if (refusal.isPresent()) {
         throw BadFile.whole(
             "fault \"" + timed.describe() + "\"", refusal.get().problem, refusal.get().remedy);
       }
     }
-    return schedule;
+    return Disturbances.removeFrom(schedule);
   }
 
   /** What can be played of a drawn schedule; the logger gets a line about the rest. */
-  public FaultSchedule among(FaultSchedule drawn, Consumer<String> logger) {
+  public FaultSchedule among(FaultSchedule schedule, Consumer<String> logger) {
+    FaultSchedule drawn = Disturbances.removeFrom(schedule);
     List<TimedFault> kept =
         drawn.faults().stream()
             .filter(each -> refusal(each).isEmpty() && !needsRestart(each.fault()))

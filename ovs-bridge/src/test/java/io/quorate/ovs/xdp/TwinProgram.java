@@ -15,7 +15,7 @@ final class TwinProgram implements LoadedProgram {
   static final int XDP_PASS = 2;
   static final int XDP_TX = 3;
 
-  private final InterpretedProgram interpreted = new InterpretedProgram(() -> fail("no run"));
+  private final InterpretedProgram interpreted = new InterpretedProgram(() -> fail("no run"), true);
   private final ArrayDeque<byte[]> journal = new ArrayDeque<>();
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(2_048);
   private final KernelProgram kernel;

@@ -132,6 +132,26 @@ public sealed interface Fault {
     }
   }
 
+  /** The simulator adds random delays of its own to the whole run; see {@link Disturbances}. */
+  record Disturb() implements AtOnce {
+    static Fault read(FaultNames names, Entry entry) {
+      if (!entry.word(ALL).equals(ALL)) {
+        throw entry.bad("a run is disturbed as a whole", "write disturb: all");
+      }
+      return new Disturb();
+    }
+
+    @Override
+    public String settings() {
+      return ALL;
+    }
+
+    @Override
+    public String target() {
+      return ALL;
+    }
+  }
+
   /** The link loses carrier; both ends see the port go down. */
   record LinkDown(String link) implements OfLink {
     static Fault read(FaultNames names, Entry entry) {

@@ -52,6 +52,7 @@ public final class FaultKinds {
           new Kind("messages", Fault.Messages.class, MessagesReader::read),
           ofDisk("disk-foreign", Fault.DiskForeign.class, Fault.DiskForeign::new),
           new Kind("servers", Fault.Servers.class, ServerHabit::read),
+          new Kind("disturb", Fault.Disturb.class, Fault.Disturb::read),
           ofHost("crash", Fault.HostCrash.class, Fault.HostCrash::new),
           ofHost("pause", Fault.HostPause.class, Fault.HostPause::new),
           ofHost("reboot", Fault.HostReboot.class, Fault.HostReboot::new));

@@ -94,6 +94,9 @@ final class FaultReader {
    *   <dt>{@code servers}
    *   <dd>{@code {at: 0s, servers: own}} gives all servers a habit for the whole run. Simulated
    *       hosts only.
+   *   <dt>{@code disturb}
+   *   <dd>{@code {at: 0s, disturb: all}} lets the simulator add the random delays of a campaign.
+   *       Live fabrics have their own, and pass over it.
    *   <dt>{@code hand-over}
    *   <dd>{@code {to: S2}} asks the leader to hand over to that member.
    *   <dt>{@code reconfigure}
@@ -167,6 +170,9 @@ final class FaultReader {
     Fault fault = FaultKinds.read(kind, names, fields.need(kind, EXAMPLE));
     if (fault instanceof Fault.Servers && (after != null || atNs != 0)) {
       throw at.bad("servers have their habits for the whole run", "write at: 0s");
+    }
+    if (fault instanceof Fault.Disturb && (after != null || atNs != 0)) {
+      throw at.bad("a run is disturbed as a whole", "write at: 0s");
     }
     Entry duration = fields.get("for");
     Entry end = fields.get("until");

@@ -35,7 +35,12 @@ final class FaultTargets {
           whole.learners().equals(whole.acceptors())
               ? whole.acceptors()
               : joined(List.of(whole.acceptors(), whole.learners()));
-      case Fault.OfHost _, Fault.Servers _, Fault.DataPlaneDown _, Fault.Reload _ -> List.of();
+      case Fault.OfHost _,
+          Fault.Servers _,
+          Fault.Disturb _,
+          Fault.DataPlaneDown _,
+          Fault.Reload _ ->
+          List.of();
     };
   }
 
@@ -79,7 +84,11 @@ final class FaultTargets {
           changing(change, names)
               .filter(_ -> areMembers(names, group))
               .map(each -> new Fault.Reconfigure(group, each));
-      case Fault.OfHost _, Fault.Servers _, Fault.DataPlaneDown _, Fault.Reload _ ->
+      case Fault.OfHost _,
+          Fault.Servers _,
+          Fault.Disturb _,
+          Fault.DataPlaneDown _,
+          Fault.Reload _ ->
           Optional.of(fault);
     };
   }

@@ -18,7 +18,7 @@ public record PlayedFaults(FaultSchedule written, List<TimedFault> played) {
 
   /** Derives the faults that were really injected from a simulated run's recorded events. */
   public static PlayedFaults of(FaultSchedule written, List<TimedMoment> moments) {
-    List<TimedFault> played = new ArrayList<>(written.faults());
+    List<TimedFault> played = new ArrayList<>(Disturbances.others(written));
     for (TimedMoment each : moments) {
       if (each.moment() instanceof Moment.Resolved(int place, TimedFault fault)) {
         played.set(place, fault);
@@ -32,9 +32,9 @@ public record PlayedFaults(FaultSchedule written, List<TimedFault> played) {
    * simulator, this schedule reproduces the run.
    */
   public FaultSchedule schedule() {
-    return played.equals(written.faults())
+    return played.equals(Disturbances.others(written))
         ? written
-        : FaultSchedule.keeping(FaultSchedule.inOrder(played).faults());
+        : Disturbances.asIn(written, FaultSchedule.keeping(FaultSchedule.inOrder(played).faults()));
   }
 
   /**
@@ -43,8 +43,9 @@ public record PlayedFaults(FaultSchedule written, List<TimedFault> played) {
    */
   public List<String> describe(Fabric fabric) {
     List<String> lines = new ArrayList<>();
+    List<TimedFault> faults = Disturbances.others(written);
     for (int place = 0; place < played.size(); place++) {
-      TimedFault before = written.faults().get(place);
+      TimedFault before = faults.get(place);
       TimedFault after = played.get(place);
       long waitedNs = after.atNs() - before.atNs();
       boolean hasHit = !after.fault().equals(before.fault());

@@ -1,0 +1,27 @@
+package io.quorate.fabric.run;
+
+import io.quorate.fabric.app.OwnMachine;
+import io.quorate.fabric.fault.Disturbances;
+
+/** Turns a run that measures into a run of a campaign, and back. */
+public final class Disturbed {
+  private Disturbed() {}
+
+  /** Only Paxos in switches has disturbances that a schedule must name. */
+  public static Scenario of(Scenario scenario) {
+    boolean isInSwitches =
+        scenario.fabric().hasPaxos()
+            && !ProvidedController.isIn(scenario.fabric())
+            && !(scenario.application() instanceof OwnMachine);
+    return isInSwitches ? scenario.with(Disturbances.addTo(scenario.faults())) : scenario;
+  }
+
+  public static Scenario without(Scenario scenario) {
+    return scenario.with(Disturbances.removeFrom(scenario.faults()));
+  }
+
+  /** The scenario, disturbed if {@code model} is. */
+  public static Scenario like(Scenario model, Scenario scenario) {
+    return scenario.with(Disturbances.asIn(model.faults(), scenario.faults()));
+  }
+}
