@@ -39,6 +39,7 @@
     <module>libraries/fabric-description</module>
     <module>libraries/switch-apps</module>
     <module>libraries/service-hosts</module>
+    <module>libraries/plots</module>
     <module>services/paxos-store</module>
     <module>services/store-sim</module>
     <module>services/controller</module>
@@ -58,6 +59,8 @@
       Clojure              by which checkers speaks to Knossos; optional, so nobody gets it from us. Knossos itself
                            comes by -Pknossos, or by the launcher (tools/knossos): Maven Central does not carry it.
       picocli              the command line.
+      Lets-Plot            draws the command's plots as SVG. JFreeChart and XChart need installed fonts; it needs none.
+                           It brings Kotlin's standard library and kotlin-logging. No library of ours depends on it.
       JUnit Jupiter, AssertJ   tests. JUnit's launcher and its reports, for the workers of ./test.
       jqwik                property-based tests. PINNED at 1.9.3: versions from 1.10 on carry a clause of
                            their author's about AI agents. We respect it by not using them: leave jqwik out of
@@ -103,6 +106,9 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <jackson.version>2.23.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
+    <lets-plot.version>4.1.0</lets-plot.version>
+    <kotlin.version>2.4.21</kotlin.version>
+    <kotlin-logging.version>3.0.5</kotlin-logging.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <clojure.version>1.12.7</clojure.version>
     <knossos.version>0.3.15</knossos.version>

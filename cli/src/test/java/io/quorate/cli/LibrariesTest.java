@@ -29,6 +29,7 @@ final class LibrariesTest {
   private static final List<String> NO_LIBRARIES =
       List.of(
           "cli",
+          "plots",
           "store-sim",
           "controller-sim",
           "controller-redis",
