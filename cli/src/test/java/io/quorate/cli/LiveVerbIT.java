@@ -2,6 +2,8 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.check.history.History;
+import io.quorate.check.history.HistoryReader;
 import io.quorate.fixture.Patience;
 import io.quorate.fixture.Programs;
 import io.quorate.ovs.KeptLogs;
@@ -12,6 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -79,6 +83,67 @@ final class LiveVerbIT {
     assertThat(live("down", "wan-thre").err()).contains("running: " + FABRIC);
     assertThat(live("down").out()).isEqualTo("live: " + FABRIC + " is gone\n");
     assertThat(root.resolve("live/" + FABRIC)).doesNotExist();
+  }
+
+  @Test
+  @Tag("long")
+  void theFiguresAreThoseOfAllClientHostsAndAReplayHasThemToo()
+      throws IOException, InterruptedException {
+    Path fabric =
+        Files.writeString(
+            root.resolve("fabric.yaml"),
+            """
+            fabric: near-and-far
+            service: {delivery: state machine}
+            switches: [E, A, B, C]
+            hosts: [{client: near, on: A}, {client: far, on: E}]
+            links: [{between: [E, A], latency: 20ms}, {between: [A, B]}, {between: [A, C]}]
+            paxos: {members: [A, B, C], durability: volatile, heartbeat: 50 ticks, election: 2000..4000 ticks}
+            """);
+    Path out = root.resolve("run");
+    String load = "--workload=kv:clients=1,think=2ms,reads=0,timeout=1s";
+
+    Invocation run =
+        live(
+            "run",
+            fabric.toString(),
+            load,
+            "--duration=3s",
+            "--warm-up=0s",
+            "--json",
+            "--out=" + out);
+
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    History history = HistoryReader.read(out.resolve("history.jsonl"));
+    long[] tookNs =
+        IntStream.range(0, history.size())
+            .mapToObj(history::operation)
+            .filter(each -> each.invokedNs() <= 3_000_000_000L)
+            .mapToLong(each -> each.returnedNs() - each.invokedNs())
+            .sorted()
+            .toArray();
+    Map<String, String> expected =
+        Map.of(
+            "/answered",
+            "" + history.size(),
+            "/latency-ns/p50",
+            "" + tookNs[(tookNs.length - 1) / 2]);
+    assertThat(JsonValues.of(run.out()))
+        .containsAllEntriesOf(expected)
+        .containsKey("/figures/latency");
+    assertThat(JsonValues.of(Invocation.of("replay", out, "--json").out()))
+        .containsAllEntriesOf(expected);
+  }
+
+  @Test
+  @Tag("long")
+  void clientsOfferARate() throws IOException, InterruptedException {
+    Invocation run = live("run", file(), "--workload=kv:rate=200", "--duration=2s");
+
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    assertThat(run.field("offered"))
+        .matches("(1[7-9]|2[0-2])\\d requests a second; sent late by .*");
+    assertThat(run.field("latency")).contains("from the planned time");
   }
 
   @Test

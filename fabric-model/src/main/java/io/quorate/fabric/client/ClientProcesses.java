@@ -271,8 +271,9 @@ public final class ClientProcesses {
   public void start() {
     if (pool != null) {
       pool.start();
+    } else {
+      processes.forEach(ClosedLoopClient::start);
     }
-    processes.forEach(ClosedLoopClient::start);
   }
 
   /**

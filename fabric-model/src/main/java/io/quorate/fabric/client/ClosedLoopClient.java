@@ -281,7 +281,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     pending = null;
     answeredCount++;
     retryTimeout.answered(nowNs - invokedNs, sends);
-    if (pool != null) {
+    if (pool != null && sends == 1) {
       pool.answered(sentNs);
     }
     log(Kind.REPLY, answer);

@@ -77,6 +77,7 @@ final class ProcessPool implements EventTarget {
     return lastEndNs;
   }
 
+  /** Call only for a request that was sent once; otherwise the time is ambiguous. */
   void answered(long sentNs) {
     lastAnswerNs = agenda.nowNs();
     newestAnsweredNs = Math.max(newestAnsweredNs, sentNs);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.file.BadFile;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,17 @@ class WorkloadTest {
     assertThat(Workload.parse(Workload.DEFAULT.toString())).isEqualTo(Workload.DEFAULT);
   }
 
+  @Test
+  void a_rate_takes_the_place_of_the_pause_and_survives_copies() {
+    Workload workload = Workload.parse("kv:rate=20000");
+    assertThat(workload.toString())
+        .contains("clients=4096", ",rate=20000,")
+        .doesNotContain("think");
+    assertThat(Workload.parse(workload.toString())).isEqualTo(workload);
+    assertThat(workload.withSharing(2).listing(List.of()).rate()).isEqualTo(20_000);
+    assertThat(Workload.DEFAULT.toString()).contains(",think=1ms,").doesNotContain("rate");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -73,6 +85,11 @@ class WorkloadTest {
         "kv:keys=9999999999999|keys is out of range",
         "kv:puts=0,appends=0,cas=0,deletes=0|puts, appends, cas and deletes are all 0",
         "kv:timeout=2s,timeout-max=1s|timeout-max is out of range",
+        "kv:rate=0|rate is out of range; write a value from 1 to 10000000",
+        "kv:rate=99999999999|rate is out of range",
+        "kv:rate=10,think=0|leave out rate or think",
+        "kv:rate=10,clients=4097|clients is out of range; write a value from 1 to 4096",
+        "kv:clients=1001|clients is out of range; write a value from 1 to 1000",
         "kv:sharing=0|sharing is out of range",
         "kv:bytes=1001|bytes is out of range",
       })

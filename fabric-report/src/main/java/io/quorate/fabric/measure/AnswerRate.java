@@ -42,18 +42,16 @@ final class AnswerRate {
   static double ofOpenLoop(List<RequestTimes> services, Window window) {
     double rate = 0;
     for (RequestTimes service : services) {
-      Map<Integer, LongSummaryStatistics> roundTrips = new TreeMap<>();
+      Map<Integer, Long> answers = new TreeMap<>();
       service.forEach(
           each -> {
             if (each.isAnswered() && window.hasAnswer(each.endedNs())) {
-              roundTrips
-                  .computeIfAbsent(each.host(), _ -> new LongSummaryStatistics())
-                  .accept(each.endedNs() - each.sentNs());
+              answers.merge(each.host(), 1L, Long::sum);
             }
           });
-      for (LongSummaryStatistics each : roundTrips.values()) {
-        long fromNs = Math.clamp(each.getMin(), window.fromNs(), window.toNs() - 1);
-        rate += new Window(fromNs, window.toNs()).perSecond(each.getCount());
+      for (Map.Entry<Integer, Long> host : service.earliestAnswersNs().entrySet()) {
+        long count = answers.getOrDefault(host.getKey(), 0L);
+        rate += count == 0 ? 0 : window.from(host.getValue()).perSecond(count);
       }
     }
     return rate;

@@ -64,18 +64,10 @@ final class OpenLoop {
 
   /** Until each host can have an answer, a backlog grows without any overload. */
   private static Window afterFirstRoundTrips(List<RequestTimes> services, Window window) {
-    long fromNs = window.fromNs();
-    for (RequestTimes service : services) {
-      Map<Integer, Long> roundTripsNs = new TreeMap<>();
-      service.forEach(
-          each -> {
-            if (each.isAnswered()) {
-              roundTripsNs.merge(each.host(), each.endedNs() - each.sentNs(), Math::min);
-            }
-          });
-      fromNs = roundTripsNs.values().stream().reduce(fromNs, Math::max);
-    }
-    return new Window(Math.min(fromNs, window.toNs()), window.toNs());
+    return window.from(
+        services.stream()
+            .flatMap(each -> each.earliestAnswersNs().values().stream())
+            .reduce(0L, Math::max));
   }
 
   private void sent(Request request, HostState host) {

@@ -87,6 +87,18 @@ final class RequestTimes {
     return new Schedule(arrivals, first.invokedNs() - arrivals.nextNs());
   }
 
+  /** By host, the load's start plus its shortest round trip. */
+  Map<Integer, Long> earliestAnswersNs() {
+    Map<Integer, Long> timesNs = new TreeMap<>();
+    forEach(
+        each -> {
+          if (each.isAnswered()) {
+            timesNs.merge(each.host(), load.startNs() + each.endedNs() - each.sentNs(), Math::min);
+          }
+        });
+    return timesNs;
+  }
+
   /** Only in an open loop. */
   OfferedRate offer() {
     Workload workload = load.workload();

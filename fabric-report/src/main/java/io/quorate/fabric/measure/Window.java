@@ -62,6 +62,11 @@ record Window(long fromNs, long toNs) {
     return knownNs;
   }
 
+  /** The part of this window from a time on; not empty unless this window is. */
+  Window from(long timeNs) {
+    return new Window(Math.max(fromNs, Math.min(timeNs, toNs - 1)), toNs);
+  }
+
   long ns() {
     return toNs - fromNs;
   }

@@ -77,7 +77,8 @@ final class RunTest {
     Scenario brief = scenario("", 1);
 
     assertThat(Summary.text(brief, run(brief)))
-        .contains("latency        no answers", "healing        no request was pending");
+        .contains(
+            "measured       nothing: no request is known", "healing        no request was pending");
   }
 
   @Test

@@ -74,6 +74,13 @@ public final class ProcessCommands {
     return command;
   }
 
+  /** The clients. With a lower priority than the fabric's, their own delays would be measured. */
+  public static List<String> clients(Object... arguments) {
+    List<String> command = new ArrayList<>(Shell.URGENT);
+    command.addAll(role(1024, LiveMain.CLIENTS, arguments));
+    return command;
+  }
+
   /** A process in a session of its own, so that it outlives the terminal that started it. */
   public static List<String> daemon(int heapMiB, String role, Object... arguments) {
     List<String> command = role(heapMiB, role, arguments);

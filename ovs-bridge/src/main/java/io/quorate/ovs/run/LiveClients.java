@@ -5,7 +5,6 @@ import io.quorate.base.json.JsonText;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Workload;
 import io.quorate.ovs.host.ClientStatus;
-import io.quorate.ovs.launch.LiveMain;
 import io.quorate.ovs.launch.ProcessCommands;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.Deployment;
@@ -46,8 +45,7 @@ final class LiveClients implements LiveLoad.Clients {
     command.add(SystemPrograms.ofThisProcess().demand("nsenter").toString());
     command.addAll(List.of("--net=" + live.switchNamespace(), "--"));
     command.addAll(
-        ProcessCommands.daemon(
-            1024, LiveMain.CLIENTS, live.runDirectory(), workload, service, seed, directory));
+        ProcessCommands.clients(live.runDirectory(), workload, service, seed, directory));
     try {
       this.process =
           new ProcessBuilder(command)
