@@ -1,9 +1,9 @@
-"""Opens what release 0.6.0 has stored. If a test fails, users lose their data: fix the code, and keep the stored files.
+"""Opens what releases have stored. If a test fails, users lose their data: fix the code, and keep the stored files.
 
 `QUORATE=LAUNCHER test_released.py store` makes such files with another release, in the current folder.
+Run it under `env -i`, because the files hold the environment.
 """
 
-import contextlib
 import os
 import socket
 import sys
@@ -16,12 +16,32 @@ from redis_fabric import DATA, HOSTS, Client
 from test_images import SMALL_LOG, blue_redis
 
 STORED = fabric.ROOT / "cli/src/test/resources/data-of-0.6.0"
+STORED_0_7 = STORED.with_name("data-of-0.7.0")
+LISTEN = ("127.0.0.1", 6379)
+HOME = Path("/run/journal-server")
 RELEASE = str(fabric.ROOT / "cli/target/d1913ee9/quorate")
 
 
 def start_journal_server() -> None:
     fabric.run("cc", "-O1", "-pthread", "-o", "server", STORED / "server.c")
     fabric.up("--criu", "none", server="exec ./server")
+
+
+def enter_home() -> None:
+    """A data folder stores the servers' working directory, so its path is the same on every machine."""
+    fabric.empty_run_folder()
+    HOME.mkdir()
+    fabric.run("mount", "-t", "tmpfs", "none", HOME)
+    os.chdir(HOME)
+    fabric.run("cc", "-O1", "-pthread", "-o", "server", STORED / "server.c")
+    fabric.run("cp", STORED_0_7 / "serve", "serve")
+
+
+def start_with(setting: str, *options: str) -> None:
+    """The server finds the setting in its environment, and in a file outside its folder."""
+    Path("settings").write_text(setting + "\n")
+    with mock.patch.dict(os.environ, SETTING=setting):
+        fabric.up("--criu", "none", "--listen", LISTEN[1], *options, server="exec ./serve")
 
 
 def journal() -> str:
@@ -37,21 +57,58 @@ def ask_together(clients: list[socket.socket]) -> list[str]:
     return [each.recv(300).decode() for each in clients]
 
 
-def store() -> None:
-    fabric.empty_run_folder()
-    start_journal_server()
+def ruling_bytes() -> int:
+    return sum(each.stat().st_size for each in fabric.host_files("h1").glob("rulings1-*"))
+
+
+def ask_in_all_ways() -> None:
+    """Leaves joined segments, joined datagrams, a long request, clients of --listen and a ruling in the log."""
     clients = [fabric.client_socket(kind) for kind in (socket.SOCK_STREAM, socket.SOCK_DGRAM) for _ in range(8)]
-    replies = [line for _ in range(3) for line in ask_together(clients)]
-    with fabric.client_socket() as fatal, contextlib.suppress(ConnectionResetError):
-        fatal.sendall(b"abort\n")
-        fatal.recv(1)
+    for port in (40_001, 40_002):
+        clients.append(socket.socket(type=socket.SOCK_DGRAM))
+        clients[-1].bind((LISTEN[0], port))
+        clients[-1].settimeout(fabric.PATIENCE_SECONDS)
+        clients[-1].connect(LISTEN)
+    for _ in range(4):
+        ask_together(clients)
+    clients[8].sendall(b"long\n" + bytes(3000))
+    clients[8].recv(300)
+    before = ruling_bytes()
+    clients[8].sendall(b"abort\n")
+    fabric.until(lambda: ruling_bytes() > before)
     fabric.until(fabric.are_all_in_step)
-    replies += ask_together(clients)
-    text = journal()
-    assert sorted(replies) == sorted(text.splitlines(keepends=True))
-    Path("replies.txt").write_text(text)
+    ask_together(clients)
+
+
+def stop_and_copy(name: str) -> None:
+    """Leaves out the copies of programs and libraries, which are large and fit only one system."""
+    Path(f"{name}.txt").write_text(journal())
     fabric.live("stop")
-    fabric.run("tar", "--sparse", "--numeric-owner", "--exclude=data/logs/*", "-czf", "data.tar.gz", DATA.name)
+    fabric.run("cp", "-a", "--sparse=always", DATA, name)
+    for link in Path(name).glob("kept/outside1-*/*.path"):
+        if link.readlink().name != "settings":
+            link.with_suffix("").unlink()
+            link.unlink()
+
+
+def unpack(name: str) -> str:
+    """Makes a stored folder the fabric's data, and returns the journal that its servers had."""
+    enter_home()
+    fabric.run("tar", "--warning=no-timestamp", "-xf", STORED_0_7 / "data.tar.xz")
+    fabric.run("mv", name, DATA)
+    return Path(f"{name}.txt").read_text()
+
+
+def store() -> None:
+    enter_home()
+    start_with("first", "--data-in-files")
+    ask_in_all_ways()
+    stop_and_copy("before-restart")
+    start_with("second")
+    ask_in_all_ways()
+    stop_and_copy("after-restart")
+    options = ("--sparse", "--numeric-owner", "--format=posix", "--exclude=logs/*")
+    fabric.run("tar", *options, "-cJf", DATA.with_suffix(".tar.xz"), *sorted(Path().glob("*-restart*")))
 
 
 class Released(unittest.TestCase):
@@ -64,11 +121,27 @@ class Released(unittest.TestCase):
         fabric.run("tar", "--warning=no-timestamp", "-xf", STORED / "data.tar.gz")
         replies = (STORED / "replies.txt").read_text()
         start_journal_server()
+        self.assert_goes_on(replies)
+
+    def assert_goes_on(self, replies: str) -> None:
         self.assertEqual(journal(), replies)
         with fabric.client_socket() as client:
             replies += ask_together([client])[0]
         fabric.crash("h1")
         self.assertEqual(journal(), replies)
+
+    def test_before_restart(self) -> None:
+        """The release stored the servers' files at its stop, so new servers start from them with today's settings."""
+        replies = unpack("before-restart")
+        start_with("third", "--data-in-files")
+        self.assert_goes_on(replies + replies.splitlines(keepends=True)[0].replace("first", "third"))
+
+    def test_after_restart(self) -> None:
+        """The log is replayed on the stored files, with the stored environment and the copy of the settings."""
+        replies = unpack("after-restart")
+        start_with("third")
+        self.assertIn("/settings", fabric.live("status"))
+        self.assert_goes_on(replies)
 
     def test_images(self) -> None:
         """An image fits only one kind of processor, so the release makes the images here."""

@@ -8,13 +8,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Starts fabrics from what release 0.6.0 has stored. */
+/** Starts fabrics from what releases 0.6.0 and 0.7.0 have stored. */
 final class ReleasedDataIT extends BesideMininet {
 
   @Test
   void aStoredFolderRebuildsItsServers() throws IOException, InterruptedException {
     Till.assumeRealServers();
     python(CASES.resolve("test_released.py"), "Released.test_folder");
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(strings = {"before", "after"})
+  void aFolderWithARestartFromFilesGoesOn(String when) throws IOException, InterruptedException {
+    Till.assumeRealServers();
+    python(CASES.resolve("test_released.py"), "Released.test_" + when + "_restart");
   }
 
   @Tag("long")

@@ -1,0 +1,116 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.check.history.HistoryReader;
+import io.quorate.check.history.HistoryWriter;
+import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.run.SavedServer;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Opens whole run directories of release 0.7.0: a simulated run, one with Redis, and a live run.
+ */
+@Tag("slow")
+final class ReleasedRunsTest {
+
+  @TempDir private static Path runs = Path.of("");
+
+  @BeforeAll
+  static void unpack() throws IOException {
+    Path archive = Invocation.ROOT.resolve("cli/src/test/resources/runs-of-0.7.0.zip");
+    try (FileSystem zip = FileSystems.newFileSystem(archive);
+        Stream<Path> files = Files.walk(zip.getPath("/"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Path copy = runs.resolve(file.toString().substring(1));
+        Files.createDirectories(copy.getParent());
+        Files.copy(file, copy);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"simulated, 24", "with-server, 8", "live, 24"})
+  void everyCommandOpensTheRun(String name, int operations, @TempDir Path out) {
+    Path run = runs.resolve(name);
+    Invocation check = Invocation.of("check", run);
+    Invocation trace = Invocation.of("trace", run, "--width", 200);
+    Invocation view = Invocation.of("view", run, "--out", out.resolve("view.html"));
+
+    assertThat(List.of(check, trace, view, Invocation.of("explain", run)))
+        .allSatisfy(each -> assertThat(each.exitCode()).as(each.out() + each.err()).isZero());
+    assertThat(check.out()).contains("an order explains all " + operations + " operations");
+    assertThat(trace.out()).contains("ACCEPT");
+    assertThat(out.resolve("view.html")).isNotEmptyFile();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"simulated", "with-server", "live"})
+  void aHistoryOfFormat2LosesNothing(String name) throws IOException {
+    Path edn = runs.resolve(name).resolve("history.edn");
+    Path json = runs.resolve(name).resolve("history.jsonl");
+    StringWriter asEdn = new StringWriter();
+    StringWriter asJson = new StringWriter();
+
+    HistoryWriter.writeJsonLines(HistoryReader.read(edn), asJson);
+    HistoryWriter.writeEdn(HistoryReader.read(json), asEdn);
+
+    assertThat(asEdn.toString()).contains(":quorate-claim").isEqualTo(Files.readString(edn));
+    assertThat(asJson.toString()).isEqualTo(Files.readString(json));
+  }
+
+  @Test
+  void aStoredClaimIsStillChecked(@TempDir Path out) throws IOException {
+    String stored = Files.readString(runs.resolve("live/history.edn"));
+    Path wrong = out.resolve("history.edn");
+    Files.writeString(wrong, stored.replace("[\"new\" \"c1.0/2\"]", "[\"new\" \"other\"]"));
+
+    assertThat(Invocation.of("check", wrong).exitCode()).isEqualTo(ExitCode.VIOLATION);
+  }
+
+  @Test
+  void theLiveRunReplaysToItsRecordedDigests() {
+    Invocation replay = Invocation.of("replay", runs.resolve("live"));
+
+    assertThat(replay.field("replay"))
+        .isEqualTo("4 logs, 13350 inputs, 11 digests, all the same as recorded");
+    assertThat(replay.exitCode()).isZero();
+  }
+
+  /** Another version may give another digest. */
+  @Test
+  void theSimulatedRunRunsAgain() {
+    Invocation replay = Invocation.of("replay", runs.resolve("simulated"));
+
+    assertThat(replay.field("operations")).startsWith("24 made, 24 answered");
+    assertThat(replay.field("history")).isEqualTo("linearizable");
+    assertThat(replay.exitCode()).isIn(ExitCode.FINE, ExitCode.UNKNOWN);
+  }
+
+  @Test
+  void aServerOfFormat2HasTheOptionsOfItsStart() {
+    SavedServer saved = Objects.requireNonNull(SavedServer.of(runs.resolve("with-server")));
+
+    assertThat(saved.command()).isEqualTo("./serve");
+    assertThat(saved.start().timeout()).hasSeconds(90);
+    assertThat(saved.start().ignoresSeccomp()).isFalse();
+    assertThat(saved.workload()).isEqualTo(Protocol.REDIS);
+    assertThat(saved.isTcp()).isTrue();
+    assertThat(saved.version().files()).containsEntry("serve", "9e9d44cb");
+  }
+}
