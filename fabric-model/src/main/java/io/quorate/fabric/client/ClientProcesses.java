@@ -66,6 +66,7 @@ public final class ClientProcesses {
                 agenda,
                 offer.arrivals(random, place, firstNumber / many),
                 offer.processesMax(),
+                new RetryBudget(workload.timeoutNs()),
                 () -> add(processes.size()))
             : null;
     this.newProcess =

@@ -185,10 +185,10 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
       }
     } else if (pending == null || stopped || code != requestId) {
       // The timer is obsolete.
-    } else if (pool != null && pool.graceNs(sentNs, timeoutNs) > 0) {
-      agenda.after(pool.graceNs(sentNs, timeoutNs), this, requestId, null);
     } else if (!pending.mayRepeat() || sends >= channel.sendsMax()) {
       lost(requestId, "no answer");
+    } else if (pool != null && !pool.retries().takeRetry(sentNs, agenda.nowNs())) {
+      agenda.after(workload.timeoutNs(), this, requestId, null);
     } else {
       timeoutNs = retryTimeout.next();
       log(Kind.RETRY, pending.command());
@@ -281,8 +281,8 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
     pending = null;
     answeredCount++;
     retryTimeout.answered(nowNs - invokedNs, sends);
-    if (pool != null && sends == 1) {
-      pool.answered(sentNs);
+    if (pool != null) {
+      pool.retries().answered(sentNs, sends, nowNs);
     }
     log(Kind.REPLY, answer);
     refusedCount += requests.answered(answer, records.history(), process, nowNs) ? 0 : 1;

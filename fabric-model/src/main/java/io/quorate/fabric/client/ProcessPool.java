@@ -22,6 +22,7 @@ final class ProcessPool implements EventTarget {
   private final Agenda agenda;
   private final OfferedRate.Arrivals arrivals;
   private final int processesMax;
+  private final RetryBudget retries;
   private final Supplier<ClosedLoopClient> newProcess;
 
   /** The process that was used last comes first, which keeps the sessions in use few. */
@@ -30,11 +31,6 @@ final class ProcessPool implements EventTarget {
   private int processes;
   private long originNs;
   private long lastEndNs;
-  private long lastAnswerNs = Long.MIN_VALUE;
-
-  /** The latest time at which a request that has an answer was sent. */
-  private long newestAnsweredNs = Long.MIN_VALUE;
-
   private boolean hasSent;
   private boolean isTimerSet;
   private boolean isStopped;
@@ -43,10 +39,12 @@ final class ProcessPool implements EventTarget {
       Agenda agenda,
       OfferedRate.Arrivals arrivals,
       int processesMax,
+      RetryBudget retries,
       Supplier<ClosedLoopClient> newProcess) {
     this.agenda = agenda;
     this.arrivals = arrivals;
     this.processesMax = processesMax;
+    this.retries = retries;
     this.newProcess = newProcess;
   }
 
@@ -77,19 +75,8 @@ final class ProcessPool implements EventTarget {
     return lastEndNs;
   }
 
-  /** Call only for a request that was sent once; otherwise the time is ambiguous. */
-  void answered(long sentNs) {
-    lastAnswerNs = agenda.nowNs();
-    newestAnsweredNs = Math.max(newestAnsweredNs, sentNs);
-  }
-
-  /**
-   * How much longer a request that has timed out should wait. While only older requests are being
-   * answered, it is in a queue and not lost, and its retry would lengthen that queue.
-   */
-  long graceNs(long sentNs, long timeoutNs) {
-    boolean isQueued = lastAnswerNs > sentNs && newestAnsweredNs < sentNs;
-    return isQueued ? Math.max(0, lastAnswerNs + timeoutNs - agenda.nowNs()) : 0;
+  RetryBudget retries() {
+    return retries;
   }
 
   /** Takes back a process whose request has ended. */

@@ -73,7 +73,7 @@ class OfferedRateStoriesTest {
 
   @Test
   void aDistantServiceGetsTheWholeRate() {
-    Scenario scenario = scenario(star("40ms", "0us"), "kv:rate=15000,reads=0,timeout=1s", 200);
+    Scenario scenario = scenario(star("40ms", "0us"), "kv:rate=15000,reads=0", 200);
 
     Measurement of = measured(scenario);
 
@@ -109,6 +109,21 @@ class OfferedRateStoriesTest {
     assertThat(result.latency().p90Ns()).isEqualTo(of.latencyNs(90));
     assertThat(of.isOverloaded()).as("the backlog is gone at the end").isFalse();
     assertThat(Summary.text(scenario, result)).contains("waited because all 2 processes");
+  }
+
+  @Test
+  void aStalledServiceIsNotFloodedWithRetries() {
+    Fabric fabric = star("100us", "0us");
+    Scenario scenario =
+        scenario(fabric, "kv:rate=2000,reads=0", 500)
+            .with(TestFabrics.faults("faults: [{at: 200ms, link-down: E-C, for: 300ms}]", fabric));
+
+    RunResult result = run(scenario);
+
+    assertThat(result.count(Figure.ANSWERED)).isEqualTo(result.count(Figure.OPERATIONS));
+    assertThat(result.count(Figure.RETRIES))
+        .as("about one for each lost request")
+        .isBetween(500L, 750L);
   }
 
   @Test

@@ -64,6 +64,17 @@ class ClientProcessesTest {
   }
 
   @Test
+  void an_open_loop_uses_the_processes_that_it_has_reserved() {
+    ClientProcesses client = client("kv:rate=10000000,clients=8,requests=100");
+    client.reserve(4);
+    client.start();
+    lan.run(SECOND_NS);
+    assertThat(client.counts().answered()).isEqualTo(100);
+    assertThat(history.history().events().stream().map(each -> each.process()).distinct())
+        .hasSize(8);
+  }
+
+  @Test
   void processes_ask_and_are_answered_until_they_are_drained() {
     ClientProcesses client = client("kv:clients=3,think=100us");
     client.start();
