@@ -425,5 +425,45 @@ class Faults(Network):
         self.play("rough-weather", "6s")
 
 
+class Baselines(Network):
+    """The service on hosts that the attachment adds."""
+
+    ROLES = "--switches s2,s3,s4 --clients h1 "
+
+    def latencies_ns(self) -> tuple[int, int]:
+        """The last run's median, and that of a simulation of the fabric file that it has saved."""
+        simulated = command("run", self.directory / "fabric.yaml", "--duration", "200ms", "--no-out", "--json")
+        self.assertEqual(simulated.returncode, 0, simulated.stderr)
+        live = json.loads((self.directory / "live.json").read_text())
+        return live["latency-ns"]["p50"], json.loads(simulated.stdout)["latency-ns"]["p50"]
+
+    def test_a_member_is_one_link_further_out(self) -> None:
+        self.network(LinearTopo(4))
+        for baseline, links in ("switches", 8), ("hosts", 12), ("unreplicated", 6), ("unreplicated-switch", 4):
+            self.verdict(f"{self.ROLES} --link-delay 10ms --baseline {baseline}", "2s")
+            live_ns, simulated_ns = self.latencies_ns()
+            self.assertEqual(simulated_ns // 10_000_000, links, baseline)
+            self.assertGreaterEqual(live_ns, links * 10_000_000, baseline)
+
+    def test_the_leader_fails_among_switches_with_several_hosts_or_none(self) -> None:
+        self.network(TreeTopo(2, 3))
+        crash = self.faults("at: 1s, crash: leader, for: 1s")
+        self.assertIn("crash s1-host", self.verdict(f"--switches s1,s2,s3 --baseline hosts {crash}", "3s"))
+
+    def test_clean_removes_the_shaped_links_and_hosts(self) -> None:
+        self.network(LinearTopo(4), link=partial(TCLink, bw=10))
+        before = state()
+        self.assertIn("leave out --own-servers", self.refusal("--baseline hosts --own-servers"))
+        attach = self.attach("--baseline", "hosts")
+        self.assertIn("s2-host", bridges())
+        for end in "q-s2.u", "q-s2.d":
+            self.assertIn("rate 10Mbit", shell(f"tc class show dev {end}"))
+        attach.kill()
+        attach.wait()
+        self.assertEqual(command("attach", "--clean").returncode, 0)
+        self.assertEqual(state(), before)
+        self.assertNotIn("sleep infinity", shell("ps -eo args"))
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -59,10 +59,13 @@ final class AttachChoices {
   private String state() {
     return group.durability() == Durability.DURABLE
         ? "state on disk"
-        : "state in memory (--durable)";
+        : "state in memory" + (fabric.baseline().isReplicated() ? " (--durable)" : "");
   }
 
   private String limit() {
+    if (!fabric.baseline().isReplicated()) {
+      return "";
+    }
     return switch (group.acceptors().size()) {
       case 1 -> "with one replica, the service stops while it is down; three survive one failure";
       case 2 ->

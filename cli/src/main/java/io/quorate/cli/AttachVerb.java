@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
@@ -13,6 +14,7 @@ import io.quorate.ovs.run.PlayableFaults;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AttachOptions;
 import io.quorate.ovs.topology.AttachedRoot;
+import io.quorate.ovs.topology.AttachedVariant;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.UpOptions;
 import io.quorate.paxos.Durability;
@@ -47,6 +49,7 @@ final class AttachVerb implements Callable<Integer> {
   private static final int PORT = 7_000;
   private static final long ELECTION_NS_MIN = 10_000_000;
   private static final long ELECTION_NS_MAX = 10_000_000_000L;
+  private static final long LINK_DELAY_NS_MAX = 100_000_000;
 
   private final Console console;
 
@@ -137,6 +140,17 @@ final class AttachVerb implements Callable<Integer> {
               + " Default: the replica's process sends them.")
   private boolean fastPath;
 
+  @Option(
+      names = "--link-delay",
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description =
+          "Add this one-way delay to every link that the service uses, also without netem. The"
+              + " saved fabric file includes it. Default: none.")
+  private long linkDelayNs;
+
+  @Mixin private BaselineOption baseline = new BaselineOption();
+
   @Mixin private RawPortOption rawPort = new RawPortOption();
 
   @Option(
@@ -221,7 +235,29 @@ final class AttachVerb implements Callable<Integer> {
         service == null ? PORT : Integer.parseInt(service.substring(colon + 1)),
         durable || run.drawsFaults() ? Durability.DURABLE : Durability.VOLATILE,
         Objects.requireNonNullElse(electionNs, 0L),
-        cache);
+        cache,
+        variant());
+  }
+
+  private AttachedVariant variant() {
+    if (linkDelayNs > LINK_DELAY_NS_MAX) {
+      throw BadFile.whole(
+          "--link-delay " + Units.time(linkDelayNs),
+          "is out of range",
+          "write at most " + Units.time(LINK_DELAY_NS_MAX));
+    }
+    if (linkDelayNs > 0 && cache) {
+      throw BadFile.whole(
+          "--link-delay", "the cache would forward frames past it", "leave --cache out");
+    }
+    Baseline wanted = baseline.baseline();
+    if (wanted != Baseline.SWITCHES && ownServers) {
+      throw BadFile.whole(
+          "--baseline " + wanted.word(),
+          "moves the servers to hosts of its own, so it cannot use yours",
+          "leave out --own-servers");
+    }
+    return new AttachedVariant(wanted, linkDelayNs);
   }
 
   /** Checks an address with a port, and returns where they part. */

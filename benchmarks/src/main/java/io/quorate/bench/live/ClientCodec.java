@@ -18,7 +18,6 @@ import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.EtherType;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,36 +78,6 @@ interface ClientCodec {
 
     byte[] frame(Host from, long session, byte[] payload) {
       return Udp.frame(mac, from.mac(), from.ipv4(), ipv4, portOf(session), port, payload);
-    }
-  }
-
-  /** The same frames behind a second Ethernet header, for an end host with a raw port. */
-  record InRawFrames(PaxosFrames inner, Host to) implements ClientCodec {
-
-    /** For local experiments (IEEE 802). */
-    static final int TYPE = 0x88b5;
-
-    static byte[] wrap(long destination, long source, byte[] inner, int length) {
-      byte[] frame = new byte[Ethernet.HEADER_BYTES + length];
-      Ethernet.putHeader(frame, destination, source, TYPE);
-      System.arraycopy(inner, 0, frame, Ethernet.HEADER_BYTES, length);
-      return frame;
-    }
-
-    @Override
-    public List<Integer> types() {
-      return List.of(TYPE);
-    }
-
-    @Override
-    public byte[] request(Host from, Value command) {
-      byte[] request = inner.request(from, command);
-      return wrap(to.mac(), from.mac(), request, request.length);
-    }
-
-    @Override
-    public @Nullable Message answer(byte[] frame) {
-      return inner.answer(Arrays.copyOfRange(frame, Ethernet.HEADER_BYTES, frame.length));
     }
   }
 

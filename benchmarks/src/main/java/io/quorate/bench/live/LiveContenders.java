@@ -3,6 +3,7 @@ package io.quorate.bench.live;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.bench.live.ClientCodec.Server;
+import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Host;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LiveFabric;
@@ -72,10 +73,23 @@ final class LiveContenders implements AutoCloseable {
         live -> ClientCodec.of(live.fabric()));
   }
 
-  /** The volatile group, on hosts of the same switches with the same datapath. */
-  Entrant onHosts(EndHosts kind) {
+  /** The volatile group on end hosts, with these options of {@code live up}. */
+  Entrant onHosts(String... options) {
+    return baseline("state machine on end hosts", Baseline.HOSTS, options);
+  }
+
+  /** The state machine alone, on the leader's host. */
+  Entrant unreplicatedMachine() {
+    return baseline("state machine, unreplicated", Baseline.UNREPLICATED);
+  }
+
+  private Entrant baseline(String title, Baseline baseline, String... options) {
+    List<String> all = new ArrayList<>(List.of("--baseline", baseline.word()));
+    all.addAll(List.of(options));
     return enter(
-        kind.title, this::forwarding, live -> kind.start(live, write(text(Setup.VOLATILE))));
+        String.join(" ", title, String.join(" ", options)).strip(),
+        () -> launch(checkout, text(Setup.VOLATILE), all.toArray(String[]::new)),
+        live -> ClientCodec.of(live.fabric()));
   }
 
   /** The built-in server of one service host, which clients reach through the same switches. */
@@ -120,11 +134,11 @@ final class LiveContenders implements AutoCloseable {
   }
 
   private static Host firstHost(LiveFabric live) {
-    return EndHosts.members(live.fabric()).getFirst();
+    return BareServers.hosts(live.fabric()).getFirst();
   }
 
   private Testbed forwarding() {
-    return launch(checkout, EndHosts.forwarding(text(Setup.THREE_HOSTS)));
+    return launch(checkout, BareServers.forwarding(text(Setup.THREE_HOSTS)));
   }
 
   private Testbed launch(Path by, String fabric, String... options) {

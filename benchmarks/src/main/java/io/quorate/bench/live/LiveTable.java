@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures live fabrics beside the same service unreplicated, which is their limit, and Paxos in
- * the switches beside the same replicas on {@link EndHosts}. Each ratio is of two readings from one
- * round.
+ * the switches beside the same replicas on end hosts. Each ratio is of two readings from one round.
  *
  * <p>Each service warms up until its compilers rest, and a reading takes 0.7 s while all other
  * fabrics are stopped ({@code -Dbench.warm-up.ms}, {@code -Dbench.ms} and, for the disk, {@code
@@ -195,14 +194,14 @@ public final class LiveTable {
   }
 
   private void hosts() {
-    compare(Setup.VOLATILE, contenders.onHosts(EndHosts.REPLICATED));
-    compare(contenders.inSwitches(Setup.VOLATILE), contenders.onHosts(EndHosts.UNREPLICATED));
+    compare(Setup.VOLATILE, contenders.onHosts());
+    compare(contenders.inSwitches(Setup.VOLATILE), contenders.unreplicatedMachine());
   }
 
   /** What is left without the fast path, or without any XDP; and the fast path's share. */
   private void kernel() {
     Entrant without = contenders.inSwitches(Setup.VOLATILE, "--no-fast-path");
-    compare(without, contenders.onHosts(EndHosts.REPLICATED));
+    compare(without, contenders.onHosts("--no-fast-path"));
     compare(
         contenders.inSwitches(Setup.VOLATILE, "--datapath", "userspace"),
         contenders.inSwitches(Setup.VOLATILE));
@@ -214,7 +213,7 @@ public final class LiveTable {
   }
 
   private void durable() {
-    compare(contenders.inSwitches(Setup.DURABLE), contenders.onHosts(EndHosts.UNREPLICATED));
+    compare(contenders.inSwitches(Setup.DURABLE), contenders.unreplicatedMachine());
     others.add("a sync of three logs, µs", BareSync.medianUs(FOLDER, 3));
   }
 
@@ -245,9 +244,8 @@ public final class LiveTable {
     for (int count : List.of(1, 4, 16, 64, 256)) {
       Clients clients = new Clients(count, false);
       read(contenders.inSwitches(Setup.VOLATILE), clients);
-      for (EndHosts kind : EndHosts.values()) {
-        read(contenders.onHosts(kind), clients);
-      }
+      read(contenders.onHosts(), clients);
+      read(contenders.unreplicatedMachine(), clients);
     }
   }
 }

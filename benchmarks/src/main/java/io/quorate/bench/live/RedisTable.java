@@ -138,7 +138,7 @@ final class RedisTable implements AutoCloseable {
   private RedisBenchmark peer(String fabric, int replicas) {
     Testbed testbed = launch(forwarding(fabric), RUN, Testbed.TUNED);
     LiveFabric live = testbed.live;
-    List<Host> hosts = EndHosts.members(live.fabric());
+    List<Host> hosts = BareServers.hosts(live.fabric());
     Server primary = Server.on(hosts.getFirst(), live.fabric().service().udpPort() + 1);
     String follow = " --replicaof " + primary.address().getHostString() + " " + primary.port();
     for (int i = 0; i <= replicas; i++) {

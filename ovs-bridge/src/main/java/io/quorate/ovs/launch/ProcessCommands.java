@@ -27,20 +27,19 @@ public final class ProcessCommands {
       command.addAll(OutsideEdge.passingNamespace());
     }
     command.addAll(Privileges.before(live.isShared(), options.listen() != null));
-    command.addAll(switchJvm(LiveMain.class, live, switches.size(), crowded));
+    command.addAll(switchJvm(live, switches.size(), crowded));
     command.addAll(
         List.of(LiveMain.SWITCHES, live.runDirectory().toString(), JsonText.write(options)));
     command.addAll(switches);
     return command;
   }
 
-  /** Starts a JVM like one that serves this many switches. */
-  public static List<String> switchJvm(
-      Class<?> main, Deployment live, int switches, boolean crowded) {
+  /** Starts a JVM that serves this many switches. */
+  private static List<String> switchJvm(Deployment live, int switches, boolean crowded) {
     // A checkpoint of a full window of packets is some 100 MB, and there thrice.
     String heap = "-Xmx" + switches + "g";
     if (!crowded) {
-      return JavaCommand.thorough(main, heap);
+      return JavaCommand.thorough(LiveMain.class, heap);
     }
     return switches > 1 ? sharedJvm(main, live, heap) : JavaCommand.prompt(main, heap);
   }

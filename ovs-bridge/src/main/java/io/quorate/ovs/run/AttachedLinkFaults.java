@@ -37,7 +37,7 @@ final class AttachedLinkFaults implements AutoCloseable {
   private final Map<Link, Integer> active = new HashMap<>();
   private final ReflectingRelay relay;
 
-  /** Prepares the links that the schedule harms. */
+  /** Prepares the links that the schedule harms, and delays those that the attachment does. */
   AttachedLinkFaults(AttachedFabric attached, FaultSchedule schedule, long seed) {
     this.attached = attached;
     Map<Link, ReflectingRelay.Lanes> lanes = new LinkedHashMap<>();
@@ -47,7 +47,11 @@ final class AttachedLinkFaults implements AutoCloseable {
             .forEach(link -> lanes.computeIfAbsent(link, this::prepare));
       }
     }
+    List<Link> delayed =
+        attached.fabric().links().stream().filter(each -> attached.addedDelayNs(each) > 0).toList();
+    delayed.forEach(link -> lanes.computeIfAbsent(link, this::prepare));
     this.relay = new ReflectingRelay(lanes, attached.fabric().mtuBytes(), seed);
+    delayed.forEach(link -> apply(new Fault.Delay(link.name(), attached.addedDelayNs(link)), true));
   }
 
   /**
@@ -69,6 +73,11 @@ final class AttachedLinkFaults implements AutoCloseable {
 
   private ReflectingRelay.Lanes prepare(Link link) {
     List<Diversion> both = attached.prepareDiversions(link.name());
+    if (both.isEmpty()) {
+      throw new TopologyException(
+          link.name()
+              + " is a patch, or ends at a router, so it cannot be delayed; leave out --link-delay");
+    }
     diversions.put(link, both);
     return new ReflectingRelay.Lanes(open(both.getFirst()), open(both.getLast()));
   }

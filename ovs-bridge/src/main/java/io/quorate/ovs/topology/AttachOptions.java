@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param durability what a replica at least still knows after a crash
  * @param electionNs the shortest election timeout; 0 to derive it from the links
  * @param cache whether frames between the replicas are forwarded by an XDP cache
+ * @param variant the baseline, and the delay that is added to the links
  */
 public record AttachOptions(
     Path runDirectory,
@@ -37,7 +38,8 @@ public record AttachOptions(
     int servicePort,
     Durability durability,
     long electionNs,
-    boolean cache) {
+    boolean cache,
+    AttachedVariant variant) {
 
   private static final String OVS_VARIABLE = "OVS_RUNDIR";
 

@@ -2,6 +2,7 @@ package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.Link;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.TextFile;
@@ -34,7 +35,9 @@ public final class AttachedFabric implements Deployment {
   private final OvsCommands ovs;
   private final AttachedPorts ports;
   private final AttachedTables tables;
+  private final AddedHosts added;
   private final boolean amongSwitches;
+  private AttachedVariant variant = AttachedVariant.NONE;
   private AttachedState state;
   private @Nullable AttachedLinks links;
   private @Nullable TreeWatch tree;
@@ -50,6 +53,7 @@ public final class AttachedFabric implements Deployment {
     this.ovs = new OvsCommands(shell, state.ovsDirectory());
     this.ports = new AttachedPorts(fabric, shell, ovs);
     this.tables = new AttachedTables(ovs);
+    this.added = new AddedHosts(fabric, shell, ovs);
   }
 
   /**
@@ -71,15 +75,14 @@ public final class AttachedFabric implements Deployment {
       String name = String.valueOf(directory.getFileName());
       Discovery discovery = Discovery.of(name, options, shell, faults, listener);
       Fabric fabric = discovery.fabric();
-      AttachedLinks links = new AttachedLinks(discovery);
-      Map<String, List<String>> cached = options.cache() ? links.cacheable(fabric) : Map.of();
-      AttachedState state = AttachedState.planned(discovery, options.ovsDirectory(), cached, shell);
+      AttachedState state = AttachedState.planned(discovery, options.ovsDirectory(), shell);
       AttachedFabric attached = new AttachedFabric(directory, fabric, state, false);
       attached.refuseWhatIsInTheWay(discovery.found());
-      attached.links = links;
+      attached.links = new AttachedLinks(discovery);
+      attached.variant = options.variant();
       attached.tree = discovery.tree();
       try {
-        attached.build();
+        attached.build(options.cache());
       } catch (TopologyException e) {
         discovery.tree().close();
         attached.tearDown();
@@ -90,15 +93,18 @@ public final class AttachedFabric implements Deployment {
   }
 
   private void refuseWhatIsInTheWay(Mininet found) {
-    for (Switch each : fabric.switches()) {
-      ports.refuseTaken(found, each.name());
-      tables.refuseTaken(each.name());
-    }
+    added.refuseTaken(found);
+    fabric.switches().forEach(each -> ports.refuseTaken(found, each.name()));
+    foundSwitches().forEach(tables::refuseTaken);
+  }
+
+  private Stream<String> foundSwitches() {
+    return fabric.switches().stream().map(Switch::name).filter(each -> !added.isBridge(each));
   }
 
   // ---------------------------------------------------------------- coming and going
 
-  private void build() {
+  private void build(boolean hasCache) {
     try {
       Files.createDirectories(RunFile.LOGS.in(directory));
       Files.writeString(RunFile.DESCRIPTION.in(directory), FabricFile.write(fabric));
@@ -106,6 +112,7 @@ public final class AttachedFabric implements Deployment {
       throw new TopologyException("cannot write to " + directory + ": " + e.getMessage(), e);
     }
     state.write(directory);
+    added.build(variant, links(), host -> remember(state.with(host)));
     for (Switch each : fabric.switches()) {
       ports.add(each.name(), portNumbers(each.name()));
     }
@@ -115,7 +122,7 @@ public final class AttachedFabric implements Deployment {
       }
     }
     tree().publishIn(directory, links().trunks());
-    remember(state.readyNow());
+    remember(state.readyNow(hasCache ? links().cacheable(fabric) : Map.of()));
   }
 
   /** Undoes {@link #up} and returns whether there was anything. Throws if its owner still runs. */
@@ -157,7 +164,9 @@ public final class AttachedFabric implements Deployment {
           .map(Switch::name)
           .filter(there::contains)
           .forEach(this::leaveSwitch);
+      added.removeBridgesAndPorts();
     }
+    added.removeVeths(portsNamespace());
     ports.removeVeths(portsNamespace());
     state.diversions().forEach(each -> namespaceOf(each).ifPresent(at -> each.remove(shell, at)));
     state.interfacesDown().forEach(each -> AttachedLinks.set(shell, portsNamespace(), each, true));
@@ -236,8 +245,10 @@ public final class AttachedFabric implements Deployment {
 
   /** False once Mininet has ended: all its switches or all its hosts are gone. */
   public synchronized boolean isPresent() {
-    return fabric.switches().stream().map(Switch::name).anyMatch(this::hasBridge)
-        && state.hosts().stream().anyMatch(each -> each.process().isAlive());
+    List<String> addedNodes = AttachedVariant.addedNodes(fabric);
+    return foundSwitches().anyMatch(this::hasBridge)
+        && state.hosts().stream()
+            .anyMatch(each -> !addedNodes.contains(each.name()) && each.process().isAlive());
   }
 
   public boolean hasBridge(String switchName) {
@@ -247,11 +258,17 @@ public final class AttachedFabric implements Deployment {
   /** Gives our port back to a bridge that its owner has deleted and created again. */
   public void rejoin(String switchName) {
     ports.plug(switchName, portNumbers(switchName));
+    added.plugInto(switchName);
   }
 
   /** Known only to the process that attached. */
   public AttachedLinks links() {
     return Objects.requireNonNull(links);
+  }
+
+  /** The delay that a relay must add to a link. Known only to the process that attached. */
+  public long addedDelayNs(Link link) {
+    return variant.addedDelayNs(link, fabric);
   }
 
   /** Known only to the process that attached. */

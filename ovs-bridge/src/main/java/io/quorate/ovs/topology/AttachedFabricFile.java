@@ -83,8 +83,9 @@ final class AttachedFabricFile {
   /** The fabric of these switches, which include all that the roles need. */
   Fabric fabric(String name, List<String> switches, Durability durability) {
     String network = network(name, switches);
-    Fabric untimed = parse(network + group(durability, 0));
-    return parse(network + group(durability, new RoundTrips(untimed).ticks(untimed.group())));
+    Fabric untimed = options.variant().of(parse(network + group(durability, 0)), found);
+    long roundTripMs = new RoundTrips(untimed).ticks(untimed.group());
+    return options.variant().of(parse(network + group(durability, roundTripMs)), found);
   }
 
   private static Fabric parse(String text) {

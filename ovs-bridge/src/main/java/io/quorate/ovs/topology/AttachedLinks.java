@@ -27,7 +27,11 @@ public final class AttachedLinks {
   AttachedLinks(Discovery discovery) {
     Mininet found = discovery.found();
     LinkPorts plugs = new LinkPorts(discovery.fabric());
+    List<String> added = AttachedVariant.addedNodes(discovery.fabric());
     for (Link link : discovery.fabric().switchLinks()) {
+      if (added.contains(link.a())) {
+        continue;
+      }
       Trunk trunk =
           discovery.trunks().stream()
               .filter(each -> each.a().switchName().equals(link.a()))
@@ -41,7 +45,7 @@ public final class AttachedLinks {
       }
       ends.put(link.name(), both);
     }
-    for (FoundHost host : discovery.roles().participants()) {
+    for (FoundHost host : discovery.usedHosts()) {
       Port entry = discovery.roles().portOf(host);
       hostPorts.put(host.name(), found.end(entry).orElseThrow());
       Port own = host.port();
@@ -52,6 +56,14 @@ public final class AttachedLinks {
               : List.of(
                   new End(host.name(), true, host.end()),
                   new End(entry.switchName(), false, found.end(own).orElseThrow())));
+    }
+  }
+
+  /** Adds a link that a baseline has built, with its ends in the order of its nodes. */
+  void add(Link link, End a, End b) {
+    ends.put(link.name(), List.of(a, b));
+    if (a.atHost) {
+      hostPorts.put(a.node, b.device);
     }
   }
 
@@ -79,8 +91,8 @@ public final class AttachedLinks {
     for (Switch each : fabric.switches()) {
       cacheable.put(
           each.name(),
-          trunks.keySet().stream()
-              .flatMap(link -> bothEnds(link).stream())
+          fabric.switchLinks().stream()
+              .flatMap(link -> bothEnds(link.name()).stream())
               .filter(end -> end.node.equals(each.name()) && !end.device.shaped())
               .map(end -> end.device.name())
               .toList());

@@ -3,6 +3,7 @@ package io.quorate.ovs.topology;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The veth pairs that connect existing switches to their processes. */
 final class AttachedPorts {
@@ -34,12 +35,17 @@ final class AttachedPorts {
   }
 
   void refuseTaken(Mininet found, String switchName) {
-    String port = port(switchName);
-    if (found.hasInterface(port) || found.hasInterface(processEnd(switchName))) {
-      throw new TopologyException(
-          "interface "
-              + port
-              + " already exists; if an earlier attach left it, run quorate attach --clean");
+    refuseTaken(found, List.of(port(switchName), processEnd(switchName)));
+  }
+
+  static void refuseTaken(Mininet found, List<String> interfaces) {
+    for (String each : interfaces) {
+      if (found.hasInterface(each)) {
+        throw new TopologyException(
+            "interface "
+                + each
+                + " already exists; if an earlier attach left it, run quorate attach --clean");
+      }
     }
   }
 
@@ -66,8 +72,11 @@ final class AttachedPorts {
 
   /** Makes the existing veth a port of the switch, which forwards at once under a spanning tree. */
   void plug(String switchName, PortNumbers numbers) {
-    String port = port(switchName);
-    String wanted = Integer.toString(numbers.paxos());
+    plug(ovs, switchName, port(switchName), numbers.paxos());
+  }
+
+  static void plug(OvsCommands ovs, String switchName, String port, int portNumber) {
+    String wanted = Integer.toString(portNumber);
     ovs.vsctl(
         "--may-exist",
         "add-port",

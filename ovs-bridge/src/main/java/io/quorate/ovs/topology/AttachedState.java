@@ -66,16 +66,15 @@ record AttachedState(
   }
 
   /** Before anything is built or started. */
-  static AttachedState planned(
-      Discovery discovery, Path ovsDirectory, Map<String, List<String>> cached, Shell shell) {
+  static AttachedState planned(Discovery discovery, Path ovsDirectory, Shell shell) {
     return new AttachedState(
         RunningProcess.of("attach", ProcessHandle.current().pid()),
         ovsDirectory.toAbsolutePath().normalize(),
-        discovery.roles().participants().stream().map(each -> HostEnd.of(each, shell)).toList(),
+        discovery.usedHosts().stream().map(each -> HostEnd.of(each, shell)).toList(),
         List.of(),
         false,
         List.of(),
-        cached,
+        Map.of(),
         discovery.routed(),
         List.of(),
         discovery.fabric().switches().stream()
@@ -90,7 +89,23 @@ record AttachedState(
         owner, ovsDirectory, hosts, processes, ready, interfacesDown, cached, routed, all, numbers);
   }
 
-  AttachedState readyNow() {
+  AttachedState with(HostEnd host) {
+    List<HostEnd> all = new ArrayList<>(hosts);
+    all.add(host);
+    return new AttachedState(
+        owner,
+        ovsDirectory,
+        all,
+        processes,
+        ready,
+        interfacesDown,
+        cached,
+        routed,
+        diversions,
+        numbers);
+  }
+
+  AttachedState readyNow(Map<String, List<String>> cachedPorts) {
     return new AttachedState(
         owner,
         ovsDirectory,
@@ -98,7 +113,7 @@ record AttachedState(
         processes,
         true,
         interfacesDown,
-        cached,
+        cachedPorts,
         routed,
         diversions,
         numbers);

@@ -1,5 +1,6 @@
 package io.quorate.ovs.topology;
 
+import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
@@ -70,6 +71,11 @@ record Discovery(
             .orElseGet(() -> file.fabric(name, roles.segment(), Durability.DURABLE));
     var _ = faults.apply(fabric);
     return new Discovery(found, roles, trunks, tree, file.routed(), fabric);
+  }
+
+  /** The network's hosts that take part. A baseline has servers of its own. */
+  List<Mininet.FoundHost> usedHosts() {
+    return fabric.baseline() == Baseline.SWITCHES ? roles.participants() : roles.clients();
   }
 
   /**

@@ -14,8 +14,14 @@ public enum LinkMode {
   /** For a fabric that stays up, if the user names no mode. */
   public static LinkMode neededBy(Fabric fabric) {
     boolean isPlain =
-        !fabric.hasNetwork() && fabric.links().stream().allMatch(Link::hasDefaultProperties);
+        !fabric.hasNetwork()
+            && fabric.links().stream()
+                .allMatch(link -> link.hasDefaultProperties() || isOfMovedServer(link, fabric));
     return isPlain ? ON_DEMAND : EMULATED;
+  }
+
+  private static boolean isOfMovedServer(Link link, Fabric fabric) {
+    return AttachedVariant.addedServers(fabric).stream().anyMatch(e -> e.name().equals(link.a()));
   }
 
   /** What the links are at present. */

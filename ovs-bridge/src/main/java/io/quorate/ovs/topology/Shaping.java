@@ -1,5 +1,6 @@
 package io.quorate.ovs.topology;
 
+import io.quorate.fabric.Link;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;
@@ -20,6 +21,43 @@ record Shaping(long delayNs, long bitsPerSecond, String lossPercent) {
   private static final Pattern DELAY = Pattern.compile(" delay ([0-9.e+]+)(us|ms|s)\\b");
   private static final Pattern RATE = Pattern.compile(" (?:rate|m2) ([0-9.]+)([KMG]?)bit\\b");
   private static final Pattern LOSS = Pattern.compile(" loss ([0-9.]+)%");
+
+  /** A fabric file gives two unshaped host links in a row this latency, and this bandwidth. */
+  private static final long UNSHAPED_NS_MAX = 40_000;
+
+  private static final long UNSHAPED_BITS_PER_SECOND = 1_000_000_000;
+
+  /** What a new host link needs to be like the described one, of whose delay a relay adds some. */
+  static Shaping of(Link link, long relayedNs) {
+    long delayNs = AttachedVariant.latencyNs(link) - relayedNs;
+    return new Shaping(
+        delayNs > UNSHAPED_NS_MAX ? delayNs : 0,
+        link.bitsPerSecond() == UNSHAPED_BITS_PER_SECOND ? 0 : link.bitsPerSecond(),
+        link.loss() == 0 ? "" : BigDecimal.valueOf(link.loss()).movePointRight(2).toPlainString());
+  }
+
+  /** The commands that shape an interface with the disciplines that a {@code TCLink} uses. */
+  String script(String device) {
+    String add = " add dev " + device;
+    String netem =
+        (delayNs == 0 ? "" : " delay " + delayNs / 1_000 + "us")
+            + (lossPercent.isEmpty() ? "" : " loss " + lossPercent + "%");
+    StringBuilder script = new StringBuilder();
+    if (bitsPerSecond > 0) {
+      script.append("tc qdisc" + add + " root handle 5: htb default 1\n");
+      script.append(
+          "tc class"
+              + add
+              + " parent 5: classid 5:1 htb rate "
+              + bitsPerSecond
+              + "bit burst 15k\n");
+    }
+    if (!netem.isEmpty()) {
+      String parent = bitsPerSecond > 0 ? " parent 5:1" : " root";
+      script.append("tc qdisc" + add + parent + " netem" + netem + "\n");
+    }
+    return script.toString();
+  }
 
   static Shaping read(Shell shell, Path namespace, NetworkInterface end) {
     if (!end.shaped()) {

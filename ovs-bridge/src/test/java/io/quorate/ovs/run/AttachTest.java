@@ -12,6 +12,7 @@ import io.quorate.ovs.process.JavaCommand;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AttachListener;
 import io.quorate.ovs.topology.AttachOptions;
+import io.quorate.ovs.topology.AttachedVariant;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -72,7 +73,8 @@ final class AttachTest {
         7000,
         durability,
         0,
-        "xdp".equals(System.getProperty("quorate.datapath")));
+        "xdp".equals(System.getProperty("quorate.datapath")),
+        AttachedVariant.NONE);
   }
 
   /** Runs an attachment until its input ends; the test that kills it starts this. */
@@ -91,7 +93,8 @@ final class AttachTest {
             7000,
             Durability.DURABLE,
             0,
-            DatapathKind.XDP.obstacle().isEmpty());
+            DatapathKind.XDP.obstacle().isEmpty(),
+            AttachedVariant.NONE);
     try (Attachment attachment = begin(options)) {
       attachment.start();
       System.out.println(attachment.status());

@@ -2,6 +2,8 @@ package io.quorate.ovs.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.Latency;
+import io.quorate.fabric.Link;
 import org.junit.jupiter.api.Test;
 
 /** What {@code tc} shows of a link, also of netem, which not every kernel has. */
@@ -17,6 +19,20 @@ final class ShapingTest {
         """;
 
     assertThat(Shaping.parse(shown)).isEqualTo(new Shaping(2_500_000, 1_500_000, "0.5"));
+  }
+
+  @Test
+  void anAddedLinkIsShapedLikeTheDescribedOneExceptForWhatARelayDelays() {
+    Link link =
+        new Link("l", "a", "b", new Latency.Constant(3_500_000), 1_500_000, 1, 0.005, false);
+
+    assertThat(Shaping.of(link, 1_000_000).script("q-a"))
+        .isEqualTo(
+            """
+            tc qdisc add dev q-a root handle 5: htb default 1
+            tc class add dev q-a parent 5: classid 5:1 htb rate 1500000bit burst 15k
+            tc qdisc add dev q-a parent 5:1 netem delay 2500us loss 0.5%
+            """);
   }
 
   @Test

@@ -1,0 +1,108 @@
+package io.quorate.ovs.topology;
+
+import io.quorate.fabric.Baseline;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.Latency;
+import io.quorate.fabric.Link;
+import io.quorate.fabric.MemberHost;
+import io.quorate.fabric.Switch;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * How an attachment differs from the network that it has found.
+ *
+ * @param baseline where the service runs; {@link AddedHosts} builds what that needs
+ * @param linkDelayNs added to each of the network's links, in each direction
+ */
+public record AttachedVariant(Baseline baseline, long linkDelayNs) {
+
+  /** The network as it is. */
+  public static final AttachedVariant NONE = new AttachedVariant(Baseline.SWITCHES, 0);
+
+  /** The fabric that runs, given the one that describes the network. */
+  Fabric of(Fabric found, Mininet network) {
+    Fabric fabric = baseline.of(found);
+    return new Fabric(
+        fabric.name(),
+        fabric.mtuBytes(),
+        fabric.service(),
+        fabric.switches().stream().map(each -> withFreePorts(each, fabric, network)).toList(),
+        fabric.hosts(),
+        fabric.links().stream().map(each -> delayed(each, fabric)).toList(),
+        fabric.group(),
+        fabric.flows(),
+        fabric.others(),
+        fabric.pipeline(),
+        fabric.expect(),
+        fabric.controllerLatency());
+  }
+
+  /** The bridges and hosts of a fabric that are not the network's. */
+  static List<String> addedNodes(Fabric fabric) {
+    return Stream.concat(
+            MemberHost.in(fabric).stream().map(MemberHost::name),
+            addedServers(fabric).stream().map(Host::name))
+        .toList();
+  }
+
+  /** A baseline moves the servers, and the network's hosts cannot move. */
+  static List<Host> addedServers(Fabric fabric) {
+    return fabric.baseline() == Baseline.SWITCHES
+        ? List.of()
+        : fabric.hosts().stream().filter(fabric::serves).toList();
+  }
+
+  /** The network's hosts keep their ports, so ours need others. */
+  private static Switch withFreePorts(Switch at, Fabric fabric, Mininet network) {
+    List<String> added = addedNodes(fabric);
+    if (added.contains(at.name())) {
+      return at;
+    }
+    int highest =
+        IntStream.concat(
+                network.ports(at.name()).stream().mapToInt(Mininet.Port::number),
+                at.ports().stream().mapToInt(Switch.Port::number))
+            .reduce(network.numbers(at.name()).paxos(), Math::max);
+    List<Switch.Port> ports = new ArrayList<>();
+    for (Switch.Port port : at.ports()) {
+      ports.add(added.contains(port.peer()) ? new Switch.Port(++highest, port.peer()) : port);
+    }
+    ports.sort(Comparator.comparingInt(Switch.Port::number));
+    return new Switch(at.name(), ports);
+  }
+
+  private Link delayed(Link link, Fabric fabric) {
+    return new Link(
+        link.name(),
+        link.a(),
+        link.b(),
+        new Latency.Constant(latencyNs(link) + addedDelayNs(link, fabric)),
+        link.bitsPerSecond(),
+        link.queueFrames(),
+        link.loss(),
+        link.backup());
+  }
+
+  /** A moved server's link stands for none of the network's links, or for two. */
+  long addedDelayNs(Link link, Fabric fabric) {
+    if (addedServers(fabric).stream().noneMatch(each -> each.name().equals(link.a()))) {
+      return linkDelayNs;
+    }
+    return latencyNs(link) == 0 ? 0 : 2 * linkDelayNs;
+  }
+
+  /** What the kernel must do to an added link. */
+  Shaping shaping(Link link, Fabric fabric) {
+    return Shaping.of(link, addedDelayNs(link, fabric));
+  }
+
+  /** A discovered link's latency is constant. */
+  static long latencyNs(Link link) {
+    return ((Latency.Constant) link.latency()).delayNs();
+  }
+}
