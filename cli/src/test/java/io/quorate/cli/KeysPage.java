@@ -32,6 +32,7 @@ final class KeysPage {
           new Keys("### A link", "fabric.Wiring", "LINK_KEYS"),
           new Keys("### The service", "fabric.ServiceReader", "KEYS"),
           new Keys("### A Paxos group", "fabric.PaxosReader", "KEYS"),
+          new Keys("### Costs", "fabric.Costs", "KEYS"),
           new Keys("### An app", "fabric.pipeline.PipelineReader", "KEYS"),
           new Keys("### A rule of expect", "fabric.ExpectReader", "KEYS"),
           new Keys("### A VXLAN port", "fabric.VxlanFields", "KEYS"),

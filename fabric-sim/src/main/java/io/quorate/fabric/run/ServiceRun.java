@@ -278,6 +278,9 @@ final class ServiceRun {
 
   /** Members that need an operator, with the reason. */
   Stream<String> troubles() {
+    if (!serviceFabric.baseline().isReplicated() && invariants.recovery().isLost()) {
+      return Stream.of(members().getFirst().name() + ": the only copy has lost its state" + suffix);
+    }
     return members().stream()
         .filter(each -> each.replica() != null)
         .map(each -> new Trouble(each.name(), Objects.requireNonNull(each.replica()).trouble()))

@@ -166,8 +166,7 @@ final class BaselineRewrite {
   }
 
   private static Service withoutVote(Service of) {
-    return new Service(
-        of.ipv4(), of.mac(), of.udpPort(), of.delivery(), Service.MAJORITY, of.machine());
+    return new Service(of.ipv4(), of.mac(), of.udpPort(), of.delivery(), 1, of.machine());
   }
 
   @SuppressWarnings("deprecation")

@@ -41,7 +41,9 @@ public final class ProcessCommands {
     if (!crowded) {
       return JavaCommand.thorough(LiveMain.class, heap);
     }
-    return switches > 1 ? sharedJvm(main, live, heap) : JavaCommand.prompt(main, heap);
+    return switches > 1
+        ? sharedJvm(LiveMain.class, live, heap)
+        : JavaCommand.prompt(LiveMain.class, heap);
   }
 
   /** Behind emulated links too few requests come through for C2 to pay. */

@@ -1,0 +1,177 @@
+package io.quorate.fabric.run;
+
+import static io.quorate.fabric.run.StarNetwork.PACKETS;
+import static io.quorate.fabric.run.StarNetwork.STATE_MACHINE;
+import static io.quorate.fabric.run.StarNetwork.VOLATILE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.Baseline;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.fault.FaultFile;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.file.TextFile;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Runs on the {@link StarNetwork} in which processing takes time, or the service has moved. */
+final class CostAndBaselineStoriesTest {
+
+  private static final long MS = 1_000_000;
+
+  private record Ran(Scenario scenario, RunResult result) {
+    String summary() {
+      return SimulatedReport.of(scenario, result).text();
+    }
+  }
+
+  private static Fabric star(String top) {
+    return StarNetwork.of(3, VOLATILE, top);
+  }
+
+  private static Ran run(Fabric fabric, String settings, long durationMs, String faults) {
+    FaultSchedule schedule =
+        faults.isEmpty()
+            ? FaultSchedule.NONE
+            : FaultFile.parse(new TextFile("faults.yaml", "faults: [" + faults + "]"), fabric);
+    Workload workload = Workload.parse("kv:reads=0,think=0us,keys=1000," + settings);
+    Scenario scenario = new Scenario(fabric, workload, schedule, 1, durationMs * MS);
+    return new Ran(
+        scenario, Run.execute(scenario, Outputs.NONE, Progress.NONE, Budget.unlimitedTime()));
+  }
+
+  @Test
+  void theSummarySaysWhatProcessingCosts() {
+    assertThat(run(star(PACKETS), "clients=1", 5, "").summary())
+        .contains("processing takes no time");
+    Ran costly = run(star(PACKETS + "cost: {member: 10us, host: 20us}"), "clients=1", 5, "");
+    assertThat(costly.summary()).contains("10us at a member, and 20us at a server");
+    assertThat(SimulatedReport.of(costly.scenario, costly.result).json())
+        .containsIgnoringWhitespaces("\"cost-ns\": {\"member\": 10000, \"host\": 20000}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SWITCHES, 820", "HOSTS, 1120", "UNREPLICATED, 620", "UNREPLICATED_SWITCH, 420"})
+  void aHostsCostIsPaidOnceByEachProcessOnAHost(Baseline baseline, long p50Us) {
+    Ran ran = run(baseline.of(star(PACKETS + "cost: {host: 100us}")), "clients=1", 30, "");
+
+    assertThat(ran.result.measurement(ran.scenario).latencyNs(50)).isEqualTo(p50Us * 1_000);
+  }
+
+  @Test
+  void aServersCostLimitsTheRate() {
+    Ran ran = run(star(PACKETS + "cost: {host: 500us}"), "clients=10", 300, "");
+
+    assertThat(ran.result.measurement(ran.scenario).answersPerSecond())
+        .isCloseTo(2_000, withinPercentage(2));
+  }
+
+  @Tag("slow")
+  @Test
+  void aFullQueueIsCountedAndASaturatedMemberIsNoViolation() {
+    Ran ran = run(star(STATE_MACHINE + "cost: {member: 200us}"), "clients=1000", 1_000, "");
+
+    assertThat(ran.result.violations()).isEmpty();
+    assertThat(ran.result.drops()).containsKey("messages that found a member's queue full");
+    assertThat(ran.result.count(Figure.ANSWERED)).isPositive();
+  }
+
+  @Tag("slow")
+  @Test
+  void aMemberThatNeverCatchesUpLeavesTheOutcomeUnknown() {
+    Ran ran = run(star(STATE_MACHINE + "cost: {member: 100ms}"), "clients=2", 100, "");
+
+    assertThat(ran.result.outcome()).isEqualTo(RunResult.Outcome.UNKNOWN);
+    assertThat(ran.summary()).contains("saturated after healing");
+  }
+
+  @Test
+  void aCostDoesNotExcuseAServiceThatIsDown() {
+    String drop = "flows: ['add-flow E priority=999,in_port=c1,actions=drop']\n";
+
+    Ran ran = run(star(STATE_MACHINE + drop + "cost: {member: 10us}"), "clients=1", 10, "");
+
+    assertThat(ran.result.outcome()).isEqualTo(RunResult.Outcome.VIOLATION);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pause", "crash"})
+  void aBusyLeaderGoesOnAfterAFault(String kind) {
+    String fault = "{at: 20ms, for: 10ms, " + kind + ": leader}";
+
+    Ran ran = run(star(STATE_MACHINE + "cost: {member: 100us}"), "clients=10", 200, fault);
+
+    assertThat(ran.result.problems()).isEmpty();
+    assertThat(ran.result.count(Figure.ANSWERED)).isEqualTo(ran.result.count(Figure.OPERATIONS));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "crash: leader                            | crash T1-host",
+        "isolate: leader                          | T1-host",
+        "link-down: leader-C                      | link-down C-T1",
+        "partition: {from: [leader, C], to: [T2]} | T1"
+      })
+  void aRoleMeansTheMemberOnItsHostOrElseThatHostsSwitch(String fault, String hit) {
+    Fabric hosts = Baseline.HOSTS.of(star(STATE_MACHINE));
+
+    Ran ran = run(hosts, "clients=1", 30, "{at: 10ms, for: 10ms, " + fault + "}");
+
+    assertThat(ran.result.problems()).isEmpty();
+    assertThat(ran.summary()).containsPattern("roles .*" + hit);
+  }
+
+  @Test
+  void aSwitchKeepsItsNameAndStandsForItsMemberOnlyWhereOneIsNeeded() {
+    String text =
+        """
+        faults:
+          - {at: 1ms, for: 1ms, crash: T2}
+          - {at: 2ms, reboot: T2}
+          - {at: 3ms, for: 1ms, link-down: h2-T2}
+        """;
+
+    FaultSchedule read =
+        FaultFile.parse(new TextFile("f.yaml", text), Baseline.HOSTS.of(star(PACKETS)));
+
+    assertThat(read.faults())
+        .map(each -> each.fault().describe())
+        .containsExactly("crash T2", "reboot T2-host", "link-down h2-T2");
+  }
+
+  @Test
+  void theOnlyCopyIsLostInACrashAndTheSummarySaysSo() {
+    Fabric alone = Baseline.UNREPLICATED.of(star(STATE_MACHINE));
+
+    Ran ran = run(alone, "clients=1", 30, "{at: 10ms, for: 10ms, crash: leader}");
+
+    assertThat(ran.result.violations()).isEmpty();
+    assertThat(ran.summary()).contains("1 open at the end", "the only copy has lost its state");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"HOSTS", "UNREPLICATED"})
+  void aSavedRunReplaysWithItsBaselineAndItsCosts(Baseline baseline, @TempDir Path parent) {
+    Ran ran = run(baseline.of(star(PACKETS + "cost: {member: 10us}")), "clients=2", 10, "");
+    Path place = parent.resolve("run");
+    try (RunDirectory directory = RunDirectory.create(place, ran.scenario)) {
+      directory.finish(ran.result);
+    }
+
+    Scenario saved = RunDirectory.read(place).scenario();
+    RunResult again = Run.execute(saved, Outputs.NONE, Progress.NONE, Budget.unlimitedTime());
+
+    assertThat(again.digest()).isEqualTo(ran.result.digest());
+    assertThat(new Ran(saved, again).summary())
+        .startsWith("fabric         star, baseline " + baseline.word() + ", seed 1");
+  }
+}
