@@ -40,6 +40,7 @@
     <module>libraries/switch-apps</module>
     <module>libraries/service-hosts</module>
     <module>libraries/plots</module>
+    <module>libraries/sweeps</module>
     <module>services/paxos-store</module>
     <module>services/store-sim</module>
     <module>services/controller</module>

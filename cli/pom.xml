@@ -97,7 +97,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>plots</artifactId>
+      <artifactId>sweeps</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -35,6 +35,7 @@ nav:
       - test/servers.md
       - test/protocols.md
       - test/explore.md
+      - test/experiments.md
       - test/campaigns.md
       - test/checkers.md
       - test/simulator.md

@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
       "  sudo ./quorate attach --mininet --duration 10s --faults random --seed 7",
       "  sudo ./quorate attach --clean"
     })
-final class AttachVerb implements Callable<Integer> {
+final class AttachVerb implements Callable<Integer>, Checkable {
 
   private static final int PORT_MAX = 65_535;
   private static final int PORT = 7_000;
@@ -181,6 +181,13 @@ final class AttachVerb implements Callable<Integer> {
 
   AttachVerb(Console console) {
     this.console = console;
+  }
+
+  @Override
+  public void check() {
+    var _ = options();
+    var _ = run.plan(console, ownServers);
+    var _ = run.faults(console);
   }
 
   @Override

@@ -52,6 +52,12 @@ record Console(
         "./quorate");
   }
 
+  /** The same command and home, with other streams. */
+  Console into(java.io.OutputStream otherOut, java.io.OutputStream otherErr) {
+    Console quiet = of(otherOut, otherErr, home);
+    return new Console(quiet.out, quiet.err, false, columns, home, command);
+  }
+
   private static int columns(String told) {
     return told.matches("[1-9]\\d{0,3}") ? Integer.parseInt(told) : COLUMNS_DEFAULT;
   }

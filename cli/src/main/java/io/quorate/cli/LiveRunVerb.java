@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
       "  sudo ./quorate live run fabrics/wan-three.yaml --duration 30s --faults"
           + " faults/leader-dies.yaml"
     })
-final class LiveRunVerb implements Callable<Integer> {
+final class LiveRunVerb implements Callable<Integer>, Checkable {
   private final Console console;
 
   @Parameters(index = "0", paramLabel = "FABRIC", description = "Fabric file.")
@@ -89,11 +89,22 @@ final class LiveRunVerb implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public void check() {
+    LinkMode links = building.options().links();
+    var _ = LiveVerb.told(console, () -> live(scenario(), _ -> links));
+  }
+
+  private Scenario scenario() {
     Scenario scenario =
         Disturbed.without(
             options.read(console, fabricName, faultsName, false).bySeed().apply(building.seed()));
     knossos.requireUsable(scenario);
+    return scenario;
+  }
+
+  @Override
+  public Integer call() {
+    Scenario scenario = scenario();
     return LiveVerb.told(
         console,
         () ->

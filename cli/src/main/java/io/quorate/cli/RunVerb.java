@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
       "  ./quorate run fabrics/campus.yaml --faults random",
       "  ./quorate run my-fabric.yaml --workload kv:clients=8,keys=2 --no-out --json"
     })
-final class RunVerb implements Callable<Integer> {
+final class RunVerb implements Callable<Integer>, Checkable {
 
   private final Console console;
 
@@ -98,7 +98,13 @@ final class RunVerb implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public void check() {
+    Scenario scenario = scenarios().bySeed().apply(seed);
+    knossos.requireUsable(scenario);
+    var _ = measuring.read(scenario.fabric(), scenario.durationNs());
+  }
+
+  private Scenarios scenarios() {
     if (knobs && !faultsName.equals(ScenarioOptions.RANDOM)) {
       throw BadFile.whole(
           "--knobs",
@@ -117,6 +123,12 @@ final class RunVerb implements Callable<Integer> {
       throw BadFile.whole(
           "--knobs", "a run of the controller has no settings to randomize", "leave it out");
     }
+    return scenarios;
+  }
+
+  @Override
+  public Integer call() {
+    Scenarios scenarios = scenarios();
     Scenario scenario = scenarios.bySeed().apply(seed);
     knossos.requireUsable(scenario);
     MeasureOptions measured = measuring.read(scenario.fabric(), scenario.durationNs());

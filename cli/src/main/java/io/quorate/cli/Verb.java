@@ -22,6 +22,7 @@ enum Verb {
   QUALIFY(Job.SWITCHES, "Find out whether a server can be replicated, and with which option."),
   PRELOAD(Job.SWITCHES, "Start a server of your own in deterministic mode."),
   DOCTOR(Job.SWITCHES, "Check that this machine can run live fabrics, and suggest fixes."),
+  SWEEP(Job.EXPERIMENTS, "Compare switches with hosts over a range of settings, and draw plots."),
   EXPLAIN(Job.RUNS, "Explain why a run failed: the steps that led to it, and the rule that broke."),
   VIEW(Job.RUNS, "Open a run as a page in the browser: overview, topology, messages, history."),
   TRACE(Job.RUNS, "Draw the timeline of a run: a line for each event, a column for each node."),
@@ -47,6 +48,7 @@ enum Verb {
     PROPERTIES("Run property-based tests"),
     SCHEDULES("Replay fault schedules"),
     SWITCHES("Attach to Mininet hosts, or build a live fabric"),
+    EXPERIMENTS("Run experiments"),
     RUNS("Look into a run"),
     NETWORKS("Look into a network"),
     SERVICES("Run services built on Quorate"),
@@ -107,6 +109,7 @@ enum Verb {
           case STORE -> StoreVerb.commandLine(console);
           case CONTROL -> ControlVerb.commandLine(console);
           case SOAK -> new CommandLine(new SoakVerb(console));
+          case SWEEP -> new CommandLine(new SweepVerb(console)).setOverwrittenOptionsAllowed(true);
           case MERGE -> new CommandLine(new MergeVerb(console));
           case EXPLORE -> new CommandLine(new ExploreVerb(console));
           case LIVE -> LiveVerb.commandLine(console);

@@ -30,6 +30,7 @@ final class LibrariesTest {
       List.of(
           "cli",
           "plots",
+          "sweeps",
           "store-sim",
           "controller-sim",
           "controller-redis",

@@ -61,6 +61,22 @@ public final class JsonObject {
     return texts;
   }
 
+  public List<Long> numbers(String name) {
+    List<Long> numbers = new ArrayList<>();
+    for (Object each : as(name, List.class, "a list")) {
+      if (!(each instanceof Long number)) {
+        throw new IllegalArgumentException("\"" + name + "\" must be a list of whole numbers");
+      }
+      numbers.add(number);
+    }
+    return numbers;
+  }
+
+  /** The names of the fields, in their order. */
+  public List<String> names() {
+    return map.keySet().stream().map(String::valueOf).toList();
+  }
+
   public List<JsonObject> objects(String name) {
     List<JsonObject> objects = new ArrayList<>();
     for (Object each : as(name, List.class, "a list")) {

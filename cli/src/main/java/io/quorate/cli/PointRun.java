@@ -1,0 +1,94 @@
+package io.quorate.cli;
+
+import io.quorate.base.json.JsonText;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.sweep.Driver;
+import io.quorate.sweep.Grid;
+import io.quorate.sweep.Sample;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * One run of a sweep, as a call of another verb in this process.
+ *
+ * @param words the call's arguments, without those that say where its output goes
+ */
+record PointRun(Grid.Point point, Driver driver, long seed, List<String> words) {
+
+  private static final String COMPLAINT = "quorate: ";
+
+  /** Refuses what the run would refuse, and runs nothing. */
+  void check(Console console, String... output) {
+    OutputStream nowhere = OutputStream.nullOutputStream();
+    String[] arguments = arguments(output);
+    CommandLine line = CommandTree.forCall(console.into(nowhere, nowhere), arguments);
+    try {
+      Checkable verb = line.parseArgs(arguments).asCommandLineList().getLast().getCommand();
+      verb.check();
+    } catch (ParameterException e) {
+      throw BadFile.whole(
+          "the options after --", UsageError.line(e), "the sweep sets the seed and the output");
+    }
+  }
+
+  /** Runs it; {@code output} has the options that name its run directory. */
+  Sample execute(Console console, String... output) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    Sample.Verdict verdict = verdict(Main.run(console.into(out, err), arguments(output)));
+    String json = out.toString(StandardCharsets.UTF_8);
+    List<String> said = err.toString(StandardCharsets.UTF_8).lines().toList();
+    if (verdict == Sample.Verdict.BUG) {
+      said.forEach(console.err()::println);
+    }
+    List<String> remarks =
+        said.stream()
+            .filter(each -> each.startsWith(json.isBlank() ? COMPLAINT : COMPLAINT + "warning"))
+            .map(each -> each.substring(COMPLAINT.length()))
+            .toList();
+    return new Sample(
+        point,
+        driver,
+        seed,
+        verdict,
+        json.isBlank() ? Sample.NO_SUMMARY : JsonText.object(json),
+        command(console),
+        remarks);
+  }
+
+  private String[] arguments(String... output) {
+    return Stream.of(words, List.of("--json"), List.of(output))
+        .flatMap(List::stream)
+        .toArray(String[]::new);
+  }
+
+  private String command(Console console) {
+    return (driver == Driver.SIMULATOR ? "" : "sudo ")
+        + Stream.concat(Stream.of(console.command()), words.stream())
+            .map(ShellText::word)
+            .collect(Collectors.joining(" "));
+  }
+
+  private static Sample.Verdict verdict(int exitCode) {
+    return Stream.of(Sample.Verdict.values())
+        .filter(each -> exitCode(each) == exitCode)
+        .findFirst()
+        .orElse(Sample.Verdict.BUG);
+  }
+
+  static int exitCode(Sample.Verdict verdict) {
+    return switch (verdict) {
+      case FINE -> ExitCode.FINE;
+      case UNKNOWN -> ExitCode.UNKNOWN;
+      case ERROR -> ExitCode.BAD_INPUT;
+      case VIOLATION -> ExitCode.VIOLATION;
+      case BUG -> ExitCode.BROKEN;
+    };
+  }
+}

@@ -1,0 +1,174 @@
+package io.quorate.cli;
+
+import io.quorate.fabric.campaign.SeedRange;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.file.Units;
+import io.quorate.sweep.Driver;
+import io.quorate.sweep.Grid;
+import io.quorate.sweep.Variable;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options that decide the runs of a sweep. */
+final class SweepOptions {
+
+  private static final List<String> BASELINES = List.of("switches", "hosts", "unreplicated");
+  private static final String LOAD = "clients=1,4,16,64";
+  private static final long SIMULATED_NS = 1_000_000_000L;
+  private static final long LIVE_NS = 5_000_000_000L;
+
+  @Parameters(
+      paramLabel = "FABRIC [-- OPTION...]",
+      hideParamSyntax = true,
+      description =
+          "Fabric file; not with --mininet. Options after -- go to each `run`, `live run` or"
+              + " `attach`.")
+  private List<String> words = List.of();
+
+  @Option(
+      names = "--vary",
+      paramLabel = "NAME=A,B,...",
+      description =
+          "The values of a workload's setting (clients=1,8), of a key of the fabric file"
+              + " (links.loss=0%%,1%%), of baseline or of faults. May be repeated: the first is the"
+              + " x axis, and the others give further curves. Default: "
+              + LOAD
+              + ", or nothing with --interval.")
+  private List<String> varied = List.of();
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "A,B,...",
+      description =
+          "The curves: switches, hosts, unreplicated or unreplicated-switch. Default:"
+              + " switches,hosts,unreplicated.")
+  private @Nullable String baselines;
+
+  @Option(
+      names = SimulatorOptions.PROTOCOL,
+      paramLabel = "PATH:CLASS",
+      description =
+          "A further curve, for your own OrderingProtocol in the simulated switches. May be"
+              + " repeated.")
+  private List<String> protocols = List.of();
+
+  @Option(names = "--live", description = "Run on Open vSwitch, and predict each point.")
+  private boolean live;
+
+  @Option(names = "--mininet", description = "Run in the running Mininet, and predict each point.")
+  private boolean mininet;
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "A..B",
+      converter = SoakVerb.SeedsConverter.class,
+      description = "Each point runs once for each of these seeds. Default: 1..3.")
+  private SeedRange seeds = new SeedRange(1, 3);
+
+  @Option(
+      names = "--workload",
+      paramLabel = "KIND:SETTINGS",
+      description =
+          "The settings that all points share (docs/files/workload.md). Without think or rate,"
+              + " clients do not pause. Default: kv.")
+  String workload = "kv";
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "Change a key of the fabric file for all points. May be repeated.")
+  List<String> changes = List.of();
+
+  @Option(
+      names = "--faults",
+      paramLabel = "FILE",
+      description = "Faults to inject into each run (docs/files/fault-file.md). Default: none.")
+  @Nullable String faults;
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description = "Length of each run's load. Default: 1s; with --live or --mininet, 5s.")
+  private @Nullable Long durationNs;
+
+  @Option(
+      names = "--warm-up",
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description =
+          "Leave this beginning of each run out of its figures. Default: the first tenth.")
+  @Nullable Long warmUpNs;
+
+  @Option(
+      names = "--interval",
+      paramLabel = "TIME",
+      converter = TimeConverter.class,
+      description = "Also draw the throughput over time, counted in intervals of this length.")
+  @Nullable Long intervalNs;
+
+  Driver driver() {
+    if (live && mininet) {
+      throw BadFile.whole("--live", "cannot be combined with --mininet", "choose one");
+    }
+    return live ? Driver.LIVE : mininet ? Driver.MININET : Driver.SIMULATOR;
+  }
+
+  /** The fabric file, for any driver but Mininet. */
+  String fabric() {
+    if (words.isEmpty() || words.getFirst().startsWith("-")) {
+      throw BadFile.whole("sweep", "needs a fabric file", "name one, or add --mininet");
+    }
+    return words.getFirst();
+  }
+
+  /** The options after {@code --}. */
+  List<String> driverOptions() {
+    if (mininet && !words.isEmpty() && !words.getFirst().startsWith("-")) {
+      throw BadFile.whole(
+          words.getFirst(), "--mininet takes Mininet's network", "leave the file out");
+    }
+    return words.subList(mininet ? 0 : 1, words.size());
+  }
+
+  SeedRange seeds() {
+    return seeds;
+  }
+
+  long durationNs() {
+    return Objects.requireNonNullElse(durationNs, live || mininet ? LIVE_NS : SIMULATED_NS);
+  }
+
+  /**
+   * A later {@code --vary} replaces an earlier one of that name, so that scripts can be adapted.
+   */
+  Grid grid() {
+    Map<String, Variable> variables = new LinkedHashMap<>();
+    variables.put(Variable.BASELINE, new Variable(Variable.BASELINE, BASELINES));
+    List<String> texts = new ArrayList<>(varied);
+    if (varied.isEmpty()
+        && intervalNs == null
+        && !workload.matches(".*[:,] *(clients|rate) *=.*")) {
+      texts.add(LOAD);
+    }
+    if (baselines != null) {
+      texts.add(Variable.BASELINE + "=" + baselines);
+    }
+    texts.stream().map(Variable::parse).forEach(each -> variables.put(each.name(), each));
+    variables.computeIfPresent(Variable.BASELINE, (_, each) -> each.plus(protocols));
+    return Grid.of(List.copyOf(variables.values()), seeds.size());
+  }
+
+  /** How the figures were measured, for the caption of a plot. */
+  String method() {
+    String warmUp = warmUpNs == null ? "the first tenth" : "the first " + Units.time(warmUpNs);
+    String runs = seeds.size() == 1 ? "One run" : "Medians of " + seeds.size() + " runs";
+    return "%s of %s, without %s.".formatted(runs, Units.time(durationNs()), warmUp);
+  }
+}

@@ -1,0 +1,116 @@
+package io.quorate.cli;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.run.ProvidedController;
+import io.quorate.sweep.Driver;
+import io.quorate.sweep.Results;
+import io.quorate.sweep.SweepFiles;
+import io.quorate.sweep.SweepSummary;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code quorate sweep}: an experiment of many runs, with its tables and plots. */
+@Command(
+    name = "sweep",
+    description = {
+      "Runs every combination of the varied values, for each baseline and seed, and checks every"
+          + " run. Writes CSV files, SVG plots and a page (docs/test/experiments.md).",
+      "An option that is given twice has its last value."
+    },
+    footer = {
+      "  ./quorate sweep examples/experiments/pod.yaml",
+      "  ./quorate sweep my-fabric.yaml --vary links.loss=0%%,0.1%%,1%% --workload kv:clients=16",
+      "  sudo ./quorate sweep my-fabric.yaml --live --vary rate=100,200,400",
+      "  sudo ./quorate sweep --mininet --vary clients=1,4 -- --switches s1,s2,s3"
+    })
+final class SweepVerb implements Callable<Integer> {
+
+  private static final int JOBS_MAX = 1_024;
+
+  private final Console console;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private SweepOptions options = new SweepOptions();
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description = "Number of parallel simulated runs. Default: the number of processors.")
+  private int jobs = Runtime.getRuntime().availableProcessors();
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "Directory to create; must not exist. Default: runs/sweep-FABRIC.")
+  private @Nullable Path out;
+
+  @Option(names = "--json", description = "Print the points as JSON.")
+  private boolean json;
+
+  SweepVerb(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    if (jobs < 1 || jobs > JOBS_MAX) {
+      throw BadFile.whole("--jobs " + jobs, "is out of range", "write 1 to " + JOBS_MAX);
+    }
+    SweepRuns runs = new SweepRuns(console, options);
+    Fabric fabric = options.driver() == Driver.MININET ? null : fabric();
+    runs.check();
+    String name = fabric == null ? "mininet" : fabric.name();
+    SweepDirectory directory =
+        SweepDirectory.create(
+            out == null ? Path.of("runs", "sweep-" + name) : out, out == null, runs.grid());
+    Results results;
+    try {
+      results = runs.execute(directory, jobs);
+    } catch (SweepRuns.NoRun e) {
+      directory.remove();
+      console.complain(String.valueOf(e.getMessage()));
+      return ExitCode.BAD_INPUT;
+    }
+    SweepFiles.of(results, heading(name)).forEach(directory::write);
+    SweepSummary summary = new SweepSummary(results, directory.place());
+    if (json) {
+      console.out().printJson(summary.json());
+    } else {
+      console.out().print(summary.text());
+    }
+    return PointRun.exitCode(results.verdict());
+  }
+
+  private Fabric fabric() {
+    Fabric fabric = KeptTables.fabric(console, options.fabric());
+    if (!fabric.hasPaxos() || ProvidedController.isIn(fabric)) {
+      throw BadFile.whole(
+          options.fabric(),
+          "has no clients whose requests could be measured",
+          "start from examples/experiments/pod.yaml");
+    }
+    return fabric;
+  }
+
+  private SweepFiles.Heading heading(String name) {
+    Driver driver = options.driver();
+    String title =
+        (driver == Driver.MININET ? "A sweep" : "The fabric " + name) + " " + driver.place();
+    String command =
+        Stream.concat(
+                Stream.of(console.command()),
+                spec.root().commandLine().getParseResult().originalArgs().stream())
+            .map(ShellText::word)
+            .collect(Collectors.joining(" "));
+    return new SweepFiles.Heading(title, title + ". " + options.method(), command);
+  }
+}

@@ -1,0 +1,248 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.quorate.spi.OrderingProtocol;
+import io.quorate.spi.ProtocolNode;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class SweepVerbTest {
+
+  private static final String POD = "examples/experiments/pod.yaml";
+
+  @TempDir private Path temp;
+
+  /** Member 1 numbers the requests. That is correct as long as nothing fails. */
+  static class Sequencer implements OrderingProtocol {
+    ProtocolNode node;
+    private long next;
+
+    @Override
+    public void start(ProtocolNode given, List<byte[]> saved) {
+      node = given;
+      node.follow(1);
+    }
+
+    @Override
+    public void receive(int from, byte[] frame) {
+      if (from != ProtocolNode.CLIENT) {
+        decide(ByteBuffer.wrap(frame).getLong(), Arrays.copyOfRange(frame, 8, frame.length));
+      } else if (node.id() == 1) {
+        byte[] numbered = ByteBuffer.allocate(8 + frame.length).putLong(next).put(frame).array();
+        node.send(2, numbered);
+        node.send(3, numbered);
+        decide(next++, frame);
+      }
+    }
+
+    void decide(long slot, byte[] request) {
+      node.decided(slot, request);
+    }
+  }
+
+  /** Member 3 decides each request for the wrong slot too. */
+  static final class Confused extends Sequencer {
+    private byte[] first;
+
+    @Override
+    void decide(long slot, byte[] request) {
+      first = first == null ? request : first;
+      node.decided(slot, node.id() == 3 ? first : request);
+    }
+  }
+
+  private Path out() {
+    return temp.resolve("sweep");
+  }
+
+  private Invocation sweep(String options, String... more) {
+    List<String> words = new ArrayList<>(List.of("sweep", "--out", out().toString()));
+    words.addAll(List.of("--duration", "20ms", "--seeds", "1"));
+    words.addAll(List.of(options.split(" ")));
+    words.addAll(List.of(more));
+    return Invocation.of(words.toArray());
+  }
+
+  private List<Map<String, String>> table(String name) throws IOException {
+    return SweepTables.read(out().resolve(name));
+  }
+
+  private static double figure(Map<String, String> row, String column) {
+    return Double.parseDouble(row.get(column));
+  }
+
+  private static String source(Class<?> protocol) throws URISyntaxException {
+    return Path.of(protocol.getProtectionDomain().getCodeSource().getLocation().toURI())
+        + ":"
+        + protocol.getName();
+  }
+
+  @Test
+  void oneCommandComparesSwitchesWithBothBaselines() throws IOException {
+    Invocation call = sweep(POD + " --vary clients=1,2 --seeds 1..2");
+
+    assertThat(call.exitCode()).as(call.err()).isZero();
+    assertThat(call.err()).contains("6 points, 12 runs", "run 1 of 12");
+    assertThat(table("runs.csv")).hasSize(12);
+    assertThat(table("points.csv"))
+        .filteredOn(row -> row.get("clients").equals("1"))
+        .extracting(row -> row.get("baseline") + " " + (int) (1_000 * figure(row, "p50-ms")))
+        .containsExactly("switches 850", "hosts 1151", "unreplicated 530");
+    assertThat(out().resolve("latency-throughput.svg"))
+        .content()
+        .contains("Paxos on hosts", "median latency (ms)", "throughput (answers/s)", "10us");
+    assertThat(out().resolve("index.html")).content().contains("<svg", "points.csv");
+  }
+
+  @Test
+  void theCommandOfARowRepeatsItsFigures() throws IOException {
+    var _ =
+        sweep(
+            "wan-three-kv --baseline hosts --vary links.loss=2% --vary paxos.leader=S2 --seeds 7"
+                + " --set cost.host=5us --workload kv:reads=0 --duration 100ms --warm-up 20ms");
+    Map<String, String> row = table("runs.csv").getFirst();
+
+    String command = row.get("command").replace("./quorate ", "") + " --no-out --json";
+    Map<String, String> again = JsonValues.of(Invocation.of((Object[]) command.split(" ")).out());
+
+    assertThat(row).containsEntry("links.loss-percent", "2").containsEntry("paxos.leader", "S2");
+    assertThat(figure(row, "frames-lost")).isPositive();
+    assertThat(again).containsEntry("/frames-lost", row.get("frames-lost"));
+    assertThat(Long.parseLong(again.get("/latency-ns/mean")) / 1e6)
+        .isCloseTo(figure(row, "mean-ms"), within(1e-6));
+  }
+
+  @Test
+  void theFilesDoNotDependOnTheNumberOfJobs() throws IOException {
+    String options = "wan-three-kv --baseline switches --vary clients=1,2,3 --seeds 1..2 --jobs ";
+    var _ = sweep(options + 1);
+    Path first = Files.move(out(), temp.resolve("first"));
+    var _ = sweep(options + 4);
+
+    for (String file : List.of("runs.csv", "points.csv", "throughput.svg")) {
+      assertThat(out().resolve(file)).hasSameBinaryContentAs(first.resolve(file));
+    }
+  }
+
+  @Test
+  void aUsersProtocolIsAFurtherCurveAndItsViolationFailsTheSweep()
+      throws IOException, URISyntaxException {
+    Invocation call =
+        sweep(
+            POD + " --set service.delivery=packets --baseline switches --vary clients=1",
+            "--protocol=" + source(Sequencer.class),
+            "--protocol=" + source(Confused.class));
+
+    assertThat(call.exitCode()).as(call.err()).isEqualTo(ExitCode.VIOLATION);
+    assertThat(table("points.csv"))
+        .extracting(row -> row.get("verdict"))
+        .containsExactly("fine", "fine", "violation");
+    assertThat(call.field("run it again")).contains("--protocol", "Confused");
+    assertThat(out().resolve("latency.svg")).content().contains("Sequencer in switches");
+  }
+
+  @Test
+  void aRunOfAUsersProtocolIsReplayed() throws URISyntaxException {
+    Path run = temp.resolve("run");
+    Invocation first =
+        Invocation.of(
+            "run",
+            "wan-three",
+            "--protocol",
+            source(Sequencer.class),
+            "--duration",
+            "20ms",
+            "--out",
+            run);
+
+    Invocation again = Invocation.of("replay", run);
+
+    assertThat(again.exitCode()).as(again.err()).isZero();
+    assertThat(again.field("digest")).isEqualTo(first.field("digest"));
+  }
+
+  @Test
+  @Tag("slow")
+  void anOverloadIsMarked() throws IOException {
+    Invocation call = sweep(POD + " --baseline switches --vary rate=10000,60000 --duration 50ms");
+
+    assertThat(call.exitCode()).as(call.err()).isZero();
+    assertThat(table("points.csv"))
+        .extracting(row -> row.get("overloaded"))
+        .containsExactly("false", "true");
+    assertThat(out().resolve("latency-throughput.svg")).content().contains("overloaded");
+  }
+
+  @Test
+  void whatTheFiguresAssumeIsSaid() {
+    Invocation call = sweep("wan-three-kv --baseline hosts --vary clients=1");
+
+    assertThat(call.out())
+        .contains("processing takes no time", "default host link", "fewer than ten round trips");
+  }
+
+  @Test
+  void aFileNameStaysTextInThePageAndTheTables() throws IOException {
+    Path faults = Files.writeString(temp.resolve("<b>&\"x.yaml"), "faults: []\n");
+
+    Invocation call = sweep(POD + " --baseline switches", "--vary=faults=none," + faults);
+
+    assertThat(call.exitCode()).as(call.err()).isZero();
+    assertThat(out().resolve("index.html")).content().contains("&lt;b&gt;").doesNotContain("<b>");
+    assertThat(table("points.csv").getLast()).containsEntry("faults", faults.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --vary clinets=1,2                | did you mean "clients"?
+          --vary loss=1%,2%                 | did you mean "links.loss"?
+          --vary paxos.bacth=1,2            | did you mean "batch"?
+          --vary clients=1,2,0              | clients is out of range
+          --vary paxos.leader=T1,T9         | no switch is called "T9"
+          --vary clients=1,1                | has a value twice
+          --vary rate=10,000                | write 10000 for 10,000
+          --vary clients                    | is not of the form
+          --baseline switches,host          | did you mean "hosts"?
+          --seeds 1..1000                   | too many runs
+          --seeds 0..9223372036854775807    | too many runs
+          --vary keys=1,2,3,4,5,6 --vary reads=1,2,3,4,5,6 --vary bytes=1,2,3,4,5,6 | 648 points are too many
+          --warm-up 1s                      | --warm-up
+          --live --mininet                  | cannot be combined
+          --mininet                         | leave the file out
+          --live --protocol a.jar:A         | runs only in the simulator
+          --jobs 0                          | is out of range
+          -- --knobz                        | unknown option '--knobz'
+          """)
+  void aMistakeIsRefusedBeforeAnythingRuns(String options, String message) {
+    Invocation call = sweep(POD + " " + options);
+
+    assertThat(call.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(call.err()).contains(message).hasLineCount(1);
+    assertThat(out()).doesNotExist();
+  }
+
+  @Test
+  void aDirectoryThatExistsIsKept() throws IOException {
+    Path mine = Files.writeString(Files.createDirectory(out()).resolve("runs.csv"), "mine");
+
+    assertThat(sweep(POD).err()).contains("already exists");
+    assertThat(mine).hasContent("mine");
+  }
+}

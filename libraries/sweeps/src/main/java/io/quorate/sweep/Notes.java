@@ -1,0 +1,122 @@
+package io.quorate.sweep;
+
+import io.quorate.base.json.JsonObject;
+import io.quorate.fabric.file.Units;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** What a reader must know about a sweep's figures, each fact once. */
+final class Notes {
+
+  /** A closed loop's rate is rough if the run is shorter than this many requests of one client. */
+  private static final int ROUND_TRIPS_MIN = 10;
+
+  private Notes() {}
+
+  static List<String> of(Results results) {
+    List<String> notes = new ArrayList<>();
+    for (Function<Sample, List<String>> topic :
+        List.<Function<Sample, List<String>>>of(
+            Notes::assumptions, Notes::ignored, Notes::losses, Notes::gaps, Sample::remarks)) {
+      Map<String, List<PointResult>> places = new LinkedHashMap<>();
+      for (PointResult point : results.points()) {
+        point.samples().stream()
+            .flatMap(each -> topic.apply(each).stream())
+            .distinct()
+            .map(each -> point.driver() == results.driver ? each : "prediction: " + each)
+            .forEach(each -> places.computeIfAbsent(each, _ -> new ArrayList<>()).add(point));
+      }
+      places.forEach((note, points) -> notes.add(note + where(points, results)));
+    }
+    return notes;
+  }
+
+  private static String where(List<PointResult> points, Results results) {
+    if (points.size() == results.measured().size()) {
+      return "";
+    }
+    String first = points.getFirst().point().toString();
+    return " ("
+        + first
+        + (points.size() == 1 ? "" : ", and " + (points.size() - 1) + " more")
+        + ")";
+  }
+
+  /** The costs that the simulator has assumed, as a sentence for a caption. */
+  static String costs(Results results) {
+    List<String> costs =
+        results.samples().stream().flatMap(each -> costs(each).stream()).distinct().toList();
+    if (costs.isEmpty()) {
+      return " Simulated processing takes no time.";
+    }
+    boolean isVaried =
+        results.grid.variables().stream().anyMatch(each -> each.name().startsWith("cost"));
+    return isVaried ? "" : " A simulated message takes " + String.join(", ", costs) + ".";
+  }
+
+  private static List<String> costs(Sample run) {
+    if (!run.summary().has("cost-ns")) {
+      return List.of();
+    }
+    JsonObject costs = run.summary().object("cost-ns");
+    boolean isOnHost =
+        List.of("hosts", "unreplicated").contains(run.point().values().get(Variable.BASELINE));
+    List<String> texts = new ArrayList<>();
+    if (costs.number("member") > 0) {
+      texts.add(Units.time(costs.number("member")) + (isOnHost ? " at a host" : " at a switch"));
+    }
+    if (costs.number("host") > 0) {
+      texts.add(Units.time(costs.number("host")) + " at a host");
+    }
+    return texts;
+  }
+
+  private static List<String> assumptions(Sample run) {
+    JsonObject summary = run.summary();
+    List<String> notes = new ArrayList<>();
+    if (summary.has("cost-ns") && costs(run).isEmpty()) {
+      notes.add("processing takes no time, so it does not limit the rate; see the key cost");
+    }
+    if (summary.has("default-host-links") && !summary.texts("default-host-links").isEmpty()) {
+      notes.add(
+          "a member's switch has no host in the file, so the baseline has the default host link");
+    }
+    return notes;
+  }
+
+  private static List<String> ignored(Sample run) {
+    return run.summary().has("ignored")
+        ? run.summary().texts("ignored").stream().map(each -> "ignored: " + each).toList()
+        : List.of();
+  }
+
+  private static List<String> losses(Sample run) {
+    return run.summary().has("frames-lost-by-cause")
+        ? run.summary().object("frames-lost-by-cause").names().stream()
+            .map(each -> "frames were lost: " + each)
+            .toList()
+        : List.of();
+  }
+
+  private static List<String> gaps(Sample run) {
+    if (run.figure(Metric.P50).isEmpty()) {
+      return run.verdict() == Sample.Verdict.ERROR
+          ? List.of()
+          : List.of("no request after the warm-up was answered; raise --duration");
+    }
+    JsonObject window = run.summary().object("measured");
+    double windowMs = (window.number("to-ns") - window.number("from-ns")) / 1e6;
+    List<String> notes = new ArrayList<>();
+    if (window.number("unanswered") > 0) {
+      notes.add("the latency leaves out requests that got no answer");
+    }
+    if (!run.isOverloaded() && windowMs < ROUND_TRIPS_MIN * run.figure(Metric.P50).orElseThrow()) {
+      notes.add(
+          "a run lasts fewer than ten round trips, so its figures are rough; raise --duration");
+    }
+    return notes;
+  }
+}

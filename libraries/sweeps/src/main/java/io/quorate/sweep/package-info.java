@@ -1,0 +1,12 @@
+/**
+ * Sweeps: which runs an experiment has, and the tables and plots of their figures. Start at {@link
+ * io.quorate.sweep.Grid}, and then read {@link io.quorate.sweep.Results}.
+ *
+ * <p>This package runs nothing. It knows a run only by the JSON that every driver prints.
+ *
+ * <p>Internal: may change in any version.
+ */
+@NullMarked
+package io.quorate.sweep;
+
+import org.jspecify.annotations.NullMarked;
