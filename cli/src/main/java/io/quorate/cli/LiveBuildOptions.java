@@ -5,6 +5,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.run.LiveFabrics;
+import io.quorate.ovs.run.LiveSettings;
 import io.quorate.ovs.server.FirstFiles;
 import io.quorate.ovs.server.ServersMain;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -191,6 +192,13 @@ final class LiveBuildOptions {
 
   private static BadFile wrong(String what, String remedy) {
     return BadFile.whole(what, "unknown", remedy);
+  }
+
+  /** For a fabric that stays up, and so has no summary. */
+  void nameIgnored(Fabric fabric, LinkMode mode, Console console) {
+    for (String text : new LiveSettings(fabric, mode, launch()).ignored().texts()) {
+      console.complain("ignored: " + text);
+    }
   }
 
   long seed() {

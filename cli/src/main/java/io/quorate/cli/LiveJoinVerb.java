@@ -112,6 +112,7 @@ final class LiveJoinVerb implements Callable<Integer> {
     LiveFabrics.requireSupported(fabric, common);
     Part part = AgentOptions.partOfThisMachine(machines, fabricName);
     LaunchOptions launch = listen.addTo(common, fabric, part, metrics);
+    building.nameIgnored(fabric, building.options().links(), console);
     AgentOptions options =
         new AgentOptions(
             fabric,

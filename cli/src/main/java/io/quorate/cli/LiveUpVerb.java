@@ -92,6 +92,7 @@ final class LiveUpVerb implements Callable<Integer> {
             ? "quorate live down removes it"
             : "quorate live stop keeps its data in " + folder.path();
     console.complain(LiveFabrics.describeDatapath(live));
+    building.nameIgnored(fabric, live.links(), console);
     console
         .out()
         .print(

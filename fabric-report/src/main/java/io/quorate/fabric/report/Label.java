@@ -20,6 +20,10 @@ public enum Label {
       "cost",
       "The [time that processing takes](../files/fabric-file.md#processing-takes-time) in the"
           + " simulator. Without it, only the links limit the rate."),
+  IGNORED(
+      Part.EVERY_RUN,
+      "ignored",
+      "Keys of the fabric file, settings of the workload and options that differ from their defaults, but have no effect on this run."),
   OPERATIONS(
       Part.EVERY_RUN,
       "operations",
@@ -81,6 +85,10 @@ public enum Label {
           + " bound](../guarantees/replication.md#a-minority-stops-nobody). It is no part of the"
           + " verdict."),
   HEALING(Part.EVERY_RUN, "healing", "The time from the end of the faults to the last answer."),
+  FRAMES_LOST(
+      Part.EVERY_RUN,
+      "frames lost",
+      "Frames that [the network lost](../test/runs.md#lost-frames), by cause, with the places that lost most."),
   DROPPED(
       Part.EVERY_RUN,
       "dropped",

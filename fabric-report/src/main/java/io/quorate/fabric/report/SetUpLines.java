@@ -62,11 +62,4 @@ public final class SetUpLines {
         .with("cost-ns", Line.object("member", costs.memberNs(), "host", hostNs))
         .when(fabric.hasPaxos());
   }
-
-  /** For a run in which the fabric's costs have no effect; no line if it has none. */
-  public static Line ignoredCost(Fabric fabric, String why) {
-    return Line.of(Label.COST, "ignored: " + why)
-        .with("cost-ignored", true)
-        .when(!fabric.costs().equals(Costs.NONE));
-  }
 }

@@ -6,6 +6,7 @@ import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.PlayedFaults;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.fault.TimedMoment;
+import io.quorate.fabric.report.LostFrames;
 import io.quorate.fabric.run.FailOvers;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RunResult;
@@ -53,7 +54,7 @@ record SeedReport(
         SimulatedReport.problems(scenario, result),
         figures,
         result.failOvers(),
-        result.drops(),
+        LostFrames.othersIn(result.drops()),
         kinds,
         elapsedNs);
   }

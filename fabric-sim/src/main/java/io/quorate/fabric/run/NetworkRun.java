@@ -13,6 +13,7 @@ import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.ControllerListener.Message;
 import io.quorate.fabric.sim.FaultInjection;
+import io.quorate.fabric.sim.SimulatedLosses;
 import io.quorate.fabric.sim.SimulatedSampling;
 import io.quorate.fabric.sim.Simulator;
 import java.util.List;
@@ -114,7 +115,7 @@ final class NetworkRun implements Simulation {
         figures(),
         new RunResult.Latencies(0, 0, 0, 0, 0),
         FailOvers.NONE,
-        new TreeMap<>(),
+        SimulatedLosses.of(network.fabric()).entries(),
         new FlowTallies(network.fabric()).counted(),
         checks.warnings(),
         faults.moments(),

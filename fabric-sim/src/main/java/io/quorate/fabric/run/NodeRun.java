@@ -21,6 +21,7 @@ import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.FaultInjection;
 import io.quorate.fabric.sim.FaultWatcher;
+import io.quorate.fabric.sim.SimulatedLosses;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceLog;
@@ -116,7 +117,7 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
         figures,
         MeasuredRuns.latencies(scenario, services, figures),
         FailOvers.of(leaderLossesNs, recorded, scenario.fabric().group()),
-        new TreeMap<>(),
+        SimulatedLosses.of(network.fabric()).entries(),
         new FlowTallies(network.fabric()).counted(),
         List.of(),
         faults.moments());

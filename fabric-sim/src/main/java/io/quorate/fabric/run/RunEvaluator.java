@@ -10,6 +10,7 @@ import io.quorate.fabric.invariant.LogOrder;
 import io.quorate.fabric.invariant.RecoverySilence;
 import io.quorate.fabric.sim.ProtocolReaders;
 import io.quorate.fabric.sim.SimulatedInstance;
+import io.quorate.fabric.sim.SimulatedLosses;
 import io.quorate.fabric.sim.SwitchNode;
 import io.quorate.fabric.switchprogram.Journal;
 import io.quorate.fabric.switchprogram.ProgramCounters;
@@ -221,7 +222,7 @@ final class RunEvaluator {
   }
 
   private Map<String, Long> drops() {
-    Map<String, Long> drops = new TreeMap<>();
+    Map<String, Long> drops = SimulatedLosses.of(context.fabric).entries();
     for (SwitchNode each : context.fabric.switches().values()) {
       for (SimulatedInstance instance : each.instances()) {
         instance

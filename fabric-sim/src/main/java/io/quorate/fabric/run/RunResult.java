@@ -26,7 +26,8 @@ import java.util.TreeMap;
  * @param counts figures, by name; see {@link Figure}
  * @param latency of the answered requests after the warm-up, as in {@link #measurement}
  * @param failOvers how long clients waited when a leader was lost
- * @param drops packets and frames that programs did not pass on, by reason
+ * @param drops packets and frames that programs did not pass on, by reason. Keys that begin with
+ *     {@code frames lost:} have the cause and place of what the network lost
  * @param flows what each flow entry has counted since the first frame that a client sent
  * @param troubles what needs an operator, a sentence each: stuck members, or apps' warnings
  * @param moments what happened that a fault could have waited for, in its order

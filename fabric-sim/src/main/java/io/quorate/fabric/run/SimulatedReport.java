@@ -15,8 +15,12 @@ import io.quorate.fabric.file.Units;
 import io.quorate.fabric.measure.MeasuredLines;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.real.RealCopies;
+import io.quorate.fabric.report.IgnoredSettings;
+import io.quorate.fabric.report.IgnoredSettings.Circumstance;
+import io.quorate.fabric.report.IgnoredSettings.Driver;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
+import io.quorate.fabric.report.LostFrames;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.report.RunOutcome;
@@ -30,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.regex.MatchResult;
@@ -137,19 +142,19 @@ public final class SimulatedReport {
             RunLines.fabric(scenario.fabric(), how).with("seed", scenario.seed()),
             RunLines.outcome(outcome),
             Line.fields(byWord(result.counts(), Figure::word)))
-        .plus(SetUpLines.baseline(scenario.fabric()), cost())
+        .plus(SetUpLines.baseline(scenario.fabric()), cost(), ignored())
         .plus(figures())
         .plus(RealServerRuns.lines(result.outcome(), result.counts(), 1))
         .plus(
             Line.each(
                 Label.REAL_SERVER,
                 result.troubles().stream().filter(SimulatedReport::isPrinted).toList()))
-        .plus(roles(), longWaits(), leftOut())
+        .plus(LostFrames.in(result.drops()).line(), roles(), longWaits(), leftOut())
         .plus(samplers(), Line.of(Label.INVARIANTS, "all held").when(held()), violations())
         .plus(Line.of(Label.NOT_CHECKED, RunResult.SATURATED).when(has(Figure.SATURATED)))
         .plus(histories())
         .plus(line(Label.DIGEST, digest + " over {events} events").with("digest", digest))
-        .plus(Line.field("drops", result.drops()));
+        .plus(Line.field("drops", LostFrames.othersIn(result.drops())));
   }
 
   /** The run goes on after the load, for its checks. */
@@ -163,12 +168,25 @@ public final class SimulatedReport {
         + (endNs < scenario.durationNs() ? ", ended after " + ms(endNs) + " ms" : "");
   }
 
+  private boolean hasNodes() {
+    return scenario.application() instanceof OwnMachine
+        || ProvidedController.isIn(scenario.fabric());
+  }
+
   private Line cost() {
-    if (scenario.application() instanceof OwnMachine
-        || ProvidedController.isIn(scenario.fabric())) {
-      return SetUpLines.ignoredCost(scenario.fabric(), "simulated nodes take no time");
-    }
-    return SetUpLines.cost(scenario.fabric());
+    return SetUpLines.cost(scenario.fabric()).when(!hasNodes());
+  }
+
+  private Line ignored() {
+    boolean isDrawn =
+        Disturbances.areIn(scenario.faults()) || scenario.application() instanceof OwnMachine;
+    return new IgnoredSettings(
+            hasNodes() ? Driver.SIMULATED_NODES : Driver.SIMULATOR,
+            scenario.fabric(),
+            scenario.workload(),
+            scenario.application(),
+            isDrawn ? Set.of(Circumstance.MAY_BE_DRAWN) : Set.of())
+        .line();
   }
 
   private PlayedFaults played() {

@@ -45,6 +45,8 @@ public final class Inbox {
   /** Of the message that is on its way through the switch's tables. */
   private @Nullable Witness announced;
 
+  private long lost;
+
   Inbox(Simulator simulator, SwitchNode at, List<String> members) {
     this.simulator = simulator;
     this.at = at;
@@ -83,6 +85,11 @@ public final class Inbox {
     witness.received(alterations);
   }
 
+  /** Frames that faults have dropped, or had no room to keep. */
+  long lost() {
+    return lost;
+  }
+
   /** False if the member does not get this frame now. */
   boolean admits(int port, byte[] frame) {
     Witness witness = announced;
@@ -94,6 +101,8 @@ public final class Inbox {
         if (harm != FrameHarm.DROP && each.kept.size() < KEPT_MAX) {
           byte[] copy = frame.clone();
           each.kept.add(() -> release(port, copy, harm, witness));
+        } else if (harm != FrameHarm.DUPLICATE) {
+          lost++;
         }
         if (harm != FrameHarm.DUPLICATE) {
           return false;

@@ -12,6 +12,7 @@ import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.report.LostFrames;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.MemberProgram;
@@ -61,6 +62,7 @@ public final class SimulatedFabric {
   private final Map<String, SwitchNode> switches = new LinkedHashMap<>();
   private final Map<String, HostNode> hosts = new LinkedHashMap<>();
   private final List<Cable> cables = new ArrayList<>();
+  final LostFrames lostByRemovedParts = new LostFrames();
 
   private final List<Consumer<Cable>> cableWatchers = new ArrayList<>();
   private final List<GroupOperator> operators = new ArrayList<>();
@@ -367,13 +369,18 @@ public final class SimulatedFabric {
     Set<Link> links = new LinkedHashSet<>(parts.links());
     for (Cable cable : cables.stream().filter(each -> links.contains(each.link())).toList()) {
       cables.remove(cable);
+      SimulatedLosses.add(cable, lostByRemovedParts);
       cable.watch(null);
       cable.takeDown();
       atSwitches(cable, (node, port) -> node.unplug(port, cable));
     }
-    parts.hosts().forEach(each -> hosts.remove(each.name()));
+    for (Host each : parts.hosts()) {
+      SimulatedLosses.add(Objects.requireNonNull(hosts.remove(each.name())), lostByRemovedParts);
+    }
     for (Switch each : parts.switches()) {
-      controller.release(Objects.requireNonNull(switches.remove(each.name())));
+      SwitchNode removed = Objects.requireNonNull(switches.remove(each.name()));
+      SimulatedLosses.add(removed, lostByRemovedParts);
+      controller.release(removed);
     }
   }
 

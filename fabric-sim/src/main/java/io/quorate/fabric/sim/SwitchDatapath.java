@@ -28,6 +28,9 @@ final class SwitchDatapath implements Datapath {
   private final Map<Integer, TunnelPort> tunnels = new LinkedHashMap<>();
   final BfdPorts bfd = new BfdPorts();
 
+  /** Frames that a link, a program or the controller has taken from the tables. */
+  long taken;
+
   SwitchDatapath(SwitchNode node, SwitchControl control, @Nullable SimulatedProcess process) {
     this.node = node;
     this.control = control;
@@ -71,18 +74,22 @@ final class SwitchDatapath implements Datapath {
     TunnelPort tunnel = tunnel(port);
     byte[] sent = tunnel == null ? frame : tunnel.encapsulate(frame, key);
     if (lane != null && sent != null) {
+      taken++;
       lane.send(sent);
     }
   }
 
   @Override
   public void toController(byte[] frame, PacketIn about) {
+    taken++;
     control.packetIn(node, frame, about);
   }
 
   @Override
   public Verdict run(int program, Frame frame, int inPort) {
-    return process == null ? Verdict.STOP : process.receive(program, frame, inPort);
+    Verdict verdict = process == null ? Verdict.STOP : process.receive(program, frame, inPort);
+    taken += process != null && verdict == Verdict.STOP ? 1 : 0;
+    return verdict;
   }
 
   /** A tunnel port has no carrier to lose. */

@@ -60,6 +60,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
   private boolean planeDown;
 
   private long framesLostWhileDown;
+  private long framesLostInTables;
 
   /** {@code processes} makes the switch's process, or returns null in a plain network. */
   SwitchNode(
@@ -203,8 +204,19 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
 
   /** A frame of the controller enters the tables at {@code table}. */
   void resubmit(byte[] frame, int inPort, TunnelKey tunnel, int table) {
-    pipeline.process(frame, inPort, tunnel, table, simulator.nowNs());
+    lookUp(frame, inPort, tunnel, table);
     settle();
+  }
+
+  private void lookUp(byte[] frame, int inPort, TunnelKey tunnel, int table) {
+    long before = datapath.taken;
+    pipeline.process(frame, inPort, tunnel, table, simulator.nowNs());
+    framesLostInTables += datapath.taken == before ? 1 : 0;
+  }
+
+  /** Frames that the tables have given to nobody: by a miss, a drop, a meter or a dead port. */
+  long framesLostInTables() {
+    return framesLostInTables;
   }
 
   private void settle() {
@@ -218,7 +230,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     TunnelKey key = tunnel == null ? TunnelKey.NONE : tunnel.receive(frame);
     if (key != null && !datapath.bfd.takes(port, frame)) {
       byte[] inner = tunnel == null ? frame : Vxlan.inner(frame, Vxlan.at(frame));
-      pipeline.process(inner, port, key, 0, simulator.nowNs());
+      lookUp(inner, port, key, 0);
     }
   }
 
@@ -227,7 +239,7 @@ public final class SwitchNode implements FabricNode, SwitchFaults {
     if (planeDown) {
       framesLostWhileDown++;
     } else {
-      pipeline.process(frame, FlowPlan.PAXOS_PORT, simulator.nowNs());
+      lookUp(frame, FlowPlan.PAXOS_PORT, TunnelKey.NONE, 0);
     }
   }
 

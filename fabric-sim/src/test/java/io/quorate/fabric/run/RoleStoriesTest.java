@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.Moment;
@@ -108,7 +109,7 @@ final class RoleStoriesTest {
     Story story =
         scenario("two-groups").asking(FEW_REQUESTS).at("300ms", "reboot: leader in group 2");
     Fabric fabric = story.scenario().fabric();
-    assertThat(played(story, story.isFine()).faults().getFirst().fault().target())
+    assertThat(played(story, story.isFine()).faults().getLast().fault().target())
         .isEqualTo(fabric.services().getLast().group().leader())
         .isNotEqualTo(fabric.group().leader());
   }
@@ -130,7 +131,7 @@ final class RoleStoriesTest {
             Shrinker.simulator(result, Budget.unlimitedTime()),
             100,
             Budget.unlimitedTime());
-    assertThat(shrunk.scenario().faults().faults())
+    assertThat(Disturbances.others(shrunk.scenario().faults()))
         .isNotEmpty()
         .allMatch(each -> each.fault().describe().matches("disk-lost S[123]"));
   }

@@ -43,8 +43,10 @@ final class RunTest {
   @Test
   void aViolationEndsTheTimelineAndNamesTheHost() {
     Scenario echoing =
-        scenario(
-            "{at: 50ms, duplication: {link: h1-S1, probability: 50%}, for: 100ms}", DURATION_NS);
+        Disturbed.of(
+            scenario(
+                "{at: 50ms, duplication: {link: h1-S1, probability: 50%}, for: 100ms}",
+                DURATION_NS));
     RunResult result = run(echoing);
 
     assertThat(result.violations()).isNotEmpty();

@@ -74,7 +74,9 @@ final class ServerHabitsTest {
 
   @Test
   void slowLooksDelayTheFirstRequest() {
-    assertThat(with("slow-looks").isFine().latency().maxNs()).isGreaterThan(1_800_000);
+    Operation first = with("slow-looks").isFine().history().operation(0);
+
+    assertThat(first.returnedNs() - first.invokedNs()).isGreaterThan(1_800_000);
   }
 
   @Test

@@ -1,5 +1,8 @@
 package io.quorate.fabric;
 
+import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * A full-duplex link between two nodes; both directions have the same properties.
  *
@@ -46,6 +49,18 @@ public record Link(
       double loss,
       boolean backup) {
     this(name, a, b, latency, bitsPerSecond, queueFrames, loss, backup, 0);
+  }
+
+  /** Those of the keys latency, bandwidth, queue and loss that differ from a file's defaults. */
+  public List<String> changedKeys(boolean isOfHost) {
+    LinkFields usual = isOfHost ? LinkFields.OF_HOST : LinkFields.BETWEEN_SWITCHES;
+    List<?> own = List.of(latency, bitsPerSecond, queueFrames, loss);
+    List<?> defaults =
+        List.of(usual.latency(), usual.bitsPerSecond(), usual.queueFrames(), usual.loss());
+    return IntStream.range(0, own.size())
+        .filter(i -> !own.get(i).equals(defaults.get(i)))
+        .mapToObj(LinkFields.KEYS::get)
+        .toList();
   }
 
   /** True if latency, bandwidth, queue and loss are those of a link for which a file names none. */

@@ -129,6 +129,7 @@ final class HostClients {
         clients.stream().flatMap(each -> each.pending(PENDING_SHOWN).stream()).toList(),
         clients.stream().map(ClientProcesses::counts).reduce(ClientCounts.NONE, ClientCounts::plus),
         host.unsent(),
+        host.unread(),
         clients.stream().flatMap(each -> each.breaks().stream()).toList());
   }
 }

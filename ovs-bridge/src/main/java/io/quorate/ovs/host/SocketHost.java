@@ -126,6 +126,10 @@ final class SocketHost implements ClientHost, AutoCloseable {
     return unsent;
   }
 
+  long unread() {
+    return frames == null ? 0 : frames.statistics().kernelDrops();
+  }
+
   @Override
   public void open(long session, ReplyHandler handler) {
     sessions.put(session, handler);

@@ -22,6 +22,8 @@ public final class ReflectingRelay implements AutoCloseable {
   private final LinkRelay relay;
   private final LinkFaults faults;
   private final Thread thread;
+  private List<LaneFigures> figures = List.of();
+  private boolean isClosed;
 
   /** Takes over the ports. */
   public ReflectingRelay(Map<Link, Lanes> links, int mtuBytes, long seed) {
@@ -42,11 +44,21 @@ public final class ReflectingRelay implements AutoCloseable {
     faults.apply(fault, on);
   }
 
+  /** What each direction has done. Call it after {@link #close}, when the counters rest. */
+  public List<LaneFigures> figures() {
+    return figures;
+  }
+
   @Override
   public void close() {
+    if (isClosed) {
+      return;
+    }
+    isClosed = true;
     relay.stop();
     try {
       thread.join();
+      figures = relay.figures();
       relay.close();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -112,6 +112,9 @@ public sealed interface MachineRequest {
   /** Writes the flow counters into {@link #FILE}. */
   record Count(long run) implements OfRun {
     public static final String FILE = "counters/" + FlowsFile.NAME;
+
+    /** Versions before 0.8.0 do not write it. */
+    public static final String LOST_FILE = "counters/lost.json";
   }
 
   /** Waits for the recorders, and lists the files that belong in the run's directory. */

@@ -7,6 +7,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.PartitionReader;
 import io.quorate.fabric.fault.RoleChoices;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.report.LostFrames;
 import io.quorate.ovs.link.ReflectingRelay;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.PortKind;
@@ -100,6 +101,12 @@ final class AttachedLinkFaults implements AutoCloseable {
         Objects.requireNonNull(diversions.get(link)).forEach(each -> attached.divert(each, on));
       }
     }
+  }
+
+  /** Stops the relay, and returns the frames that it has lost. */
+  LostFrames finish() {
+    relay.close();
+    return LiveLosses.of(relay.figures());
   }
 
   @Override

@@ -1,11 +1,13 @@
 package io.quorate.ovs.run;
 
 import io.quorate.check.history.History;
+import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.measure.Load;
+import io.quorate.fabric.report.IgnoredSettings;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.scenario.WaitCauses;
@@ -17,6 +19,7 @@ import io.quorate.ovs.replay.ReplayedRun;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AttachListener;
 import io.quorate.ovs.topology.AttachedFabric;
+import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
@@ -67,6 +70,7 @@ public final class AttachedRun {
   private final OutsideFaults outside;
   private final RunFaults faults;
   private final RunCounters counters;
+  private final AttachedLinkFaults links;
   private final List<String> problems = new ArrayList<>();
   private final List<String> unchecked = new ArrayList<>();
   private long originNs;
@@ -84,6 +88,7 @@ public final class AttachedRun {
     this.observer = observer;
     this.directory = directory;
     this.ports = ports;
+    this.links = links;
     Set<String> struck = FabricProcesses.struckProcesses(attached.fabric(), plan.faults());
     this.outside =
         new OutsideFaults(attached, ports, () -> attachment.revive(struck), observer::tell);
@@ -97,7 +102,8 @@ public final class AttachedRun {
         };
     this.faults =
         new RunFaults(attached, attachment.processes(), plan.seed(), onLinks, observer::tell);
-    this.counters = new RunCounters(attached, Map.of(), observer::tell);
+    this.counters =
+        new RunCounters(attached, Map.of(), faults.progress()::lostFrames, observer::tell);
   }
 
   /**
@@ -297,6 +303,7 @@ public final class AttachedRun {
         asked(load, ofClients == null ? history : MergedHistory.of(ofClients, List.of(), originNs)),
         plan.measuring(),
         load == null ? observed.retries() : load.counts().retries());
+    addLossesAndIgnored(ending, load);
     problems.addAll(observed.problems());
     unchecked.addAll(observed.unchecked());
     if (load != null) {
@@ -307,6 +314,20 @@ public final class AttachedRun {
     LiveResult result =
         ending.finish(counters, observed.recordedBy(), originNs, problems, unchecked);
     return result.withFigure(Label.MEMBERS.word(), members(result.replayed()));
+  }
+
+  private void addLossesAndIgnored(RunEnding ending, @Nullable LiveLoad load) {
+    counters.lost().addAll(links.finish());
+    if (load != null) {
+      load.addLostFrames(counters.lost());
+    }
+    Workload workload = plan.workload();
+    ending.add(
+        new LiveSettings(attached.fabric(), LinkMode.EMULATED, LaunchOptions.of(attached))
+            .ignored(
+                IgnoredSettings.Driver.ATTACHED,
+                workload,
+                workload == null ? Protocol.KEY_VALUE : workload.protocol()));
   }
 
   private Load asked(@Nullable LiveLoad load, History history) {

@@ -7,6 +7,7 @@ import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.report.Line;
+import io.quorate.fabric.report.LostFrames;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.switchprocess.FastPathStatus;
@@ -74,6 +75,17 @@ final class GroupProgress {
       }
     }
     return next;
+  }
+
+  /** The frames that the switches' processes have not read in time, since each was started. */
+  LostFrames lostFrames() {
+    LostFrames lost = new LostFrames();
+    processes
+        .answering()
+        .forEach(
+            (name, status) ->
+                lost.add(LostFrames.Cause.SWITCH_QUEUE, name, status.framesDroppedByKernel()));
+    return lost;
   }
 
   String fastPath() {

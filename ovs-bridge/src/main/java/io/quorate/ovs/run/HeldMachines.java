@@ -1,6 +1,8 @@
 package io.quorate.ovs.run;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.json.JsonRecords;
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Machine;
 import io.quorate.fabric.Switch;
@@ -11,6 +13,7 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.plan.Participants;
+import io.quorate.fabric.report.LostFrames;
 import io.quorate.fabric.tally.FlowsFile;
 import io.quorate.fabric.tally.SwitchTally;
 import io.quorate.net.socket.ControlSocket;
@@ -286,6 +289,27 @@ final class HeldMachines implements LiveOperators.Switches, AutoCloseable {
       }
     }
     return shiftsNs;
+  }
+
+  /** The frames that the machines had lost at the latest call of {@link #counters}. */
+  LostFrames lostFrames(Path scratch) {
+    LostFrames lost = new LostFrames();
+    for (MachineWatch each : watches) {
+      try {
+        try {
+          Path file = fetch(each, MachineRequest.Count.LOST_FILE, scratch);
+          lost.addAll(
+              LostFrames.in(
+                  JsonRecords.of(LiveLosses.Counted.class, JsonText.read(file)).entries()));
+        } finally {
+          FileTrees.delete(scratch.resolve(MachineRequest.Count.LOST_FILE).getParent());
+        }
+      } catch (IOException | IllegalArgumentException | TopologyException e) {
+        logger.accept(
+            "the frames lost on " + each.machine().name() + " are not counted: " + e.getMessage());
+      }
+    }
+    return lost;
   }
 
   private Path fetch(MachineWatch machine, String name, Path directory) throws IOException {

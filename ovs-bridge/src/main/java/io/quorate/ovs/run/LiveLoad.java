@@ -8,6 +8,7 @@ import io.quorate.fabric.client.BrokenConnection;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
+import io.quorate.fabric.report.LostFrames;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.ovs.host.ClientStatus;
 import io.quorate.ovs.topology.Wait;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -269,6 +271,16 @@ final class LiveLoad {
           Label.HEALING.word(), String.format(Locale.ROOT, "all answered after %.2f s", healing));
     }
     return figures;
+  }
+
+  /** Adds the frames that only the clients themselves have counted. */
+  void addLostFrames(LostFrames lost) {
+    for (ClientStatus each : answers) {
+      lost.add(
+          LostFrames.Cause.HOST_QUEUE,
+          "clients",
+          each.unsent() + Objects.requireNonNullElse(each.unread(), 0L));
+    }
   }
 
   ClientCounts counts() {

@@ -7,6 +7,7 @@ import io.quorate.fabric.fault.GroupRoles;
 import io.quorate.fabric.fault.RoleResolver;
 import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
+import io.quorate.fabric.report.LostFrames;
 import io.quorate.fabric.tally.SwitchTally;
 import io.quorate.ovs.host.DhcpClients;
 import io.quorate.ovs.host.KernelProber;
@@ -98,7 +99,7 @@ public final class LiveNetwork {
     controller.awaitSynced();
     try (LiveSampling sampling = LiveSampling.open(live, directory, logger);
         NetworkFaultInjector injector = new NetworkFaultInjector(live, controller)) {
-      RunCounters counters = new RunCounters(live, Map.of(), logger);
+      RunCounters counters = new RunCounters(live, Map.of(), LostFrames::new, logger);
       if (sampling != null) {
         sampling.start();
       }
@@ -125,7 +126,8 @@ public final class LiveNetwork {
           probed.reachability(),
           probed.violations(),
           controller.takeProblems(),
-          sampling == null ? Map.of() : sampling.finish(counted));
+          sampling == null ? Map.of() : sampling.finish(counted),
+          counters.lost());
     } catch (IOException e) {
       throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
     }

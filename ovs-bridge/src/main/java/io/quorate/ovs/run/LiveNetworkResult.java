@@ -2,6 +2,7 @@ package io.quorate.ovs.run;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.reach.Reachability;
+import io.quorate.fabric.report.LostFrames;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,8 @@ public record LiveNetworkResult(
     Reachability reachability,
     List<String> violations,
     List<String> appFailures,
-    Map<String, String> sampling) {
+    Map<String, String> sampling,
+    LostFrames lost) {
   public LiveNetworkResult {
     violations = List.copyOf(violations);
     appFailures = List.copyOf(appFailures);

@@ -75,6 +75,7 @@ public final class LiveReport {
             RunLines.faults(result.faults()).with("faults", result.faults()),
             Line.of(Label.REACHABILITY, result.reachability().summary())
                 .with("probes", result.reachability().documents()))
+        .plus(result.lost().line())
         .plus(labelled(result.sampling()))
         .plus(
             Line.field("sampling", result.sampling()).when(!result.sampling().isEmpty()),
@@ -139,7 +140,6 @@ public final class LiveReport {
         RunLines.fabric(fabric, kind + ", " + Units.time(durationNs) + " of real time")
             .with("duration-ns", durationNs),
         SetUpLines.baseline(fabric),
-        SetUpLines.ignoredCost(fabric, "a live fabric takes the time that it really needs"),
         RunLines.outcome(outcome));
   }
 

@@ -63,7 +63,9 @@ public final class LiveRun {
       LiveNetworkResult result =
           new LiveNetwork(live, logger)
               .run(scenario.faults(), scenario.durationNs(), directory.draft());
-      return directory.finish(scenario.faults(), LiveReport.of(result));
+      LiveSettings settings = new LiveSettings(live.fabric(), live.links(), LaunchOptions.of(live));
+      return directory.finish(
+          scenario.faults(), LiveReport.of(result).plus(settings.ignored(scenario)));
     }
     LaunchOptions launch = LaunchOptions.of(live);
     LaunchOptions wanted = scenario.launch(launch);
@@ -160,6 +162,9 @@ public final class LiveRun {
           merged -> JudgedHistory.of(merged, scenario.application(), budget));
     }
     ending.measure(scenario, load, originNs);
+    load.addLostFrames(tally.lost());
+    ending.add(
+        new LiveSettings(live.fabric(), live.links(), LaunchOptions.of(live)).ignored(scenario));
     problems.addAll(ending.judge(load.breaks(), faults.player().begun(), originNs));
     return ending.finish(tally, scenario.workload(), originNs, problems, List.of());
   }
@@ -193,7 +198,8 @@ public final class LiveRun {
   }
 
   private long begin(@Nullable LiveSampling sampling, Runnable beginProbes) {
-    counters = new RunCounters(live, faults.progress().nextSlots(), logger);
+    counters =
+        new RunCounters(live, faults.progress().nextSlots(), faults.progress()::lostFrames, logger);
     if (sampling != null) {
       sampling.start();
     }

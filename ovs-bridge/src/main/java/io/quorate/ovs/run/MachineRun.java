@@ -167,7 +167,11 @@ public final class MachineRun implements AutoCloseable {
       throws IOException {
     LiveLoad load = new LiveLoad(scenario, player, operators, progress, () -> "");
     RunCounters counters =
-        new RunCounters(fabric, () -> machines.counters(directory), progress.nextSlots());
+        new RunCounters(
+            fabric,
+            () -> machines.counters(directory),
+            RunCounters.both(() -> machines.lostFrames(directory), progress::lostFrames),
+            progress.nextSlots());
     LiveLoad.Clients clients = machines.openClients(scenario.workload(), scenario.seed());
     machines.awaitAll();
     // A machine that reboots after the load has another clock than its clients had.
@@ -211,6 +215,8 @@ public final class MachineRun implements AutoCloseable {
       }
     }
     ending.measure(scenario, load, originNs);
+    load.addLostFrames(counters.lost());
+    ending.add(new LiveSettings(fabric, links(), null).ignored(scenario));
     List<String> problems = new ArrayList<>(load.problems());
     problems.addAll(
         ending.judge(breaks(load, clocks), withOutages(player.begun()).faults(), originNs));

@@ -1,6 +1,7 @@
 package io.quorate.ovs.run;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.json.JsonText;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
@@ -68,10 +69,7 @@ public final class PartRun implements AutoCloseable {
       case MachineRequest.Inject inject -> inject(inject);
       case MachineRequest.Publish publish -> faults.switches().publish(publish.participants());
       case MachineRequest.OpenClients open -> openClients(open);
-      case MachineRequest.Count _ ->
-          Files.writeString(
-              emptied("counters").resolve(FlowsFile.NAME),
-              FlowsFile.text(RunCounters.read(live, logger)));
+      case MachineRequest.Count _ -> count();
       case MachineRequest.TellClients tell -> {
         return new MachineRequest.TellClients.Answer(tellClients(tell.step()));
       }
@@ -150,6 +148,15 @@ public final class PartRun implements AutoCloseable {
   }
 
   /** An unprivileged user owns the recordings, so links are not followed. */
+  private void count() throws IOException {
+    Path folder = emptied("counters");
+    Files.writeString(
+        folder.resolve(FlowsFile.NAME), FlowsFile.text(RunCounters.read(live, logger)));
+    JsonText.write(
+        folder.resolve(Path.of(MachineRequest.Count.LOST_FILE).getFileName()),
+        new LiveLosses.Counted(new LiveLosses(live, logger).read().entries()));
+  }
+
   private byte[] read(MachineRequest.Read request) throws IOException {
     Path named = Path.of(request.file());
     Path file = folder(named.getName(0).toString()).resolve(named.getName(1));

@@ -3,6 +3,7 @@ package io.quorate.ovs.run;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.flow.CountedFlow;
+import io.quorate.fabric.report.LostFrames;
 import io.quorate.fabric.sampling.SamplerTables;
 import io.quorate.fabric.tally.FlowsFile;
 import io.quorate.fabric.tally.SlotsFile;
@@ -35,7 +36,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Collects the flow counters and slots of a live run for {@link
+ * Collects the lost frames of a live run, and its flow counters and slots for {@link
  * io.quorate.fabric.tally.Comparison}. Claims, and flows with unsupported fields or actions are
  * left out.
  */
@@ -57,23 +58,60 @@ final class RunCounters {
   private final Supplier<List<SwitchTally>> reader;
   private final List<SwitchTally> before;
   private final Map<Integer, Long> firstSlots;
+  private final Supplier<LostFrames> losses;
+  private final LostFrames lostBefore;
+  private final LostFrames lost = new LostFrames();
 
   /** Reads the counters before the first request. */
-  RunCounters(Deployment live, Map<Integer, Long> firstSlots, Consumer<String> logger) {
-    this(live.fabric(), () -> read(live, logger), firstSlots);
+  RunCounters(
+      Deployment live,
+      Map<Integer, Long> firstSlots,
+      Supplier<LostFrames> ofProcesses,
+      Consumer<String> logger) {
+    this(
+        live.fabric(),
+        () -> read(live, logger),
+        both(new LiveLosses(live, logger)::read, ofProcesses),
+        firstSlots);
   }
 
   /** {@code reader} returns the counters of all switches, or none. */
-  RunCounters(Fabric fabric, Supplier<List<SwitchTally>> reader, Map<Integer, Long> firstSlots) {
+  RunCounters(
+      Fabric fabric,
+      Supplier<List<SwitchTally>> reader,
+      Supplier<LostFrames> losses,
+      Map<Integer, Long> firstSlots) {
     this.fabric = fabric;
     this.reader = reader;
     this.before = reader.get();
     this.firstSlots = Map.copyOf(firstSlots);
+    this.losses = losses;
+    this.lostBefore = losses.get();
+  }
+
+  static Supplier<LostFrames> both(Supplier<LostFrames> one, Supplier<LostFrames> other) {
+    return () -> {
+      LostFrames sum = one.get();
+      sum.addAll(other.get());
+      return sum;
+    };
+  }
+
+  /** The frames that were lost until {@link #writeFlows}. Callers may add more. */
+  LostFrames lost() {
+    return lost;
+  }
+
+  private void countDrops(SwitchTally tally) {
+    tally.flows().stream()
+        .filter(each -> each.flow().actions().isEmpty())
+        .forEach(each -> lost.add(LostFrames.Cause.TABLES, tally.switchName(), each.packets()));
   }
 
   /** Writes and returns what was counted since; leaves no file if a switch cannot be read. */
   List<SwitchTally> writeFlows(Path directory) throws IOException {
     List<SwitchTally> now = reader.get();
+    lost.addAll(losses.get().since(lostBefore));
     if (now.size() == before.size() && !now.isEmpty()) {
       List<SwitchTally> counted =
           Stream.iterate(0, place -> place + 1)
@@ -83,6 +121,7 @@ final class RunCounters {
       Files.writeString(
           directory.resolve(FlowsFile.NAME),
           FlowsFile.text(counted.stream().map(this::withoutSamplers).toList()));
+      counted.stream().map(this::withoutSamplers).forEach(this::countDrops);
       return counted;
     }
     return List.of();
@@ -149,12 +188,15 @@ final class RunCounters {
     }
   }
 
+  static OpenFlowSwitch connect(Deployment live, String switchName) {
+    return OpenFlowSwitch.connect(
+        UnixDomainSocketAddress.of(live.openFlowSocket(switchName)),
+        List.of(OpenFlowVersion.V13),
+        TIMEOUT);
+  }
+
   private static SwitchTally read(Deployment live, String switchName) {
-    try (OpenFlowSwitch connection =
-        OpenFlowSwitch.connect(
-            UnixDomainSocketAddress.of(live.openFlowSocket(switchName)),
-            List.of(OpenFlowVersion.V13),
-            TIMEOUT)) {
+    try (OpenFlowSwitch connection = connect(live, switchName)) {
       CachedCounts cached = CachedCounts.of(live, switchName);
       return new SwitchTally(
           switchName,

@@ -85,6 +85,14 @@ final class RunEnding {
     figures.putAll(lines);
   }
 
+  /** Adds a line that has JSON fields of its own. */
+  void add(Line line) {
+    if (!line.texts().isEmpty()) {
+      figures.put(line.label(), String.join("\n", line.texts()));
+    }
+    numbers.putAll(line.fields());
+  }
+
   /** Checks the next of the fabric's services. */
   void addService(Seen seen, Function<History, JudgedHistory> judge) {
     int index = services.size();
@@ -190,6 +198,7 @@ final class RunEnding {
       List<String> problems,
       List<String> unchecked)
       throws IOException {
+    add(counters.lost().line());
     Path file = directory.resolve(LiveTimeline.FILE);
     try (LiveTimeline timeline = new LiveTimeline(file, fabric, recordedBy, estimates, originNs)) {
       services.forEach(each -> timeline.addHostEvents(each.said().notes().events()));
