@@ -3,9 +3,11 @@ package io.quorate.ovs.run;
 import static io.quorate.fabric.report.Line.counted;
 
 import io.quorate.check.history.History;
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.client.BrokenConnection;
 import io.quorate.fabric.client.ClientCounts;
+import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.LostFrames;
@@ -183,7 +185,7 @@ final class LiveLoad {
   }
 
   private void awaitHosts() {
-    String why = obstacle.get();
+    String why = obstacle();
     List<String> lagging =
         progress.awaitHosts(Duration.ofNanos(why.isEmpty() ? TIMEOUT_NS : OBSTRUCTED_NS));
     if (why.isEmpty()) {
@@ -193,9 +195,24 @@ final class LiveLoad {
     }
   }
 
+  /** Besides what the caller knows of, an unreplicated service does not survive a restart. */
+  private String obstacle() {
+    Fabric fabric = scenario.fabric();
+    boolean isLost =
+        !fabric.baseline().isReplicated()
+            && player.begun().stream()
+                .map(TimedFault::fault)
+                .filter(ConnectionVerdict::restarts)
+                .anyMatch(
+                    fault ->
+                        fabric.services().stream()
+                            .anyMatch(each -> each.group().leader().equals(fault.target())));
+    return isLost ? "the only copy has lost its state" : obstacle.get();
+  }
+
   /** Under an obstacle, waits only briefly and then notes the question as unchecked. */
   private boolean isObstructed(String question) {
-    String why = obstacle.get();
+    String why = obstacle();
     boolean obstructed = !why.isEmpty() && System.nanoTime() - healedNs > OBSTRUCTED_NS;
     if (obstructed) {
       unchecked.add(question + ": " + why);

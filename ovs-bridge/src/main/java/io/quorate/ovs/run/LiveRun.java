@@ -166,7 +166,7 @@ public final class LiveRun {
     ending.add(
         new LiveSettings(live.fabric(), live.links(), LaunchOptions.of(live)).ignored(scenario));
     problems.addAll(ending.judge(load.breaks(), faults.player().begun(), originNs));
-    return ending.finish(tally, scenario.workload(), originNs, problems, List.of());
+    return ending.finish(tally, scenario.workload(), originNs, problems, load.unchecked());
   }
 
   /** Ordinary hosts probe each other meanwhile; returns the report's lines about that. */

@@ -218,6 +218,7 @@ public final class MachineRun implements AutoCloseable {
     load.addLostFrames(counters.lost());
     ending.add(new LiveSettings(fabric, links(), null).ignored(scenario));
     List<String> problems = new ArrayList<>(load.problems());
+    unchecked.addAll(load.unchecked());
     problems.addAll(
         ending.judge(breaks(load, clocks), withOutages(player.begun()).faults(), originNs));
     return ending.finish(counters, scenario.workload(), originNs, problems, unchecked);
