@@ -1,8 +1,10 @@
 """`quorate attach --mininet` on networks of all shapes. The Attach*IT classes run each test by itself."""
 
+import csv
 import json
 import os
 import re
+import runpy
 import shlex
 import subprocess
 import sys
@@ -22,6 +24,7 @@ import quorate
 USER = "ovs,datapath=user,failMode=standalone"
 EXAMPLES = Path("/usr/lib/python3/dist-packages/mininet/examples")
 FAULTS = Path(quorate.__file__).parent.parent / "faults"
+POD = FAULTS.parent / "examples/experiments/pod.py"
 LATE_LINK = re.compile(r"<NO-CARRIER,\S*LOWER_UP")
 
 # Runs one of Mininet's examples as it is, on the datapath that needs no kernel module.
@@ -444,6 +447,23 @@ class Baselines(Network):
             live_ns, simulated_ns = self.latencies_ns()
             self.assertEqual(simulated_ns // 10_000_000, links, baseline)
             self.assertGreaterEqual(live_ns, links * 10_000_000, baseline)
+
+    def test_a_sweep_predicts_each_point(self) -> None:
+        self.network(runpy.run_path(str(POD))["Pod"]())
+        before = state()
+        options = (
+            "--mininet --baseline hosts --vary paxos.leader=s1,s2 --set paxos.batch=4 --seeds 1 --duration 2s"
+            " --out sweep -- --switches s1,s2,s3 --clients h4 --link-delay 10ms"
+        )
+        swept = command("sweep", *options.split())
+        self.assertEqual(swept.returncode, 0, swept.stdout + swept.stderr)
+        rows = list(csv.DictReader(Path("sweep/points.csv").read_text().splitlines()))
+        self.assertEqual([row["driver"] for row in rows], ["mininet", "mininet", "simulator", "simulator"])
+        for live, predicted in zip(rows[:2], rows[2:]):
+            self.assertGreater(float(live["p50-ms"]), 0.98 * float(predicted["p50-ms"]))
+            self.assertEqual(float(predicted["p50-ms"]) // 10, 12)
+        self.assertRegex(Path("sweep/runs/2/fabric.yaml").read_text(), r"(?s)leader: \W?s2-host.*batch: 4")
+        self.assertEqual(state(), before)
 
     def test_the_leader_fails_among_switches_with_several_hosts_or_none(self) -> None:
         self.network(TreeTopo(2, 3))

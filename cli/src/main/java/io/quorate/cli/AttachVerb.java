@@ -149,6 +149,8 @@ final class AttachVerb implements Callable<Integer>, Checkable {
               + " saved fabric file includes it. Default: none.")
   private long linkDelayNs;
 
+  @Mixin private AttachSettings settings = new AttachSettings();
+
   @Mixin private BaselineOption baseline = new BaselineOption();
 
   @Mixin private RawPortOption rawPort = new RawPortOption();
@@ -232,15 +234,15 @@ final class AttachVerb implements Callable<Integer>, Checkable {
     return new AttachOptions(
         directory(),
         ovsDirectory == null ? AttachOptions.defaultOvsDirectory() : ovsDirectory,
-        switches,
+        settings.members(switches),
         standby,
         ingress,
-        leader,
+        settings.leader(leader),
         clients,
         hosts,
         service == null ? "" : service.substring(0, colon),
         service == null ? PORT : Integer.parseInt(service.substring(colon + 1)),
-        durable || run.drawsFaults() ? Durability.DURABLE : Durability.VOLATILE,
+        settings.isDurable(durable) || run.drawsFaults() ? Durability.DURABLE : Durability.VOLATILE,
         Objects.requireNonNullElse(electionNs, 0L),
         cache,
         variant());
@@ -264,7 +266,7 @@ final class AttachVerb implements Callable<Integer>, Checkable {
           "moves the servers to hosts of its own, so it cannot use yours",
           "leave out --own-servers");
     }
-    return new AttachedVariant(wanted, linkDelayNs);
+    return new AttachedVariant(wanted, linkDelayNs, settings.ofFile());
   }
 
   /** Checks an address with a port, and returns where they part. */

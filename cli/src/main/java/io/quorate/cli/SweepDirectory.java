@@ -18,7 +18,8 @@ import java.nio.file.StandardOpenOption;
 final class SweepDirectory {
 
   /** What stays of a live run that has passed. Its recordings would soon fill the disk. */
-  private static final String KEPT = "(fabric|faults)\\.yaml|summary\\.\\w+|requests\\.csv";
+  private static final String KEPT =
+      "(fabric|faults)\\.yaml|summary\\.txt|live\\.json|requests\\.csv";
 
   private final Path place;
   private final Csv csv;

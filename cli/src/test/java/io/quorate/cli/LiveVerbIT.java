@@ -137,6 +137,29 @@ final class LiveVerbIT {
 
   @Test
   @Tag("long")
+  void aSweepPredictsEachPointFromItsLinks() throws IOException, InterruptedException {
+    String[] options =
+        ("examples/experiments/pod.yaml --live --set links.latency=5ms --set hosts.latency=5ms"
+                + " --vary clients=1 --seeds 1 --duration 2s --out sweep")
+            .split(" ");
+
+    Invocation sweep = Invocation.of(root, command("sweep", options));
+
+    assertThat(sweep.exitCode()).as(sweep.out() + sweep.err()).isZero();
+    List<Double> p50sMs =
+        SweepTables.read(root.resolve("sweep/points.csv")).stream()
+            .map(row -> Double.valueOf(row.get("p50-ms")))
+            .toList();
+    assertThat(p50sMs.subList(3, 6)).map(Double::intValue).containsExactly(50, 80, 40);
+    for (int point = 0; point < 3; point++) {
+      assertThat(p50sMs.get(point)).isGreaterThan(p50sMs.get(point + 3).intValue());
+    }
+    assertThat(root.resolve("sweep/latency.svg")).content().contains("predicted");
+    assertThat(root.resolve("live/pod")).doesNotExist();
+  }
+
+  @Test
+  @Tag("long")
   void clientsOfferARate() throws IOException, InterruptedException {
     Invocation run = live("run", file(), "--workload=kv:rate=200", "--duration=2s");
 

@@ -231,11 +231,30 @@ final class SweepVerbTest {
           -- --knobz                        | unknown option '--knobz'
           """)
   void aMistakeIsRefusedBeforeAnythingRuns(String options, String message) {
-    Invocation call = sweep(POD + " " + options);
+    aMistakeIsRefused(POD + " " + options, message);
+  }
+
+  private void aMistakeIsRefused(String options, String message) {
+    Invocation call = sweep(options);
 
     assertThat(call.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(call.err()).contains(message).hasLineCount(1);
     assertThat(out()).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --vary links.loss=1%,2%                        | cannot be changed in Mininet
+          --vary paxos.bacth=1,2                         | did you mean "batch"?
+          --vary paxos.batch=1,0                         | paxos.batch=0
+          --vary paxos.durability=durable,lasting        | write durable, or volatile
+          --vary paxos.members=3,5 -- --switches a,b,c   | which names 3
+          """)
+  void soIsAMistakeInMininet(String options, String message) {
+    aMistakeIsRefused("--mininet " + options, message);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.FabricSetting;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.Units;
@@ -85,7 +86,8 @@ final class AttachedFabricFile {
     String network = network(name, switches);
     Fabric untimed = options.variant().of(parse(network + group(durability, 0)), found);
     long roundTripMs = new RoundTrips(untimed).ticks(untimed.group());
-    return options.variant().of(parse(network + group(durability, roundTripMs)), found);
+    TextFile timed = new TextFile("network", network + group(durability, roundTripMs));
+    return options.variant().of(FabricSetting.read(timed, options.variant().settings()), found);
   }
 
   private static Fabric parse(String text) {

@@ -2,6 +2,7 @@ package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricSetting;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Latency;
 import io.quorate.fabric.Link;
@@ -18,11 +19,12 @@ import java.util.stream.Stream;
  *
  * @param baseline where the service runs; {@link AddedHosts} builds what that needs
  * @param linkDelayNs added to each of the network's links, in each direction
+ * @param settings change the group and the costs
  */
-public record AttachedVariant(Baseline baseline, long linkDelayNs) {
+public record AttachedVariant(Baseline baseline, long linkDelayNs, List<FabricSetting> settings) {
 
   /** The network as it is. */
-  public static final AttachedVariant NONE = new AttachedVariant(Baseline.SWITCHES, 0);
+  public static final AttachedVariant NONE = new AttachedVariant(Baseline.SWITCHES, 0, List.of());
 
   /** The fabric that runs, given the one that describes the network. */
   Fabric of(Fabric found, Mininet network) {
