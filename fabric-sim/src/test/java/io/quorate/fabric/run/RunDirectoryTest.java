@@ -35,6 +35,7 @@ class RunDirectoryTest {
           "flows.txt",
           "history.edn",
           "history.jsonl",
+          "requests.csv",
           "scenario.yaml",
           "slots.txt",
           "summary.json",
