@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 final class ExperimentsTest {
 
-  @TempDir private Path temp;
+  @TempDir private Path temp = Path.of("");
 
   /** Runs the sweep of a script, and returns the rows of one of its tables. */
   private List<Map<String, String>> run(String name, String table) throws IOException {
@@ -36,8 +36,8 @@ final class ExperimentsTest {
   private static List<Double> curve(
       List<Map<String, String>> rows, String baseline, String column) {
     return rows.stream()
-        .filter(row -> row.get("baseline").equals(baseline))
-        .map(row -> Double.parseDouble(row.get(column)))
+        .filter(row -> baseline.equals(row.get("baseline")))
+        .map(row -> SweepTables.figure(row, column))
         .toList();
   }
 

@@ -148,7 +148,7 @@ final class LiveVerbIT {
     assertThat(sweep.exitCode()).as(sweep.out() + sweep.err()).isZero();
     List<Double> p50sMs =
         SweepTables.read(root.resolve("sweep/points.csv")).stream()
-            .map(row -> Double.valueOf(row.get("p50-ms")))
+            .map(row -> SweepTables.figure(row, "p50-ms"))
             .toList();
     assertThat(p50sMs.subList(3, 6)).map(Double::intValue).containsExactly(50, 80, 40);
     for (int point = 0; point < 3; point++) {

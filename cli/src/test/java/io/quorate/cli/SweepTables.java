@@ -30,6 +30,10 @@ final class SweepTables {
         .toList();
   }
 
+  static double figure(Map<String, String> row, String column) {
+    return Double.parseDouble(row.getOrDefault(column, "no column " + column));
+  }
+
   private static List<String> cells(String line) {
     return CELL.matcher(line + ",")
         .results()

@@ -1,5 +1,7 @@
 package io.quorate.cli;
 
+import static io.quorate.cli.SweepTables.figure;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -24,9 +26,10 @@ final class SweepVerbTest {
 
   private static final String POD = "examples/experiments/pod.yaml";
 
-  @TempDir private Path temp;
+  @TempDir private Path temp = Path.of("");
 
   /** Member 1 numbers the requests. That is correct as long as nothing fails. */
+  @SuppressWarnings("NullAway.Init") // Set by start.
   static class Sequencer implements OrderingProtocol {
     ProtocolNode node;
     private long next;
@@ -56,11 +59,11 @@ final class SweepVerbTest {
 
   /** Member 3 decides each request for the wrong slot too. */
   static final class Confused extends Sequencer {
-    private byte[] first;
+    private byte[] first = {};
 
     @Override
     void decide(long slot, byte[] request) {
-      first = first == null ? request : first;
+      first = first.length == 0 ? request : first;
       node.decided(slot, node.id() == 3 ? first : request);
     }
   }
@@ -81,10 +84,6 @@ final class SweepVerbTest {
     return SweepTables.read(out().resolve(name));
   }
 
-  private static double figure(Map<String, String> row, String column) {
-    return Double.parseDouble(row.get(column));
-  }
-
   private static String source(Class<?> protocol) throws URISyntaxException {
     return Path.of(protocol.getProtectionDomain().getCodeSource().getLocation().toURI())
         + ":"
@@ -99,7 +98,7 @@ final class SweepVerbTest {
     assertThat(call.err()).contains("6 points, 12 runs", "run 1 of 12");
     assertThat(table("runs.csv")).hasSize(12);
     assertThat(table("points.csv"))
-        .filteredOn(row -> row.get("clients").equals("1"))
+        .filteredOn(row -> "1".equals(row.get("clients")))
         .extracting(row -> row.get("baseline") + " " + (int) (1_000 * figure(row, "p50-ms")))
         .containsExactly("switches 850", "hosts 1151", "unreplicated 530");
     assertThat(out().resolve("latency-throughput.svg"))
@@ -116,13 +115,14 @@ final class SweepVerbTest {
                 + " --set cost.host=5us --workload kv:reads=0 --duration 100ms --warm-up 20ms");
     Map<String, String> row = table("runs.csv").getFirst();
 
-    String command = row.get("command").replace("./quorate ", "") + " --no-out --json";
+    String command =
+        requireNonNull(row.get("command")).replace("./quorate ", "") + " --no-out --json";
     Map<String, String> again = JsonValues.of(Invocation.of((Object[]) command.split(" ")).out());
 
     assertThat(row).containsEntry("links.loss-percent", "2").containsEntry("paxos.leader", "S2");
     assertThat(figure(row, "frames-lost")).isPositive();
     assertThat(again).containsEntry("/frames-lost", row.get("frames-lost"));
-    assertThat(Long.parseLong(again.get("/latency-ns/mean")) / 1e6)
+    assertThat(figure(again, "/latency-ns/mean") / 1e6)
         .isCloseTo(figure(row, "mean-ms"), within(1e-6));
   }
 
