@@ -124,6 +124,9 @@ final class LiveMachinesTest {
             new Fault.Crash("S3"),
             new Fault.HostCrash("h3"),
             new Fault.Partition(List.of("S2"), List.of("S1", "S3"), false));
+    assertThat(root.resolve("run/live.json"))
+        .content()
+        .contains("\"answers-per-second\":", "\"latency-ns\":");
     assertThat(LiveRunDirectory.replay(root.resolve("run")))
         .satisfies(
             replayed -> {

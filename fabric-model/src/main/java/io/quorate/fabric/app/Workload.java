@@ -1,15 +1,10 @@
 package io.quorate.fabric.app;
 
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Nearest;
 import io.quorate.fabric.file.Units;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,12 +78,8 @@ public record Workload(
   public static final int POOL_MAX = 4_096;
 
   private static final int RATE_MAX = 10_000_000;
-  private static final long KEYS_OF_A_RATE = 1_000;
 
-  private static final String EXAMPLE =
-      "write something like kv:clients=2,keys=5,reads=50, memcached, memcached-retry, dns or redis";
-  private static final Pattern COUNT = Pattern.compile("\\d{1,18}");
-  private static final long TIME_NS_MAX = 3_600_000_000_000L;
+  static final long TIME_NS_MAX = 3_600_000_000_000L;
 
   /** Half of a session's deduplication window. */
   private static final int SHARING_MAX = 32;
@@ -263,91 +254,10 @@ public record Workload(
    * @throws BadFile if the text is invalid
    */
   public static Workload parse(String text) {
-    int colon = text.indexOf(':');
-    String kind = colon < 0 ? text : text.substring(0, colon);
-    Protocol protocol =
-        Protocol.named(kind)
-            .orElseThrow(() -> bad(text, "unknown kind \"" + kind + "\"", adviceOn(kind)));
-    Map<String, Long> settings = DEFAULT.settings();
-    settings.put("rate", 0L);
-    Set<String> given = new LinkedHashSet<>();
-    for (String part : colon < 0 ? new String[0] : text.substring(colon + 1).split(",", -1)) {
-      int equals = part.indexOf('=');
-      if (equals < 0) {
-        throw bad(text, "\"" + part + "\" is not of the form setting=value", EXAMPLE);
-      }
-      String name = part.substring(0, equals).strip();
-      if (!settings.containsKey(name)) {
-        throw bad(
-            text,
-            "unknown setting \"" + name + "\"",
-            Nearest.advice(name, settings.keySet(), "settings"));
-      }
-      if (!given.add(name)) {
-        throw bad(text, "setting " + name + " is given twice", "remove one of them");
-      }
-      settings.put(name, value(text, name, part.substring(equals + 1).strip()));
-    }
-    complete(text, settings, given);
-    try {
-      return of(protocol, settings, null);
-    } catch (IllegalArgumentException e) {
-      throw bad(
-          text, String.valueOf(e.getMessage()), "docs/files/workload.md explains the settings");
-    }
+    return WorkloadParser.parse(text);
   }
 
-  /** Sets the defaults that depend on other settings. */
-  private static void complete(String text, Map<String, Long> settings, Set<String> given) {
-    boolean hasRate = given.contains("rate");
-    if (hasRate && given.contains("think")) {
-      throw bad(text, "clients with a rate do not pause", "leave out rate or think");
-    }
-    // Thousands of processes need longer pauses between retries, and more keys to be checked.
-    long timeoutMaxNs = (hasRate ? 64 : 8) * settings.getOrDefault("timeout", 0L);
-    Map<String, Long> defaults = new LinkedHashMap<>();
-    defaults.put("timeout-max", Math.min(TIME_NS_MAX, timeoutMaxNs));
-    if (hasRate) {
-      defaults.put("clients", (long) POOL_MAX);
-      defaults.put("keys", KEYS_OF_A_RATE);
-    } else {
-      settings.remove("rate");
-    }
-    defaults.keySet().removeAll(given);
-    settings.putAll(defaults);
-  }
-
-  private static String adviceOn(String kind) {
-    return Nearest.of(kind, Stream.of(Protocol.values()).map(Protocol::text).toList())
-        .map(near -> "did you mean \"" + near + "\"?")
-        .orElse(EXAMPLE);
-  }
-
-  private static BadFile bad(String text, String what, String mend) {
-    return BadFile.whole("workload \"" + text + "\"", what, mend);
-  }
-
-  private static boolean isTime(String setting) {
-    return setting.equals("think") || setting.startsWith("timeout");
-  }
-
-  private static long value(String text, String setting, String value) {
-    Units.Complaint complaint = (what, fix) -> bad(text, "setting " + setting + ": " + what, fix);
-    if (isTime(setting)) {
-      return Units.timeNs(complaint, value, 0, TIME_NS_MAX);
-    }
-    if (setting.equals("bytes") && !COUNT.matcher(value).matches()) {
-      return Units.bytes(complaint, value, 0, Protocol.REDIS.valueBytesMax());
-    }
-    String number = setting.equals("reads") ? value.replaceFirst(" ?%$", "") : value;
-    if (!COUNT.matcher(number).matches()) {
-      throw bad(
-          text, "setting " + setting + " cannot be \"" + value + "\"", "write a whole number");
-    }
-    return Long.parseLong(number);
-  }
-
-  private static Workload of(
+  static Workload of(
       Protocol protocol, Map<String, Long> settings, @Nullable List<ListedRequest> listed) {
     Long rate = settings.get("rate");
     if (rate != null) {
@@ -378,7 +288,7 @@ public record Workload(
     return (int) Math.min(Integer.MAX_VALUE, settings.getOrDefault(name, 0L));
   }
 
-  private Map<String, Long> settings() {
+  Map<String, Long> settings() {
     Map<String, Long> settings = new LinkedHashMap<>();
     settings.put("clients", (long) processesPerClient);
     settings.put("keys", (long) keys);
@@ -406,7 +316,8 @@ public record Workload(
     for (Map.Entry<String, Long> setting : settings().entrySet()) {
       long value = setting.getValue();
       text.append(separator).append(setting.getKey()).append('=');
-      text.append(isTime(setting.getKey()) ? Units.time(value) : Long.toString(value));
+      text.append(
+          WorkloadParser.isTime(setting.getKey()) ? Units.time(value) : Long.toString(value));
       separator = ',';
     }
     return text.toString();

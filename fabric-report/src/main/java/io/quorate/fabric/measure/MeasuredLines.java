@@ -116,7 +116,7 @@ public final class MeasuredLines {
     }
     if (loop.waited() > 0) {
       text.append(
-          "; %s waited because all %s processes of their host were busy"
+          "; %s waited for a process, of which a host has at most %s"
               .formatted(loop.waited(), loop.processesMax()));
     }
     if (loop.neverSent() > 0 && !of.isOverloaded()) {

@@ -79,7 +79,7 @@ class MeasurementTest {
   @Test
   void anAnswerAfterTheLoadCountsForLatencyButNotForTheRate() {
     for (int i = 0; i < 50; i++) {
-      request(i * 10 * MS, (i + 1) * 10 * MS);
+      request(10 * MS * i, 10 * MS * (i + 1));
     }
     request(500 * MS, 1_500 * MS);
 
@@ -92,7 +92,7 @@ class MeasurementTest {
   @Test
   void aFewRoundsGiveTheirRate() {
     for (int i = 0; i < 4; i++) {
-      request(i * 260 * MS, (i + 1) * 260 * MS);
+      request(260 * MS * i, 260 * MS * (i + 1));
     }
 
     assertThat(measured(Workload.DEFAULT, null).answersPerSecond())

@@ -108,7 +108,8 @@ class OfferedRateStoriesTest {
     assertThat(of.latencyNs(90)).as("only two requests were under way").isGreaterThan(100 * MS);
     assertThat(result.latency().p90Ns()).isEqualTo(of.latencyNs(90));
     assertThat(of.isOverloaded()).as("the backlog is gone at the end").isFalse();
-    assertThat(Summary.text(scenario, result)).contains("waited because all 2 processes");
+    assertThat(Summary.text(scenario, result))
+        .contains("waited for a process, of which a host has at most 2");
   }
 
   @Test
