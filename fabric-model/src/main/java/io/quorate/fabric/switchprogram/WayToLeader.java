@@ -2,6 +2,7 @@ package io.quorate.fabric.switchprogram;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.plan.Addressing;
+import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.plan.SteeringEdges;
 
 /**
@@ -13,8 +14,8 @@ public final class WayToLeader {
   /** The first silence may be a fail-over, so a retry after it still takes the same way. */
   private static final int SILENCES = 2;
 
-  /** A detour lasts for this many election timeouts. */
-  private static final int DETOUR_TIMEOUTS = 16;
+  /** A detour lasts this many times as long as a silence. */
+  private static final int DETOUR_SILENCES = 16;
 
   private final int group;
 
@@ -41,8 +42,11 @@ public final class WayToLeader {
         fabric.group().id(), SteeringEdges.of(fabric).contains(edge) ? silenceNs(fabric) : 0);
   }
 
+  /** A distant edge must not take the time of an ordinary request for a silence. */
   private static long silenceNs(Fabric fabric) {
-    return fabric.group().electionTicksMax() * fabric.group().tickNs();
+    return Math.max(
+        fabric.group().electionTicksMax() * fabric.group().tickNs(),
+        new RoundTrips(fabric).requestNs() / SILENCES);
   }
 
   /**
@@ -72,7 +76,7 @@ public final class WayToLeader {
       if (++silences == SILENCES) {
         silences = 0;
         isDetour = !isDetour;
-        detourEndNs = nowNs + DETOUR_TIMEOUTS * silenceNs;
+        detourEndNs = nowNs + DETOUR_SILENCES * silenceNs;
       }
     }
     return isDetour ? Addressing.ofNearestMember(group) : Addressing.ofLeader(group);

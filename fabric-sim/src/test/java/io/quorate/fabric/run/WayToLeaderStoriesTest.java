@@ -41,6 +41,28 @@ final class WayToLeaderStoriesTest {
     assertThat(latenciesUs(result, 0, 1_000 * MS)).containsOnly(4_020);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"rate=100,timeout=1s", "clients=1,think=0,timeout=50ms"})
+  void aRoundTripOfSeveralElectionTimeoutsCausesNoDetour(String workload) {
+    Fabric fabric =
+        TestFabrics.parse(
+            "fabric: far-clients",
+            "service: {delivery: state machine}",
+            "switches: [E, A, B, C]",
+            "hosts: [{client: c1, on: E, latency: 10us, bandwidth: unlimited}]",
+            "links:",
+            "  - {between: [E, A], latency: 250ms}",
+            "  - {between: [E, B], latency: 249ms}",
+            "  - {between: [A, B], latency: 5ms}",
+            "  - {between: [A, C], latency: 5ms}",
+            "  - {between: [B, C], latency: 5ms}",
+            "paxos: {members: [A, B, C], durability: volatile}");
+
+    RunResult result = run(fabric, workload, "", 1_500 * MS);
+
+    assertThat(latenciesUs(result, 0, 1_500 * MS)).containsOnly(510_020);
+  }
+
   @Test
   void twoShortLinksBeatOneLongLink() {
     Fabric fabric =
