@@ -52,6 +52,7 @@ final class MeasuringOptionsTest {
         "wan-three --duration 1s --warm-up 1s|leaves nothing to measure",
         "wan-three --interval 799us|more than 10,000 intervals; write at least 800us",
         "wan-three --interval 0s|more than 10,000 intervals",
+        "wan-three --duration 1s --interval 2s|is longer than the run",
         "campus --warm-up 1s|has no clients whose requests could be measured"
       })
   void whatCannotBeMeasuredIsRefused(String arguments, String message) {

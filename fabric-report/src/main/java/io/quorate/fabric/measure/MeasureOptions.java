@@ -36,6 +36,12 @@ public record MeasureOptions(@Nullable Long warmUpNs, @Nullable Long intervalNs)
           "makes more than 10,000 intervals",
           "write at least " + Units.time(leastNs));
     }
+    if (intervalNs != null && intervalNs > durationNs) {
+      throw BadFile.whole(
+          "--interval " + Units.time(intervalNs),
+          "is longer than the run",
+          "write at most the duration, " + Units.time(durationNs));
+    }
     return this;
   }
 

@@ -114,15 +114,18 @@ public final class Measurement {
     return longestNs[0];
   }
 
-  /** The answers in each interval from 0 to the duration; empty if no interval was given. */
+  /**
+   * The answers in each whole interval from 0 to the duration; empty if no interval was given. A
+   * shorter last one would look like a fall of the rate.
+   */
   public List<Long> answersOverTime() {
     Long intervalNs = options.intervalNs();
     if (intervalNs == null) {
       return List.of();
     }
-    long intervals = Math.ceilDiv(load.durationNs(), intervalNs);
+    long intervals = load.durationNs() / intervalNs;
     long[] counts = new long[Math.clamp(intervals, 0, MeasureOptions.INTERVALS_MAX)];
-    long endNs = Math.min(load.durationNs(), counts.length * intervalNs);
+    long endNs = counts.length * intervalNs;
     forEach(
         each -> {
           if (each.isAnswered() && each.endedNs() < endNs) {

@@ -61,7 +61,7 @@ class MeasurementTest {
     assertThat(List.of(all.latencyNs(50), all.latencyNs(99.9), all.latencyNs(100)))
         .containsExactly(500_500L, 500_999L, 501_000L);
     assertThat(all.meanLatencyNs()).isEqualTo(500_501);
-    assertThat(all.answersOverTime()).containsExactly(400L, 400L, 200L);
+    assertThat(all.answersOverTime()).containsExactly(400L, 400L);
   }
 
   @Test
