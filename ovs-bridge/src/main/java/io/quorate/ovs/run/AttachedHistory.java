@@ -38,7 +38,8 @@ final class AttachedHistory {
             ? plan.reader().apply(recorded.datagrams())
             : ObservedTraffic.of(recorded.datagrams(), workload.protocol());
     long requests = recorded.datagrams().stream().filter(Datagram::request).count();
-    retries = traffic.history().size() == 0 ? 0 : requests - traffic.history().size();
+    // One datagram may ask for several keys.
+    retries = Math.max(0, requests - traffic.history().size());
     // The built-in clients take the first reply, so only the ports show that hosts disagree.
     problems.addAll(traffic.violations());
     keyValue = List.of("kv", "memcached").contains(traffic.protocol());
