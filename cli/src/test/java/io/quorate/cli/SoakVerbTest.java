@@ -49,7 +49,7 @@ final class SoakVerbTest {
         .isEqualTo(
             "./quorate run fabrics/wan-three.yaml --seed 3 --faults "
                 + faults
-                + " --duration 300ms");
+                + " --disturb --duration 300ms");
 
     Invocation again = Invocation.of(soak.command("run it again", "--no-out"));
 

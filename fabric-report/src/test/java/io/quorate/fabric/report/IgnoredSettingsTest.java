@@ -74,7 +74,7 @@ final class IgnoredSettingsTest {
   void aSettingOfTheWorkloadIsNamedWhereItHasNoEffect(
       String fabric, String workload, String expected) {
     assertThat(names(line(Driver.SIMULATOR, TestFabrics.shipped(fabric), workload)))
-        .containsExactly(expected.split(" "));
+        .containsExactly(expected.split(" ", -1));
   }
 
   @Test

@@ -132,7 +132,7 @@ final class CalmRunsTest {
 
   private static Fabric threeCities(String delivery, String members, String durability) {
     String servers =
-        Arrays.stream(members.split(", "))
+        Arrays.stream(members.split(", ", -1))
             .filter(_ -> delivery.equals("packets"))
             .map(each -> ", {service-host: h" + each + ", on: " + each + "}")
             .reduce("", String::concat);

@@ -302,7 +302,8 @@ final class HeldMachines implements LiveOperators.Switches, AutoCloseable {
               LostFrames.in(
                   JsonRecords.of(LiveLosses.Counted.class, JsonText.read(file)).entries()));
         } finally {
-          FileTrees.delete(scratch.resolve(MachineRequest.Count.LOST_FILE).getParent());
+          FileTrees.delete(
+              Objects.requireNonNull(scratch.resolve(MachineRequest.Count.LOST_FILE).getParent()));
         }
       } catch (IOException | IllegalArgumentException | TopologyException e) {
         logger.accept(

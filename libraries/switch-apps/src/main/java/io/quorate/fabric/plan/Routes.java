@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -76,8 +77,10 @@ public final class Routes {
   private static Comparator<Switch.Port> byNames(Switch of, LinkPorts plugs) {
     return Comparator.comparing(Switch.Port::peer)
         .thenComparing(
-            port -> plugs.link(of.name(), port.number()),
-            Comparator.nullsLast(Comparator.comparing(Link::name)));
+            port ->
+                Optional.ofNullable(plugs.link(of.name(), port.number()))
+                    .map(Link::name)
+                    .orElse(""));
   }
 
   /** In nanoseconds, and never 0, so that no path has a loop. */
