@@ -87,6 +87,21 @@ final class LiveVerbIT {
 
   @Test
   @Tag("long")
+  void baselinesRunLive() throws IOException, InterruptedException {
+    for (String baseline : List.of("hosts", "unreplicated")) {
+      for (String fabric : List.of(file(), "fabrics/wan-three.yaml")) {
+        Invocation run = live("run", fabric, "--baseline", baseline, "--duration", "1s");
+
+        assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+        assertThat(run.field("fabric")).contains("baseline " + baseline);
+        assertThat(run.field("slots")).startsWith("S1-host ");
+        assertThat(run.field("history")).isEqualTo("linearizable");
+      }
+    }
+  }
+
+  @Test
+  @Tag("long")
   void theFiguresAreThoseOfAllClientHostsAndAReplayHasThemToo()
       throws IOException, InterruptedException {
     Path fabric =

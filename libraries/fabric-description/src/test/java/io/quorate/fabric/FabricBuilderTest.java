@@ -120,7 +120,8 @@ final class FabricBuilderTest {
           service("port: 0", group -> group.servicePort(0)),
           service("agree: 2", group -> group.agree(2)),
           service(
-              "delivery: state_machine", group -> group.delivery(Service.Delivery.STATE_MACHINE)));
+              "delivery: state_machine, agree: 1",
+              group -> group.delivery(Service.Delivery.STATE_MACHINE).agree(1)));
 
   /** Each may be said or not: what is not said is the same in both, too. */
   @Property(tries = 150, seed = "20")
