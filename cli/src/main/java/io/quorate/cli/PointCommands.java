@@ -45,6 +45,12 @@ final class PointCommands {
   PointCommands(SweepOptions options) {
     this.options = options;
     this.driver = options.driver();
+    for (String each : options.changes) {
+      if (workloadSettings().stream().anyMatch(name -> isOf(each, name))) {
+        throw BadFile.whole(
+            "--set " + each, "is a setting of the workload", "write --workload kv:" + each);
+      }
+    }
   }
 
   /** Refuses a name that is no setting and no key. The runs' own checks find all other mistakes. */
@@ -138,7 +144,7 @@ final class PointCommands {
   }
 
   /** The point's settings take the place of the shared ones. */
-  private String workload(Grid.Point point) {
+  String workload(Grid.Point point) {
     String[] shared = options.workload.split(":", 2);
     List<String> settings =
         new ArrayList<>(shared.length < 2 ? List.of() : List.of(shared[1].split(",", -1)));

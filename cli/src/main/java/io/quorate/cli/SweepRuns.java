@@ -1,10 +1,11 @@
 package io.quorate.cli;
 
+import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.SeedRange;
+import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Line;
 import io.quorate.sweep.Driver;
 import io.quorate.sweep.Grid;
-import io.quorate.sweep.Results;
 import io.quorate.sweep.Sample;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +47,11 @@ final class SweepRuns {
     }
   }
 
+  /** The workload of the first point. */
+  Workload workload() {
+    return Workload.parse(commands.workload(runs.getFirst().point()));
+  }
+
   Grid grid() {
     return grid;
   }
@@ -53,11 +59,15 @@ final class SweepRuns {
   /** Refuses a sweep of which any point would be refused. */
   void check() {
     for (PointRun each : runs.subList(0, grid.points().size())) {
-      each.check(console, driver == Driver.SIMULATOR ? NO_OUT : "--out=.");
+      try {
+        each.check(console, driver == Driver.SIMULATOR ? NO_OUT : "--out=.");
+      } catch (BadFile e) {
+        throw new NoRun(List.of("at " + each.point() + ": " + e.getMessage()));
+      }
     }
   }
 
-  Results execute(SweepDirectory directory, int jobs) {
+  List<Sample> execute(SweepDirectory directory, int jobs) {
     console.complain(
         "%s, %s %s"
             .formatted(
@@ -68,7 +78,7 @@ final class SweepRuns {
       List<PointRun> simulated = driver == Driver.SIMULATOR ? runs : runLive(directory, progress);
       simulate(simulated, jobs, directory, progress);
     }
-    return new Results(grid, driver, samples);
+    return samples;
   }
 
   /** Returns the runs that predict these runs. */
@@ -133,7 +143,7 @@ final class SweepRuns {
             next.seed());
   }
 
-  /** The first live run could not take place, so the others would not either. */
+  /** A point was refused, or the first live run could not take place. */
   static final class NoRun extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -1,13 +1,19 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
+import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.report.Line;
 import io.quorate.fabric.run.ProvidedController;
+import io.quorate.sweep.Csv;
 import io.quorate.sweep.Driver;
 import io.quorate.sweep.Results;
+import io.quorate.sweep.Sample;
 import io.quorate.sweep.SweepFiles;
 import io.quorate.sweep.SweepSummary;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,22 +71,32 @@ final class SweepVerb implements Callable<Integer> {
     if (jobs < 1 || jobs > JOBS_MAX) {
       throw BadFile.whole("--jobs " + jobs, "is out of range", "write 1 to " + JOBS_MAX);
     }
-    SweepRuns runs = new SweepRuns(console, options);
+    try {
+      return sweep(new SweepRuns(console, options));
+    } catch (SweepRuns.NoRun e) {
+      console.complain(String.valueOf(e.getMessage()));
+      return ExitCode.BAD_INPUT;
+    }
+  }
+
+  private int sweep(SweepRuns runs) {
     Fabric fabric = options.driver() == Driver.MININET ? null : fabric();
     runs.check();
     String name = fabric == null ? "mininet" : fabric.name();
     SweepDirectory directory =
         SweepDirectory.create(
             out == null ? Path.of("runs", "sweep-" + name) : out, out == null, runs.grid());
-    Results results;
-    try {
-      results = runs.execute(directory, jobs);
+    Path table = directory.place().resolve(Csv.RUNS);
+    List<Sample> samples;
+    try (ShutdownWork _ =
+        new ShutdownWork(() -> console.complain("the finished runs are in " + table))) {
+      samples = runs.execute(directory, jobs);
     } catch (SweepRuns.NoRun e) {
       directory.remove();
-      console.complain(String.valueOf(e.getMessage()));
-      return ExitCode.BAD_INPUT;
+      throw e;
     }
-    SweepFiles.of(results, heading(name)).forEach(directory::write);
+    Results results = new Results(runs.grid(), options.driver(), samples, caveats(fabric));
+    SweepFiles.of(results, heading(name, runs)).forEach(directory::write);
     SweepSummary summary = new SweepSummary(results, directory.place());
     if (json) {
       console.out().printJson(summary.json());
@@ -101,7 +117,33 @@ final class SweepVerb implements Callable<Integer> {
     return fabric;
   }
 
-  private SweepFiles.Heading heading(String name) {
+  private static String[] caveats(@Nullable Fabric fabric) {
+    Stream<Host> hosts = fabric == null ? Stream.of() : fabric.hosts().stream();
+    long edges =
+        hosts
+            .filter(each -> each.role() == Host.Role.CLIENT)
+            .map(Host::attachedTo)
+            .distinct()
+            .count();
+    String mixed =
+        "percentiles are over the requests of clients at "
+            + edges
+            + " switches; without a rate, nearer clients send more";
+    return edges > 1 ? new String[] {mixed} : new String[0];
+  }
+
+  /** The load of all points, as a sentence; empty if it is varied. */
+  private static String load(SweepRuns runs) {
+    if (runs.grid().variables().stream().anyMatch(each -> each.name().matches("clients|rate"))) {
+      return "";
+    }
+    Workload workload = runs.workload();
+    return workload.rate() > 0
+        ? " Clients offer " + workload.rate() + " requests a second."
+        : " Each client host has " + Line.counted(workload.processesPerClient(), "client") + ".";
+  }
+
+  private SweepFiles.Heading heading(String name, SweepRuns runs) {
     Driver driver = options.driver();
     String title =
         (driver == Driver.MININET ? "A sweep" : "The fabric " + name) + " " + driver.place();
@@ -111,6 +153,6 @@ final class SweepVerb implements Callable<Integer> {
                 spec.root().commandLine().getParseResult().originalArgs().stream())
             .map(ShellText::word)
             .collect(Collectors.joining(" "));
-    return new SweepFiles.Heading(title, title + ". " + options.method(), command);
+    return new SweepFiles.Heading(title, title + ". " + options.method() + load(runs), command);
   }
 }

@@ -192,7 +192,18 @@ final class SweepVerbTest {
     Invocation call = sweep("wan-three-kv --baseline hosts --vary clients=1");
 
     assertThat(call.out())
-        .contains("processing takes no time", "default host link", "fewer than ten round trips");
+        .contains("processing takes no time", "no host for S1-host", "fewer than ten round trips");
+  }
+
+  @Test
+  void aServiceThatHasLostItsOnlyCopySaysSo() throws IOException {
+    Path crash =
+        Files.writeString(
+            temp.resolve("crash.yaml"), "faults: [{at: 5ms, crash: leader, for: 5ms}]");
+
+    Invocation call = sweep(POD + " --baseline unreplicated --vary clients=1 --faults " + crash);
+
+    assertThat(call.out()).contains("has lost its state", "requests that got no answer");
   }
 
   @Test
@@ -227,6 +238,8 @@ final class SweepVerbTest {
           --live --mininet                  | cannot be combined
           --mininet                         | leave the file out
           --live --protocol a.jar:A         | runs only in the simulator
+          --set clients=4                   | write --workload kv:clients=4
+          --vary paxos.members=3,1          | at baseline=switches paxos.members=1
           --jobs 0                          | is out of range
           -- --knobz                        | unknown option '--knobz'
           """)

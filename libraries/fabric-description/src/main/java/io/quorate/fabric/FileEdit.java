@@ -97,6 +97,11 @@ final class FileEdit {
         throw bad(name + " shares its entry with other hosts", "give it an entry of its own");
       }
     }
+    for (int at = 0; ofLinks && at < names.size(); at++) {
+      if (name.equals(written.links().get(at).b() + "-" + written.links().get(at).a())) {
+        return at;
+      }
+    }
     throw bad(
         "nothing under " + path.getFirst() + " is called " + Entry.quoted(name),
         Nearest.advice(name, names.stream().flatMap(List::stream).toList(), "the names are"));
@@ -119,7 +124,7 @@ final class FileEdit {
     if (count < 1 || count > listed.size()) {
       throw bad(
           "the file lists " + listed.size() + " members",
-          "write 1 to " + listed.size() + ", or list more");
+          "write at most " + listed.size() + ", or list more");
     }
     List<String> kept = listed.subList(0, count);
     for (String key : List.of("members", Roles.LEARNERS, Roles.STANDBY)) {

@@ -49,6 +49,7 @@ final class FabricSettingTest {
           paxos.members=[B, A, C]        | members: [A, B, C]| members: [B, A, C]
           service.port=99                | paxos:            | 'service: {port: 99}\npaxos:'
           links.A-C.loss=1%              | [A, C]}           | [A, C], loss: 1%}
+          links.C-A.loss=1%              | [A, C]}           | [A, C], loss: 1%}
           links.A-B.2.queue=3            | B]}, {between: [A, C | B], queue: 3}, {between: [A, C
           links.loss=1%                  | ]}                | ], loss: 1%}
           hosts.h2.latency=9us           | *near             | 9us
@@ -88,7 +89,7 @@ final class FabricSettingTest {
           """
           links.los=1%       | links.los=1%: unknown key "los" in a link; did you mean "loss"?
           paxos.leeder=B     | did you mean "leader"?
-          links.A-E.loss=1%  | nothing under links is called "A-E"
+          links.B-E.loss=1%  | nothing under links is called "B-E"
           hosts.c1.loss=1%   | c1 shares its entry with other hosts
           links=1            | names no key
           paxos.members=4    | the file lists 3 members

@@ -51,9 +51,8 @@ final class Figures {
       figures.againstThroughput("p99-throughput", "p99", Metric.P99);
     }
     figures.againstX("throughput", "Throughput", Metric.THROUGHPUT, THROUGHPUT);
-    figures.againstX(
-        "latency", "Median latency", Metric.P50, figures.latency("Median", Metric.P50));
-    figures.againstX("p99", "p99 latency", Metric.P99, figures.latency("p99", Metric.P99));
+    figures.againstX("latency", "Median latency", Metric.P50, figures.latency("Median"));
+    figures.againstX("p99", "p99 latency", Metric.P99, figures.latency("p99"));
     return figures.plots;
   }
 
@@ -79,7 +78,7 @@ final class Figures {
         file,
         name + " latency against throughput",
         THROUGHPUT,
-        latency(name, metric),
+        latency(name),
         point -> point.range(Metric.THROUGHPUT),
         metric);
   }
@@ -106,18 +105,19 @@ final class Figures {
     return quantities.map(each -> each.numbers().get(index)).orElse((double) index);
   }
 
-  private Axis latency(String name, Metric metric) {
+  private Axis latency(String name) {
+    boolean isWide = quantities.isPresent() && (isWide(Metric.P50) || isWide(Metric.P99));
+    String title = (name.equals("Median") ? "median" : name) + " latency (ms)";
+    return new Axis(title, isWide ? Scale.LOG : Scale.LINEAR, List.of());
+  }
+
+  private boolean isWide(Metric metric) {
     var seen =
         results.points().stream()
             .flatMap(each -> each.range(metric).stream())
             .mapToDouble(Range::value)
             .summaryStatistics();
-    boolean isWide =
-        quantities.isPresent()
-            && seen.getMin() > 0
-            && seen.getMax() > LINEAR_SPAN_MAX * seen.getMin();
-    String title = (name.equals("Median") ? "median" : name) + " latency (ms)";
-    return new Axis(title, isWide ? Scale.LOG : Scale.LINEAR, List.of());
+    return seen.getMin() > 0 && seen.getMax() > LINEAR_SPAN_MAX * seen.getMin();
   }
 
   private void add(

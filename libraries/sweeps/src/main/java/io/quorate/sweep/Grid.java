@@ -2,6 +2,7 @@ package io.quorate.sweep;
 
 import io.quorate.fabric.file.BadFile;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,8 @@ public record Grid(List<Variable> variables) {
   }
 
   /**
-   * Puts the first variable other than the baseline on the x axis.
+   * Puts the first variable other than the baseline on the x axis. The first curves are one of each
+   * baseline, so these have the same colours in every sweep.
    *
    * @throws BadFile if there are too many points or runs
    */
@@ -56,9 +58,9 @@ public record Grid(List<Variable> variables) {
           "%.0f points with %d seeds each are too many runs".formatted(points, seeds),
           "a sweep has at most " + RUNS_MAX);
     }
-    List<Variable> ordered = new ArrayList<>(given.stream().filter(Variable::isBaseline).toList());
     List<Variable> others = given.stream().filter(each -> !each.isBaseline()).toList();
-    ordered.addAll(others.stream().skip(1).toList());
+    List<Variable> ordered = new ArrayList<>(others.stream().skip(1).toList());
+    ordered.addAll(given.stream().filter(Variable::isBaseline).toList());
     ordered.addAll(others.stream().limit(1).toList());
     return new Grid(ordered);
   }
@@ -102,6 +104,7 @@ public record Grid(List<Variable> variables) {
   private static String label(List<Variable> variables, Point point) {
     return variables.stream()
         .filter(each -> each.isBaseline() || each.values().size() > 1)
+        .sorted(Comparator.comparing(each -> !each.isBaseline()))
         .map(each -> each.label(each.values().get(index(each, point))))
         .collect(Collectors.joining(", "));
   }

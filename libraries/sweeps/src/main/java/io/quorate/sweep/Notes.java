@@ -17,10 +17,15 @@ final class Notes {
   private Notes() {}
 
   static List<String> of(Results results) {
-    List<String> notes = new ArrayList<>();
+    List<String> notes = new ArrayList<>(results.caveats);
     for (Function<Sample, List<String>> topic :
         List.<Function<Sample, List<String>>>of(
-            Notes::assumptions, Notes::ignored, Notes::losses, Notes::gaps, Sample::remarks)) {
+            Notes::assumptions,
+            Notes::ignored,
+            Notes::losses,
+            Notes::troubles,
+            Notes::gaps,
+            Sample::remarks)) {
       Map<String, List<PointResult>> places = new LinkedHashMap<>();
       for (PointResult point : results.points()) {
         point.samples().stream()
@@ -82,7 +87,9 @@ final class Notes {
     }
     if (summary.has("default-host-links") && !summary.texts("default-host-links").isEmpty()) {
       notes.add(
-          "a member's switch has no host in the file, so the baseline has the default host link");
+          "the file has no host for "
+              + String.join(", ", summary.texts("default-host-links"))
+              + ", so its link has the default of 20us");
     }
     return notes;
   }
@@ -93,10 +100,14 @@ final class Notes {
         : List.of();
   }
 
+  private static List<String> troubles(Sample run) {
+    return run.summary().has("needs-help") ? run.summary().texts("needs-help") : List.of();
+  }
+
   private static List<String> losses(Sample run) {
     return run.summary().has("frames-lost-by-cause")
         ? run.summary().object("frames-lost-by-cause").names().stream()
-            .map(each -> "frames were lost: " + each)
+            .map(each -> "frames were lost; docs/test/runs.md explains the cause " + each)
             .toList()
         : List.of();
   }
@@ -105,7 +116,8 @@ final class Notes {
     if (run.figure(Metric.P50).isEmpty()) {
       return run.verdict() == Sample.Verdict.ERROR
           ? List.of()
-          : List.of("no request after the warm-up was answered; raise --duration");
+          : List.of(
+              "no request after the warm-up was answered; lower the load, or raise --duration");
     }
     JsonObject window = run.summary().object("measured");
     double windowMs = (window.number("to-ns") - window.number("from-ns")) / 1e6;

@@ -76,7 +76,10 @@ record Quantities(String unit, List<Double> numbers) {
    */
   boolean spanMagnitudes() {
     List<Double> positive = numbers.stream().filter(each -> each > 0).sorted().toList();
-    return positive.size() > 2 && positive.getLast() >= 100 * positive.getFirst();
+    int span = positive.size() < numbers.size() ? 10 : 100;
+    return numbers.size() > 2
+        && positive.size() > 1
+        && positive.getLast() >= span * positive.getFirst();
   }
 
   /** The end of a CSV column's name. */

@@ -15,7 +15,11 @@ public final class Results {
   final Driver driver;
   private final List<PointResult> points;
 
-  public Results(Grid grid, Driver driver, List<Sample> samples) {
+  /** What the sweep's set-up means for all its figures. */
+  final List<String> caveats;
+
+  public Results(Grid grid, Driver driver, List<Sample> samples, String... caveats) {
+    this.caveats = List.of(caveats);
     this.grid = grid;
     this.driver = driver;
     List<Grid.Point> order = grid.points();
