@@ -161,6 +161,8 @@ final class RunContext {
     faults.resolveRolesBy(new RoleResolver(scenario.fabric(), scenario.seed(), this::roles));
     if (hasDisturbances) {
       fabric.disturb(() -> this.faults.begunCount() > 0);
+    } else {
+      fabric.hosts().values().forEach(HostNode::widenArpQueue);
     }
     // Campaigns draw runs that are shorter than the usual round.
     long roundNs = Math.min(NetworkChecks.ROUND_NS, scenario.durationNs() / ROUNDS_MIN);

@@ -26,6 +26,9 @@ final class ArpTable implements EventTarget {
   /** Packets that wait for one address; one more evicts the oldest. */
   static final int WAITING_MAX = 16;
 
+  /** The same in a run that measures: room for the first requests of all processes. */
+  private static final int WAITING_MAX_IF_WIDE = 65_536;
+
   /** Time between two requests for the same address. */
   static final long RETRY_NS = 200_000_000;
 
@@ -54,10 +57,15 @@ final class ArpTable implements EventTarget {
   private @Nullable Entry recent;
 
   private int recentIp;
+  private int waitingMax = WAITING_MAX;
 
   ArpTable(Simulator simulator, HostNode host) {
     this.simulator = simulator;
     this.host = host;
+  }
+
+  void widen() {
+    waitingMax = WAITING_MAX_IF_WIDE;
   }
 
   /**
@@ -79,7 +87,7 @@ final class ArpTable implements EventTarget {
       host.transmitIp(frame);
       return;
     }
-    if (entry.waiting.size() == WAITING_MAX) {
+    if (entry.waiting.size() == waitingMax) {
       entry.waiting.removeFirst();
       host.count(HostCount.ARP_QUEUE_FULL, 1);
     }

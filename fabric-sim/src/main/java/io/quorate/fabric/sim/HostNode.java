@@ -153,6 +153,11 @@ public final class HostNode implements FabricNode, ClientHost {
     return arp.resolve(neighbour);
   }
 
+  /** Keeps a whole burst of packets until their address is resolved, and not only the last few. */
+  public void widenArpQueue() {
+    arp.widen();
+  }
+
   boolean awaitsArp() {
     return arp.isWaiting();
   }

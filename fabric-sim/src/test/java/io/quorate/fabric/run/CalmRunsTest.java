@@ -109,6 +109,16 @@ final class CalmRunsTest {
   }
 
   @Test
+  void noRequestIsLostWhileAHostResolvesTheServicesAddress() {
+    Fabric fabric = pod("packets", VOLATILE);
+
+    RunResult result = run(fabric, "clients=64,think=0,timeout=1s", "", 20 * MS);
+
+    assertThat(result.count(Figure.RETRIES)).isZero();
+    assertThat(result.count(Figure.ANSWERED)).isGreaterThan(64 * 20);
+  }
+
+  @Test
   void aLongStartDoesNotShortenTheLoad() {
     Fabric fabric = threeCities("state machine", "A, B, C", "durable");
 
