@@ -6,6 +6,7 @@ import static io.quorate.fabric.run.Measured.pod;
 import static io.quorate.fabric.run.Measured.run;
 import static io.quorate.fabric.run.Measured.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
@@ -110,12 +111,14 @@ final class CalmRunsTest {
 
   @Test
   void noRequestIsLostWhileAHostResolvesTheServicesAddress() {
-    Fabric fabric = pod("packets", VOLATILE);
+    Scenario scenario =
+        scenario(pod("packets", VOLATILE), "clients=64,think=0,timeout=1s", "", 70 * MS, 1);
 
-    RunResult result = run(fabric, "clients=64,think=0,timeout=1s", "", 20 * MS);
+    RunResult result = run(scenario);
 
     assertThat(result.count(Figure.RETRIES)).isZero();
-    assertThat(result.count(Figure.ANSWERED)).isGreaterThan(64 * 20);
+    assertThat(result.measurement(scenario).answersPerSecond())
+        .isCloseTo(64 / 720e-6, withinPercentage(2));
   }
 
   @Test
