@@ -66,6 +66,17 @@ final class CostAndBaselineStoriesTest {
   }
 
   @Test
+  void aMembersHostLosesNothingOfABurstThatASwitchCarries() {
+    String text =
+        StarNetwork.text(3, VOLATILE, STATE_MACHINE)
+            .replace("50us, bandwidth: unlimited", "50us, bandwidth: 10Gbit/s");
+
+    Ran ran = run(Baseline.HOSTS.of(StarNetwork.parse(text)), "clients=200", 5, "");
+
+    assertThat(ran.result.drops()).isEmpty();
+  }
+
+  @Test
   void aServersCostLimitsTheRate() {
     Ran ran = run(star(PACKETS + "cost: {host: 500us}"), "clients=10", 300, "");
 

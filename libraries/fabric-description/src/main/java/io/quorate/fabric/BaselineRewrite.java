@@ -215,11 +215,11 @@ final class BaselineRewrite {
     addPort(name, switchName);
     if (first == null || first.role() != Host.Role.SERVICE) {
       LinkFields like = first == null ? LinkFields.OF_HOST : LinkFields.of(linkOf(first));
-      links.add(link(unused(name + "-" + switchName), name, switchName, like));
+      links.add(link(unused(name + "-" + switchName), name, switchName, like.ofMember()));
       addPort(switchName, name);
     } else {
       Link link = linkOf(first);
-      links.add(link(link.name(), name, switchName, LinkFields.of(link)));
+      links.add(link(link.name(), name, switchName, LinkFields.of(link).ofMember()));
       Switch.Port port = portOf(first);
       portsOf(switchName).remove(port);
       portsOf(switchName).add(new Switch.Port(port.number(), port.name(), name));

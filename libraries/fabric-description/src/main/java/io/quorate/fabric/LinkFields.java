@@ -43,6 +43,13 @@ record LinkFields(Latency latency, long bitsPerSecond, int queueFrames, double l
         loss == null ? defaults.loss : Units.probability(loss));
   }
 
+  /** A member sends each of a burst of requests to all others, which overflows a default queue. */
+  LinkFields ofMember() {
+    return queueFrames == OF_HOST.queueFrames
+        ? new LinkFields(latency, bitsPerSecond, Costs.QUEUE_MESSAGES, loss)
+        : this;
+  }
+
   /** One link in place of this one and the next. The mean latency is exact. */
   LinkFields then(LinkFields next) {
     long slowest =

@@ -15,7 +15,7 @@ public record MemberHost(String name, String switchName, Link link) {
 
   /** True if the link is that of a host for which the file names no properties. */
   public boolean hasDefaultLink() {
-    return LinkFields.of(link).equals(LinkFields.OF_HOST);
+    return LinkFields.of(link).equals(LinkFields.OF_HOST.ofMember());
   }
 
   /** In the order of the links; none unless the fabric is a baseline on hosts. */
