@@ -14,6 +14,7 @@ import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.measure.Measurement;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RealServerRuns;
 import io.quorate.fabric.run.Scenario;
@@ -23,6 +24,7 @@ import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ServiceModel;
 import io.quorate.spi.TextService;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -178,6 +180,28 @@ public final class Trial extends TrialSettings<Trial> {
     requireFeaturesUsed(application, report);
     return new TrialReport(
         report.done(), report.total(Figure.ANSWERED), report.total(Figure.FAULTS));
+  }
+
+  /**
+   * Measures one run with the trial's first seed, as {@code quorate run} does. The run has no
+   * random faults or settings, but it has the faults of a given file.
+   *
+   * @param load the settings of a workload that pace the clients, like {@code clients=8,think=0} or
+   *     {@code rate=1000}
+   * @throws AssertionError if the run fails
+   * @throws InconclusiveTrial if the run has no verdict, or no answer after its warm-up
+   */
+  public Measurement measure(String load, Duration duration) {
+    if (!givenRequests.isEmpty()) {
+      throw new IllegalArgumentException("a list of requests has no rate; pass a function instead");
+    }
+    Application application = server == null ? ownService() : realServer(server);
+    Workload workload = Workload.parse("kv:" + load);
+    FaultSchedule written =
+        schedule != null && faults ? FaultFile.read(schedule, fabric) : FaultSchedule.NONE;
+    LongFunction<Scenario> calm =
+        seed -> new Scenario(fabric, workload, written, seed, duration.toNanos(), application);
+    return new TrialCheck(this, application, calm).measure();
   }
 
   /** Every run demands an answer to a read, but snapshots and changes need the right faults. */

@@ -12,6 +12,7 @@ import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.campaign.Soak;
 import io.quorate.fabric.campaign.SoakReport;
 import io.quorate.fabric.fault.Disturbances;
+import io.quorate.fabric.measure.Measurement;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
@@ -25,6 +26,7 @@ import io.quorate.testkit.origin.TestMethod;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
@@ -112,6 +114,22 @@ final class TrialCheck {
     noteUnsentRequests(first.application());
     noteOpenRequests(report);
     return report;
+  }
+
+  Measurement measure() {
+    Scenario scenario = scenarios.apply(Objects.requireNonNullElse(onlySeed(), trial.firstSeed));
+    RunResult result = run(scenario);
+    if (result.outcome() == RunResult.Outcome.VIOLATION) {
+      throw withSeed(scenario, failed(scenario)::found);
+    }
+    if (result.outcome() == RunResult.Outcome.UNKNOWN) {
+      throw inconclusive(result.problems().getFirst());
+    }
+    Measurement measured = result.measurement(scenario);
+    if (measured.unanswered() == measured.requests()) {
+      throw inconclusive("no request after the warm-up was answered");
+    }
+    return measured;
   }
 
   private void observe(Scenario scenario, RunResult run) {

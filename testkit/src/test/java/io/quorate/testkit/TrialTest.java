@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.quorate.fabric.Baseline;
+import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.measure.Measurement;
 import io.quorate.fixture.Rounds;
 import io.quorate.fixture.Seeds;
 import io.quorate.spi.OrderingProtocol;
@@ -64,6 +67,37 @@ class TrialTest {
         quick(Trial.service(Tickets::new)).on("wan-three-kv").model(0L, TrialTest::next).check();
 
     assertThat(report.answered()).isGreaterThan(100);
+  }
+
+  @Test
+  void aMeasuredRunHasOnlyTheDelaysOfItsFabric() {
+    Fabric line =
+        Fabric.builder("line")
+            .switches("E", "S")
+            .clients("E", "c1")
+            .link("E", "S", link -> link.latency(Duration.ofMillis(1)))
+            .serviceHosts("S", "h1")
+            .group("S")
+            .build();
+
+    Measurement measured =
+        quick(Trial.service(Tickets::new))
+            .on(Baseline.UNREPLICATED.of(line))
+            .measure("clients=1,think=0", Duration.ofMillis(200));
+
+    assertThat(measured.latencyNs(100)).isBetween(2_080_000L, 2_090_000L);
+    assertThat(measured.answersPerSecond()).isBetween(478.0, 481.0);
+    assertThat(measured.json()).contains("answers-per-second", "latency-ns", "longest-wait-ns");
+  }
+
+  @Tag("slow")
+  @Test
+  void aMeasuredRunIsChecked() {
+    Trial trial = quick(Trial.service(() -> new Careless(20))).model(0L, TrialTest::next);
+
+    assertThatThrownBy(() -> trial.measure("clients=1", Duration.ofMillis(500)))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("seed");
   }
 
   /** Gives the same ticket twice now and then. */

@@ -1,6 +1,8 @@
 package io.quorate.fabric.measure;
 
 import io.quorate.fabric.measure.RequestTimes.Request;
+import io.quorate.fabric.report.Report;
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.scenario.ClientWait;
 import java.util.Arrays;
 import java.util.List;
@@ -133,5 +135,20 @@ public final class Measurement {
           }
         });
     return Arrays.stream(counts).boxed().toList();
+  }
+
+  /** The figures as a JSON object, with the keys of {@code quorate run --json}. */
+  public String json() {
+    return report().json();
+  }
+
+  /** The figures as the lines of a summary. */
+  @Override
+  public String toString() {
+    return report().text();
+  }
+
+  private Report report() {
+    return new Report(RunOutcome.FINE, true, MeasuredLines.of(this));
   }
 }
