@@ -45,21 +45,27 @@ record Window(long fromNs, long toNs) {
   }
 
   /**
-   * A switch holds its server's second request back for some milliseconds, to see where the first
-   * reply ends. Returns when that request was answered, or 0 if that is after the limit.
+   * After its server's first reply, a switch holds the next request back for some milliseconds, to
+   * see where that reply ends. Returns when this is over, or 0 if that is after the limit.
    */
   private static long serversKnownNs(Load load, List<RequestTimes> services, long limitNs) {
     long knownNs = 0;
     for (int i = 0; i < services.size(); i++) {
       if (load.fabric().services().get(i).service().delivery() == Service.Delivery.PACKETS) {
-        LongStream.Builder ends = LongStream.builder();
-        services.get(i).forEach(each -> ends.add(each.endedNs()));
-        long secondNs =
-            ends.build().filter(each -> each <= limitNs).sorted().skip(1).findFirst().orElse(0);
-        knownNs = Math.max(knownNs, secondNs);
+        RequestTimes service = services.get(i);
+        long secondNs = firstEndNs(service, firstEndNs(service, Long.MIN_VALUE));
+        knownNs = Math.max(knownNs, secondNs <= limitNs ? secondNs : 0);
       }
     }
     return knownNs;
+  }
+
+  /** The earliest end of the requests that were sent from a time on. */
+  private static long firstEndNs(RequestTimes service, long sentFromNs) {
+    LongStream.Builder ends = LongStream.builder();
+    service.forEach(
+        each -> ends.add(each.sentNs() >= sentFromNs ? each.endedNs() : RequestTimes.NEVER));
+    return ends.build().min().orElse(RequestTimes.NEVER);
   }
 
   /** The part of this window from a time on; not empty unless this window is. */
