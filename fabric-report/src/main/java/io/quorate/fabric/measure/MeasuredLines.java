@@ -75,7 +75,7 @@ public final class MeasuredLines {
         measured(hasRequests),
         loop == null || of.requests() == 0 ? Line.NONE : offered(loop),
         of.requests() == 0 ? Line.NONE : throughput(),
-        of.requests() == 0 ? Line.NONE : latency(),
+        of.requests() == 0 ? Line.field("latency-ns", latencies()) : latency(),
         loop == null ? Line.NONE : overload(loop),
         overTime(),
         Line.of(Label.LONGEST_WAIT, ms(waitNs) + " ms")
@@ -140,7 +140,7 @@ public final class MeasuredLines {
 
   private Line latency() {
     if (of.unanswered() == of.requests()) {
-      return Line.of(Label.LATENCY, "no answers");
+      return Line.of(Label.LATENCY, "no answers").with("latency-ns", latencies());
     }
     List<String> notes = new ArrayList<>();
     notes.add(of.load.kind() == Load.Kind.LIVE ? "real time" : "virtual time");
@@ -160,15 +160,18 @@ public final class MeasuredLines {
             ms(of.latencyNs(100)),
             ms(of.meanLatencyNs()),
             String.join("; ", notes))
-        .with(
-            "latency-ns",
-            object(
-                "p50", of.latencyNs(50),
-                "p90", of.latencyNs(90),
-                "p99", of.latencyNs(99),
-                "p99.9", of.latencyNs(99.9),
-                "max", of.latencyNs(100),
-                "mean", of.meanLatencyNs()));
+        .with("latency-ns", latencies());
+  }
+
+  /** Scripts of earlier releases read this key of every run, so it has zeros without an answer. */
+  private Map<String, Object> latencies() {
+    return object(
+        "p50", of.latencyNs(50),
+        "p90", of.latencyNs(90),
+        "p99", of.latencyNs(99),
+        "p99.9", of.latencyNs(99.9),
+        "max", of.latencyNs(100),
+        "mean", of.meanLatencyNs());
   }
 
   private static Line overload(OpenLoop loop) {

@@ -129,7 +129,9 @@ class MeasurementTest {
     Report report = report(measured(Workload.DEFAULT, 500 * MS));
 
     assertThat(report.text()).contains("nothing: no request was sent after the warm-up");
-    assertThat(report.json()).doesNotContain("latency-ns", "answers-per-second");
+    assertThat(report.json())
+        .contains("latency-ns")
+        .doesNotContain("measured", "answers-per-second");
   }
 
   @Test

@@ -394,6 +394,10 @@ public record Fabric(
 
   /** The same fabric with other costs. */
   public Fabric withCosts(Costs otherCosts) {
+    return with(new LaterKeys(expect, otherCosts, baseline()));
+  }
+
+  Fabric with(LaterKeys keys) {
     return new Fabric(
         name,
         mtuBytes,
@@ -405,7 +409,7 @@ public record Fabric(
         flows,
         others,
         pipeline,
-        new LaterKeys(expect, otherCosts, baseline()),
+        keys,
         controllerLatency,
         sampling);
   }

@@ -15,9 +15,16 @@ final class LaterKeys extends AbstractList<Expectation> {
 
   final Costs costs;
   final Baseline baseline;
+  final boolean hasFixedRouting;
   private final List<Expectation> expect;
 
   LaterKeys(List<Expectation> expect, Costs costs, Baseline baseline) {
+    this(expect, costs, baseline, expect instanceof LaterKeys keys && keys.hasFixedRouting);
+  }
+
+  private LaterKeys(
+      List<Expectation> expect, Costs costs, Baseline baseline, boolean hasFixedRouting) {
+    this.hasFixedRouting = hasFixedRouting;
     this.expect = List.copyOf(expect);
     this.costs = costs;
     this.baseline = baseline;
@@ -28,6 +35,10 @@ final class LaterKeys extends AbstractList<Expectation> {
     return expect instanceof LaterKeys keys
         ? keys
         : new LaterKeys(expect, Costs.NONE, Baseline.SWITCHES);
+  }
+
+  LaterKeys withFixedRouting() {
+    return new LaterKeys(expect, costs, baseline, true);
   }
 
   @Override

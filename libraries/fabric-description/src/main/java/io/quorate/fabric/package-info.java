@@ -5,8 +5,8 @@
  *
  * <p>{@code docs/guarantees/releases.md} says what is promised.
  *
- * <p>Offered to programs, except for {@code FabricSetting}, {@code LinkPorts}, {@code Machine},
- * {@code Machines}, {@code MemberHost} and {@code TopologyChange}.
+ * <p>Offered to programs, except for {@code FabricSetting}, {@code FixedRouting}, {@code
+ * LinkPorts}, {@code Machine}, {@code Machines}, {@code MemberHost} and {@code TopologyChange}.
  */
 @NullMarked
 package io.quorate.fabric;

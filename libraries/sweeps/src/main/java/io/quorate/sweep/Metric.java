@@ -35,6 +35,9 @@ enum Metric {
 
   /** Empty if the run could not measure it. */
   OptionalDouble in(JsonObject summary) {
+    if (keys.getFirst().equals("latency-ns") && !hasAnswers(summary)) {
+      return OptionalDouble.empty();
+    }
     JsonObject table = summary;
     for (String key : keys.subList(0, keys.size() - 1)) {
       if (!table.has(key)) {
@@ -45,5 +48,12 @@ enum Metric {
     return table.has(keys.getLast())
         ? OptionalDouble.of(table.fraction(keys.getLast()) / divisor)
         : OptionalDouble.empty();
+  }
+
+  /** Without an answer, a run's latencies are all 0. */
+  private static boolean hasAnswers(JsonObject summary) {
+    return summary.has("measured")
+        && summary.object("measured").number("unanswered")
+            < summary.object("measured").number("requests");
   }
 }

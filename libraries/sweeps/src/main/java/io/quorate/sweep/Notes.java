@@ -125,6 +125,12 @@ final class Notes {
     if (window.number("unanswered") > 0) {
       notes.add("the latency leaves out requests that got no answer");
     }
+    double longestMs = run.figure(Metric.LONGEST_WAIT).orElse(0);
+    if (longestMs > window.number("from-ns") / 1e6
+        && longestMs > run.figure(Metric.MAX).orElse(longestMs)) {
+      notes.add(
+          "a request that is not in the latency waited longer than all that are; see longest-wait-ms");
+    }
     if (!run.isOverloaded() && windowMs < ROUND_TRIPS_MIN * run.figure(Metric.P50).orElseThrow()) {
       notes.add(
           "a run lasts fewer than ten round trips, so its figures are rough; raise --duration");

@@ -2,6 +2,7 @@ package io.quorate.ovs.topology;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.FixedRouting;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.export.Endpoint;
 import io.quorate.fabric.export.Ipfix;
@@ -58,10 +59,10 @@ public final class LiveFabric implements Deployment {
   private RunState state;
 
   private LiveFabric(Fabric fabric, Path directory, RunState state) {
-    this.fabric = fabric;
     this.directory = directory;
     this.state = state;
     this.part = new AgentFiles(directory).part();
+    this.fabric = part.isWhole() ? fabric : FixedRouting.of(fabric);
     this.names = new LiveNames(fabric, directory);
     this.shell = new Shell(directory);
     this.files = new RunFiles(directory);

@@ -1,6 +1,7 @@
 package io.quorate.fabric.plan;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FixedRouting;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
@@ -44,12 +45,14 @@ public final class Routes {
   private final Map<String, Integer> indexes = new LinkedHashMap<>();
   private final List<List<Hop>> hops = new ArrayList<>();
   private final long[][] costs;
+  private final boolean countsOnlyLinks;
 
   /**
    * @param fabric the description
    * @param isUp tells whether a link can be used
    */
   public Routes(Fabric fabric, Predicate<Link> isUp) {
+    countsOnlyLinks = FixedRouting.isIn(fabric);
     for (Switch each : fabric.switches()) {
       indexes.put(each.name(), indexes.size());
     }
@@ -84,7 +87,10 @@ public final class Routes {
   }
 
   /** In nanoseconds, and never 0, so that no path has a loop. */
-  private static long cost(Link link) {
+  private long cost(Link link) {
+    if (countsOnlyLinks) {
+      return 1 + (link.backup() ? BACKUP_NS : 0);
+    }
     long sendingNs =
         link.bitsPerSecond() == 0 ? 0 : FRAME_BITS * 1_000_000_000 / link.bitsPerSecond();
     long crossingNs = Math.min(UsedLinks.meanNs(link.latency()), LINK_NS_MAX);

@@ -1,6 +1,7 @@
 package io.quorate.fabric.plan;
 
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FixedRouting;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.PaxosGroup;
@@ -21,6 +22,9 @@ public final class SteeringEdges {
 
   /** {@code fabric} is as one service sees it. */
   public static List<String> of(Fabric fabric) {
+    if (FixedRouting.isIn(fabric)) {
+      return List.of();
+    }
     Map<String, List<String>> neighbours = new LinkedHashMap<>();
     for (Link link : fabric.switchLinks()) {
       neighbours.computeIfAbsent(link.a(), _ -> new ArrayList<>()).add(link.b());
