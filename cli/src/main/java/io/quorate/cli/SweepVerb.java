@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.report.Columns;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.run.ProvidedController;
 import io.quorate.sweep.Csv;
@@ -101,7 +102,7 @@ final class SweepVerb implements Callable<Integer> {
     if (json) {
       console.out().printJson(summary.json());
     } else {
-      console.out().print(summary.text());
+      console.out().print(Columns.rightAligned(summary.table()) + "\n" + summary.text());
     }
     return PointRun.exitCode(results.verdict());
   }

@@ -108,6 +108,16 @@ final class SweepVerbTest {
   }
 
   @Test
+  void theJsonHasEachPointWithItsRanges() throws IOException {
+    Invocation call = sweep(POD + " --baseline hosts --vary clients=1 --json");
+
+    assertThat(JsonValues.of(call.out()))
+        .containsEntry("/outcome", "fine")
+        .containsEntry("/points/0/values/baseline", "hosts")
+        .containsKeys("/points/0/p50-ms/median", "/points/0/answers-per-second/greatest");
+  }
+
+  @Test
   void theCommandOfARowRepeatsItsFigures() throws IOException {
     var _ =
         sweep(

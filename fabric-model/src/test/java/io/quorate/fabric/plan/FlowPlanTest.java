@@ -401,8 +401,9 @@ class FlowPlanTest {
 
     assertThat(others(wired, first)).isEqualTo(before);
     assertThat(others(wired, first).stream().map(FlowEntry::packets).toList()).isEqualTo(counts);
+    int addresses = SteeringEdges.of(wired.fabric).isEmpty() ? 2 : 3;
     assertThat(leaderEntries(wired, first))
-        .hasSize(replicatesPackets(wired) ? 2 : 4)
+        .hasSize(addresses * (replicatesPackets(wired) ? 1 : 2))
         .noneMatch(entry -> entry.flow().toString().contains("run_code"));
   }
 

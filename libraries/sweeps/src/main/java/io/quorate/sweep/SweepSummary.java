@@ -1,10 +1,9 @@
 package io.quorate.sweep;
 
 import io.quorate.base.json.JsonText;
-import io.quorate.fabric.report.Columns;
-import io.quorate.fabric.report.Document;
-import io.quorate.fabric.report.Line;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -12,12 +11,16 @@ import java.util.Map;
  *
  * @param directory where its files are
  */
-public record SweepSummary(Results results, Path directory) implements Document {
+public record SweepSummary(Results results, Path directory) {
 
-  @Override
+  /** A heading, and then a row for each point. */
+  public List<List<String>> table() {
+    return PointsTable.of(results);
+  }
+
+  /** The lines below the table. */
   public String text() {
-    StringBuilder text = new StringBuilder(Columns.rightAligned(PointsTable.of(results)));
-    text.append('\n');
+    StringBuilder text = new StringBuilder();
     Notes.of(results).forEach(each -> text.append(line("note", each)));
     for (Sample failed : results.failures()) {
       String label = failed.verdict().name();
@@ -38,32 +41,28 @@ public record SweepSummary(Results results, Path directory) implements Document 
     return "%-14s %s\n".formatted(label, text);
   }
 
-  @Override
   public String json() {
-    return JsonText.writeIndented(
-            Line.object(
-                "outcome", results.verdict().word(),
-                "directory", directory.toString(),
-                "notes", Notes.of(results),
-                "points", results.points().stream().map(SweepSummary::json).toList()))
-        + "\n";
+    Map<String, Object> object = new LinkedHashMap<>();
+    object.put("outcome", results.verdict().word());
+    object.put("directory", directory.toString());
+    object.put("notes", Notes.of(results));
+    object.put("points", results.points().stream().map(SweepSummary::json).toList());
+    return JsonText.writeIndented(object) + "\n";
   }
 
   private static Map<String, Object> json(PointResult point) {
-    Map<String, Object> object =
-        Line.object(
-            "values", point.point().values(),
-            "driver", point.driver().word(),
-            "runs", point.samples().size(),
-            "verdict", point.worst().verdict().word(),
-            "overloaded", point.isOverloaded(),
-            "command", point.worst().command());
+    record Spread(double median, double least, double greatest) {}
+    Map<String, Object> object = new LinkedHashMap<>();
+    object.put("values", point.point().values());
+    object.put("driver", point.driver().word());
+    object.put("runs", point.samples().size());
+    object.put("verdict", point.worst().verdict().word());
+    object.put("overloaded", point.isOverloaded());
+    object.put("command", point.worst().command());
     for (Metric metric : Metric.values()) {
       point
           .range(metric)
-          .map(
-              each ->
-                  Line.object("median", each.value(), "least", each.low(), "greatest", each.high()))
+          .map(each -> new Spread(each.value(), each.low(), each.high()))
           .ifPresent(each -> object.put(metric.column, each));
     }
     return object;

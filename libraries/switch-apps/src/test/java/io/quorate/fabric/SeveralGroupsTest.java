@@ -78,7 +78,7 @@ final class SeveralGroupsTest {
     LinkedHashSet<Flow> changed = new LinkedHashSet<>(after);
     changed.removeAll(before);
 
-    assertThat(changed).hasSize(1);
+    assertThat(changed).as("for the leader's address, and for the nearest member's").hasSize(2);
     assertThat(changed)
         .allMatch(flow -> flow.cookie() == book.plans().get(1).leaderCookie())
         .allMatch(flow -> flow.cookie() != FlowPlan.COOKIE_LEADER);

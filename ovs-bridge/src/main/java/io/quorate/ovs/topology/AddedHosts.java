@@ -118,8 +118,9 @@ final class AddedHosts {
 
   private void addBridge(MemberHost host) {
     String type = ovs.vsctl("get", "bridge", host.switchName(), "datapath_type").strip();
-    String command = "add-br %1$s -- set bridge %1$s fail_mode=secure datapath_type=%2$s";
-    ovs.vsctl(command.formatted(host.name(), type).split(" ", -1));
+    String name = host.name();
+    ovs.vsctl(
+        "add-br", name, "--", "set", "bridge", name, "fail_mode=secure", "datapath_type=" + type);
     run(ovs.namespace(), AttachedPorts.vethScript(uplink(host), downlink(host), fabric.mtuBytes()));
   }
 

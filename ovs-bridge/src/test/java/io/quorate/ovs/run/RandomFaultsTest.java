@@ -106,6 +106,7 @@ final class RandomFaultsTest {
             "messages",
             "disk-foreign",
             "servers",
+            "disturb",
             "reload",
             "controller-delay",
             "frames",

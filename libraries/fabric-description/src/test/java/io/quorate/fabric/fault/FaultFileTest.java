@@ -230,7 +230,7 @@ class FaultFileTest {
     return Stream.of(
         Arguments.of(
             "{at: 1s}",
-            "x.yaml:2:5: a fault lacks one of crash, pause, link-down, partition, isolate, loss, duplication, reordering, delay, corruption, flow-wipe, hand-over, reconfigure, reload, disk-full, slow-disk, log-torn, log-lost, disk-lost, disk-set-back, data-plane-down, controller-cut, controller-delay, clock-rate, clock-jump, reboot, frames, messages, disk-foreign, servers; add, for example, \"crash: S1\""),
+            "x.yaml:2:5: a fault lacks one of crash, pause, link-down, partition, isolate, loss, duplication, reordering, delay, corruption, flow-wipe, hand-over, reconfigure, reload, disk-full, slow-disk, log-torn, log-lost, disk-lost, disk-set-back, data-plane-down, controller-cut, controller-delay, clock-rate, clock-jump, reboot, frames, messages, disk-foreign, servers, disturb; add, for example, \"crash: S1\""),
         Arguments.of(
             "{crash: S1}", "x.yaml:2:5: a fault lacks \"at\"; add, for example, \"at: 1s\""),
         Arguments.of(
