@@ -27,8 +27,8 @@ public final class Results {
         samples.stream()
             .sorted(
                 Comparator.comparing((Sample each) -> each.driver() != driver)
-                    .thenComparing(each -> order.indexOf(each.point()))
-                    .thenComparing(Sample::seed))
+                    .thenComparingInt(each -> order.indexOf(each.point()))
+                    .thenComparingLong(Sample::seed))
             .collect(
                 Collectors.groupingBy(
                     each -> List.of(each.point(), each.driver()),

@@ -11,6 +11,7 @@ import io.quorate.plot.Range;
 import io.quorate.plot.Stroke;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,10 @@ final class ResultsTest {
         List.of("no room"));
   }
 
+  private static Plot plot(Results results, String file) {
+    return Objects.requireNonNull(Figures.of(results, "").get(file), file);
+  }
+
   @Test
   void aPointIsTheMedianOfItsRunsWithTheirRange() {
     Grid grid = grid("clients=1");
@@ -65,7 +70,7 @@ final class ResultsTest {
             List.of(run(only, Driver.SIMULATOR, 1, 4), run(only, Driver.LIVE, 1, 5)));
 
     assertThat(PointsTable.of(results).getLast()).containsSequence("4.000", "-20%");
-    assertThat(Figures.of(results, "").get("latency.svg").curves())
+    assertThat(plot(results, "latency.svg").curves())
         .extracting(each -> each.name() + " " + each.stroke())
         .containsExactly("Paxos on hosts " + Stroke.MEASURED, "Paxos on hosts " + Stroke.PREDICTED);
   }
@@ -87,7 +92,7 @@ final class ResultsTest {
         .contains("run it again   failing", "no room", "2 of 3 runs did not pass");
     assertThat(new Csv(grid).points(results).lines().toList().getLast())
         .startsWith("2,live,1,error,false,,,");
-    assertThat(Figures.of(results, "").get("latency.svg").curves().getFirst().points())
+    assertThat(plot(results, "latency.svg").curves().getFirst().points())
         .extracting(Point::mark)
         .containsExactly(Mark.FAILED, Mark.FAILED);
   }
@@ -98,7 +103,7 @@ final class ResultsTest {
     List<Sample> runs =
         grid.points().stream().map(each -> run(each, Driver.SIMULATOR, 1, 1)).toList();
 
-    Plot plot = Figures.of(new Results(grid, Driver.SIMULATOR, runs), "").get("latency.svg");
+    Plot plot = plot(new Results(grid, Driver.SIMULATOR, runs), "latency.svg");
 
     assertThat(plot.x().title()).isEqualTo("latency of each link (ms)");
     assertThat(plot.curves().getFirst().points())
@@ -112,10 +117,10 @@ final class ResultsTest {
     List<Sample> runs =
         grid.points().stream().map(each -> run(each, Driver.SIMULATOR, 1, 1)).toList();
 
-    var plots = Figures.of(new Results(grid, Driver.SIMULATOR, runs), "");
+    Results results = new Results(grid, Driver.SIMULATOR, runs);
 
-    assertThat(plots.get("latency.svg").curves()).hasSize(8);
-    assertThat(plots.get("latency-2.svg").curves())
+    assertThat(plot(results, "latency.svg").curves()).hasSize(8);
+    assertThat(plot(results, "latency-2.svg").curves())
         .extracting(Curve::name)
         .containsExactly("unreplicated, keys 3");
   }
