@@ -12,11 +12,6 @@
   <name>Quorate: fabric-report</name>
   <description>Checks, explains and draws the runs of both drivers.</description>
 
-  <properties>
-    <!-- It offers no types to programs. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

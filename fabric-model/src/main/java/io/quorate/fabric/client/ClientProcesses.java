@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -98,7 +99,8 @@ public final class ClientProcesses {
       return all;
     }
     List<ListedRequest> listed = Objects.requireNonNullElse(workload.listed(), List.of());
-    Set<String> named = listed.stream().map(ListedRequest::client).collect(Collectors.toSet());
+    Set<String> named =
+        listed.stream().map(ListedRequest::client).collect(Collectors.toCollection(TreeSet::new));
     return all.filter(index -> named.contains(names.apply(index)));
   }
 

@@ -30,11 +30,11 @@ import io.quorate.fabric.scenario.LongWaits;
 import io.quorate.fabric.scenario.WaitCauses;
 import io.quorate.fabric.switchprogram.ProgramCounters;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.regex.MatchResult;
@@ -185,7 +185,7 @@ public final class SimulatedReport {
             scenario.fabric(),
             scenario.workload(),
             scenario.application(),
-            isDrawn ? Set.of(Circumstance.MAY_BE_DRAWN) : Set.of())
+            isDrawn ? EnumSet.of(Circumstance.MAY_BE_DRAWN) : EnumSet.noneOf(Circumstance.class))
         .line();
   }
 

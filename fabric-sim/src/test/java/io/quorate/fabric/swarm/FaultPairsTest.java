@@ -19,9 +19,9 @@ final class FaultPairsTest {
 
   private static final int SEEDS_MAX = 20_000;
 
-  /** Kinds that are aimed, are habits, or belong to plain networks. */
+  /** Kinds that are aimed, last for a whole run, or belong to plain networks. */
   private static final List<String> ELSEWHERE =
-      List.of("messages", "frames", "servers", "reload", "controller-delay");
+      List.of("messages", "frames", "servers", "disturb", "reload", "controller-delay");
 
   @Test
   void everyTwoKindsMeetInSomeSchedule() {

@@ -143,8 +143,8 @@ class SwarmProperties {
 
     assertThat(all)
         .as("all but changes, for nobody stands by, and the uncommon ones")
-        .hasSize((int) types - 4 - UNCOMMON.size())
-        .doesNotContain("reconfigure", "disk-foreign", "reload", "servers")
+        .hasSize((int) types - 5 - UNCOMMON.size())
+        .doesNotContain("reconfigure", "disk-foreign", "reload", "servers", "disturb")
         .doesNotContainAnyElementsOf(UNCOMMON);
     assertThat(all.remove("disk-set-back")).as("a member given an older copy, alone").isTrue();
     for (String kind : all) {
