@@ -147,7 +147,7 @@ final class SweepVerb implements Callable<Integer> {
   private SweepFiles.Heading heading(String name, SweepRuns runs) {
     Driver driver = options.driver();
     String title =
-        (driver == Driver.MININET ? "A sweep" : "The fabric " + name) + " " + driver.place();
+        (driver == Driver.MININET ? "A sweep" : "A sweep of " + name) + " " + driver.place();
     String command =
         Stream.concat(
                 Stream.of(console.command()),

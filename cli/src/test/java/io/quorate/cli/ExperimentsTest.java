@@ -23,7 +23,7 @@ final class ExperimentsTest {
   /** Runs the sweep of a script, and returns the rows of one of its tables. */
   private List<Map<String, String>> run(String name, String table) throws IOException {
     String script = Files.readString(Invocation.ROOT.resolve("examples/experiments/" + name));
-    String line = script.replaceFirst("(?s).*exec \\./quorate (.*) \"\\$@\"\n", "$1");
+    String line = script.replaceFirst("(?s).*\n\\./quorate (.*) \"\\$@\"\n", "$1");
     List<String> words = new ArrayList<>(List.of(line.split("[\\s\\\\]+")));
     words.addAll(List.of("--out", temp.resolve(name).toString()));
 
