@@ -29,6 +29,12 @@ final class Hunt {
    */
   static final String BATCHES = "-batches";
 
+  /**
+   * Ends the name of a fabric whose servers have the habit {@code quiet}, and whose hosts' links
+   * lose frames. Few runs of a campaign lose a request just after one that got no reply.
+   */
+  static final String QUIET = "-quiet";
+
   /** Each fabric has a range of seeds of its own, since a seed turns the same knobs on all. */
   private static final int RANGE = 1_024;
 

@@ -156,6 +156,9 @@ final class PlantedBugsTest {
     if (bug.name().equals("fed-again-at-once")) {
       return Hunt.BATCHES;
     }
+    if (bug.name().equals("all-unanswered-sent-again")) {
+      return Hunt.QUIET;
+    }
     return StreamBugs.ALL.contains(bug)
         ? Hunt.REDIS
         : LastingBugs.ALL.contains(bug) ? Hunt.LASTING : "";

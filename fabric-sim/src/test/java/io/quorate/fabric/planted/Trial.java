@@ -37,6 +37,7 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
   private static final Budget BUDGET = Budget.of(Duration.ofSeconds(2));
 
   private static final long STRAY_NS = 200_000_000;
+  private static final long QUIET_NS = 2_000_000_000;
   private static final long BATCHES_NS = 2_000_000_000;
 
   private final Map<String, LongFunction<Scenario>> campaigns = new TreeMap<>();
@@ -46,7 +47,8 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
     Fabric fabric =
         TestFabrics.shipped(
             name.replaceFirst(
-                String.join("|", Hunt.REDIS, Hunt.LASTING, Hunt.STRAY, Hunt.BATCHES), ""));
+                String.join("|", Hunt.REDIS, Hunt.LASTING, Hunt.STRAY, Hunt.BATCHES, Hunt.QUIET),
+                ""));
     Workload workload = name.endsWith(Hunt.REDIS) ? Workload.parse("redis") : Workload.DEFAULT;
     if (name.endsWith(Hunt.STRAY)) {
       FaultSchedule stray =
@@ -59,6 +61,16 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
       FaultSchedule batches =
           DrawnServers.with(EnumSet.of(ServerHabit.BATCHES), new FaultSchedule(List.of(reboot)));
       return seed -> new Scenario(fabric, workload, batches, seed, BATCHES_NS, Protocol.KEY_VALUE);
+    }
+    if (name.endsWith(Hunt.QUIET)) {
+      List<TimedFault> losses =
+          fabric.links().stream()
+              .filter(link -> link.name().matches(".*h\\d.*"))
+              .map(link -> new TimedFault(0, QUIET_NS, new Fault.Loss(link.name(), 0.05)))
+              .toList();
+      FaultSchedule quiet =
+          DrawnServers.with(EnumSet.of(ServerHabit.QUIET), new FaultSchedule(losses));
+      return seed -> new Scenario(fabric, workload, quiet, seed, QUIET_NS, Protocol.KEY_VALUE);
     }
     FabricScenarios campaign =
         new FabricScenarios(
