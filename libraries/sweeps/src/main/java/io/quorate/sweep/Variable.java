@@ -1,7 +1,7 @@
 package io.quorate.sweep;
 
+import io.quorate.base.text.Printable;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,7 +28,7 @@ public record Variable(String name, List<String> values) {
    * @throws BadFile if the text has another form
    */
   public static Variable parse(String text) {
-    String subject = "--vary " + Entry.quoted(text);
+    String subject = "--vary " + Printable.quoted(text);
     String[] parts = text.split("=", 2);
     if (parts.length < 2 || parts[0].isBlank()) {
       throw BadFile.whole(subject, "is not of the form NAME=VALUE,VALUE", EXAMPLE);
