@@ -41,6 +41,7 @@
     <module>libraries/service-hosts</module>
     <module>libraries/plots</module>
     <module>libraries/sweeps</module>
+    <module>services/operations</module>
     <module>services/paxos-store</module>
     <module>services/store-sim</module>
     <module>services/controller</module>

@@ -129,7 +129,7 @@
           </archive>
         </configuration>
         <executions>
-          <!-- For the live tests of cli. -->
+          <!-- For the live tests of operations and cli. -->
           <execution>
             <goals>
               <goal>test-jar</goal>
@@ -138,6 +138,11 @@
               <includes>
                 <include>io/quorate/ovs/Live*</include>
                 <include>io/quorate/ovs/KeptLogs*</include>
+                <include>io/quorate/ovs/run/Test*</include>
+                <include>io/quorate/ovs/run/Asked*</include>
+                <include>io/quorate/ovs/run/LiveRunTest*</include>
+                <include>io/quorate/ovs/server/Preloaded*</include>
+                <include>io/quorate/ovs/topology/Scratch*</include>
               </includes>
             </configuration>
           </execution>

@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
+import io.quorate.operations.data.DataFolder;
+import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.machine.JoinedFabric;
-import io.quorate.ovs.run.LiveFabrics;
-import io.quorate.ovs.topology.DataFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

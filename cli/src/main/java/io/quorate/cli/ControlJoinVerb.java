@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
 import io.quorate.control.ovs.SwitchTls;
-import io.quorate.ovs.join.JoinOptions;
-import io.quorate.ovs.join.SwitchJoin;
+import io.quorate.operations.join.JoinOptions;
+import io.quorate.operations.join.SwitchJoin;
 import io.quorate.ovs.topology.AttachOptions;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;

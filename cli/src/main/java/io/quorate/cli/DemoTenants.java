@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
 import io.quorate.base.json.JsonObject;
-import io.quorate.ovs.lab.LabHost;
-import io.quorate.ovs.lab.LabSwitch;
-import io.quorate.ovs.lab.SwitchLab;
+import io.quorate.operations.lab.LabHost;
+import io.quorate.operations.lab.LabSwitch;
+import io.quorate.operations.lab.SwitchLab;
 
 /** Creates tenants by the web API, with hosts in a {@link SwitchLab}. */
 final class DemoTenants {

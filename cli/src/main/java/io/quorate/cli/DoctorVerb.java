@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
 import io.quorate.base.json.JsonText;
-import io.quorate.ovs.doctor.Doctor;
-import io.quorate.ovs.doctor.Finding;
+import io.quorate.operations.doctor.Doctor;
+import io.quorate.operations.doctor.Finding;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -2,7 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.supervision.HostStatus;
-import io.quorate.ovs.run.LiveBackup;
+import io.quorate.operations.service.LiveBackup;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.quorate.cli;
 
 import io.quorate.base.unit.SizeUnits;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.ovs.agent.LastingFabric;
+import io.quorate.operations.agent.LastingFabric;
+import io.quorate.operations.data.DataFolder;
+import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.machine.JoinedFabric;
-import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.topology.AgentFiles;
-import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.UpOptions;

@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
-import io.quorate.ovs.launch.LiveRebuild;
-import io.quorate.ovs.run.LiveFabrics;
+import io.quorate.operations.members.LiveRebuild;
+import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.topology.LiveFabric;
 import java.util.List;
 import java.util.concurrent.Callable;

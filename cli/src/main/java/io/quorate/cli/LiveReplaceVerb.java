@@ -1,11 +1,11 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
+import io.quorate.operations.data.DataFolder;
+import io.quorate.operations.members.MachineReplacement;
+import io.quorate.operations.members.MemberRepair;
+import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.machine.JoinedFabric;
-import io.quorate.ovs.run.LiveFabrics;
-import io.quorate.ovs.run.MachineReplacement;
-import io.quorate.ovs.run.MemberRepair;
-import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.UpOptions;
 import java.util.List;

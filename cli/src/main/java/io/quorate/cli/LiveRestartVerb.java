@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.hosts.driver.RestartOrder;
-import io.quorate.ovs.launch.ReplayWait;
-import io.quorate.ovs.run.RunningService;
-import io.quorate.ovs.run.ServiceRestart;
+import io.quorate.operations.service.ReplayWait;
+import io.quorate.operations.service.RunningService;
+import io.quorate.operations.service.ServiceRestart;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.ovs.run.LiveFabrics;
+import io.quorate.operations.service.LiveFabrics;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.ovs.run.RequestSkip;
+import io.quorate.operations.service.RequestSkip;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,10 +1,10 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
-import io.quorate.ovs.agent.LastingFabric;
+import io.quorate.operations.agent.LastingFabric;
+import io.quorate.operations.data.DataFolder;
+import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.machine.JoinedFabric;
-import io.quorate.ovs.run.LiveFabrics;
-import io.quorate.ovs.topology.DataFolder;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.UpOptions;
 import java.nio.file.Path;

@@ -1,9 +1,10 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
+import io.quorate.operations.service.JoinedStatus;
+import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.port.PortException;
-import io.quorate.ovs.run.LiveFabrics;
 import io.quorate.ovs.topology.NamespaceGroup;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
@@ -113,7 +114,7 @@ final class LiveVerb implements Runnable {
               () ->
                   JoinedFabric.names().stream()
                       .flatMap(name -> JoinedFabric.named(name).stream())
-                      .flatMap(each -> each.status().stream())
+                      .flatMap(each -> new JoinedStatus(each).lines().stream())
                       .toList());
       if (names.isEmpty() && attached.isEmpty() && joined.isEmpty()) {
         console.out().print("live: no fabric is running%n".formatted());

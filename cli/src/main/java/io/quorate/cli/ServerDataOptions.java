@@ -2,8 +2,8 @@ package io.quorate.cli;
 
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.operations.server.ImageScript;
 import io.quorate.ovs.server.HostOptions;
-import io.quorate.ovs.server.ImageScript;
 import io.quorate.ovs.server.OwnFiles;
 import io.quorate.ovs.topology.SystemPrograms;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fixture.Patience;
-import io.quorate.ovs.lab.SwitchLab;
+import io.quorate.operations.lab.SwitchLab;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;

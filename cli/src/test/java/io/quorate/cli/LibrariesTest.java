@@ -31,6 +31,7 @@ final class LibrariesTest {
           "cli",
           "plots",
           "sweeps",
+          "operations",
           "store-sim",
           "controller-sim",
           "controller-redis",

@@ -11,6 +11,7 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fixture.Patience;
+import io.quorate.operations.service.JoinedStatus;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.port.NetworkNamespace;
@@ -135,7 +136,9 @@ final class LiveMachinesTest {
                   .extracting(ReplayReport::instance)
                   .contains("S3-0-1.inputs", "S3-0-2.inputs");
             });
-    assertThat(joined.status()).filteredOn(line -> line.contains("1 of 1 host in step")).hasSize(3);
+    assertThat(new JoinedStatus(joined).lines())
+        .filteredOn(line -> line.contains("1 of 1 host in step"))
+        .hasSize(3);
 
     assertThat(machines.on("m1", "live", "down").out()).contains(NAME + " is gone");
     for (String each : TestMachines.NAMES) {
@@ -172,7 +175,8 @@ final class LiveMachinesTest {
       Patience.until(
           "h3 is not back",
           () ->
-              joined.status().stream().filter(line -> line.contains("1 of 1 host in step")).count()
+              new JoinedStatus(joined)
+                      .lines().stream().filter(line -> line.contains("1 of 1 host in step")).count()
                   == 3);
       machines.kill("m2");
       exchange(outside, "GET long", "$50000\r\n" + value);
@@ -401,7 +405,8 @@ final class LiveMachinesTest {
     countUntil(
         outside,
         () ->
-            joined.status().stream().filter(line -> line.contains("1 of 1 host in step")).count()
+            new JoinedStatus(joined)
+                    .lines().stream().filter(line -> line.contains("1 of 1 host in step")).count()
                 == 3);
     assertThat(joined.status("S3").instance(0).refused()).isEmpty();
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.operations.service.JoinedStatus;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.port.NetworkNamespace;
@@ -158,7 +159,7 @@ final class LiveRevisionsTest {
   }
 
   private List<String> status() {
-    return new JoinedFabric(machines.runDirectory("m1", NAME)).status();
+    return new JoinedStatus(new JoinedFabric(machines.runDirectory("m1", NAME))).lines();
   }
 
   private long hostsInStep() {

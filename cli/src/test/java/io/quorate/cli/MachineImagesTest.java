@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fixture.Patience;
+import io.quorate.operations.service.JoinedStatus;
+import io.quorate.operations.service.RunningService;
+import io.quorate.operations.service.ServiceRestart;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.port.NetworkNamespace;
-import io.quorate.ovs.run.RunningService;
-import io.quorate.ovs.run.ServiceRestart;
 import io.quorate.ovs.server.DatagramLog;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.SwitchFiles;
@@ -126,7 +127,7 @@ final class MachineImagesTest {
   }
 
   private List<String> status() {
-    return new JoinedFabric(machines.runDirectory("m1", NAME)).status();
+    return new JoinedStatus(new JoinedFabric(machines.runDirectory("m1", NAME))).lines();
   }
 
   private void awaitAllInStep() {

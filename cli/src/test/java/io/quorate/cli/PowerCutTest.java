@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fixture.Patience;
+import io.quorate.operations.service.JoinedStatus;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.port.NetworkNamespace;
@@ -113,10 +114,11 @@ final class PowerCutTest {
             Patience.comesTrue(
                 () -> {
                   Wait.sleep(500);
-                  return joined.status().stream().filter(each -> each.contains(text)).count()
+                  return new JoinedStatus(joined)
+                          .lines().stream().filter(each -> each.contains(text)).count()
                       == lines;
                 }))
-        .as(() -> String.join("\n", joined.status()))
+        .as(() -> String.join("\n", new JoinedStatus(joined).lines()))
         .isTrue();
   }
 

@@ -1,7 +1,7 @@
 package io.quorate.bench.control;
 
-import io.quorate.ovs.lab.LabSwitch;
-import io.quorate.ovs.lab.SwitchLab;
+import io.quorate.operations.lab.LabSwitch;
+import io.quorate.operations.lab.SwitchLab;
 import java.util.List;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;

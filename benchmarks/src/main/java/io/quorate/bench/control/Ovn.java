@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.bench.Command;
 import io.quorate.bench.control.Cloud.Vm;
-import io.quorate.ovs.lab.LabSwitch;
-import io.quorate.ovs.lab.SwitchLab;
+import io.quorate.operations.lab.LabSwitch;
+import io.quorate.operations.lab.SwitchLab;
 import io.quorate.ovs.topology.RunningProcess;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;

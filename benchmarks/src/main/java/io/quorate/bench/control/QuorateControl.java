@@ -2,8 +2,8 @@ package io.quorate.bench.control;
 
 import io.quorate.base.json.JsonText;
 import io.quorate.bench.control.Cloud.Vm;
-import io.quorate.ovs.join.JoinOptions;
-import io.quorate.ovs.lab.SwitchLab;
+import io.quorate.operations.join.JoinOptions;
+import io.quorate.operations.lab.SwitchLab;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.quorate.bench.control;
 
 import io.quorate.bench.Rows;
 import io.quorate.bench.Samples;
-import io.quorate.ovs.join.JoinOptions;
-import io.quorate.ovs.lab.LabSwitch;
-import io.quorate.ovs.lab.SwitchLab;
+import io.quorate.operations.join.JoinOptions;
+import io.quorate.operations.lab.LabSwitch;
+import io.quorate.operations.lab.SwitchLab;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.topology.ProcessPriority;
 import io.quorate.ovs.topology.RunFile;

@@ -107,7 +107,7 @@ public final class ControllerProcess {
   }
 
   /** Installs the candidate description; returns the number of changes at each reachable switch. */
-  Map<String, ? extends Number> reload() {
+  public Map<String, ? extends Number> reload() {
     return send(new Reload(), Reload.Answer.class).changes();
   }
 

@@ -1,7 +1,6 @@
 package io.quorate.ovs.launch;
 
 import io.quorate.base.disk.FileTrees;
-import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
@@ -11,12 +10,11 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.switchprocess.LaunchOptions;
-import io.quorate.ovs.switchprocess.PowerFailure;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.switchprocess.SwitchRequest;
-import io.quorate.ovs.topology.DataFolder;
+import io.quorate.ovs.topology.DataMounts;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
@@ -107,29 +105,6 @@ public final class FabricProcesses implements SwitchProcesses {
     options.write(live.runDirectory());
   }
 
-  /**
-   * Starts all processes from a folder, which gets its initial logs if it is new. Waits for no
-   * leader.
-   */
-  public void startFrom(DataFolder data) {
-    boolean isNew = !data.hasData();
-    if (isNew) {
-      writeLogs(Bootstrap.newClusterId(new SecureRandom()));
-    } else {
-      UncheckedIo.run(() -> LostSwitches.replace(live));
-      UncheckedIo.run(() -> PowerFailure.recover(live));
-    }
-    ControllerProcess controller = new ControllerProcess(live);
-    controller.start();
-    controller.awaitSynced();
-    startServers();
-    if (isNew) {
-      data.finish();
-    }
-    startAllSwitches();
-    options.write(live.runDirectory());
-  }
-
   /** Waits until every group has a leader, and throws if a new server ends. */
   public void awaitFirstStart() {
     awaitLeaders();
@@ -170,7 +145,8 @@ public final class FabricProcesses implements SwitchProcesses {
     options.write(live.runDirectory());
   }
 
-  private void startAllSwitches() {
+  /** Starts the switch processes from their logs, and waits for no leader. */
+  public void startAllSwitches() {
     startAsBefore(live.switches().stream().map(Switch::name).toList());
   }
 
@@ -251,7 +227,7 @@ public final class FabricProcesses implements SwitchProcesses {
   /** Kills them, and deletes their state. */
   public void erase() {
     Path directory = live.runDirectory();
-    assert DataFolder.of(directory).isEmpty() : "only live down deletes a folder's data";
+    assert DataMounts.folderOf(directory).isEmpty() : "only live down deletes a folder's data";
     try {
       Files.deleteIfExists(RunFile.LAUNCH_OPTIONS.in(directory));
       killAll();
@@ -274,7 +250,7 @@ public final class FabricProcesses implements SwitchProcesses {
   }
 
   /** Servers come before switches, which would take a missing one for a failed one. */
-  void startServers() {
+  public void startServers() {
     Servers.start(live, options);
   }
 

@@ -58,17 +58,17 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
   /**
    * The status of the service hosts, except those at members whose Paxos log is lost or damaged.
    */
-  Stream<HostStatus> hostsOfSoundMembers() {
+  public Stream<HostStatus> hostsOfSoundMembers() {
     return members.values().stream()
         .filter(each -> !each.lacksLog())
         .flatMap(each -> each.hosts().stream());
   }
 
-  boolean hasLeader() {
+  public boolean hasLeader() {
     return members.values().stream().anyMatch(InstanceStatus::leads);
   }
 
-  boolean isRestarting() {
+  public boolean isRestarting() {
     return restarting().isPresent();
   }
 
@@ -90,7 +90,7 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
    * True if the service can answer clients: some host is in step and no restart of the servers is
    * under way, or the service runs inside the switches and needs no hosts.
    */
-  boolean canAnswer() {
+  public boolean canAnswer() {
     return hosts().findAny().isEmpty()
         || (!isRestarting()
             && hostsOfSoundMembers().anyMatch(each -> each.state() == HostStatus.State.IN_STEP));
@@ -100,7 +100,7 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
    * Returns a message for the operator about each member that cannot vote because its Paxos log is
    * lost or damaged.
    */
-  List<String> lostMembers() {
+  public List<String> lostMembers() {
     return members.entrySet().stream()
         .filter(each -> each.getValue().lacksLog())
         .map(
@@ -168,7 +168,7 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
   }
 
   /** One line for each thing that needs the operator. */
-  List<String> obstacles() {
+  public List<String> obstacles() {
     List<String> lines = new ArrayList<>();
     List<String> full =
         members.entrySet().stream()

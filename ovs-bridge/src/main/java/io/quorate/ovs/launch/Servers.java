@@ -8,10 +8,10 @@ import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.supervision.HostStatus.State;
 import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fabric.process.StartOptions;
-import io.quorate.ovs.server.FirstEnvironment;
 import io.quorate.ovs.server.OpenPorts;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.server.ServicePort;
+import io.quorate.ovs.server.UserServers;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
@@ -64,11 +64,13 @@ final class Servers {
     } catch (IOException e) {
       throw new TopologyException("cannot write into " + directory + ": " + e.getMessage(), e);
     }
+    List<String> command = ProcessCommands.servers(live, hosts, options);
     Process process =
         live.startBesideSwitches(
             PROCESS,
-            new FirstEnvironment(directory)
-                .withFolder(ProcessCommands.servers(live, hosts, options), live.part().isWhole()));
+            UserServers.Provider.find()
+                .map(each -> each.withFolder(live, command))
+                .orElse(command));
     BooleanSupplier isOver = () -> Files.exists(socket) || !process.isAlive();
     warnOfForgottenTcp(live, isOver);
     Wait.until(TIMEOUT, "a server is not listening", isOver);
@@ -108,7 +110,8 @@ final class Servers {
         && options.hosts().isDeterministic()
         && options.hosts().save() == null
         && PreloadedLibrary.newestRevision() > Revision.FIRST
-        && (live.part().isWhole() || new FirstEnvironment(live.runDirectory()).isStored());
+        && (live.part().isWhole()
+            || UserServers.Provider.find().filter(each -> each.hasEnvironment(live)).isPresent());
   }
 
   /** The servers of a process that has died still hold their ports. */

@@ -4,20 +4,13 @@ import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Machine;
 import io.quorate.fabric.Machines;
 import io.quorate.fabric.machines.Part;
-import io.quorate.fabric.report.Line;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.launch.SwitchProcesses;
-import io.quorate.ovs.server.ServerFileNotes;
-import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.AgentFiles;
-import io.quorate.ovs.topology.DatapathKind;
-import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
-import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.File;
@@ -27,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -126,47 +118,9 @@ public final class JoinedFabric implements SwitchProcesses {
         .answer();
   }
 
-  /** A heading, then a line for each machine, each problem, each switch and each troubled host. */
-  public List<String> status() {
-    List<String> lines = new ArrayList<>();
-    try {
-      AgentRequest.Survey.Answer survey = survey();
-      machines().all().forEach(each -> lines.add(status(each)));
-      survey.problems().forEach(each -> lines.add("problem: " + Printable.line(each)));
-      if (!survey.linksDown().isEmpty()) {
-        lines.add("links down: " + String.join(", ", survey.linksDown()));
-      }
-      lines.addAll(describe());
-      if (Files.exists(RunFile.LAUNCH_OPTIONS.in(files.runDirectory()))) {
-        Deployment own = Deployment.open(files.runDirectory());
-        lines.addAll(ServerFileNotes.of(own, LaunchOptions.of(own).hosts()));
-      }
-    } catch (TopologyException e) {
-      lines.add(String.valueOf(e.getMessage()));
-    }
-    lines.replaceAll(each -> "  " + each);
-    lines.addFirst(
-        "%s, on %s, seen from %s"
-            .formatted(
-                fabric.name(), Line.counted(machines().all().size(), "machine"), part.name()));
-    return lines;
-  }
-
-  private String status(Machine machine) {
-    String state;
-    try {
-      var ping =
-          request(machine.name(), new MachineRequest.Ping(0), MachineRequest.Ping.Answer.class)
-              .answer();
-      DatapathKind datapath = ping.datapath();
-      state =
-          datapath == null
-              ? "has not built its part"
-              : ping.links().name().toLowerCase(Locale.ROOT) + " links, " + datapath.description();
-    } catch (SilentMachine silent) {
-      state = "does not answer";
-    }
-    return "%s (%s): %s".formatted(machine.name(), machine.address(), state);
+  /** That of this machine's part. */
+  public Path runDirectory() {
+    return files.runDirectory();
   }
 
   /** Removes the fabric from every machine that answers, and returns the names of the others. */

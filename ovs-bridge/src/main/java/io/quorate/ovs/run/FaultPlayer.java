@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * but none is skipped or shortened. A fault that names a role waits until a member has that role,
  * at most until the duration is over.
  */
-final class FaultPlayer {
+public final class FaultPlayer {
   private static final long POLL_MS = 20;
   private static final long MS = 1_000_000;
 
@@ -57,7 +57,8 @@ final class FaultPlayer {
    *
    * @param poll called between steps with whether all faults are over; true ends the run early
    */
-  void play(FaultSchedule schedule, long originNs, long durationNs, Predicate<Boolean> poll) {
+  public void play(
+      FaultSchedule schedule, long originNs, long durationNs, Predicate<Boolean> poll) {
     play(schedule, originNs, durationNs, poll, () -> false);
   }
 
@@ -168,7 +169,7 @@ final class FaultPlayer {
     return lines.isEmpty() ? Map.of() : Map.of(Label.ROLES.word(), String.join("\n", lines));
   }
 
-  long injected() {
+  public long injected() {
     return begun.size();
   }
 }

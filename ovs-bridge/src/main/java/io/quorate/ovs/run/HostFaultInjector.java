@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Injects the faults of service hosts through the servers' process. Overlapping faults compose. */
-final class HostFaultInjector {
+public final class HostFaultInjector {
 
   private final Path runDirectory;
   private final Consumer<String> logger;
   private final List<Fault> active = new ArrayList<>();
 
-  HostFaultInjector(Path runDirectory, Consumer<String> logger) {
+  public HostFaultInjector(Path runDirectory, Consumer<String> logger) {
     this.runDirectory = runDirectory;
     this.logger = logger;
   }
 
-  void apply(Fault.OfHost fault, boolean on) {
+  public void apply(Fault.OfHost fault, boolean on) {
     String host = fault.host();
     ServerRequest request = new ServerRequest.Reboot(host);
     if (!fault.isInstant()) {

@@ -15,14 +15,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Injects link faults through the fabric's link process. */
-final class LinkFaultInjector implements AutoCloseable {
+public final class LinkFaultInjector implements AutoCloseable {
 
   private final @Nullable LinkControl control;
 
   /** The link process's ids of the active faults. */
   private final Map<Fault, ArrayDeque<Long>> active = new LinkedHashMap<>();
 
-  LinkFaultInjector(LiveFabric live) {
+  public LinkFaultInjector(LiveFabric live) {
     this.control = live.links() == LinkMode.EMULATED ? live.linkControl() : null;
   }
 
@@ -38,7 +38,7 @@ final class LinkFaultInjector implements AutoCloseable {
     }
   }
 
-  void apply(Fault fault, boolean on) {
+  public void apply(Fault fault, boolean on) {
     if (control == null) {
       throw new IllegalArgumentException("direct links do not support " + fault);
     }

@@ -23,10 +23,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Drives the membership changes of a live run and publishes the resulting participants. */
-final class LiveOperators {
+public final class LiveOperators {
 
   /** How operators reach the switch processes. */
-  interface Switches {
+  public interface Switches {
     /** Returns null if the process is down, stopped or still starting. */
     <A extends Record> @Nullable A send(
         String switchName, SwitchRequest request, Class<A> answerType);
@@ -41,7 +41,7 @@ final class LiveOperators {
   private final List<GroupOperator> groups = new ArrayList<>();
   private List<Participants> participants;
 
-  LiveOperators(Fabric fabric, Switches switches, Consumer<String> logger) {
+  public LiveOperators(Fabric fabric, Switches switches, Consumer<String> logger) {
     this.fabric = fabric;
     this.switches = switches;
     this.logger = logger;
@@ -53,23 +53,23 @@ final class LiveOperators {
     return groups.stream().map(each -> each.rollout.participants()).toList();
   }
 
-  void want(Fault.Reconfigure wish) {
+  public void want(Fault.Reconfigure wish) {
     groups.stream()
         .filter(each -> each.group.id() == wish.group())
         .forEach(each -> each.operator.want(wish.change()));
   }
 
   /** Requested changes that are neither in force nor rejected. */
-  List<String> pending() {
+  public List<String> pending() {
     return groups.stream().flatMap(each -> each.operator.pending().stream()).toList();
   }
 
-  boolean anyWasImpossible() {
+  public boolean anyWasImpossible() {
     return groups.stream().anyMatch(each -> each.impossible > 0);
   }
 
   /** Polls the members and retries pending changes; call it periodically. */
-  void goOn() {
+  public void goOn() {
     if (groups.stream().noneMatch(GroupOperator::isBusy)) {
       return;
     }

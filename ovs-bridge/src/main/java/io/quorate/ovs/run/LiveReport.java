@@ -64,7 +64,7 @@ public final class LiveReport {
                 .when(result.outcome() == RunOutcome.UNKNOWN));
   }
 
-  static Report of(LiveNetworkResult result) {
+  public static Report of(LiveNetworkResult result) {
     Fabric fabric = result.fabric();
     RunOutcome outcome = result.isFine() ? RunOutcome.FINE : RunOutcome.VIOLATION;
 

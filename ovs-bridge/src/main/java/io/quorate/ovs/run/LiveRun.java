@@ -101,7 +101,7 @@ public final class LiveRun {
    * @param directory an empty directory for the results
    * @throws BadFile if a fault is not possible live
    */
-  static LiveResult execute(
+  public static LiveResult execute(
       LiveFabric live,
       FabricProcesses processes,
       LiveScenario scenario,

@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An operator's view of a live member, based on the latest status of its switch process. */
-record MemberView(LiveOperators.Switches switches, String switchName, InstanceStatus status)
+public record MemberView(LiveOperators.Switches switches, String switchName, InstanceStatus status)
     implements Operator.Leader {
 
   @Override

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Plays a run's fault schedule, and hands each fault to the part that can inject it. */
-final class RunFaults {
+public final class RunFaults {
   private final SwitchFaultInjector switches;
   private final HostFaultInjector hosts;
   private final ControllerProcess controller;
@@ -22,7 +22,7 @@ final class RunFaults {
   private final GroupProgress progress;
 
   /** {@code links} begins (true) and ends (false) the faults of links. */
-  RunFaults(
+  public RunFaults(
       Deployment live,
       FabricProcesses processes,
       long seed,
@@ -64,7 +64,7 @@ final class RunFaults {
     return switches;
   }
 
-  FaultPlayer player() {
+  public FaultPlayer player() {
     return player;
   }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param deterministic see {@link #isDeterministic}; null in the files of earlier versions
  * @param tcp see {@link #hasStreams}; null in the files of earlier versions
  * @param criu the program that makes images of the servers; null for no images
- * @param files see {@link FirstFiles}; null for none
+ * @param files see {@code FirstFiles}; null for none
  */
 public record HostOptions(
     @Nullable String requestId,

@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /** Starts and restarts the server of one host, under that host's faults. Thread-safe. */
-final class KeptServer {
+public final class KeptServer {
 
   /** The time that a server gets between its socket for IPv6 and that for IPv4. */
   private static final long IPV6_ONLY_NS = 10_000_000_000L;
 
-  interface Work {
+  public interface Work {
     void run() throws IOException;
   }
 
@@ -48,8 +48,8 @@ final class KeptServer {
     sinceIpv6Ns = Long.MAX_VALUE;
     if (!Wait.atMost(start.timeout(), this::isListening)) {
       OpenPorts open =
-          server instanceof HostCommand command
-              ? OpenPorts.read(Path.of("/proc/" + command.pid() + "/net"))
+          server.pid().isPresent()
+              ? OpenPorts.read(Path.of("/proc/" + server.pid().getAsLong() + "/net"))
               : OpenPorts.NONE;
       // A failed start removes the run directory, so the message quotes the server's log.
       throw new TopologyException(
@@ -76,9 +76,9 @@ final class KeptServer {
   }
 
   /** The process that was started as the user's server. */
-  synchronized long pid() {
-    if (server instanceof HostCommand command && command.isAlive()) {
-      return command.pid();
+  public synchronized long pid() {
+    if (server.pid().isPresent() && server.isAlive()) {
+      return server.pid().getAsLong();
     }
     throw new TopologyException(ending());
   }
@@ -111,7 +111,7 @@ final class KeptServer {
    * Kills the host's server and starts the given replacement. Returns the number that identifies
    * the new server's listening socket.
    */
-  synchronized long restartWith(Supplier<Server> next) {
+  public synchronized long restartWith(Supplier<Server> next) {
     if (crashed) {
       throw new TopologyException(host + " has crashed");
     }
@@ -130,7 +130,7 @@ final class KeptServer {
    * Runs {@code work} while no injected fault can replace the server. Returns false instead if the
    * server that {@code socket} identifies is gone.
    */
-  synchronized boolean withServer(long socket, Work work) throws IOException {
+  public synchronized boolean withServer(long socket, Work work) throws IOException {
     boolean isThere = sockets.look().socket() == socket;
     if (isThere) {
       work.run();

@@ -1,7 +1,9 @@
 package io.quorate.ovs.server;
 
+import java.util.OptionalLong;
+
 /** One life of a host's server, from its start with an empty state. */
-interface Server {
+public interface Server {
 
   boolean isAlive();
 
@@ -11,6 +13,11 @@ interface Server {
   /** Why it cannot run under the log's clock; empty unless that is known. */
   default String obstacle() {
     return "";
+  }
+
+  /** The process that was started; empty for a built-in server. */
+  default OptionalLong pid() {
+    return OptionalLong.empty();
   }
 
   /** Stalls it, or lets it go on. */

@@ -39,7 +39,7 @@ public record ServerOutput(Path file, long from) {
   }
 
   /** Of a command that is about to start. */
-  static ServerOutput next(Path file) {
+  public static ServerOutput next(Path file) {
     return new ServerOutput(file, file.toFile().length());
   }
 
@@ -63,7 +63,7 @@ public record ServerOutput(Path file, long from) {
     }
   }
 
-  String lastWords() {
+  public String lastWords() {
     List<String> lines = lines();
     return lines.isEmpty()
         ? "it printed nothing"
@@ -73,7 +73,7 @@ public record ServerOutput(Path file, long from) {
   /**
    * Why the library for the log's clock cannot run the server; empty if the output does not say.
    */
-  String obstacle() {
+  public String obstacle() {
     List<String> lines = lines();
     for (String line : lines.reversed()) {
       if (line.startsWith(LIBRARY + LibraryLines.FAILED_SET_UP)) {

@@ -14,6 +14,9 @@ public sealed interface ServerRequest {
 
   String host();
 
+  /** A request about a server's state or files, which {@link UserServers} carries out. */
+  sealed interface OfState extends ServerRequest {}
+
   /** Replaces the server by an empty one; refused while the host has crashed. */
   record Restart(String host) implements ServerRequest {}
 
@@ -21,41 +24,41 @@ public sealed interface ServerRequest {
    * Takes an image, or runs the user's command and puts what it wrote into a file of the switch
    * process.
    */
-  record Save(String host, Path file) implements ServerRequest {}
+  record Save(String host, Path file) implements OfState {}
 
   /** Puts the image that was taken into such a file. */
-  record FinishSave(String host, Path file) implements ServerRequest {}
+  record FinishSave(String host, Path file) implements OfState {}
 
   /**
    * Copies the folder of a server that has finished this step to {@code files} below the {@link
    * #link}. Only root can make that link, whereas switch processes can send requests too.
    */
-  record Backup(String host, long step, long caller) implements ServerRequest {
+  record Backup(String host, long step, long caller) implements OfState {
     public Path link(Path runDirectory) {
       return RunFile.SERVERS.in(runDirectory).resolve("backup-" + caller).toAbsolutePath();
     }
   }
 
   /** Loads an image from such a file, or runs the user's command on a copy of the file. */
-  record Load(String host, Path file) implements ServerRequest {}
+  record Load(String host, Path file) implements OfState {}
 
   /**
    * A request to make an idle server write its data to disk, and to archive the server's folder in
    * {@code file}. {@code point} is the position in the packet log at which the files are saved.
    */
-  record SaveFiles(String host, long socket, long point, Path file) implements ServerRequest {}
+  record SaveFiles(String host, long socket, long point, Path file) implements OfState {}
 
   /**
    * A request to verify that {@code file} is an intact archive of the server files that were saved
    * at log offset {@code point}. {@code host} may be any host on this machine.
    */
-  record CheckFiles(String host, long point, Path file) implements ServerRequest {}
+  record CheckFiles(String host, long point, Path file) implements OfState {}
 
   /**
    * A request to restart a host's server with the data files from the archive {@code file}. The
    * answer identifies the new server's socket, or says why the start failed.
    */
-  record RestartFrom(String host, long point, Path file) implements ServerRequest {
+  record RestartFrom(String host, long point, Path file) implements OfState {
     public FilesKeeper.Started ask(Path runDirectory) {
       return exchange(
           runDirectory,
@@ -69,7 +72,7 @@ public sealed interface ServerRequest {
    * Reports that a host's new server has caught up, so the former server's files can go. Those
    * files stay if the operator has waived the check of the replay ({@code isProved} is false).
    */
-  record CaughtUp(String host, long socket, boolean isProved) implements ServerRequest {}
+  record CaughtUp(String host, long socket, boolean isProved) implements OfState {}
 
   /** Brings the host's {@link DatagramLog} up to date on disk. */
   record Flush(String host) implements ServerRequest {}

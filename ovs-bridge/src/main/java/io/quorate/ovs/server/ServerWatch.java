@@ -141,7 +141,7 @@ final class ServerWatch {
    * Returns their ids, because each search for descendants reads all processes of the machine.
    */
   private List<Long> watchFiles(RunningProcess holder, OpenFiles open) {
-    Path output = HostCommand.output(live, port);
+    Path output = ServerOutput.fileOf(live.runDirectory(), port.host().name());
     keptFiles.watch(open, output);
     if (countsHolders) {
       return List.of();

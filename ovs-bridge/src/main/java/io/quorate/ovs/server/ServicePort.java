@@ -34,7 +34,7 @@ public record ServicePort(Host host, int serviceAddress, int port) {
   }
 
   /** What the user's commands find in their environment. */
-  Map<String, String> environment() {
+  public Map<String, String> environment() {
     return Map.of(
         "HOST_NAME", host.name(),
         "HOST_ADDRESS", Ipv4Address.format(host.ipv4()),

@@ -6,7 +6,7 @@ import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.edge.ListenAddress;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.server.HostOptions;
-import io.quorate.ovs.topology.DataFolder;
+import io.quorate.ovs.topology.DataMounts;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -157,7 +157,7 @@ public record LaunchOptions(
     } catch (IOException | IllegalArgumentException | ArithmeticException e) {
       throw new TopologyException(
           live.fabric().name()
-              + (DataFolder.of(live.runDirectory()).isPresent()
+              + (DataMounts.folderOf(live.runDirectory()).isPresent()
                   ? " has not finished its start; wait, or run `quorate live stop`"
                   : " was not built completely; run `quorate live down` to remove it and its data, or `live stop` if it has --data"),
           e);

@@ -5,7 +5,7 @@ import io.quorate.ovs.process.HeapKeeper;
 import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.server.Placement;
 import io.quorate.ovs.server.ServicePort;
-import io.quorate.ovs.topology.DataFolder;
+import io.quorate.ovs.topology.DataMounts;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -104,7 +104,7 @@ public final class SwitchMain {
       Thread.currentThread().interrupt();
     } finally {
       closed.countDown();
-      if (DataFolder.of(site.runDirectory()).isPresent()) {
+      if (DataMounts.folderOf(site.runDirectory()).isPresent()) {
         stopAll(); // The watchdog sees only the end of a whole process.
       }
     }

@@ -6,13 +6,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * Mounts the parts of a {@link DataFolder} in the run directory. So processes without privileges
+ * Mounts the parts of a {@code --data} folder in the run directory. So processes without privileges
  * reach their files in a private folder, and no path changes when the folder is moved.
  */
-final class DataMounts {
-  static final List<RunFile> ENTRIES =
+public final class DataMounts {
+  /** The files by which a folder is known as Quorate's; see {@code DataFolder}. */
+  public static final String MANIFEST = "quorate-data.json";
+
+  public static final String UNFINISHED = "quorate-unfinished";
+
+  public static final List<RunFile> ENTRIES =
       List.of(
           RunFile.SWITCHES,
           RunFile.KEPT,
@@ -21,20 +28,37 @@ final class DataMounts {
           RunFile.SERVERS,
           RunFile.HOSTS);
 
+  /** The entries of {@code servers/} that hold data; see {@code ServerFolder}. */
+  private static final Pattern LASTING = Pattern.compile(".*\\.(files|unproved|last(-\\d+)?)");
+
   private DataMounts() {}
 
-  static void mount(DataFolder folder, Path runDirectory) throws IOException {
-    if (!folder.isOurs()) {
-      throw new TopologyException(
-          folder.path() + " has lost its data; check that its disk is mounted");
+  /** The data folder of the fabric in this run directory; empty without {@code --data}. */
+  public static Optional<Path> folderOf(Path runDirectory) {
+    try {
+      return Optional.of(Files.readSymbolicLink(RunFile.DATA.in(runDirectory)));
+    } catch (IOException none) {
+      return Optional.empty();
+    }
+  }
+
+  /** The fabric that is built next in this run directory mounts the folder. */
+  public static void attach(Path folder, Path runDirectory) throws IOException {
+    RunFiles.makeOpen(runDirectory);
+    Files.createSymbolicLink(RunFile.DATA.in(runDirectory), folder);
+  }
+
+  static void mount(Path folder, Path runDirectory) throws IOException {
+    if (!Files.exists(folder.resolve(MANIFEST)) && !Files.exists(folder.resolve(UNFINISHED))) {
+      throw new TopologyException(folder + " has lost its data; check that its disk is mounted");
     }
     for (RunFile each : ENTRIES) {
-      Path source = each.in(folder.path());
+      Path source = each.in(folder);
       Path target = each.in(runDirectory);
       RunFiles.makeOpen(source);
       RunFiles.makeOpen(target);
       if (each == RunFile.SERVERS) {
-        ServerFolder.clean(source);
+        cleanServers(source);
       } else if (each == RunFile.HOSTS) {
         FileTrees.deleteExcept(source, List.of(source));
       } else if (each == RunFile.KEPT) {
@@ -44,8 +68,19 @@ final class DataMounts {
     }
   }
 
+  /**
+   * Deletes the temporary files of the process that ran the servers. That process must have ended.
+   */
+  static void cleanServers(Path servers) throws IOException {
+    for (Path each : FileTrees.list(servers)) {
+      if (!LASTING.matcher(String.valueOf(each.getFileName())).matches()) {
+        FileTrees.delete(each);
+      }
+    }
+  }
+
   /** True if the folder is mounted there, even if the folder has been renamed since. */
-  static boolean shows(Path runDirectory, Path folder) {
+  public static boolean shows(Path runDirectory, Path folder) {
     try {
       return Files.isSameFile(RunFile.SWITCHES.in(runDirectory), RunFile.SWITCHES.in(folder));
     } catch (IOException missing) {

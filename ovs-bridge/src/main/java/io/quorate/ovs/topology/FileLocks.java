@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Inter-process locks, which the kernel releases when their holder dies. */
-final class FileLocks {
+public final class FileLocks {
 
   /** Not below /run/lock, where anybody could have made it first. */
   private static final Path DIRECTORY = Path.of("/run/quorate-locks");
@@ -22,10 +22,10 @@ final class FileLocks {
   private FileLocks() {}
 
   /** A lock that is held until it is closed; the file stays, empty, unless it is removed. */
-  record Held(Path file, FileChannel channel, FileLock lock) implements AutoCloseable {
+  public record Held(Path file, FileChannel channel, FileLock lock) implements AutoCloseable {
 
     /** Deletes the file; a waiting process notices and creates a new one. */
-    void remove() {
+    public void remove() {
       forget(file.getFileName().toString());
     }
 
@@ -53,7 +53,7 @@ final class FileLocks {
   }
 
   /** Takes a lock; empty if somebody else holds it. */
-  static Optional<Held> attempt(String name) {
+  public static Optional<Held> attempt(String name) {
     Path file = file(name);
     try {
       Files.createDirectories(DIRECTORY);

@@ -97,7 +97,7 @@ public final class LiveFabric implements Deployment {
         live.build(fabricFile, options, beforeStep);
       } catch (TopologyException e) {
         String kept = live.files.complaint();
-        if (live.part.isWhole() && DataFolder.of(directory).isEmpty()) {
+        if (live.part.isWhole() && DataMounts.folderOf(directory).isEmpty()) {
           new Teardown(directory).run();
         } else {
           new Teardown(directory).keepingState();
@@ -109,7 +109,7 @@ public final class LiveFabric implements Deployment {
   }
 
   private static String removal(Path directory) {
-    return DataFolder.of(directory).isPresent()
+    return DataMounts.folderOf(directory).isPresent()
         ? "stop it with quorate live stop"
         : "remove it with quorate live down, which deletes its data";
   }
@@ -211,7 +211,7 @@ public final class LiveFabric implements Deployment {
   public static boolean isOne(Path directory) {
     return RunState.exists(directory)
         || Files.exists(RunFile.DESCRIPTION.in(directory))
-        || DataFolder.of(directory).isPresent()
+        || DataMounts.folderOf(directory).isPresent()
         || NamespaceGroup.isOne(directory);
   }
 
@@ -264,7 +264,7 @@ public final class LiveFabric implements Deployment {
   public RunLock take() {
     // A watchdog holds the lock only while it restarts processes.
     RunLock held =
-        DataFolder.of(directory).isPresent()
+        DataMounts.folderOf(directory).isPresent()
             ? FileLocks.await(FileLocks.nameOfRun(directory) + RUNS)::close
             : tryToTake(directory)
                 .orElseThrow(

@@ -57,9 +57,9 @@ public enum RunFile {
   AGENT("agent"),
   /** What only root may read, and what the servers need at each start. */
   KEPT("kept"),
-  /** A link to the {@link DataFolder}, if the fabric has one. */
+  /** A link to the {@code DataFolder}, if the fabric has one. */
   DATA("data"),
-  /** See {@link WatchdogProcess}. */
+  /** See {@code WatchdogProcess}. */
   WATCHDOG("watchdog.pid"),
   LAUNCH_OPTIONS("crew.json");
 

@@ -13,19 +13,19 @@ import java.util.List;
 import java.util.Optional;
 
 /** Creates and reads the files of a run directory, other than the state file. */
-final class RunFiles {
+public final class RunFiles {
 
   private final Path directory;
 
-  RunFiles(Path directory) {
+  public RunFiles(Path directory) {
     this.directory = directory;
   }
 
   /** Makes the directories, and writes the description, also as its author wrote it. */
-  void write(Fabric fabric, Path fabricFile) {
+  public void write(Fabric fabric, Path fabricFile) {
     try {
       makeOpen(directory);
-      Optional<DataFolder> data = DataFolder.of(directory);
+      Optional<Path> data = DataMounts.folderOf(directory);
       if (data.isPresent()) {
         DataMounts.mount(data.get(), directory);
       }
@@ -46,9 +46,9 @@ final class RunFiles {
   /** Atomic and durable. */
   void replaceDescription(Fabric next) {
     try {
-      Optional<DataFolder> data = DataFolder.of(directory);
+      Optional<Path> data = DataMounts.folderOf(directory);
       if (data.isPresent()) {
-        data.get().describe(next);
+        AtomicFile.replaceDurably(RunFile.DESCRIPTION.in(data.get()), FabricFile.write(next));
       }
       AtomicFile.replaceDurably(RunFile.DESCRIPTION.in(directory), FabricFile.write(next));
     } catch (IOException e) {

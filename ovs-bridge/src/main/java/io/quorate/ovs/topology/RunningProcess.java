@@ -154,7 +154,7 @@ public record RunningProcess(String name, long pid, long startTicks) {
     return line;
   }
 
-  static boolean isMarked(long pid, Path directory) {
+  public static boolean isMarked(long pid, Path directory) {
     // What is read is bytes, one a character.
     byte[] bytes = directory.toString().getBytes(StandardCharsets.UTF_8);
     String written = new String(bytes, StandardCharsets.ISO_8859_1);

@@ -187,7 +187,7 @@ public final class Shell {
   }
 
   /** Starts a process in a network namespace and appends its output to NAME.log. */
-  Process start(String name, Path namespace, List<String> command) {
+  public Process start(String name, Path namespace, List<String> command) {
     List<String> whole = new ArrayList<>(List.of("nsenter", "--net=" + namespace, "--"));
     whole.addAll(command);
     try {

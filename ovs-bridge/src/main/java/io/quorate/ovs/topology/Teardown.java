@@ -40,9 +40,9 @@ final class Teardown {
     this.shell = new Shell(directory);
   }
 
-  /** Returns true if there was anything. A {@link DataFolder} keeps its files. */
+  /** Returns true if there was anything. A data folder keeps its files. */
   boolean run() {
-    if (new AgentFiles(directory).exist() || DataFolder.of(directory).isPresent()) {
+    if (new AgentFiles(directory).exist() || DataMounts.folderOf(directory).isPresent()) {
       keepingState();
     }
     boolean any = removeRunning();
@@ -56,12 +56,12 @@ final class Teardown {
       // After a reboot, other processes may have the ids and start times that it lists.
       Files.deleteIfExists(RunFile.STATE.in(directory));
       var _ = removeRunning();
-      if (DataFolder.of(directory).isPresent()) {
+      if (DataMounts.folderOf(directory).isPresent()) {
         DataMounts.unmount(directory);
       }
       for (RunFile each : RunFile.values()) {
         if (each == RunFile.SERVERS && Files.exists(each.in(directory))) {
-          ServerFolder.clean(each.in(directory));
+          DataMounts.cleanServers(each.in(directory));
         } else if (!STATE.contains(each) && Files.exists(each.in(directory))) {
           FileTrees.delete(each.in(directory));
         }

@@ -6,13 +6,13 @@ import java.time.Duration;
  * What clients of live tests ask for. A run is over when all of it is answered and no fault is to
  * come, however long that takes on a busy machine.
  */
-final class Asked {
+public final class Asked {
 
   /** A run that lasts longer has gone wrong. */
-  static final Duration MOST = Duration.ofMinutes(3);
+  public static final Duration MOST = Duration.ofMinutes(3);
 
   /** Some hundred requests of all clients together, one after the other as fast as may be. */
-  static final String SOME = "kv:requests=20";
+  public static final String SOME = "kv:requests=20";
 
   private Asked() {}
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whole runs on real Open vSwitch: the same verdicts as in the simulator, from real processes. */
 @Live(openVSwitch = true)
-final class LiveRunTest {
+public final class LiveRunTest {
 
   private static final long MS = 1_000_000;
 
@@ -231,11 +231,11 @@ final class LiveRunTest {
   }
 
   /** What the hosts of the fabric's first service received. */
-  static HostLogs hosts(LiveResult result) {
+  public static HostLogs hosts(LiveResult result) {
     return result.services().getFirst().hosts();
   }
 
-  static void assertFine(LiveResult result) {
+  public static void assertFine(LiveResult result) {
     assertThat(result.problems()).isEmpty();
     assertThat(result.services()).allMatch(each -> each.hosts().differences().isEmpty());
     assertThat(result.replayed().violations()).isEmpty();

@@ -31,47 +31,48 @@ public final class TestFabric implements AutoCloseable {
 
   public static final Path SHIPPED = Path.of(System.getProperty("quorate.root", ".."), "fabrics");
 
-  static final long SEED = 11;
+  public static final long SEED = 11;
 
-  final LiveFabric live;
-  final FabricProcesses processes;
+  public final LiveFabric live;
+  public final FabricProcesses processes;
   private final Path root;
   private int runs;
 
   /** For runs without faults that strike processes: on few processors all switches share one. */
-  TestFabric(String file, LinkMode links) throws IOException {
+  public TestFabric(String file, LinkMode links) throws IOException {
     this(file, links, FaultSchedule.NONE, options(null), live -> {}, null);
   }
 
   /** Where these switches have a process each, which a test or a fault may kill or stop. */
-  static TestFabric killable(String file, LinkMode links, String... switches) throws IOException {
+  public static TestFabric killable(String file, LinkMode links, String... switches)
+      throws IOException {
     return new TestFabric(file, links, killed(switches), options(null), live -> {}, null);
   }
 
   /** With frames that are authenticated by a key. */
-  TestFabric(String file, LinkMode links, Path key) throws IOException {
+  public TestFabric(String file, LinkMode links, Path key) throws IOException {
     this(file, links, FaultSchedule.NONE, options(key), live -> {}, null);
   }
 
   /** With somebody else's servers; S1 may be killed. */
-  TestFabric(String file, LinkMode links, String serverCommand) throws IOException {
+  public TestFabric(String file, LinkMode links, String serverCommand) throws IOException {
     this(file, links, killed("S1"), options(null), live -> {}, serverCommand);
   }
 
   /** Where something is done to the fabric before its processes start. */
-  TestFabric(String file, LinkMode links, LaunchOptions options, Consumer<LiveFabric> before)
+  public TestFabric(String file, LinkMode links, LaunchOptions options, Consumer<LiveFabric> before)
       throws IOException {
     this(file, links, FaultSchedule.NONE, options, before, options.server());
   }
 
   /** For a test that plays these faults itself. */
-  TestFabric(String file, LinkMode links, FaultSchedule faults, LaunchOptions options)
+  public TestFabric(String file, LinkMode links, FaultSchedule faults, LaunchOptions options)
       throws IOException {
     this(file, links, faults, options, _ -> {}, options.server());
   }
 
   /** Faults that strike the processes of these switches. */
-  static FaultSchedule killed(String... switches) {
+  public static FaultSchedule killed(String... switches) {
     return new FaultSchedule(
         Stream.of(switches).map(each -> new TimedFault(0, 0, new Fault.Reboot(each))).toList());
   }
@@ -110,7 +111,8 @@ public final class TestFabric implements AutoCloseable {
   }
 
   /** Runs a workload while these faults befall it. */
-  LiveResult run(Duration duration, FaultSchedule faults, String workload) throws IOException {
+  public LiveResult run(Duration duration, FaultSchedule faults, String workload)
+      throws IOException {
     LiveScenario scenario =
         new LiveScenario(
             live.fabric(), Workload.parse(workload), faults, SEED + runs, duration.toNanos());
@@ -124,7 +126,7 @@ public final class TestFabric implements AutoCloseable {
   }
 
   /** The slot that the switch's member will deliver next. */
-  long nextSlot(String switchName) {
+  public long nextSlot(String switchName) {
     return processes.status(switchName).instance(0).nextSlot();
   }
 

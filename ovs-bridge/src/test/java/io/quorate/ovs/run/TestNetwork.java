@@ -17,11 +17,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /** A live plain network in a temporary directory. Commands run inside its hosts' namespaces. */
-final class TestNetwork implements AutoCloseable {
+public final class TestNetwork implements AutoCloseable {
   private final Scratch scratch = new Scratch();
-  final LiveFabric live;
+  public final LiveFabric live;
 
-  TestNetwork(String yaml, LinkMode links) throws IOException {
+  public TestNetwork(String yaml, LinkMode links) throws IOException {
     Files.setPosixFilePermissions(scratch.root(), PosixFilePermissions.fromString("rwxr-xr-x"));
     live =
         LiveFabric.up(
@@ -30,39 +30,39 @@ final class TestNetwork implements AutoCloseable {
             Scratch.options().withRoot(scratch.root()).withLinks(links));
   }
 
-  static String campus() throws IOException {
+  public static String campus() throws IOException {
     return Files.readString(Scratch.file("campus"));
   }
 
-  static Fabric parse(String yaml) {
+  public static Fabric parse(String yaml) {
     return FabricFile.parse(new TextFile("network.yaml", yaml));
   }
 
-  Shell.Outcome attempt(String host, String script) {
+  public Shell.Outcome attempt(String host, String script) {
     return new Shell(live.runDirectory()).attemptIn(live.hostNamespace(host), script, "sh -e");
   }
 
-  String on(String host, String script) {
+  public String on(String host, String script) {
     Shell.Outcome outcome = attempt(host, script);
     assertThat(outcome.exit()).as("%s: %s%n%s", host, script, outcome.output()).isZero();
     return outcome.output();
   }
 
-  void awaitPing(String host, String address) {
+  public void awaitPing(String host, String address) {
     Patience.until(
         host + " does not reach " + address,
         () -> attempt(host, "ping -c1 -W1 " + address).exit() == 0);
   }
 
-  String ovs(String words) {
+  public String ovs(String words) {
     return new Shell(live.runDirectory()).run(words.split(" ", -1));
   }
 
-  List<String> flows(String switchName) {
+  public List<String> flows(String switchName) {
     return ovs("ovs-ofctl -O OpenFlow13 --no-stats dump-flows " + switchName).lines().toList();
   }
 
-  RunningProcess process(String name) {
+  public RunningProcess process(String name) {
     return live.processes().stream()
         .filter(each -> each.name().equals(name))
         .findFirst()

@@ -17,12 +17,12 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 
 /** A real edge in virtual time, with clients in memory, before some {@link PreloadedServer}s. */
-final class PreloadedEdge implements StreamEdge.Output {
+public final class PreloadedEdge implements StreamEdge.Output {
 
   static final long SECOND_NS = 1_000_000_000;
 
   /** A server that takes steps. The times count from its start. */
-  interface Stepped {
+  public interface Stepped {
     List<StepReport> datagram(byte[] bytes, int from, int to, long afterNs) throws IOException;
 
     List<StepReport> tick(long afterNs) throws IOException;
@@ -53,7 +53,7 @@ final class PreloadedEdge implements StreamEdge.Output {
   private int port = 4_000;
 
   /** All servers must give the same reports. */
-  PreloadedEdge(Stepped... servers) {
+  public PreloadedEdge(Stepped... servers) {
     this.servers = List.of(servers);
     this.edge = start(false);
   }
@@ -72,7 +72,7 @@ final class PreloadedEdge implements StreamEdge.Output {
     edge = start(true);
   }
 
-  Client connect(String first) {
+  public Client connect(String first) {
     Client client = new Client(++port);
     client.changed = edge.accept(client);
     client.send(first);
@@ -85,7 +85,7 @@ final class PreloadedEdge implements StreamEdge.Output {
   }
 
   /** Runs until this holds, which it must within ten minutes of the log's time. */
-  void until(BooleanSupplier holds) throws IOException {
+  public void until(BooleanSupplier holds) throws IOException {
     until(holds, 600 * SECOND_NS);
   }
 
@@ -177,9 +177,9 @@ final class PreloadedEdge implements StreamEdge.Output {
     troubles.add(what);
   }
 
-  static final class Client implements ClientSocket {
+  public static final class Client implements ClientSocket {
 
-    final StringBuilder got = new StringBuilder();
+    public final StringBuilder got = new StringBuilder();
 
     /** The last of "shutdown", "close" and "reset" that the edge has called. */
     String ending = "";

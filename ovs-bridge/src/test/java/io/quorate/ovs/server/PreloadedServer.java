@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** A command under the preloaded library, in a network of its own. The test plays its switch. */
-final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
+public final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
 
   static final int PORT = 7000;
   static final long START_NS = 2_000_000_000_000_000_000L;
@@ -47,11 +47,11 @@ final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
 
   private static final int LOOK_MS = 50;
 
-  final Process process;
+  public final Process process;
   final PreloadedNetwork network;
 
   /** The real path of the server's {@code $SERVER_DIR}. */
-  final Path files;
+  public final Path files;
 
   private final InetSocketAddress address;
   private final int host;
@@ -66,12 +66,12 @@ final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
   private int revision = Revision.NEWEST;
 
   /** The server's folder is made next to the file {@code output}. */
-  PreloadedServer(String command, long seed, Path output) throws IOException {
+  public PreloadedServer(String command, long seed, Path output) throws IOException {
     this(new PreloadedNetwork(), true, "", command, seed, output);
   }
 
   /** {@code caller} is shell text that runs without the library, and ends with {@code exec}. */
-  PreloadedServer(String caller, String command, Path output) throws IOException {
+  public PreloadedServer(String caller, String command, Path output) throws IOException {
     this(new PreloadedNetwork(), true, caller, command, 1, output);
   }
 
@@ -115,7 +115,7 @@ final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
     return other == null ? PreloadedLibrary.installed() : Path.of(other);
   }
 
-  static void assumeNewestRevision() {
+  public static void assumeNewestRevision() {
     assumeTrue(
         PreloadedLibrary.newestRevision() == Revision.NEWEST,
         "the library's newest revision needs x86-64 and Linux 5.11");
@@ -132,7 +132,7 @@ final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
     return this;
   }
 
-  PreloadedServer startWithStreams() throws IOException {
+  public PreloadedServer startWithStreams() throws IOException {
     var _ = take(Step.start(host, 0, START_NS, seed, PORT, revision));
     return this;
   }
@@ -310,7 +310,7 @@ final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseable {
   }
 
   /** Runs a command on plain Linux, and returns its output. The command must succeed. */
-  static String shell(String command) throws IOException {
+  public static String shell(String command) throws IOException {
     Process shell =
         Programs.builder(List.of("sh", "-c", command)).redirectErrorStream(true).start();
     String output = new String(shell.getInputStream().readAllBytes(), UTF_8);

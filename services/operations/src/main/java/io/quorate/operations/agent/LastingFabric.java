@@ -1,0 +1,183 @@
+package io.quorate.operations.agent;
+
+import io.quorate.base.disk.UncheckedIo;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.RestartOrder;
+import io.quorate.operations.data.DataFolder;
+import io.quorate.operations.data.WatchdogProcess;
+import io.quorate.operations.server.FirstFiles;
+import io.quorate.operations.server.PreparedRestart;
+import io.quorate.operations.service.LiveFabrics;
+import io.quorate.operations.service.RunningService;
+import io.quorate.operations.service.ServiceRestart;
+import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.launch.PacketLogs;
+import io.quorate.ovs.launch.SwitchProcesses;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.RunningFabric;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.UpOptions;
+import io.quorate.paxos.Durability;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Starts and stops a fabric that lives in a {@link DataFolder}. The caller holds the folder's lock.
+ */
+public record LastingFabric(DataFolder data) {
+
+  /** Throws unless the fabric may start from this folder. Removes what a killed fabric has left. */
+  public void makeWay(Fabric fabric, UpOptions up, LaunchOptions launch) {
+    if (!fabric.hasPaxos()
+        || fabric.services().stream()
+            .anyMatch(each -> each.group().durability() != Durability.DURABLE)) {
+      throw BadFile.whole(
+          "--data",
+          fabric.name()
+              + (fabric.hasPaxos()
+                  ? " has a volatile group, which keeps nothing on disk"
+                  : " has no group, and so no data"),
+          fabric.hasPaxos()
+              ? "write \"durability: durable\" under \"paxos\" in the fabric file"
+              : "leave out --data");
+    }
+    Path directory = up.runDirectory(fabric.name());
+    Path root = DataFolder.named(up.root()).path();
+    if (data.path().startsWith(root) || root.startsWith(data.path())) {
+      throw BadFile.whole(
+          "--data " + data.path(),
+          "overlaps the run directories in " + root,
+          "choose another folder");
+    }
+    data.restoreLostFiles();
+    data.requireFit(fabric, replayOptions(launch));
+    var _ = new FirstFiles(data.path(), launch.hosts().files()).digest();
+    Optional<Path> former = data.runDirectory();
+    if (former.filter(each -> new WatchdogProcess(each).isRunning()).isPresent()) {
+      throw new TopologyException(
+          "%s is in use by the fabric in %s; `quorate live stop --data %s` stops that fabric"
+              .formatted(data.path(), former.orElseThrow(), data.path()));
+    }
+    former.ifPresent(each -> end(each, LastingFabric::requireReplay));
+    if (LiveFabric.isOne(directory)) {
+      throw new TopologyException(
+          "another live fabric is called "
+              + fabric.name()
+              + "; `quorate live status` shows that fabric");
+    }
+  }
+
+  /** The options that decide what a log means, and what a server makes of the log. */
+  private static Map<String, String> replayOptions(LaunchOptions launch) {
+    HostOptions hosts = launch.hosts();
+    Map<String, String> words = new TreeMap<>();
+    words.put("--server", launch.server() == null ? "" : "--server '" + launch.server() + "'");
+    words.put("--request-id", hosts.requestId() == null ? "" : "--request-id " + hosts.requestId());
+    words.put("--tcp", hosts.hasStreams() ? "--tcp" : "");
+    words.put("--deterministic", hosts.isDeterministic() ? "--deterministic or --tcp" : "");
+    words.put("--ignore-seccomp", hosts.start().ignoresSeccomp() ? "--ignore-seccomp" : "");
+    words.put("--save", hosts.save() == null ? "" : "--save and --load");
+    // The log's size decides which requests count as retries.
+    words.put(
+        "--host-log",
+        hosts.requestId() == null || hosts.logBytes() == HostSetup.LOG_BYTES_DEFAULT
+            ? ""
+            : "--host-log " + hosts.logBytes());
+    return words;
+  }
+
+  /** Builds the fabric and starts its processes. After a failure, call {@link #abandon}. */
+  public LiveFabric start(
+      Fabric fabric, Path file, UpOptions up, LaunchOptions launch, Consumer<String> logger) {
+    if (!data.hasData()) {
+      data.begin(fabric, replayOptions(launch));
+    }
+    data.attach(up.runDirectory(fabric.name()));
+    data.update(fabric, replayOptions(launch), launch.hosts().ownFiles().holdData());
+    LiveFabric live = LiveFabric.up(fabric, file, up);
+    LiveFabrics.startFrom(data, live, launch, logger);
+    try {
+      data.keepSpareFiles();
+    } catch (TopologyException e) {
+      logger.accept("warning: some files have no spare copy: " + e.getMessage());
+    }
+    return live;
+  }
+
+  /** Removes what a start has built, and keeps the data. */
+  public void abandon() {
+    data.runDirectory().ifPresent(LastingFabric::remove);
+  }
+
+  /**
+   * Removes a fabric's processes, namespaces and run directory. Returns whether there was anything.
+   */
+  public static boolean remove(Path runDirectory) {
+    new WatchdogProcess(runDirectory).end();
+    return LiveFabric.down(runDirectory);
+  }
+
+  /**
+   * Lets the members close their logs first. Throws if the folder could not bring the servers back.
+   */
+  public void stop(Path runDirectory, Consumer<String> logger) {
+    end(
+        runDirectory,
+        processes -> {
+          if (!tryToPrepareRestart(LiveFabric.open(runDirectory), processes, logger)) {
+            requireReplay(processes);
+          }
+        });
+  }
+
+  private static boolean tryToPrepareRestart(
+      LiveFabric live, FabricProcesses processes, Consumer<String> logger) {
+    LaunchOptions launch = LaunchOptions.of(live);
+    if (!launch.hosts().ownFiles().holdData()) {
+      return false;
+    }
+    try {
+      new ServiceRestart(new RunningService(live, processes, launch))
+          .order(RestartOrder.AT_NEXT_START);
+      UncheckedIo.run(
+          () -> PreparedRestart.mark(live.runDirectory(), String.valueOf(launch.server())));
+      return true;
+    } catch (TopologyException e) {
+      logger.accept(
+          "warning: the next start replays the log, and applies no upgrade: " + e.getMessage());
+      return false;
+    }
+  }
+
+  private static void end(Path runDirectory, Consumer<FabricProcesses> preparation) {
+    if (RunningFabric.isReady(runDirectory)
+        && Files.exists(RunFile.LAUNCH_OPTIONS.in(runDirectory))) {
+      LiveFabric live = LiveFabric.open(runDirectory);
+      FabricProcesses processes = new FabricProcesses(live, LaunchOptions.of(live));
+      preparation.accept(processes);
+      new WatchdogProcess(runDirectory).end();
+      // After a reboot nobody answers, and other processes may have the listed ids.
+      if (!processes.answering().isEmpty()) {
+        processes.endSwitches();
+      }
+    }
+    var _ = remove(runDirectory);
+  }
+
+  private static void requireReplay(SwitchProcesses processes) {
+    if (PacketLogs.ofAllServices(processes).stream().anyMatch(PacketLogs::areServersTheOnlyCopy)) {
+      throw new TopologyException(
+          "no member of %s can replay its log, so the data would end with the servers; take the data out through a client, and only then delete it with `quorate live down`"
+              .formatted(processes.fabric().name()));
+    }
+  }
+}

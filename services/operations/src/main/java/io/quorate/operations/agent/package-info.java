@@ -1,0 +1,20 @@
+/**
+ * The process of {@code quorate live join}, which builds and keeps one machine's part of a fabric.
+ * {@link io.quorate.operations.agent.Agent} drives the pure {@link
+ * io.quorate.fabric.machines.Roster} over a trunk.
+ *
+ * <p>While the control connection between two machines is down, frames still flow. But a leader on
+ * one machine cannot update the flows of the other machine's switches, and the two do not exchange
+ * the states of links.
+ *
+ * <p>A run on several machines widens each operation by the error of the clocks. An operation that
+ * then overlaps its client's previous one gets another process number. {@code inputs/clocks.json}
+ * maps all recordings to one clock, by the time of day across a reboot. No verdict depends on that
+ * mapping.
+ *
+ * <p>Internal: may change in any version.
+ */
+@NullMarked
+package io.quorate.operations.agent;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,342 @@
+package io.quorate.operations.data;
+
+import io.quorate.base.disk.AtomicFile;
+import io.quorate.base.disk.FileErrors;
+import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.UncheckedIo;
+import io.quorate.base.json.JsonObject;
+import io.quorate.base.json.JsonRecords;
+import io.quorate.base.json.JsonText;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
+import io.quorate.ovs.topology.DataMounts;
+import io.quorate.ovs.topology.FileLocks;
+import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * The {@code --data} folder, which lets a fabric on one machine survive a stop or a power cut:
+ *
+ * <pre>
+ *   quorate-data.json    the format, and the options on which a replay depends
+ *   quorate-unfinished   marks a folder that has served no client yet, or is being deleted
+ *   fabric.yaml          the description
+ *   running              a link to the run directory of the last start
+ *   quorate-spare/       see {@link SpareFiles}
+ *   switches/ and others see {@link DataMounts}
+ * </pre>
+ *
+ * <p>Only root can enter the folder. Only {@link #delete} removes data.
+ */
+public record DataFolder(Path path) {
+  private static final long FORMAT = 1;
+
+  /**
+   * The format version of a {@code --data} folder whose log may record a restart of the servers
+   * from saved files. The version keeps out release 0.6.0, which would take that record for damage.
+   */
+  private static final long FORMAT_WITH_RESTARTS = 2;
+
+  static final String MANIFEST = DataMounts.MANIFEST;
+  private static final String UNFINISHED = DataMounts.UNFINISHED;
+  private static final String RUNNING = "running";
+
+  /**
+   * The command-line options that the user may change when the servers restart from their saved
+   * files, instead of replaying the log.
+   */
+  private static final List<String> OF_ONE_START = List.of("--server", "--ignore-seccomp");
+
+  /** A start writes sockets and a few small files. */
+  private static final long START_BYTES = 1 << 20;
+
+  /**
+   * Matches a shipped recipe's path in {@code --server}. The path begins with Quorate's
+   * installation folder, which changes with the version.
+   */
+  private static final Pattern RECIPE =
+      Pattern.compile(
+          "(?<=^--server '|^--server 'exec )(?:/\\S*/(examples/servers/)|'/[^']*/(examples/servers/[^']*)')");
+
+  private record Manifest(long format, Map<String, String> options) {}
+
+  private interface Work {
+    void run() throws IOException;
+  }
+
+  /** The folder that a user names, which need not exist. */
+  public static DataFolder named(Path given) {
+    return new DataFolder(UncheckedIo.get(() -> given.toFile().getCanonicalFile().toPath()));
+  }
+
+  /** Empty for a fabric without {@code --data}. */
+  public static Optional<DataFolder> of(Path runDirectory) {
+    return DataMounts.folderOf(runDirectory).map(DataFolder::new);
+  }
+
+  private static Optional<Path> target(Path link) {
+    try {
+      return Optional.of(Files.readSymbolicLink(link));
+    } catch (IOException none) {
+      return Optional.empty();
+    }
+  }
+
+  /** Excludes other commands that start, stop or delete the fabric. */
+  public LiveFabric.RunLock lock() {
+    String name =
+        "data-" + UUID.nameUUIDFromBytes(path.toString().getBytes(StandardCharsets.UTF_8));
+    FileLocks.Held held =
+        FileLocks.attempt(name)
+            .orElseThrow(
+                () ->
+                    new TopologyException(
+                        path + " is in use by another command; wait for that command to finish"));
+    return () -> {
+      held.remove();
+      held.close();
+    };
+  }
+
+  /** The run directory that uses the folder, or did so until its processes were killed. */
+  public Optional<Path> runDirectory() {
+    return target(path.resolve(RUNNING))
+        .filter(each -> of(each).equals(Optional.of(this)) || DataMounts.shows(each, path));
+  }
+
+  public boolean hasData() {
+    return Files.exists(path.resolve(MANIFEST)) && !Files.exists(path.resolve(UNFINISHED));
+  }
+
+  /** True if Quorate has written into the folder. */
+  public boolean isOurs() {
+    return hasData() || Files.exists(path.resolve(UNFINISHED));
+  }
+
+  /** Throws unless the folder is new, or holds this fabric with these options. Changes nothing. */
+  public void requireFit(Fabric fabric, Map<String, String> options) {
+    if (hasData()) {
+      requireSame(fabric, options);
+    } else if (Files.exists(path) && !isOurs()) {
+      String[] names = path.toFile().list((_, name) -> !name.equals("lost+found"));
+      if (names == null || names.length > 0) {
+        throw new TopologyException(
+            path
+                + " is not an empty folder, and was not created by Quorate; give --data a new or empty folder");
+      }
+    }
+  }
+
+  private void requireSame(Fabric fabric, Map<String, String> options) {
+    Map<String, String> stored = manifest().options();
+    Path description = RunFile.DESCRIPTION.in(path);
+    Optional<String> key = StoredKeys.firstChanged(FabricFile.read(description), fabric);
+    if (key.isPresent()) {
+      throw new TopologyException(
+          "%s holds the data of another fabric file, and \"%s\" cannot change; write that key as in %s"
+              .formatted(path, key.get(), description));
+    }
+    boolean restarts =
+        Files.exists(restartMark(path)) && !options.getOrDefault("--server", "").isEmpty();
+    options.forEach(
+        (option, now) -> {
+          String was = stored.getOrDefault(option, "");
+          if (!areSameWords(was, now) && !(restarts && OF_ONE_START.contains(option))) {
+            throw new TopologyException(
+                "%s differs from the first start of %s, so the replay could differ; start the fabric %s%s"
+                    .formatted(
+                        option,
+                        path,
+                        was.isEmpty() ? "without " + option : "with " + was,
+                        OF_ONE_START.contains(option)
+                            ? ". With --data-in-files, the option may change after `live stop`"
+                            : ""));
+          }
+        });
+  }
+
+  /**
+   * True if an option has the same value as at the fabric's earlier start. Ignores where Quorate's
+   * recipes are installed, and accepts a stored value whose non-ASCII bytes release 0.6.0 garbled.
+   */
+  private static boolean areSameWords(String stored, String given) {
+    String typed = RECIPE.matcher(given).replaceFirst("$1$2");
+    return List.of(
+            typed, new String(typed.getBytes(StandardCharsets.UTF_8), StandardCharsets.US_ASCII))
+        .contains(RECIPE.matcher(stored).replaceFirst("$1$2"));
+  }
+
+  private Manifest manifest() {
+    Path file = path.resolve(MANIFEST);
+    try {
+      JsonObject fields = JsonText.read(file);
+      if (fields.number("format") != FORMAT && fields.number("format") != FORMAT_WITH_RESTARTS) {
+        throw new TopologyException(
+            "%s has format %d, but this version reads formats up to %d; use the version that wrote the folder"
+                .formatted(path, fields.number("format"), FORMAT_WITH_RESTARTS));
+      }
+      return JsonRecords.of(Manifest.class, fields);
+    } catch (IOException | IllegalArgumentException | ArithmeticException e) {
+      throw new TopologyException(
+          file + " cannot be read: " + e.getMessage() + "; check the disk for errors", e);
+    }
+  }
+
+  /**
+   * Prepares a folder that has no data. The folder stays unfinished until {@link #finish}.
+   *
+   * @param options the words that were given for each option; empty for an option that was left out
+   */
+  public void begin(Fabric fabric, Map<String, String> options) {
+    attempt(
+        () -> {
+          Files.createDirectories(path);
+          makePrivate();
+          Files.write(path.resolve(UNFINISHED), new byte[0]);
+          deleteContent();
+          JsonText.write(path.resolve(MANIFEST), new Manifest(FORMAT, options));
+          describe(fabric);
+        });
+  }
+
+  /**
+   * Stores the changed fabric file and command-line options in the {@code --data} folder. First
+   * call {@link #requireFit}, which checks that the changes are compatible with the stored data.
+   */
+  public void update(Fabric fabric, Map<String, String> options, boolean mayRestart) {
+    Manifest stored = manifest();
+    Manifest next =
+        new Manifest(
+            mayRestart ? FORMAT_WITH_RESTARTS : stored.format(),
+            Files.exists(restartMark(path)) ? options : stored.options());
+    attempt(
+        () -> {
+          if (!next.equals(stored)) {
+            AtomicFile.replaceDurably(path.resolve(MANIFEST), JsonText.write(next));
+          }
+          if (!Files.readString(RunFile.DESCRIPTION.in(path)).equals(FabricFile.write(fabric))) {
+            describe(fabric);
+          }
+        });
+  }
+
+  /**
+   * Returns the path of the marker file for a pending restart. The file is created when a stop of
+   * the fabric saves the servers' data, and is deleted when a new server has caught up.
+   */
+  public static Path restartMark(Path folder) {
+    return RunFile.KEPT.in(folder).resolve("restarting");
+  }
+
+  /**
+   * Updates the backup copies of the files in the {@code --data} folder that all members need, such
+   * as the fabric file. Call after each start of the fabric.
+   */
+  public void keepSpareFiles() {
+    attempt(() -> new SpareFiles(path).keep());
+  }
+
+  /**
+   * Restores missing files that all members need, such as the fabric file, from their backup copies
+   * in the {@code --data} folder. Call before each start of the fabric.
+   */
+  public void restoreLostFiles() {
+    if (!Files.exists(path.resolve(UNFINISHED))) {
+      attempt(() -> new SpareFiles(path).restore());
+    }
+  }
+
+  private void makePrivate() throws IOException {
+    Files.setAttribute(path, "unix:uid", 0);
+    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+  }
+
+  private void describe(Fabric fabric) throws IOException {
+    AtomicFile.replaceDurably(RunFile.DESCRIPTION.in(path), FabricFile.write(fabric));
+  }
+
+  /** Makes the files of the first start durable. No switch process may run before this call. */
+  public void finish() {
+    new Shell(path).run("sync", "--file-system", path.toString());
+    attempt(
+        () -> {
+          Files.delete(path.resolve(UNFINISHED));
+          FileTrees.sync(path);
+        });
+  }
+
+  /** True if the disk of this folder has room for the files of starting processes. */
+  public static boolean hasRoomToStart(Path folder) {
+    return folder.toFile().getUsableSpace() >= START_BYTES;
+  }
+
+  /** The fabric that is built next in this run directory keeps its files here. */
+  public void attach(Path runDirectory) {
+    if (!hasRoomToStart(path)) {
+      throw new TopologyException(
+          "the disk of "
+              + path
+              + " is full, but no data is lost; make room, and run the same command again");
+    }
+    attempt(
+        () -> {
+          makePrivate();
+          Files.deleteIfExists(path.resolve(RUNNING));
+          Files.createSymbolicLink(path.resolve(RUNNING), runDirectory);
+          DataMounts.attach(path, runDirectory);
+        });
+  }
+
+  /** Deletes the data of a stopped fabric. Other people's files stay, and so does a mount point. */
+  public void delete() {
+    attempt(
+        () -> {
+          if (hasData()) {
+            AtomicFile.renameDurably(path.resolve(MANIFEST), path.resolve(UNFINISHED));
+          }
+          deleteContent();
+          Files.delete(path.resolve(UNFINISHED));
+          var _ = path.toFile().delete();
+        });
+  }
+
+  private void deleteContent() throws IOException {
+    List<Path> all =
+        new ArrayList<>(
+            List.of(
+                path.resolve(MANIFEST),
+                path.resolve(RUNNING),
+                new SpareFiles(path).folder(),
+                RunFile.DESCRIPTION.in(path)));
+    DataMounts.ENTRIES.forEach(each -> all.add(each.in(path)));
+    for (Path each : all) {
+      if (Files.exists(each, LinkOption.NOFOLLOW_LINKS)) {
+        FileTrees.delete(each);
+      }
+    }
+  }
+
+  private void attempt(Work work) {
+    try {
+      work.run();
+    } catch (IOException e) {
+      throw new TopologyException(
+          "cannot use %s: %s; check the path and its disk".formatted(path, FileErrors.of(path, e)),
+          e);
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.quorate.operations.qualify;
+
+import io.quorate.base.text.Printable;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.step.StepReport.Datagram;
+import io.quorate.fabric.process.LibraryLines;
+import io.quorate.fabric.process.ServerCommand;
+import io.quorate.fabric.process.ServerFailure;
+import io.quorate.fabric.process.ServerProcess;
+import io.quorate.fabric.qualify.Conditions;
+import io.quorate.fabric.qualify.Copy;
+import io.quorate.fabric.qualify.LabFailure;
+import io.quorate.fabric.qualify.Transcript;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A server under the library that gets its steps through a pipe. */
+final class PipedCopy implements Copy {
+
+  private final RealLab lab;
+  private final ServerProcess server;
+  private final Transcript transcript;
+  private long timerNs;
+
+  PipedCopy(RealLab lab, ServerCommand command, Conditions conditions) {
+    this.lab = lab;
+    this.transcript = new Transcript(conditions, conditions.startNs());
+    this.server = ServerProcess.launch(command);
+    run(transcript.start(0, lab.subject.isTcp() ? command.port() : 0, Revision.NEWEST));
+    lookAtFiles();
+  }
+
+  @Override
+  public void take(long timeNs, @Nullable Datagram request) {
+    lab.requireTime();
+    run(transcript.nextStep(0, timeNs, request));
+  }
+
+  private void run(Step step) {
+    List<StepReport> reports;
+    try {
+      reports = server.take(step);
+    } catch (ServerFailure failure) {
+      String what = String.valueOf(failure.getMessage());
+      String words = failure.lastWords().isEmpty() ? "" : ": " + failure.lastWords();
+      throw switch (failure.kind()) {
+        case UNAVAILABLE -> failure;
+        case NO_START -> new LabFailure(LabFailure.Kind.NO_START, what);
+        case CRASH, HANG -> new LabFailure(LabFailure.Kind.BREAKDOWN, what + words);
+      };
+    }
+    for (StepReport each : reports) {
+      transcript.showed(each.signs());
+      if (each.datagram() != null) {
+        transcript.sent(each.datagram());
+      }
+    }
+    timerNs = reports.getLast().timerNs();
+  }
+
+  /**
+   * The file of the output is removed with the copy, so the search need not leave that file out.
+   */
+  private void lookAtFiles() {
+    transcript.read(Printable.line(lab.keptFiles().look(server.processes(), Path.of("/dev/null"))));
+  }
+
+  @Override
+  public long nextNs() {
+    return timerNs;
+  }
+
+  @Override
+  public Transcript transcript() {
+    return transcript;
+  }
+
+  @Override
+  public void close() {
+    try (server) {
+      transcript.warned(LibraryLines.in(server.output().lines()).toList());
+      lookAtFiles();
+    }
+  }
+}

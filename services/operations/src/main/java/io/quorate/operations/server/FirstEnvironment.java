@@ -1,0 +1,265 @@
+package io.quorate.operations.server;
+
+import io.quorate.base.disk.AtomicFile;
+import io.quorate.base.json.JsonRecords;
+import io.quorate.base.json.JsonText;
+import io.quorate.operations.data.DataFolder;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.SystemPrograms;
+import io.quorate.ovs.topology.TopologyException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the environment variables and working directory with which a service's servers first
+ * started. In deterministic mode, later servers get the same environment, because a replay may
+ * depend on it. Data from release 0.6.0 or earlier has no stored environment.
+ */
+public record FirstEnvironment(Path runDirectory) {
+
+  /** Matches the names of files whose existence shows that a server has already processed input. */
+  private static final Pattern TRACE_OF_A_SERVER =
+      Pattern.compile("(replies\\d+|files\\d+|image\\d+|state)-.*");
+
+  private static final Pattern RELATIVE_PROGRAM = Pattern.compile("[\\w.-]+/[\\w./-]+(?=\\s|$)");
+
+  private static final String STAND_IN = "mkdir -p \"$0\" && mount --bind . \"$0\" && exec \"$@\"";
+
+  private record Stored(String folder, boolean wasFolderEmpty, Map<String, String> variables) {
+
+    /**
+     * True if the servers' original working directory is missing or has become empty. An empty
+     * directory may be only a mount point that Quorate created in place of the missing directory.
+     */
+    boolean isFolderGone() {
+      return !new File(folder).isDirectory() || (isEmpty(folder) && !wasFolderEmpty);
+    }
+  }
+
+  private Path file() {
+    return RunFile.KEPT.in(runDirectory).resolve("environment1.json");
+  }
+
+  /**
+   * The environment variables and working directory that one machine proposes for the servers of
+   * all machines.
+   *
+   * @param record the environment as stored on disk; empty if an old release stored none
+   * @param isFinal true if a server has already run with this environment
+   */
+  public record Offer(String record, boolean isFinal) {}
+
+  public boolean isStored() {
+    return Files.exists(file());
+  }
+
+  /**
+   * True if the servers' stored environment variables and working directory must not change,
+   * because a replay depends on them. False while a restart from saved files is pending.
+   */
+  public boolean isFinal() {
+    return hasServed() && !Files.exists(DataFolder.restartMark(runDirectory));
+  }
+
+  /**
+   * Stores the environment variables and working directory for the servers, so that later starts
+   * can reuse both. Call before the servers start, if the fabric runs on a single machine.
+   */
+  void keep(String command) throws IOException {
+    adopt(offer(command));
+  }
+
+  public Offer offer(String command) throws IOException {
+    if (isFinal()) {
+      return new Offer(isStored() ? Files.readString(file()) : "", true);
+    }
+    Map<String, String> variables = new TreeMap<>(System.getenv());
+    variables.remove(Shell.MARK);
+    variables.put("PATH", SystemPrograms.ofThisProcess().path());
+    variables.put("LC_ALL", Shell.locale());
+    chooseLocale(command, variables);
+    return new Offer(JsonText.write(new Stored(here(), isEmpty(here()), variables)), false);
+  }
+
+  /**
+   * Stores the proposed environment variables and working directory for the servers. Does nothing
+   * if a replay on this machine already depends on the environment stored earlier.
+   */
+  public void adopt(Offer offer) throws IOException {
+    if (isFinal()) {
+      return;
+    }
+    var _ = PrivateFolders.make(RunFile.KEPT.in(runDirectory));
+    if (offer.record().isEmpty()) {
+      Files.deleteIfExists(file());
+    } else {
+      AtomicFile.replaceDurably(file(), offer.record());
+    }
+  }
+
+  /**
+   * Sets LC_ALL=C for a command, unless the command or the working directory has non-ASCII
+   * characters, which a JVM cannot read in that locale.
+   */
+  static void chooseLocale(String command, Map<String, String> variables) {
+    if (isAscii(command + here())) {
+      variables.put("LC_ALL", "C");
+    }
+  }
+
+  /**
+   * Gives a new server process the environment variables and working directory that the service's
+   * first servers had, so that a replay behaves the same. Returns the command to run.
+   */
+  String restore(ProcessBuilder server, String command) {
+    Map<String, String> variables = server.environment();
+    Stored first = read();
+    if (first == null) {
+      variables.put("LC_ALL", "C");
+      return withQuestionMarks(command);
+    }
+    variables
+        .keySet()
+        .removeIf(name -> !name.equals(Shell.MARK) && !first.variables().containsKey(name));
+    // Sets only the environment variables that differ from the inherited values, since Java would
+    // corrupt a value that is not valid text.
+    first
+        .variables()
+        .forEach(
+            (name, value) -> {
+              if (!value.equals(variables.get(name))) {
+                variables.put(name, value);
+              }
+            });
+    File folder = new File(first.folder());
+    server.directory(folder.isDirectory() ? folder : null);
+    return withProgramFrom(folder, command);
+  }
+
+  /**
+   * Adds the server's stored environment variables to the environment of a helper command, such as
+   * {@code --flush}, where they are missing. The command may need the server's password, say.
+   */
+  void addMissing(Map<String, String> variables) {
+    Optional.ofNullable(read())
+        .ifPresent(first -> first.variables().forEach(variables::putIfAbsent));
+  }
+
+  /**
+   * Resolves a command's relative program path against the current directory, if the program is
+   * missing from the servers' original working directory.
+   */
+  private static String withProgramFrom(File folder, String command) {
+    Matcher program = RELATIVE_PROGRAM.matcher(command);
+    return program.lookingAt() && !new File(folder, program.group()).exists()
+        ? "'" + here().replace("'", "'\\''") + "'/" + command
+        : command;
+  }
+
+  /**
+   * If the servers' original working directory is gone, wraps a command so that the current
+   * directory is mounted at the old path. A fabric on one machine ({@code isAlone}) skips the mount
+   * while no replay depends on the old path.
+   */
+  public List<String> withFolder(List<String> command, boolean isAlone) {
+    Stored first = read();
+    if (first == null || !first.isFolderGone() || (isAlone && !isFinal())) {
+      return command;
+    }
+    return Stream.concat(
+            Stream.of(
+                "unshare",
+                "--mount",
+                "--propagation",
+                "slave",
+                "sh",
+                "-c",
+                STAND_IN,
+                first.folder()),
+            command.stream())
+        .toList();
+  }
+
+  /**
+   * Returns a warning if the servers will start in their original working directory instead of the
+   * current directory, or with "?" in place of their command's non-ASCII characters.
+   */
+  public Optional<String> warning(String command) {
+    if (!isFinal()) {
+      return Optional.empty();
+    }
+    Stored first = read();
+    if (first == null) {
+      return Optional.of(
+              "an earlier release began this log, and gave the servers a ? for each byte"
+                  + " outside ASCII in --server; that stays so until you start a new fabric")
+          .filter(_ -> !isAscii(command));
+    }
+    String what =
+        first.isFolderGone()
+            ? ", which is gone; they find the current folder under that path"
+            : ", and run there again";
+    return Optional.of("the servers were first started in " + first.folder() + what)
+        .filter(_ -> !first.folder().equals(here()));
+  }
+
+  private @Nullable Stored read() {
+    try {
+      return Files.exists(file()) ? JsonRecords.of(Stored.class, JsonText.read(file())) : null;
+    } catch (IOException | IllegalArgumentException e) {
+      throw new TopologyException(
+          "%s cannot be read: %s; restore the file, or delete it to use the present environment"
+              .formatted(file(), e.getMessage()),
+          e);
+    }
+  }
+
+  private boolean hasServed() {
+    return hasTrace(RunFile.SWITCHES.in(runDirectory).toFile());
+  }
+
+  /**
+   * Searches a folder tree for a file which shows that a server has processed input. Unlike {@link
+   * Files#walk}, the search tolerates files that a running member deletes meanwhile.
+   */
+  private static boolean hasTrace(File entry) {
+    if (entry.isFile()) {
+      return TRACE_OF_A_SERVER.matcher(entry.getName()).matches();
+    }
+    return !Files.isSymbolicLink(entry.toPath())
+        && Stream.ofNullable(entry.listFiles())
+            .flatMap(Stream::of)
+            .anyMatch(FirstEnvironment::hasTrace);
+  }
+
+  /** Replaces each non-ASCII byte of a server's command with "?", as releases up to 0.6.0 did. */
+  private static String withQuestionMarks(String command) {
+    return new String(command.getBytes(StandardCharsets.UTF_8), StandardCharsets.US_ASCII)
+        .replaceAll("\\P{ASCII}", "?");
+  }
+
+  private static boolean isAscii(String text) {
+    return StandardCharsets.US_ASCII.newEncoder().canEncode(text);
+  }
+
+  private static boolean isEmpty(String folder) {
+    String[] names = new File(folder).list();
+    return names == null || names.length == 0;
+  }
+
+  private static String here() {
+    return System.getProperty("user.dir");
+  }
+}

@@ -1,0 +1,156 @@
+package io.quorate.operations.server;
+
+import io.quorate.operations.data.ServerFolder;
+import io.quorate.ovs.server.Server;
+import io.quorate.ovs.server.ServerOutput;
+import io.quorate.ovs.server.ServicePort;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.RunningProcess;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * A user's {@code sh} command that runs on a service host: its server, or what saves or loads it.
+ * It has a session of its own, so that signals reach all that it has started.
+ */
+final class HostCommand implements Server {
+
+  /** The least exit value of a process that a signal has ended. */
+  private static final int SIGNALLED = 128;
+
+  static final String PRELOAD = "LD_PRELOAD";
+
+  /** The name of the library's process that gives a server its steps, from revision 2 on. */
+  private static final String INIT = "quorate-init";
+
+  private final Deployment live;
+  private final Path namespace;
+  private final ServerOutput output;
+  private final boolean isPreloaded;
+  private final Process process;
+
+  /**
+   * Starts it, and appends what it prints to the host's file in {@code logs/}.
+   *
+   * @param variables for the shell, but not for the programs that lead to it
+   */
+  HostCommand(Deployment live, ServicePort on, String command, Map<String, String> variables) {
+    this.live = live;
+    this.namespace = live.hostNamespace(on.host().name());
+    Path file = ServerOutput.fileOf(live.runDirectory(), on.host().name());
+    this.output = ServerOutput.next(file);
+    this.isPreloaded = variables.containsKey(PRELOAD);
+    List<String> words =
+        new ArrayList<>(List.of("nsenter", "--net=" + namespace, "--", "setsid", "env"));
+    variables.forEach((name, value) -> words.add(name + "=" + value));
+
+    ProcessBuilder builder =
+        new ProcessBuilder()
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(file.toFile()));
+    FirstEnvironment.chooseLocale(command, builder.environment());
+    FirstEnvironment first = new FirstEnvironment(live.runDirectory());
+    first.addMissing(builder.environment());
+    String text = isPreloaded ? first.restore(builder, command) : command;
+    words.addAll(List.of("sh", "-c", text));
+    builder.command(words).environment().putAll(on.environment());
+    builder
+        .environment()
+        .put(
+            "SERVER_DIR",
+            new ServerFolder(live.runDirectory(), on.host().name()).path().toString());
+    try {
+      this.process = builder.start();
+    } catch (IOException e) {
+      throw new TopologyException("cannot start sh: " + e.getMessage(), e);
+    }
+  }
+
+  /** Waits for its end, and throws unless that was a success and in time. */
+  void await(String what, Duration timeout) {
+    try {
+      process.getOutputStream().close();
+      if (!process.waitFor(timeout)) {
+        kill();
+        throw new TopologyException(what + " did not finish within " + timeout.toSeconds() + " s");
+      }
+    } catch (IOException e) {
+      throw new TopologyException(what + ": " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new TopologyException(what + " was interrupted", e);
+    }
+    if (process.exitValue() != 0) {
+      throw new TopologyException(
+          "%s exited with %d: %s".formatted(what, process.exitValue(), lastWords()));
+    }
+  }
+
+  @Override
+  public OptionalLong pid() {
+    return OptionalLong.of(process.pid());
+  }
+
+  @Override
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  @Override
+  public String lastWords() {
+    return obstacle().isEmpty() ? output.lastWords() : obstacle();
+  }
+
+  @Override
+  public String obstacle() {
+    boolean hasGivenUp = !process.isAlive() && process.exitValue() < SIGNALLED;
+    return isPreloaded && hasGivenUp ? output.obstacle() : "";
+  }
+
+  /** A server would notice that its own processes were stopped, but not that its init was. */
+  @Override
+  public void pause(boolean paused) {
+    List<RunningProcess> inits =
+        descendants().stream().filter(each -> each.name().equals(INIT)).toList();
+    List<RunningProcess> all = Stream.concat(inits.stream(), members().stream()).toList();
+    // A server that was paused during its start may have had no init yet.
+    signal(paused ? "STOP" : "CONT", paused && !inits.isEmpty() ? inits : all);
+  }
+
+  /** A shell loop may start another server just before it dies itself. */
+  @Override
+  public void kill() {
+    List<RunningProcess> below = descendants();
+    members().forEach(each -> each.end(false));
+    process.toHandle().destroyForcibly(); // It may not have its session yet.
+    below.forEach(each -> each.end(false));
+    for (List<RunningProcess> left = members(); !left.isEmpty(); left = members()) {
+      left.forEach(each -> each.end(false));
+    }
+  }
+
+  /** In deterministic mode the server has a session of its own below the command's. */
+  private List<RunningProcess> descendants() {
+    return process.isAlive() ? RunningProcess.below(process.toHandle()) : List.of();
+  }
+
+  private List<RunningProcess> members() {
+    return RunningProcess.ofSession(process.pid(), namespace);
+  }
+
+  private void signal(String name, List<RunningProcess> processes) {
+    Stream<String> ids = processes.stream().map(each -> Long.toString(each.pid()));
+    // It fails only for processes that have ended meanwhile.
+    var _ =
+        new Shell(live.runDirectory())
+            .attempt("", Stream.concat(Stream.of("kill", "-" + name), ids).toArray(String[]::new));
+  }
+}

@@ -1,0 +1,191 @@
+package io.quorate.operations.server;
+
+import io.quorate.fabric.hosts.driver.FilesKeeper;
+import io.quorate.net.socket.ControlSocket;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.ServedHost;
+import io.quorate.ovs.server.Server;
+import io.quorate.ovs.server.ServerRequest;
+import io.quorate.ovs.server.ServicePort;
+import io.quorate.ovs.server.UserServers;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.TopologyException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The user's servers on this machine, with their images and archives. Thread-safe. */
+public final class MachineServers implements UserServers {
+
+  /** Is found by the service loader. */
+  public static final class Provided implements Provider {
+    @Override
+    public boolean hasEnvironment(Deployment live) {
+      return new FirstEnvironment(live.runDirectory()).isStored();
+    }
+
+    @Override
+    public List<String> withFolder(Deployment live, List<String> command) {
+      return new FirstEnvironment(live.runDirectory()).withFolder(command, live.part().isWhole());
+    }
+
+    @Override
+    public UserServers open(
+        Deployment live,
+        HostOptions options,
+        Consumer<Runnable> asSwitch,
+        @Nullable String command,
+        @Nullable Path groupKey)
+        throws IOException {
+      return new MachineServers(live, options, asSwitch, command, groupKey);
+    }
+  }
+
+  private final Deployment live;
+  private final HostOptions options;
+  private final @Nullable String command;
+  private final SwitchFileAccess files;
+  private final StateCommands states;
+  private final PackedFiles packed;
+  private final Map<String, ServerImages> images = new LinkedHashMap<>();
+  private final Map<String, UserServer> users = new LinkedHashMap<>();
+
+  private MachineServers(
+      Deployment live,
+      HostOptions options,
+      Consumer<Runnable> asSwitch,
+      @Nullable String command,
+      @Nullable Path groupKey)
+      throws IOException {
+    this.live = live;
+    this.options = options;
+    this.command = command;
+    this.files = new SwitchFileAccess(live.runDirectory(), asSwitch);
+    this.states = new StateCommands(live, options, files);
+    this.packed =
+        new PackedFiles(files, command == null || live.part().isWhole() ? null : groupKey);
+    if (command != null) {
+      new FirstFiles(live.runDirectory(), options.files()).keep();
+      if (options.isDeterministic() && live.part().isWhole()) {
+        new FirstEnvironment(live.runDirectory()).keep(command);
+      }
+      new OutsideFiles(live.runDirectory()).dropUnproved();
+      prepareImages(packed.sharedKey());
+    }
+  }
+
+  private void prepareImages(@Nullable Path sharedKey) throws IOException {
+    Path criu = options.criu();
+    if (options.ownFiles().holdData()) {
+      var _ = ServerImages.sealOf(live.runDirectory(), sharedKey);
+    }
+    if (criu == null) {
+      ServerImages.requireNone(live.runDirectory());
+      return;
+    }
+    ImageSeal seal = ServerImages.sealOf(live.runDirectory(), sharedKey);
+    for (ServicePort each : ServicePort.here(live)) {
+      images.put(each.host().name(), new ServerImages(each.host().name(), criu, seal, files));
+    }
+  }
+
+  @Override
+  public Supplier<Server> starter(ServicePort port, Runnable beforeStart) {
+    UserServer user =
+        new UserServer(live, port, Objects.requireNonNull(command), options, beforeStart);
+    users.put(port.host().name(), user);
+    return user::start;
+  }
+
+  @Override
+  public void giveUpImage(ServicePort port) throws IOException {
+    ServerImages image = images.get(port.host().name());
+    if (image != null) {
+      image.giveUp();
+    }
+  }
+
+  @Override
+  public Record execute(ServerRequest.OfState request, ServedHost host) throws IOException {
+    ServerImages image = images.get(request.host());
+    switch (request) {
+      case ServerRequest.Save(String _, Path file) -> host.inTurn(() -> save(host, image, file));
+      case ServerRequest.FinishSave(String _, Path file) ->
+          Objects.requireNonNull(image, "the fabric has no images").finish(file);
+      case ServerRequest.Load(String _, Path file) -> host.inTurn(() -> load(host, image, file));
+      case ServerRequest.Backup backup -> host.inTurn(() -> backUp(host, backup));
+      case ServerRequest.SaveFiles save -> host.inTurn(() -> saveFiles(host, save));
+      case ServerRequest.CheckFiles(String _, long point, Path file) -> packed.check(point, file);
+      case ServerRequest.CaughtUp(String _, long socket, boolean isProved) -> {
+        if (users.containsKey(request.host())) {
+          host.inTurn(() -> host.kept().withServer(socket, () -> user(request).caughtUp(isProved)));
+        }
+      }
+      case ServerRequest.RestartFrom from -> {
+        return restartFrom(host, from);
+      }
+    }
+    return new ControlSocket.Done();
+  }
+
+  private void saveFiles(ServedHost host, ServerRequest.SaveFiles save) throws IOException {
+    if (!host.kept()
+        .withServer(
+            save.socket(), () -> packed.pack(user(save).finish(), save.point(), save.file()))) {
+      throw new TopologyException("its server has ended or restarted");
+    }
+  }
+
+  private void backUp(ServedHost host, ServerRequest.Backup backup) throws IOException {
+    Path target = backup.link(live.runDirectory()).toRealPath();
+    long server = host.kept().pid();
+    user(backup).flush();
+    ImageScript.backup(target, server, backup.step());
+  }
+
+  private FilesKeeper.Started restartFrom(ServedHost host, ServerRequest.RestartFrom from)
+      throws IOException {
+    UserServer user = user(from);
+    Supplier<Server> next =
+        from.point() == 0
+            ? user::start
+            : () ->
+                user.start(
+                    from.point(), folder -> packed.unpack(from.point(), from.file(), folder));
+    AtomicLong socket = new AtomicLong();
+    host.inTurn(() -> socket.set(host.kept().restartWith(next)));
+    return new FilesKeeper.Started(socket.get(), "");
+  }
+
+  private UserServer user(ServerRequest request) {
+    UserServer user = users.get(request.host());
+    if (user == null) {
+      throw new IllegalArgumentException("the fabric has no --server");
+    }
+    return user;
+  }
+
+  private void save(ServedHost host, @Nullable ServerImages image, Path file) throws IOException {
+    if (image == null) {
+      states.save(host.port(), file);
+    } else {
+      image.take(host.kept().pid());
+    }
+  }
+
+  private void load(ServedHost host, @Nullable ServerImages image, Path file) throws IOException {
+    if (image == null) {
+      states.load(host.port(), file);
+    } else {
+      image.load(host.kept().pid(), file);
+    }
+    host.loaded().run();
+  }
+}

@@ -1,0 +1,116 @@
+package io.quorate.operations.server;
+
+import io.quorate.base.disk.FileTrees;
+import io.quorate.ovs.topology.RunFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Keeps copies of the files that servers have read outside their data folders, so that a replay
+ * reads the same contents. A C library preloaded into the servers ({@code outside.c}) makes the
+ * copies. Each restart of the servers from saved data begins a new folder of copies.
+ */
+public record OutsideFiles(Path runDirectory) {
+  private static final String PREFIX = "outside1-";
+  private static final String LINK_ENDING = ".path";
+
+  /**
+   * The name of a marker file in a folder of saved copies of external files that servers read. The
+   * marker shows that a server has completed a replay with those copies, so they must be kept.
+   */
+  private static final String PROVED = "proved";
+
+  private Path folder(long point) {
+    return RunFile.KEPT.in(runDirectory).resolve(PREFIX + point).toAbsolutePath();
+  }
+
+  private List<Long> points() {
+    return Stream.ofNullable(RunFile.KEPT.in(runDirectory).toFile().list())
+        .flatMap(Stream::of)
+        .filter(each -> each.matches(PREFIX + "\\d{1,18}"))
+        .map(each -> Long.valueOf(each.substring(PREFIX.length())))
+        .sorted()
+        .toList();
+  }
+
+  private boolean isProved(long point) {
+    return Files.exists(folder(point).resolve(PROVED));
+  }
+
+  /**
+   * Creates the folder in which servers that start at this log offset keep copies of the external
+   * files they read, for later replays. Any user may enter the folder.
+   */
+  Path open(long point) throws IOException {
+    return Files.setPosixFilePermissions(
+        Files.createDirectories(folder(point)), PosixFilePermissions.fromString("rwx--x--x"));
+  }
+
+  /**
+   * Deletes the saved copies of external files that servers have read, unless a server has
+   * completed a replay with them. The user may have fixed the originals after a failed start. Call
+   * while no server runs.
+   */
+  void dropUnproved() throws IOException {
+    for (long point : points()) {
+      if (!isProved(point)) {
+        PrivateFolders.remove(folder(point));
+      }
+    }
+  }
+
+  /**
+   * Records that a server started at this log offset has completed its replay, so its copies of the
+   * external files it read must be kept. Deletes the copies made for earlier offsets.
+   */
+  void prove(long point) throws IOException {
+    if (Files.exists(folder(point)) && !isProved(point)) {
+      Files.createFile(folder(point).resolve(PROVED));
+      FileTrees.sync(folder(point));
+      FileTrees.sync(RunFile.KEPT.in(runDirectory));
+    }
+    for (long earlier : points().stream().filter(each -> each < point).toList()) {
+      PrivateFolders.remove(folder(earlier));
+    }
+  }
+
+  /**
+   * Lists the files, such as configuration files, that have changed since the servers first read
+   * them. The servers still see the old contents, because a replay must read the same data.
+   */
+  public List<Path> changed() {
+    return points().reversed().stream()
+        .filter(this::isProved)
+        .limit(1)
+        .flatMap(
+            point ->
+                Stream.ofNullable(
+                    folder(point).toFile().listFiles((_, name) -> name.endsWith(LINK_ENDING))))
+        .flatMap(Stream::of)
+        .flatMap(link -> changed(link.toPath()).stream())
+        .map(Path::normalize)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static Optional<Path> changed(Path link) {
+    Path copy = link.resolveSibling(String.valueOf(link.getFileName()).replace(LINK_ENDING, ""));
+    try {
+      FileTime copied = Files.getLastModifiedTime(copy);
+      boolean isSame =
+          Files.isRegularFile(link)
+              && Files.size(link) == Files.size(copy)
+              && (Files.getLastModifiedTime(link).equals(copied) || Files.mismatch(link, copy) < 0);
+      return isSame ? Optional.empty() : Optional.of(Files.readSymbolicLink(link));
+    } catch (IOException dropped) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.quorate.operations.server;
+
+import io.quorate.base.text.Printable;
+import io.quorate.fabric.report.Line;
+import io.quorate.operations.data.DataFolder;
+import io.quorate.operations.data.ServerFolder;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.ServicePort;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.Deployment;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Builds the lines that {@code quorate live status} prints about the files of this machine's
+ * servers.
+ */
+public final class ServerFileNotes {
+  private static final int NAMED_MAX = 8;
+
+  private ServerFileNotes() {}
+
+  public static List<String> of(Deployment live) {
+    HostOptions options = LaunchOptions.of(live).hosts();
+    List<String> lines = new ArrayList<>();
+    List<Path> changed = new OutsideFiles(live.runDirectory()).changed();
+    changed.stream()
+        .limit(NAMED_MAX)
+        .forEach(each -> lines.add("changed: " + Printable.line(each.toString())));
+    if (!changed.isEmpty()) {
+      lines.add(
+          "the servers still use the former version of %s; %s`quorate live restart` applies the changes"
+              .formatted(
+                  Line.counted(changed.size(), "file"),
+                  options.ownFiles().holdData()
+                      ? ""
+                      : "only with --data-in-files (docs/run/operate.md#upgrades), "));
+    }
+    Path home =
+        DataFolder.of(live.runDirectory()).map(DataFolder::path).orElse(live.runDirectory());
+    for (ServicePort each : ServicePort.here(live)) {
+      Path last = new ServerFolder(home, each.host().name()).last();
+      if (Files.exists(last)) {
+        lines.add(
+            "last files: %s stays until %s has caught up".formatted(last, each.host().name()));
+      }
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,164 @@
+package io.quorate.operations.server;
+
+import io.quorate.fabric.process.PreloadedLibrary;
+import io.quorate.fabric.process.ServerFailure;
+import io.quorate.operations.data.DataFolder;
+import io.quorate.operations.data.ServerFolder;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.Server;
+import io.quorate.ovs.server.ServicePort;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts the user's server on one host, and manages the server's data folder: fills the folder
+ * before a start, has the server flush to it, and deletes old files. Thread-safe.
+ */
+final class UserServer {
+  private final Deployment live;
+  private final ServicePort port;
+  private final String command;
+  private final HostOptions options;
+  private final Runnable beforeStart;
+  private final ServerFolder folder;
+  private final OutsideFiles outside;
+
+  /**
+   * The position in the packet log at which the files that the running server started from were
+   * saved; 0 if the server started from its initial files.
+   */
+  private volatile long point;
+
+  /** When the current server's folder was filled with its starting files. */
+  private volatile Instant startedAt = Instant.MIN;
+
+  UserServer(
+      Deployment live,
+      ServicePort port,
+      String command,
+      HostOptions options,
+      Runnable beforeStart) {
+    this.beforeStart = beforeStart;
+    this.live = live;
+    this.port = port;
+    this.command = command;
+    this.options = options;
+    this.folder = new ServerFolder(live.runDirectory(), port.host().name());
+    this.outside = new OutsideFiles(live.runDirectory());
+  }
+
+  /** Starts the user's server with its initial files, as they were before the first request. */
+  Server start() {
+    return start(0, new FirstFiles(live.runDirectory(), options.files())::copyTo);
+  }
+
+  /**
+   * Starts a server with the files saved at this log offset, which {@code filler} puts into an
+   * empty folder.
+   */
+  Server start(long filesPoint, Consumer<Path> filler) {
+    beforeStart.run();
+    point = filesPoint;
+    try {
+      folder.renew(
+          options.upkeep().isOnDisk() || options.ownFiles().holdData() || !live.part().isWhole(),
+          filler);
+      startedAt = Instant.now();
+      return new HostCommand(
+          live, port, command, options.isDeterministic() ? preloading() : Map.of());
+    } catch (IOException e) {
+      throw new TopologyException("cannot prepare " + folder.path() + ": " + e.getMessage(), e);
+    } catch (ServerFailure e) {
+      throw new TopologyException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private Map<String, String> preloading() throws IOException {
+    Map<String, String> variables = options.start().variables();
+    variables.put(HostCommand.PRELOAD, PreloadedLibrary.installed().toString());
+    if (options.save() != null) {
+      variables.put("QUORATE_SHARED_TMP", "yes");
+    }
+    if (options.upkeep().isOnDisk()) {
+      variables.put("QUORATE_OUTSIDE", outside.open(point).toString());
+    }
+    return variables;
+  }
+
+  /**
+   * Drops the former server's files, because the new server has caught up. Those files stay if the
+   * operator has waived the check of the replay ({@code isProved} is false).
+   */
+  void caughtUp(boolean isProved) throws IOException {
+    // The lock is global because all hosts of a machine update the same folder, which keeps copies
+    // of the external files that their servers have read.
+    synchronized (UserServer.class) {
+      Files.deleteIfExists(DataFolder.restartMark(live.runDirectory()));
+      outside.prove(point);
+    }
+    folder.replaceLast(isProved);
+  }
+
+  /**
+   * Runs the user's {@code --flush} command, if any, which makes the running server write its data
+   * to its files.
+   */
+  void flush() {
+    run("--flush", options.ownFiles().flush());
+  }
+
+  /**
+   * Runs the user's flush and shutdown commands, so that new servers can start from this server's
+   * files. Returns the folder of those files.
+   */
+  Path finish() throws IOException {
+    String kib =
+        new Shell(live.runDirectory())
+            .attempt("", "du", "-sk", folder.path().toString())
+            .output()
+            .replaceFirst("(?sm).*^(\\d+)\t.*", "$1");
+    if (folder.path().toFile().getUsableSpace() < 2 * 1024 * Long.parseLong(kib)) {
+      throw new TopologyException("the disk has no room for two more copies of the files");
+    }
+    if (options.ownFiles().flush() == null
+        && options.ownFiles().shutDown() == null
+        && !hasWrittenFile()) {
+      throw new TopologyException(
+          "the server has written no file since its start, so its data may be only in memory; give --flush a command, or `true` if nothing must be written");
+    }
+    flush();
+    run("--shut-down", options.ownFiles().shutDown());
+    return folder.path();
+  }
+
+  private boolean hasWrittenFile() throws IOException {
+    try (Stream<Path> written =
+        Files.find(
+            folder.path(),
+            Integer.MAX_VALUE,
+            (_, file) ->
+                file.isRegularFile() && file.lastModifiedTime().toInstant().isAfter(startedAt))) {
+      return written.findAny().isPresent();
+    }
+  }
+
+  private void run(String option, @Nullable String script) {
+    if (script != null) {
+      new HostCommand(
+              live,
+              port,
+              script,
+              Map.of("DATA_IN_FILES", options.ownFiles().holdData() ? "yes" : "no"))
+          .await(option, options.start().timeout());
+    }
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * The user's servers: their commands, environment, files, archives and images.
+ *
+ * <p>Start in {@code MachineServers}, which runs as root in the process of the servers.
+ *
+ * <p>Internal: may change in any version.
+ */
+@NullMarked
+package io.quorate.operations.server;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,114 @@
+package io.quorate.operations.service;
+
+import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.report.Line;
+import io.quorate.ovs.launch.PacketLogs;
+import io.quorate.ovs.launch.SwitchProcesses;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Waits while the servers of a restarted fabric replay the packet log. The fabric keeps running
+ * even if the replay fails, because the operator's repair commands need a running fabric.
+ */
+public final class ReplayWait {
+  private static final long STALL_NS = 60_000_000_000L;
+  private static final long REPORT_NS = 10_000_000_000L;
+  private static final long PAUSE_MS = 200;
+
+  private ReplayWait() {}
+
+  /**
+   * Waits until all hosts have replayed the log. Only warns if some hosts cannot catch up. Throws
+   * if no host can answer requests.
+   */
+  public static void await(
+      SwitchProcesses processes,
+      Duration startTimeout,
+      BooleanSupplier isUp,
+      Consumer<String> logger) {
+    if (!awaitHosts(processes, startTimeout, isUp, logger)) {
+      logger.accept("warning: the fabric still lacks a leader, or a host is not in step");
+      processes.describe().forEach(logger);
+    }
+    List<PacketLogs> services = PacketLogs.ofAllServices(processes);
+    services.forEach(each -> each.lostMembers().forEach(line -> logger.accept("warning: " + line)));
+    if (!services.stream().allMatch(each -> each.hasLeader() && each.canAnswer())) {
+      throw new TopologyException(
+          "no host can answer; the fabric stays up with all its files, and `quorate live status` names the cause (docs/run/operate.md#when-no-host-comes-back)");
+    }
+  }
+
+  /**
+   * True if all members follow a leader. After a while it suffices that each service has a leader,
+   * because a member that is down or has lost its log would never follow.
+   */
+  private static boolean isLed(
+      SwitchProcesses processes, List<PacketLogs> services, long waitedNs) {
+    return processes.isLed()
+        || (waitedNs > REPORT_NS && services.stream().allMatch(PacketLogs::hasLeader));
+  }
+
+  /**
+   * Waits for the hosts to replay the packet log. Returns true if the replays have finished, or if
+   * the user has been warned about hosts that cannot finish.
+   */
+  private static boolean awaitHosts(
+      SwitchProcesses processes,
+      Duration startTimeout,
+      BooleanSupplier isUp,
+      Consumer<String> logger) {
+    Map<String, Long> furthest = new HashMap<>();
+    long advancedNs = System.nanoTime();
+    long reportedNs = advancedNs;
+    long begunNs = advancedNs;
+    long patienceNs = Math.max(STALL_NS, startTimeout.toNanos());
+    for (; System.nanoTime() - advancedNs < patienceNs; Wait.sleep(PAUSE_MS)) {
+      if (!isUp.getAsBoolean()) {
+        throw new TopologyException(
+            "the fabric was stopped during its replay; run the same command again");
+      }
+      List<PacketLogs> services = PacketLogs.ofAllServices(processes);
+      boolean isLed = isLed(processes, services, System.nanoTime() - begunNs);
+      List<String> obstacles =
+          services.stream().flatMap(each -> each.obstacles().stream()).toList();
+      List<HostStatus> waiting =
+          services.stream()
+              .flatMap(PacketLogs::hostsOfSoundMembers)
+              .filter(
+                  each ->
+                      each.state() != HostStatus.State.IN_STEP
+                          && each.state() != HostStatus.State.NOT_SERVED)
+              .toList();
+      boolean isOver =
+          waiting.stream().allMatch(each -> each.state() == HostStatus.State.KEPT_OUT)
+              && services.stream().noneMatch(PacketLogs::isRestarting);
+      if (isLed && (isOver || !obstacles.isEmpty())) {
+        obstacles.forEach(each -> logger.accept("warning: " + each));
+        return waiting.isEmpty() || !obstacles.isEmpty();
+      }
+      for (HostStatus each : waiting) {
+        if (each.packets() > furthest.getOrDefault(each.name(), 0L)) {
+          furthest.put(each.name(), each.packets());
+          patienceNs = STALL_NS;
+          advancedNs = System.nanoTime();
+        }
+      }
+      if (advancedNs - reportedNs > REPORT_NS) {
+        reportedNs = advancedNs;
+        logger.accept(
+            "replaying: "
+                + Line.counted(
+                    waiting.stream().mapToLong(HostStatus::behind).max().orElse(0), "step")
+                + " left");
+      }
+    }
+    return false;
+  }
+}

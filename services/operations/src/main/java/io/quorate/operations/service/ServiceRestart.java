@@ -1,0 +1,165 @@
+package io.quorate.operations.service;
+
+import io.quorate.base.disk.UncheckedIo;
+import io.quorate.fabric.hosts.LogStatus;
+import io.quorate.fabric.hosts.driver.RestartOrder;
+import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.hosts.supervision.RestartStatus;
+import io.quorate.fabric.hosts.supervision.RestartStatus.Stage;
+import io.quorate.operations.server.PreparedRestart;
+import io.quorate.ovs.launch.PacketLogs;
+import io.quorate.ovs.switchprocess.InstanceStatus;
+import io.quorate.ovs.switchprocess.SwitchRequest;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Restarts all copies of a replicated server from one host's data files, for example for an
+ * upgrade, and waits for the result.
+ */
+public record ServiceRestart(RunningService service) {
+  private static final long POLL_MS = 50;
+
+  /** How long a restart waits for a leader to be elected, or for a host to catch up. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /**
+   * Requests a restart of all servers from one host's files, and waits until the new servers take
+   * requests. If the restart is for the fabric's next start, waits only until the files are stored.
+   */
+  public void order(RestartOrder order) {
+    if (!service.options().hosts().ownFiles().holdData()) {
+      throw new TopologyException(
+          "a restart would lose data that the server has only in memory; if $SERVER_DIR has all data, start the fabric with --data-in-files (docs/run/operate.md)");
+    }
+    String source = restarting().orElseGet(this::awaitSource);
+    RestartStatus before = statusOf(source);
+    boolean wasUnderWay = before.stage() != Stage.NONE;
+    if (wasUnderWay && order == RestartOrder.NOW) {
+      throw new TopologyException("a restart is under way; see `quorate live status`");
+    }
+    if (order == RestartOrder.NOW && isLastCopy()) {
+      throw new TopologyException(
+          "the only host in step has the only copy of the data, and a failed restart would end it; use `quorate live backup`");
+    }
+    if (!wasUnderWay) {
+      service.switches().tell(source, new SwitchRequest.RestartServers(order));
+    }
+    RestartStatus after = follow(source, order);
+    if (after.stage() == Stage.NONE && after.base() == before.base()) {
+      throw new TopologyException(
+          "the restart has failed, and the former servers go on: "
+              + (after.failure().isEmpty() ? "another member has cancelled it" : after.failure()));
+    }
+  }
+
+  private boolean isLastCopy() {
+    PacketLogs logs = PacketLogs.ofAllServices(service.switches()).getFirst();
+    return logs.areServersTheOnlyCopy()
+        && logs.hosts().filter(each -> each.state() == HostStatus.State.IN_STEP).count() < 2;
+  }
+
+  private RestartStatus follow(String source, RestartOrder order) {
+    long startNs = service.options().hosts().start().timeout().plus(PATIENCE).toNanos();
+    long ledNs = System.nanoTime();
+    long storingNs = ledNs;
+    for (RestartStatus now = statusOf(source); ; now = statusOf(source)) {
+      if (now.stage() == Stage.NONE
+          || (now.stage() == Stage.STARTING && order != RestartOrder.NOW)) {
+        return now;
+      }
+      long nowNs = System.nanoTime();
+      ledNs = service.switches().status(source).instance(0).trusts() > 0 ? nowNs : ledNs;
+      storingNs = now.stage() == Stage.STORING ? nowNs : storingNs;
+      if (nowNs - ledNs > PATIENCE.toNanos()) {
+        throw new TopologyException(
+            "the group has lost its leader during the restart; see `quorate live status`");
+      }
+      if (nowNs - storingNs > startNs && cancel()) {
+        throw new TopologyException(
+            "the restart is cancelled, because the new server "
+                + service.options().hosts().start().overdue());
+      }
+      Wait.sleep(POLL_MS);
+    }
+  }
+
+  /**
+   * Cancels a restart of the servers from saved files, so that the service continues as before the
+   * restart. Returns false if no restart was under way, or if the restart has already succeeded.
+   */
+  public boolean cancel() {
+    String member = restarting().orElse(null);
+    if (member == null) {
+      return false;
+    }
+    long base = statusOf(member).base();
+    UncheckedIo.run(
+        () ->
+            PreparedRestart.undo(
+                service.live().runDirectory(), String.valueOf(service.options().server())));
+    service.switches().tell(member, new SwitchRequest.RestartServers(RestartOrder.CANCEL));
+    Wait.until(
+        "the group does not cancel the restart; a majority must be up",
+        () -> statusOf(member).stage() == Stage.NONE);
+    return statusOf(member).base() == base;
+  }
+
+  private Map<String, InstanceStatus> members() {
+    return PacketLogs.ofAllServices(service.switches()).getFirst().members();
+  }
+
+  private Optional<String> restarting() {
+    return PacketLogs.ofAllServices(service.switches()).getFirst().restarting();
+  }
+
+  private Optional<String> memberWithHost(HostStatus.State state) {
+    return members().entrySet().stream()
+        .filter(
+            each ->
+                each.getValue().trusts() > 0
+                    && !each.getValue().lacksLog()
+                    && each.getValue().hosts().stream().anyMatch(host -> host.state() == state))
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  private String awaitSource() {
+    var _ =
+        Wait.atMost(
+            PATIENCE,
+            () ->
+                memberWithHost(HostStatus.State.IN_STEP).isPresent()
+                    || memberWithHost(HostStatus.State.CATCHING_UP).isEmpty());
+    Map<String, InstanceStatus> members = members();
+    // Throws if a member runs a Quorate release that is too old to restart servers from files.
+    members.keySet().forEach(this::statusOf);
+    boolean isOldLog =
+        members.values().stream()
+            .flatMap(each -> each.hosts().stream())
+            .anyMatch(each -> each.revision() <= Revision.SECOND);
+    if (isOldLog && members.size() < service.live().fabric().group().members().size()) {
+      throw new TopologyException(
+          "a member that does not answer may run an earlier release, which knows no restarts; bring all members up");
+    }
+    return memberWithHost(HostStatus.State.IN_STEP)
+        .orElseThrow(
+            () ->
+                new TopologyException(
+                    "a restart needs a leader, and a host that is in step; see `quorate live status`"));
+  }
+
+  private RestartStatus statusOf(String member) {
+    LogStatus log = service.switches().status(member).instance(0).packetLog();
+    RestartStatus status = log == null ? null : log.restart();
+    if (status == null) {
+      throw new TopologyException(
+          member + " runs an earlier release, which knows no restarts; upgrade all machines first");
+    }
+    return status;
+  }
+}

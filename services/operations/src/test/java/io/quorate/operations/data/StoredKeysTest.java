@@ -1,0 +1,41 @@
+package io.quorate.operations.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.FabricFile;
+import io.quorate.ovs.run.TestFabric;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StoredKeysTest {
+
+  private static final Path STORED = TestFabric.SHIPPED.resolve("wan-three.yaml");
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      60..120 ticks | 90..180 ticks    | none
+      300us..450us  | 1ms              | none
+      c2, c3]       | c2, c3, c4]      | hosts: the ip of h1, which was 10.0.0.4
+      port: 7000    | port: 7001       | service: port
+      : durable     | : volatile       | paxos: durability
+      [h7, h8, h9]  | [h7, h8]         | hosts: h9
+      """)
+  void namesTheKeyThatMustNotChange(String old, String now, String key, @TempDir Path folder)
+      throws IOException {
+    String text = Files.readString(STORED);
+    assertThat(text).contains(old);
+    Fabric changed =
+        FabricFile.read(Files.writeString(folder.resolve("changed.yaml"), text.replace(old, now)));
+
+    assertThat(StoredKeys.firstChanged(FabricFile.read(STORED), changed).orElse("none"))
+        .isEqualTo(key);
+  }
+}
