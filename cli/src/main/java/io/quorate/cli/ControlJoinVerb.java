@@ -3,7 +3,7 @@ package io.quorate.cli;
 import io.quorate.control.ovs.SwitchTls;
 import io.quorate.operations.join.JoinOptions;
 import io.quorate.operations.join.SwitchJoin;
-import io.quorate.ovs.topology.AttachOptions;
+import io.quorate.ovs.mininet.AttachOptions;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
 import java.nio.file.Path;

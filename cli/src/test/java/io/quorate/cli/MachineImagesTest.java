@@ -11,6 +11,7 @@ import io.quorate.operations.service.RunningService;
 import io.quorate.operations.service.ServiceRestart;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.machine.JoinedFabric;
+import io.quorate.ovs.mininet.Deployments;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.server.DatagramLog;
 import io.quorate.ovs.switchprocess.LaunchOptions;
@@ -97,7 +98,7 @@ final class MachineImagesTest {
     assertThat(ask("INCRBY counter 41")).isEqualTo(":41");
     machines.stop("m3");
     Path here = machines.runDirectory("m1", NAME);
-    Deployment part = Deployment.open(here);
+    Deployment part = Deployments.open(here);
 
     new ServiceRestart(new RunningService(part, new JoinedFabric(here), LaunchOptions.of(part)))
         .order(RestartOrder.NOW);

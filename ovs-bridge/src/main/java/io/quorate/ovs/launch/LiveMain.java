@@ -6,6 +6,7 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.server.ServiceSource;
 import io.quorate.ovs.host.ClientProcess;
+import io.quorate.ovs.mininet.Deployments;
 import io.quorate.ovs.port.PortException;
 import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.server.ServersMain;
@@ -37,7 +38,7 @@ public final class LiveMain {
               LaunchOptions.parse(args[2]),
               List.of(args).subList(3, args.length));
       case CONTROLLER -> ControllerMain.run(Path.of(args[1]));
-      case SERVERS -> servers(Deployment.open(Path.of(args[1])), LaunchOptions.parse(args[2]));
+      case SERVERS -> servers(Deployments.open(Path.of(args[1])), LaunchOptions.parse(args[2]));
       case CLIENTS ->
           clients(Path.of(args[1]), args[2], args[3], Long.parseLong(args[4]), Path.of(args[5]));
       default -> throw new IllegalArgumentException("no role " + args[0]);
@@ -62,7 +63,7 @@ public final class LiveMain {
 
   private static void clients(Path directory, String workload, String service, long seed, Path out)
       throws IOException, InterruptedException {
-    Deployment live = Deployment.open(directory);
+    Deployment live = Deployments.open(directory);
     List<ClientProcess.Place> places =
         live.part().hosts(live.fabric()).stream()
             .filter(host -> host.role() == Host.Role.CLIENT)

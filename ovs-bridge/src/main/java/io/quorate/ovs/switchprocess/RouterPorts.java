@@ -9,7 +9,7 @@ import io.quorate.fabric.flow.Flow;
 import io.quorate.fabric.flow.Match;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.MacAddress;
-import io.quorate.ovs.topology.RoutedClient;
+import io.quorate.ovs.mininet.RoutedClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.ovs.switchprocess;
 
+import io.quorate.ovs.mininet.Deployments;
 import io.quorate.ovs.port.PortLoop;
 import io.quorate.ovs.process.HeapKeeper;
 import io.quorate.ovs.process.LogLine;
@@ -42,7 +43,7 @@ public final class SwitchMain {
 
   public static void run(Path directory, LaunchOptions options, List<String> names)
       throws InterruptedException {
-    Deployment site = Deployment.open(directory);
+    Deployment site = Deployments.open(directory);
     SwitchMain main = new SwitchMain(site, options, names.size());
     List<PrintStream> logs = names.stream().map(each -> log(directory, each)).toList();
     List<SwitchAccess> accesses =

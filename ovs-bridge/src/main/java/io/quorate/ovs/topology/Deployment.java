@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** The switches of a fabric: a dedicated {@link LiveFabric} or a shared {@link AttachedFabric}. */
+/** The switches of a fabric: a dedicated {@link LiveFabric} or a shared {@code AttachedFabric}. */
 public interface Deployment {
 
   /** Begins the name of the process behind a switch's Paxos port. */
@@ -67,13 +67,6 @@ public interface Deployment {
 
   /** Deletes the fabric's flows, groups and meters from a switch, as another controller could. */
   void wipe(String switchName);
-
-  /** Opens the fabric of a run directory, for a child process in the switches' namespace. */
-  static Deployment open(Path runDirectory) {
-    return AttachedFabric.isAt(runDirectory)
-        ? AttachedFabric.open(runDirectory)
-        : LiveFabric.open(runDirectory);
-  }
 
   /** Starts a process in a host's namespace; its output goes to a log called like it. */
   Process startOn(String host, String name, List<String> command);

@@ -86,7 +86,7 @@ public final class FileLocks {
     }
   }
 
-  static Held ofRun(Path directory, String otherwise) {
+  public static Held ofRun(Path directory, String otherwise) {
     return attempt(nameOfRun(directory))
         .orElseThrow(
             () ->

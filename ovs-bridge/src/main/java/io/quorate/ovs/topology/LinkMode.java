@@ -1,7 +1,10 @@
 package io.quorate.ovs.topology;
 
+import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
+import java.util.List;
 
 public enum LinkMode {
   /** Every frame passes the link process, which gives it the described delay, loss and faults. */
@@ -21,7 +24,14 @@ public enum LinkMode {
   }
 
   private static boolean isOfMovedServer(Link link, Fabric fabric) {
-    return AttachedVariant.addedServers(fabric).stream().anyMatch(e -> e.name().equals(link.a()));
+    return movedServers(fabric).stream().anyMatch(e -> e.name().equals(link.a()));
+  }
+
+  /** The servers that a baseline has moved. In Mininet they need hosts of their own. */
+  public static List<Host> movedServers(Fabric fabric) {
+    return fabric.baseline() == Baseline.SWITCHES
+        ? List.of()
+        : fabric.hosts().stream().filter(fabric::serves).toList();
   }
 
   /** What the links are at present. */

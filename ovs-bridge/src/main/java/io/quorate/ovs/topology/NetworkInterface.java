@@ -66,7 +66,7 @@ public record NetworkInterface(
   }
 
   /** True if the address is in this interface's subnet. */
-  boolean isInNetwork(String address) {
+  public boolean isInNetwork(String address) {
     int differing = Ipv4Address.parse(address) ^ Ipv4Address.parse(ipv4);
     return Integer.numberOfLeadingZeros(differing) >= prefixBits;
   }

@@ -127,7 +127,7 @@ public record RunningProcess(String name, long pid, long startTicks) {
   }
 
   /** Processes with the fabric's mark or in its namespaces, except this one and its ancestors. */
-  static List<RunningProcess> allOf(Path directory, Set<Long> namespaces) {
+  public static List<RunningProcess> allOf(Path directory, Set<Long> namespaces) {
     List<RunningProcess> found = new ArrayList<>();
     Set<Long> spared = ourselves();
     for (long pid : pids()) {
@@ -141,7 +141,7 @@ public record RunningProcess(String name, long pid, long startTicks) {
     return found;
   }
 
-  static List<Long> pids() {
+  public static List<Long> pids() {
     return ProcessHandle.allProcesses().map(ProcessHandle::pid).toList();
   }
 
@@ -173,7 +173,7 @@ public record RunningProcess(String name, long pid, long startTicks) {
   }
 
   /** A file of a process's in /proc, one character a byte; empty if it has ended meanwhile. */
-  static String read(long pid, String file) {
+  public static String read(long pid, String file) {
     try {
       return Files.readString(PROC.resolve(pid + "/" + file), StandardCharsets.ISO_8859_1);
     } catch (IOException e) {

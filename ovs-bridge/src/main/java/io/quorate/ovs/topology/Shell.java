@@ -45,7 +45,7 @@ public final class Shell {
     return feed("", command);
   }
 
-  String feed(String input, String... command) {
+  public String feed(String input, String... command) {
     Outcome outcome = attempt(input, command);
     if (outcome.exit() != 0) {
       throw new TopologyException(
@@ -201,7 +201,7 @@ public final class Shell {
   }
 
   /** The first line that a process has said; empty if it has said nothing. */
-  String firstLogLine(String name) {
+  public String firstLogLine(String name) {
     try {
       return Files.readAllLines(log(name)).stream()
           .filter(each -> !each.isBlank())
@@ -217,7 +217,7 @@ public final class Shell {
     return attempt(input, in(namespace, words));
   }
 
-  static String[] in(Path namespace, String words) {
+  public static String[] in(Path namespace, String words) {
     return Stream.concat(
             Stream.of("nsenter", "--net=" + namespace, "--"), Stream.of(words.split(" ", -1)))
         .toArray(String[]::new);

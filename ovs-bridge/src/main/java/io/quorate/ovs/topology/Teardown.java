@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Removes a live fabric, however incomplete: what the state file lists, namespaces that it owns,
  * and processes that carry its mark or run in those namespaces. Idempotent.
  */
-final class Teardown {
+public final class Teardown {
 
   /** Processes may start others while they are being ended. */
   private static final int ROUNDS_MAX = 10;
@@ -146,7 +146,7 @@ final class Teardown {
   }
 
   /** The state file goes last but for the directories. */
-  static void removeFiles(Path directory, Path state) {
+  public static void removeFiles(Path directory, Path state) {
     if (!Files.exists(directory)) {
       return;
     }

@@ -13,6 +13,7 @@ import io.quorate.ovs.Live;
 import io.quorate.ovs.link.LaneFigures;
 import io.quorate.ovs.link.LinkControl;
 import io.quorate.ovs.link.LinkException;
+import io.quorate.ovs.mininet.Deployments;
 import io.quorate.ovs.port.NetworkNamespace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,7 +52,7 @@ final class LiveLinksTest {
   void hostsTalkAndEveryFrameIsCountedAndCaptured() throws IOException {
     Path capture = scratch.root().resolve("wan-three.pcapng");
     LiveFabric live = scratch.up("wan-three", Scratch.options().withCapture(capture));
-    assertThat(Deployment.open(live.runDirectory()).isCaptured()).isTrue();
+    assertThat(Deployments.open(live.runDirectory()).isCaptured()).isTrue();
     assertThat(live.processes().stream().map(RunningProcess::name))
         .containsExactlyInAnyOrder(LiveFabric.LINKS, OvsDaemons.DATABASE, OvsDaemons.SWITCH);
     normal(live, "S1");

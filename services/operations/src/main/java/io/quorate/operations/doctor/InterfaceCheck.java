@@ -1,7 +1,7 @@
 package io.quorate.operations.doctor;
 
+import io.quorate.ovs.mininet.Mininet;
 import io.quorate.ovs.port.NetworkNamespace;
-import io.quorate.ovs.topology.Mininet;
 import io.quorate.ovs.topology.NetworkInterface;
 import io.quorate.ovs.topology.RunningFabric;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.quorate.operations.doctor;
 
 import io.quorate.operations.data.DataFolder;
-import io.quorate.ovs.topology.AttachedRoot;
+import io.quorate.ovs.mininet.AttachedRoot;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningFabric;
 import io.quorate.ovs.topology.RunningProcess;

@@ -27,14 +27,15 @@ import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.launch.UserFlowCheck;
 import io.quorate.ovs.machine.JoinedFabric;
+import io.quorate.ovs.mininet.AttachedFabric;
+import io.quorate.ovs.mininet.AttachedRoot;
+import io.quorate.ovs.mininet.Deployments;
 import io.quorate.ovs.run.LiveNetwork;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.PowerFailure;
 import io.quorate.ovs.switchprocess.SwitchRequest;
-import io.quorate.ovs.topology.AttachedFabric;
-import io.quorate.ovs.topology.AttachedRoot;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
@@ -111,7 +112,7 @@ public final class LiveFabrics {
   public static List<String> describeAttached() {
     List<String> lines = new ArrayList<>();
     for (Path place : attached()) {
-      Deployment attached = Deployment.open(place);
+      Deployment attached = Deployments.open(place);
       lines.add(place.getFileName() + ", attached");
       processes(attached).describe().forEach(each -> lines.add("  " + each));
     }
@@ -190,7 +191,7 @@ public final class LiveFabrics {
                 .filter(each -> !NamespaceGroup.isOne(each)),
             attached().stream())
         .filter(each -> fabricName == null || String.valueOf(each.getFileName()).equals(fabricName))
-        .map(Deployment::open)
+        .map(Deployments::open)
         .filter(each -> each.fabric().hasPaxos())
         .map(LiveFabrics::processes);
   }

@@ -3,6 +3,7 @@ package io.quorate.operations.service;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.machine.JoinedFabric;
+import io.quorate.ovs.mininet.Deployments;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.Deployment;
@@ -38,7 +39,7 @@ public record RunningService(Deployment live, SwitchProcesses switches, LaunchOp
     Optional<JoinedFabric> joined = JoinedFabric.named(name);
     Deployment live =
         joined.isPresent()
-            ? Deployment.open(AgentFiles.root().resolve(name))
+            ? Deployments.open(AgentFiles.root().resolve(name))
             : LiveFabrics.open(name);
     LaunchOptions options = live.fabric().hasPaxos() ? LaunchOptions.of(live) : null;
     if (options == null

@@ -1,4 +1,4 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,6 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
-import io.quorate.ovs.topology.Mininet.Trunk;
+import io.quorate.ovs.mininet.Mininet.Trunk;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;

@@ -1,4 +1,4 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
@@ -8,9 +8,12 @@ import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.plan.RoundTrips;
-import io.quorate.ovs.topology.Mininet.FoundHost;
-import io.quorate.ovs.topology.Mininet.Port;
-import io.quorate.ovs.topology.Mininet.Trunk;
+import io.quorate.ovs.mininet.Mininet.FoundHost;
+import io.quorate.ovs.mininet.Mininet.Port;
+import io.quorate.ovs.mininet.Mininet.Trunk;
+import io.quorate.ovs.topology.NetworkInterface;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
 import io.quorate.paxos.Durability;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
@@ -6,7 +6,16 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.TextFile;
-import io.quorate.ovs.topology.AttachedState.HostEnd;
+import io.quorate.ovs.mininet.AttachedState.HostEnd;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.FileLocks;
+import io.quorate.ovs.topology.NetworkInterface;
+import io.quorate.ovs.topology.PortNumbers;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.RunningProcess;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.Teardown;
+import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

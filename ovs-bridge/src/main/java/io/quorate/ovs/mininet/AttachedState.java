@@ -1,8 +1,12 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.Switch;
+import io.quorate.ovs.topology.PortNumbers;
+import io.quorate.ovs.topology.RunningProcess;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

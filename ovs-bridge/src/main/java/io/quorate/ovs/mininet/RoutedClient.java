@@ -1,4 +1,4 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 /**
  * A client behind a router. The fabric gives it a port of its own at the router's switch, so that

@@ -1,4 +1,4 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
@@ -7,8 +7,11 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.RoleChoices;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.ovs.topology.Mininet.Port;
-import io.quorate.ovs.topology.Mininet.Trunk;
+import io.quorate.ovs.mininet.Mininet.Port;
+import io.quorate.ovs.mininet.Mininet.Trunk;
+import io.quorate.ovs.topology.NetworkInterface;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
 import io.quorate.paxos.Durability;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

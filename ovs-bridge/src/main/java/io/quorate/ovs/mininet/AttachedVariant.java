@@ -1,4 +1,4 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
@@ -8,6 +8,7 @@ import io.quorate.fabric.Latency;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.MemberHost;
 import io.quorate.fabric.Switch;
+import io.quorate.ovs.topology.LinkMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,15 +49,8 @@ public record AttachedVariant(Baseline baseline, long linkDelayNs, List<FabricSe
   static List<String> addedNodes(Fabric fabric) {
     return Stream.concat(
             MemberHost.in(fabric).stream().map(MemberHost::name),
-            addedServers(fabric).stream().map(Host::name))
+            LinkMode.movedServers(fabric).stream().map(Host::name))
         .toList();
-  }
-
-  /** A baseline moves the servers, and the network's hosts cannot move. */
-  static List<Host> addedServers(Fabric fabric) {
-    return fabric.baseline() == Baseline.SWITCHES
-        ? List.of()
-        : fabric.hosts().stream().filter(fabric::serves).toList();
   }
 
   /** The network's hosts keep their ports, so ours need others. */
@@ -92,7 +86,7 @@ public record AttachedVariant(Baseline baseline, long linkDelayNs, List<FabricSe
 
   /** A moved server's link stands for none of the network's links, or for two. */
   long addedDelayNs(Link link, Fabric fabric) {
-    if (addedServers(fabric).stream().noneMatch(each -> each.name().equals(link.a()))) {
+    if (LinkMode.movedServers(fabric).stream().noneMatch(each -> each.name().equals(link.a()))) {
       return linkDelayNs;
     }
     return latencyNs(link) == 0 ? 0 : 2 * linkDelayNs;

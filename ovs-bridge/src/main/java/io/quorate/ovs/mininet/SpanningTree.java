@@ -1,7 +1,7 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
-import io.quorate.ovs.topology.Mininet.Port;
-import io.quorate.ovs.topology.Mininet.Trunk;
+import io.quorate.ovs.mininet.Mininet.Port;
+import io.quorate.ovs.mininet.Mininet.Trunk;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

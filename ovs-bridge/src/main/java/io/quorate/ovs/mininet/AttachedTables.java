@@ -1,5 +1,6 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
+import io.quorate.ovs.topology.TopologyException;
 import java.util.regex.Pattern;
 
 /** Our share of an existing switch: two unused tables, marked cookies and marked group ids. */

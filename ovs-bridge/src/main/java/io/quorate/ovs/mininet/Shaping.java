@@ -1,6 +1,8 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import io.quorate.fabric.Link;
+import io.quorate.ovs.topology.NetworkInterface;
+import io.quorate.ovs.topology.Shell;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;

@@ -1,7 +1,9 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.MacAddress;
+import io.quorate.ovs.mininet.Mininet.Port;
+import io.quorate.ovs.mininet.Mininet.Trunk;
 import io.quorate.ovs.port.FrameHandler;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.port.Poller;
@@ -9,8 +11,7 @@ import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.port.PortOptions;
 import io.quorate.ovs.port.RawPort;
 import io.quorate.ovs.port.RawPorts;
-import io.quorate.ovs.topology.Mininet.Port;
-import io.quorate.ovs.topology.Mininet.Trunk;
+import io.quorate.ovs.topology.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,10 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
+import io.quorate.ovs.topology.PortNumbers;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,6 +1,11 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import io.quorate.fabric.plan.FlowPlan;
+import io.quorate.ovs.topology.NetworkInterface;
+import io.quorate.ovs.topology.PortNumbers;
+import io.quorate.ovs.topology.RunningProcess;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,8 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
+import io.quorate.ovs.topology.NetworkInterface;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
 import java.nio.file.Path;
 
 /**

@@ -1,5 +1,7 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

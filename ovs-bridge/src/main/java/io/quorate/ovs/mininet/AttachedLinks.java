@@ -1,12 +1,14 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
-import io.quorate.ovs.topology.Mininet.FoundHost;
-import io.quorate.ovs.topology.Mininet.Port;
-import io.quorate.ovs.topology.Mininet.Trunk;
+import io.quorate.ovs.mininet.Mininet.FoundHost;
+import io.quorate.ovs.mininet.Mininet.Port;
+import io.quorate.ovs.mininet.Mininet.Trunk;
+import io.quorate.ovs.topology.NetworkInterface;
+import io.quorate.ovs.topology.Shell;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 /** Whoever waits while Quorate attaches to a network and runs beside it. */
 public interface AttachListener {

@@ -1,9 +1,9 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.ovs.topology.Mininet.Port;
-import io.quorate.ovs.topology.Mininet.Trunk;
+import io.quorate.ovs.mininet.Mininet.Port;
+import io.quorate.ovs.mininet.Mininet.Trunk;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

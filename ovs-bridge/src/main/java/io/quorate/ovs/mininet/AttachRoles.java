@@ -1,7 +1,9 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import io.quorate.fabric.packet.Ipv4Address;
-import io.quorate.ovs.topology.Mininet.FoundHost;
+import io.quorate.ovs.mininet.Mininet.FoundHost;
+import io.quorate.ovs.topology.NetworkInterface;
+import io.quorate.ovs.topology.TopologyException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

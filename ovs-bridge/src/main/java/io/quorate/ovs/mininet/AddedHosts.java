@@ -1,4 +1,4 @@
-package io.quorate.ovs.topology;
+package io.quorate.ovs.mininet;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
@@ -7,8 +7,14 @@ import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.MemberHost;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.MacAddress;
-import io.quorate.ovs.topology.AttachedLinks.End;
-import io.quorate.ovs.topology.AttachedState.HostEnd;
+import io.quorate.ovs.mininet.AttachedLinks.End;
+import io.quorate.ovs.mininet.AttachedState.HostEnd;
+import io.quorate.ovs.topology.LinkMode;
+import io.quorate.ovs.topology.NetworkInterface;
+import io.quorate.ovs.topology.RunningProcess;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +61,7 @@ final class AddedHosts {
       }
       refuseTaken(found, each.switchName(), uplink(each), downlink(each), each.name());
     }
-    AttachedVariant.addedServers(fabric)
+    LinkMode.movedServers(fabric)
         .forEach(each -> refuseTaken(found, each.name(), port(each), farEnd(each)));
   }
 
@@ -95,7 +101,7 @@ final class AddedHosts {
   void build(AttachedVariant variant, AttachedLinks links, Consumer<HostEnd> started) {
     MemberHost.in(fabric).forEach(this::addBridge);
     Map<Host, Path> namespaces = new LinkedHashMap<>();
-    AttachedVariant.addedServers(fabric)
+    LinkMode.movedServers(fabric)
         .forEach(each -> namespaces.put(each, startServerHost(each, started)));
     fabric.switches().forEach(each -> plugInto(each.name()));
     // Only now, because Open vSwitch removes the queueing discipline of a new port.
@@ -133,7 +139,7 @@ final class AddedHosts {
         plug(each.link(), bridge, downlink(each));
       }
     }
-    AttachedVariant.addedServers(fabric).stream()
+    LinkMode.movedServers(fabric).stream()
         .filter(each -> each.attachedTo().equals(bridge))
         .forEach(each -> plug(linkOf(each), bridge, port(each)));
   }
@@ -203,7 +209,7 @@ final class AddedHosts {
 
   /** Needs a running Open vSwitch. */
   void removeBridgesAndPorts() {
-    for (Host each : AttachedVariant.addedServers(fabric)) {
+    for (Host each : LinkMode.movedServers(fabric)) {
       ovs.vsctl("--if-exists", "del-port", port(each));
     }
     for (MemberHost each : MemberHost.in(fabric)) {
@@ -215,7 +221,7 @@ final class AddedHosts {
   /** A server's pair also ends with its namespace, but only after a while. */
   void removeVeths(Path namespace) {
     MemberHost.in(fabric).forEach(each -> removeVeth(namespace, downlink(each)));
-    AttachedVariant.addedServers(fabric).forEach(each -> removeVeth(namespace, port(each)));
+    LinkMode.movedServers(fabric).forEach(each -> removeVeth(namespace, port(each)));
   }
 
   private void removeVeth(Path namespace, String name) {
