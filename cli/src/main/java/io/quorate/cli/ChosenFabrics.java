@@ -2,8 +2,8 @@ package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
 import io.quorate.operations.data.DataFolder;
+import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.service.LiveFabrics;
-import io.quorate.ovs.machine.JoinedFabric;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.quorate.base.disk.FileErrors;
 import io.quorate.fabric.Machine;
 import io.quorate.fabric.Machines;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.ovs.machine.MachineKeys;
+import io.quorate.operations.machine.MachineKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

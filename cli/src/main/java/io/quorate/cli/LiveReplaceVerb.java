@@ -2,10 +2,10 @@ package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
 import io.quorate.operations.data.DataFolder;
+import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.members.MachineReplacement;
 import io.quorate.operations.members.MemberRepair;
 import io.quorate.operations.service.LiveFabrics;
-import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.UpOptions;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
+import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.service.JoinedStatus;
 import io.quorate.operations.service.LiveFabrics;
-import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.port.PortException;
 import io.quorate.ovs.topology.NamespaceGroup;
 import io.quorate.ovs.topology.TopologyException;

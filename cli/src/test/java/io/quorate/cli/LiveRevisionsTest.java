@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.service.JoinedStatus;
 import io.quorate.ovs.Live;
-import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.topology.Wait;

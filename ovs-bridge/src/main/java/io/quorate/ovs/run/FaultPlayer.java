@@ -46,7 +46,8 @@ public final class FaultPlayer {
   private FaultSchedule written = FaultSchedule.NONE;
   private List<TimedFault> played = List.of();
 
-  FaultPlayer(RoleResolver roles, BiConsumer<Fault, Boolean> injector, Consumer<String> logger) {
+  public FaultPlayer(
+      RoleResolver roles, BiConsumer<Fault, Boolean> injector, Consumer<String> logger) {
     this.roles = roles;
     this.injector = injector;
     this.logger = logger;
@@ -140,12 +141,12 @@ public final class FaultPlayer {
     }
   }
 
-  List<MergedHistory.FaultMark> marks() {
+  public List<MergedHistory.FaultMark> marks() {
     return marks;
   }
 
   /** The faults so far, with their real times. */
-  List<TimedFault> begun() {
+  public List<TimedFault> begun() {
     return begun;
   }
 
@@ -156,7 +157,7 @@ public final class FaultPlayer {
   /**
    * The fault schedule, with the actual member for each fault that targeted a role such as leader.
    */
-  PlayedFaults played() {
+  public PlayedFaults played() {
     return new PlayedFaults(written, played);
   }
 

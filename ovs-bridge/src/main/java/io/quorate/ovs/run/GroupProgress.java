@@ -24,14 +24,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Asks the switch processes of a running fabric how far its groups have got. */
-final class GroupProgress {
+public final class GroupProgress {
   private static final long LOOK_MS = 50;
 
   private final Fabric fabric;
   private final SwitchProcesses processes;
   private final LiveOperators operators;
 
-  GroupProgress(SwitchProcesses processes, LiveOperators operators) {
+  public GroupProgress(SwitchProcesses processes, LiveOperators operators) {
     this.fabric = processes.fabric();
     this.processes = processes;
     this.operators = operators;
@@ -66,7 +66,7 @@ final class GroupProgress {
   }
 
   /** The highest next slot of each group. */
-  Map<Integer, Long> nextSlots() {
+  public Map<Integer, Long> nextSlots() {
     Map<Integer, Long> next = new TreeMap<>();
     for (ProcessStatus status : processes.answering().values()) {
       for (InstanceStatus instance : status.instances()) {
@@ -78,7 +78,7 @@ final class GroupProgress {
   }
 
   /** The frames that the switches' processes have not read in time, since each was started. */
-  LostFrames lostFrames() {
+  public LostFrames lostFrames() {
     LostFrames lost = new LostFrames();
     processes
         .answering()
@@ -132,7 +132,7 @@ final class GroupProgress {
         .toList();
   }
 
-  List<HostStatus> hosts(int serviceIndex) {
+  public List<HostStatus> hosts(int serviceIndex) {
     return FabricProcesses.hosts(processes.answering().values(), serviceIndex);
   }
 

@@ -30,7 +30,7 @@ public record HostVerdict(List<HostStatus> hosts, HostNotes notes, List<String> 
    * {@code faults} are those that were injected or seen, with the times at which they began. From
    * {@code endNs} on servers may end, and a restart is reported only if a fault caused it.
    */
-  static HostVerdict of(
+  public static HostVerdict of(
       Fabric service,
       List<HostStatus> hosts,
       HostNotes notes,

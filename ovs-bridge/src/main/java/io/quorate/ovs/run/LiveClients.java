@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Controls the client process of a live run through its standard input and output. */
-final class LiveClients implements LiveLoad.Clients {
+public final class LiveClients implements LiveLoad.Clients {
 
   private static final String NAME = "clients";
   private static final long END_S = 5;
@@ -33,7 +33,8 @@ final class LiveClients implements LiveLoad.Clients {
   private final Writer commands;
 
   /** Starts the process idle. For {@code service} see {@link LaunchOptions}. */
-  LiveClients(Deployment live, Workload workload, String service, long seed, Path directory) {
+  public LiveClients(
+      Deployment live, Workload workload, String service, long seed, Path directory) {
     this.live = live;
     this.hosts =
         (int)

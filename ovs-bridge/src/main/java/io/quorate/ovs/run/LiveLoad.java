@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * Runs a scenario's clients in the simulator's two phases: load with faults, then healing, after
  * which every request must be answered and every replica and host must catch up.
  */
-final class LiveLoad {
+public final class LiveLoad {
   private static final long LOOK_MS = 20;
 
   /** Polls between two status requests to the clients, which slow them down. */
@@ -44,7 +44,7 @@ final class LiveLoad {
   private static final long OBSTRUCTED_NS = 2_000_000_000L;
 
   /** The client hosts of a run. */
-  interface Clients extends AutoCloseable {
+  public interface Clients extends AutoCloseable {
     /** Sends a command and returns the status of each client host. */
     List<ClientStatus> all(String command);
 
@@ -70,7 +70,7 @@ final class LiveLoad {
    *
    * @param obstacle describes a fault that the run cannot heal; empty while there is none
    */
-  LiveLoad(
+  public LiveLoad(
       LiveScenario scenario,
       FaultPlayer player,
       LiveOperators operators,
@@ -91,7 +91,7 @@ final class LiveLoad {
    * @param cancelled true ends the load phase early
    * @param recovery waits for what the network itself needs after its faults have ended
    */
-  void run(Clients idle, LongSupplier begin, BooleanSupplier cancelled, Runnable recovery) {
+  public void run(Clients idle, LongSupplier begin, BooleanSupplier cancelled, Runnable recovery) {
     try (Clients clients = idle) {
       long originNs = begin.getAsLong();
       var _ = clients.all("start");
@@ -221,7 +221,7 @@ final class LiveLoad {
   }
 
   /** What the clients among these hosts recorded of a service. */
-  static List<History> histories(List<Host> hosts, Path directory, int serviceIndex) {
+  public static List<History> histories(List<Host> hosts, Path directory, int serviceIndex) {
     return MergedHistory.read(
         hosts.stream()
             .filter(host -> host.role() == Host.Role.CLIENT)
@@ -239,20 +239,20 @@ final class LiveLoad {
     return endedNs;
   }
 
-  List<String> problems() {
+  public List<String> problems() {
     return problems;
   }
 
-  List<BrokenConnection> breaks() {
+  public List<BrokenConnection> breaks() {
     return answers.stream().flatMap(each -> each.breaks().stream()).toList();
   }
 
-  List<String> unchecked() {
+  public List<String> unchecked() {
     return unchecked;
   }
 
   /** The texts of the report's lines about the load, by label. */
-  Map<String, String> figures() {
+  public Map<String, String> figures() {
     ClientCounts counts = counts();
     String spare =
         counts.repeatedAnswers() == 0 ? "" : ", " + counts.repeatedAnswers() + " spare replies";
@@ -291,7 +291,7 @@ final class LiveLoad {
   }
 
   /** Adds the frames that only the clients themselves have counted. */
-  void addLostFrames(LostFrames lost) {
+  public void addLostFrames(LostFrames lost) {
     for (ClientStatus each : answers) {
       lost.add(
           LostFrames.Cause.HOST_QUEUE,

@@ -28,10 +28,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Reads the counters of lost frames that this machine's link emulator and kernel keep. */
-final class LiveLosses {
+public final class LiveLosses {
 
   /** {@link LostFrames#entries} as a file, in which a machine reports them. */
-  record Counted(Map<String, Long> entries) {}
+  public record Counted(Map<String, Long> entries) {}
 
   private final Deployment live;
   private final Shell shell;
@@ -42,14 +42,14 @@ final class LiveLosses {
 
   private record Direction(String from, String to) {}
 
-  LiveLosses(Deployment live, Consumer<String> logger) {
+  public LiveLosses(Deployment live, Consumer<String> logger) {
     this.live = live;
     this.shell = new Shell(live.runDirectory());
     this.logger = logger;
   }
 
   /** All since the fabric was built. The logger hears of what cannot be read. */
-  LostFrames read() {
+  public LostFrames read() {
     LostFrames lost = new LostFrames();
     if (live instanceof LiveFabric own && own.links() == LinkMode.EMULATED) {
       attempt("the links", () -> readLinks(own, lost));

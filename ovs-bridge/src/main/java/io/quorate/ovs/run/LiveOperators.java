@@ -96,7 +96,7 @@ public final class LiveOperators {
    * Asks the members of a Paxos group for their current roles, such as leader. A member that does
    * not answer gets no role.
    */
-  GroupRoles roles(PaxosGroup group) {
+  public GroupRoles roles(PaxosGroup group) {
     int serviceIndex = groups.stream().map(each -> each.group.id()).toList().indexOf(group.id());
     List<InstanceStatus> running =
         statuses(group.members()).stream()

@@ -61,7 +61,7 @@ public final class LiveRunDirectory implements AutoCloseable {
    * @param kind {@code live} or {@code attached}
    * @param workload empty if the clients were the user's
    */
-  record Heading(
+  public record Heading(
       Fabric fabric,
       String kind,
       long seed,
@@ -69,7 +69,7 @@ public final class LiveRunDirectory implements AutoCloseable {
       String workload,
       FaultSchedule faults) {
 
-    static Heading of(LiveScenario scenario) {
+    public static Heading of(LiveScenario scenario) {
       return new Heading(
           scenario.fabric(),
           "live",
@@ -79,7 +79,7 @@ public final class LiveRunDirectory implements AutoCloseable {
           scenario.faults());
     }
 
-    Heading with(FaultSchedule happened) {
+    public Heading with(FaultSchedule happened) {
       return new Heading(fabric, kind, seed, durationNs, workload, happened);
     }
   }
@@ -97,7 +97,7 @@ public final class LiveRunDirectory implements AutoCloseable {
     }
   }
 
-  Path draft() {
+  public Path draft() {
     return draft.path();
   }
 
@@ -176,7 +176,7 @@ public final class LiveRunDirectory implements AutoCloseable {
   }
 
   /** Writes the results, moves the directory to its final name and returns the report. */
-  Report finish(Heading heading, LiveResult result) {
+  public Report finish(Heading heading, LiveResult result) {
     for (LiveResult.ServiceResult service : result.services()) {
       boolean first = service.group() == heading.fabric().group().id();
       service.judged().save(draft.path(), first ? "" : "-" + service.group());
@@ -184,7 +184,7 @@ public final class LiveRunDirectory implements AutoCloseable {
     return finish(heading.faults(), LiveReport.of(heading, result));
   }
 
-  Report finish(FaultSchedule faults, Report report) {
+  public Report finish(FaultSchedule faults, Report report) {
     try {
       Files.writeString(draft.file(FAULTS), FaultFile.write(faults));
       Files.writeString(draft.file("summary.txt"), report.text());

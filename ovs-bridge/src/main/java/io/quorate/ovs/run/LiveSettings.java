@@ -28,7 +28,7 @@ public record LiveSettings(Fabric fabric, LinkMode links, @Nullable LaunchOption
     return ignored(Driver.LIVE_UP, null, Protocol.KEY_VALUE);
   }
 
-  Line ignored(LiveScenario run) {
+  public Line ignored(LiveScenario run) {
     return ignored(Driver.LIVE_RUN, run.workload(), run.application());
   }
 

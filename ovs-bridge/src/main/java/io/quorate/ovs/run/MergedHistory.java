@@ -18,9 +18,9 @@ import java.util.List;
  * Merges the histories of client hosts by their shared monotonic clock. Invocations are stamped
  * before sending and answers after receiving, so real-time order is preserved.
  */
-final class MergedHistory {
+public final class MergedHistory {
 
-  record FaultMark(String what, String fault, long timeNs) {}
+  public record FaultMark(String what, String fault, long timeNs) {}
 
   private MergedHistory() {}
 
@@ -41,7 +41,7 @@ final class MergedHistory {
   }
 
   /** The same for events in any order. */
-  static History ofEvents(List<Event> unsorted, List<FaultMark> faults, long originNs) {
+  public static History ofEvents(List<Event> unsorted, List<FaultMark> faults, long originNs) {
     List<Event> events = unsorted.stream().sorted(Comparator.comparingLong(Event::timeNs)).toList();
     HistoryRecorder merged = new HistoryRecorder();
     int mark = 0;

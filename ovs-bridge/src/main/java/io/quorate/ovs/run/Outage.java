@@ -12,14 +12,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A machine was away, from its last answer until it had its part again. */
-record Outage(Machine machine, long fromNs, long untilNs, boolean isRestart) {
+public record Outage(Machine machine, long fromNs, long untilNs, boolean isRestart) {
 
   /**
    * The outages as faults that the simulator can play: a restart crashes a machine's switches and
    * servers, and a silence cuts it off. If all others are silent at once, it is the observer that
    * was cut off.
    */
-  static List<TimedFault> asFaults(List<Outage> seen, Fabric fabric, Part observer, long originNs) {
+  public static List<TimedFault> asFaults(
+      List<Outage> seen, Fabric fabric, Part observer, long originNs) {
     List<TimedFault> all = new ArrayList<>();
     for (Outage each : seen) {
       List<Outage> silences = seen.stream().filter(each::isSilentWith).toList();
@@ -55,7 +56,7 @@ record Outage(Machine machine, long fromNs, long untilNs, boolean isRestart) {
     return Stream.concat(own.stream().map(Fault.Crash::new), servers.map(Fault.HostCrash::new));
   }
 
-  Outage until(long timeNs) {
+  public Outage until(long timeNs) {
     return new Outage(machine, fromNs, timeNs, isRestart);
   }
 }

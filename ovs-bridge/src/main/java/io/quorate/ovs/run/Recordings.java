@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** Copies what a running fabric has recorded into the directory of a run. */
-final class Recordings {
+public final class Recordings {
   /** Time for the recorders to flush. */
   private static final long RECORDED_MS = 400;
 
@@ -25,7 +25,7 @@ final class Recordings {
   private Recordings() {}
 
   /** Waits for the recorders, and for the hosts' logs to stop growing. */
-  static void awaitFlushed(Deployment live) {
+  public static void awaitFlushed(Deployment live) {
     Wait.sleep(RECORDED_MS);
     File logs = RunFile.HOSTS.in(live.runDirectory()).toFile();
     long before = -1;

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * io.quorate.fabric.tally.Comparison}. Claims, and flows with unsupported fields or actions are
  * left out.
  */
-final class RunCounters {
+public final class RunCounters {
 
   /** One Open vSwitch thread serves all bridges; on a busy machine its hello takes seconds. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -63,7 +63,7 @@ final class RunCounters {
   private final LostFrames lost = new LostFrames();
 
   /** Reads the counters before the first request. */
-  RunCounters(
+  public RunCounters(
       Deployment live,
       Map<Integer, Long> firstSlots,
       Supplier<LostFrames> ofProcesses,
@@ -76,7 +76,7 @@ final class RunCounters {
   }
 
   /** {@code reader} returns the counters of all switches, or none. */
-  RunCounters(
+  public RunCounters(
       Fabric fabric,
       Supplier<List<SwitchTally>> reader,
       Supplier<LostFrames> losses,
@@ -89,7 +89,7 @@ final class RunCounters {
     this.lostBefore = losses.get();
   }
 
-  static Supplier<LostFrames> both(Supplier<LostFrames> one, Supplier<LostFrames> other) {
+  public static Supplier<LostFrames> both(Supplier<LostFrames> one, Supplier<LostFrames> other) {
     return () -> {
       LostFrames sum = one.get();
       sum.addAll(other.get());
@@ -98,7 +98,7 @@ final class RunCounters {
   }
 
   /** The frames that were lost until {@link #writeFlows}. Callers may add more. */
-  LostFrames lost() {
+  public LostFrames lost() {
     return lost;
   }
 
@@ -109,7 +109,7 @@ final class RunCounters {
   }
 
   /** Writes and returns what was counted since; leaves no file if a switch cannot be read. */
-  List<SwitchTally> writeFlows(Path directory) throws IOException {
+  public List<SwitchTally> writeFlows(Path directory) throws IOException {
     List<SwitchTally> now = reader.get();
     lost.addAll(losses.get().since(lostBefore));
     if (now.size() == before.size() && !now.isEmpty()) {
@@ -156,7 +156,7 @@ final class RunCounters {
   }
 
   /** Reads in parallel, because each request waits for a round of the switch's main loop. */
-  static List<SwitchTally> read(Deployment live, Consumer<String> logger) {
+  public static List<SwitchTally> read(Deployment live, Consumer<String> logger) {
     try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
       live.awaitCounters();
       List<CompletableFuture<SwitchTally>> reading =

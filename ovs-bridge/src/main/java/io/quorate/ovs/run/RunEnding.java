@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * each service it checks the history, compares the hosts' logs and finds the longest wait. Then it
  * replays the members' inputs.
  */
-final class RunEnding {
+public final class RunEnding {
 
   /**
    * What a run has seen of one service.
@@ -50,7 +50,7 @@ final class RunEnding {
    * @param estimate the same operations at their likeliest times, for the timeline and the waits
    * @param settled false if a host's last packets may still be on their way
    */
-  record Seen(History history, History estimate, HostVerdict said, boolean settled) {}
+  public record Seen(History history, History estimate, HostVerdict said, boolean settled) {}
 
   private final Fabric fabric;
   private final @Nullable Workload workload;
@@ -65,7 +65,7 @@ final class RunEnding {
   private final List<String> unsettled = new ArrayList<>();
 
   /** {@code workload} is null if only the user's clients ran, for which no wait has a bound. */
-  RunEnding(
+  public RunEnding(
       Fabric fabric,
       @Nullable Workload workload,
       FaultSchedule faults,
@@ -81,12 +81,12 @@ final class RunEnding {
   }
 
   /** Adds lines to the report, by their labels. A label keeps its first place. */
-  void addFigures(Map<String, String> lines) {
+  public void addFigures(Map<String, String> lines) {
     figures.putAll(lines);
   }
 
   /** Adds a line that has JSON fields of its own. */
-  void add(Line line) {
+  public void add(Line line) {
     if (!line.texts().isEmpty()) {
       figures.put(line.label(), String.join("\n", line.texts()));
     }
@@ -94,7 +94,7 @@ final class RunEnding {
   }
 
   /** Checks the next of the fabric's services. */
-  void addService(Seen seen, Function<History, JudgedHistory> judge) {
+  public void addService(Seen seen, Function<History, JudgedHistory> judge) {
     int index = services.size();
     Fabric serviceFabric = fabric.perService().get(index);
     int group = serviceFabric.group().id();
@@ -120,7 +120,7 @@ final class RunEnding {
   }
 
   /** Measures the built-in clients of a scenario; call it after {@link #addService}. */
-  void measure(LiveScenario scenario, LiveLoad ran, long originNs) throws IOException {
+  public void measure(LiveScenario scenario, LiveLoad ran, long originNs) throws IOException {
     Load load =
         new Load(
             Load.Kind.LIVE,
@@ -134,7 +134,7 @@ final class RunEnding {
   }
 
   /** Adds the load's figures after the line of operations, and writes its table of requests. */
-  void measure(Load load, MeasureOptions options, long retries) throws IOException {
+  public void measure(Load load, MeasureOptions options, long retries) throws IOException {
     Measurement measurement = load.measure(options);
     RequestsFile.write(measurement, directory);
     Map<String, String> later = new LinkedHashMap<>(figures);
@@ -159,7 +159,7 @@ final class RunEnding {
    *
    * @param begun the faults that were injected or seen, with their real times
    */
-  List<String> judge(List<BrokenConnection> breaks, List<TimedFault> begun, long originNs) {
+  public List<String> judge(List<BrokenConnection> breaks, List<TimedFault> begun, long originNs) {
     long resetForSaves =
         services.stream()
             .map(each -> each.said().notes())
@@ -191,7 +191,7 @@ final class RunEnding {
    *
    * @param recordedBy the workload whose clients recorded the histories; null if they did not
    */
-  LiveResult finish(
+  public LiveResult finish(
       RunCounters counters,
       @Nullable Workload recordedBy,
       long originNs,

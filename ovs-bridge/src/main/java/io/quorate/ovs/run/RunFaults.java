@@ -42,7 +42,7 @@ public final class RunFaults {
     }
   }
 
-  void inject(Fault fault, boolean begins) {
+  public void inject(Fault fault, boolean begins) {
     if (fault instanceof Fault.Reconfigure change) {
       operators.want(change);
     } else if (fault instanceof Fault.OfHost struck) {
@@ -60,7 +60,7 @@ public final class RunFaults {
     return new LiveLoad(scenario, player, operators, progress, obstacle);
   }
 
-  SwitchFaultInjector switches() {
+  public SwitchFaultInjector switches() {
     return switches;
   }
 

@@ -43,7 +43,7 @@ public final class SwitchFaultInjector implements LiveOperators.Switches {
   }
 
   /** Rejects link faults unless the links are emulated. */
-  static void check(FaultSchedule schedule, LinkMode links) {
+  public static void check(FaultSchedule schedule, LinkMode links) {
     LinkFaultInjector.check(links, schedule, SwitchFaultInjector::isOfLinks);
   }
 

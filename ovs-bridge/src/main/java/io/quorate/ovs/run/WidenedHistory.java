@@ -15,9 +15,9 @@ import java.util.Objects;
  * Puts histories that were recorded by several clocks on one, such that an operation ends before
  * another begins only if it really did. So skew may hide a violation, but never causes one.
  */
-final class WidenedHistory {
+public final class WidenedHistory {
   /** What a client host has recorded, and the clock by which it did. */
-  record Recorded(History history, RemoteClock clock) {
+  public record Recorded(History history, RemoteClock clock) {
     List<Event> events() {
       return HistoryInternals.eventsWithClaims(history);
     }
@@ -26,7 +26,7 @@ final class WidenedHistory {
   private WidenedHistory() {}
 
   /** The events at the likeliest times, under their own processes; not for checking. */
-  static List<Event> estimated(List<Recorded> all) {
+  public static List<Event> estimated(List<Recorded> all) {
     List<Event> events = new ArrayList<>();
     for (Recorded each : all) {
       long offsetNs = each.clock().offsetNs();
@@ -40,7 +40,7 @@ final class WidenedHistory {
    * Each operation begins at its earliest and ends at its latest possible time. One that then
    * overlaps its predecessor goes to a further process, {@code stride} above.
    */
-  static List<Event> widened(List<Recorded> all, int stride) {
+  public static List<Event> widened(List<Recorded> all, int stride) {
     List<Event> events = new ArrayList<>();
     for (Recorded each : all) {
       Map<Integer, Long> freeNs = new HashMap<>();
@@ -66,7 +66,7 @@ final class WidenedHistory {
   }
 
   /** The most by which a time of these histories is uncertain. */
-  static long errorNs(List<Recorded> all) {
+  public static long errorNs(List<Recorded> all) {
     return all.stream()
         .flatMapToLong(
             each ->

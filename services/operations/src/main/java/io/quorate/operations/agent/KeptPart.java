@@ -2,10 +2,10 @@ package io.quorate.operations.agent;
 
 import io.quorate.fabric.machines.Founding;
 import io.quorate.net.socket.ControlSocket;
+import io.quorate.operations.machine.JoinedFabric;
+import io.quorate.operations.machine.MachineRequest;
+import io.quorate.operations.machinerun.PartRun;
 import io.quorate.ovs.launch.FabricProcesses;
-import io.quorate.ovs.machine.JoinedFabric;
-import io.quorate.ovs.machine.MachineRequest;
-import io.quorate.ovs.run.PartRun;
 import io.quorate.ovs.switchprocess.MachineSwitches;
 import io.quorate.ovs.switchprocess.PowerFailure;
 import io.quorate.ovs.topology.AgentFiles;

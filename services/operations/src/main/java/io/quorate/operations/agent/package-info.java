@@ -7,11 +7,6 @@
  * one machine cannot update the flows of the other machine's switches, and the two do not exchange
  * the states of links.
  *
- * <p>A run on several machines widens each operation by the error of the clocks. An operation that
- * then overlaps its client's previous one gets another process number. {@code inputs/clocks.json}
- * maps all recordings to one clock, by the time of day across a reboot. No verdict depends on that
- * mapping.
- *
  * <p>Internal: may change in any version.
  */
 @NullMarked

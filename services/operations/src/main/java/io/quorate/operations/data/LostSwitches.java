@@ -4,7 +4,6 @@ import io.quorate.base.disk.AtomicFile;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Registers;
-import io.quorate.ovs.launch.Succession;
 import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.topology.Deployment;

@@ -1,8 +1,8 @@
 package io.quorate.operations.doctor;
 
 import io.quorate.base.text.Printable;
-import io.quorate.ovs.machine.AgentRequest;
-import io.quorate.ovs.machine.JoinedFabric;
+import io.quorate.operations.machine.AgentRequest;
+import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.ovs.mininet.AttachOptions;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.RunningFabric;

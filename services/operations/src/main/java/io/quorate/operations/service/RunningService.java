@@ -1,8 +1,8 @@
 package io.quorate.operations.service;
 
+import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.SwitchProcesses;
-import io.quorate.ovs.machine.JoinedFabric;
 import io.quorate.ovs.mininet.Deployments;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AgentFiles;

@@ -1,4 +1,4 @@
-package io.quorate.ovs.launch;
+package io.quorate.operations.data;
 
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.switchprogram.Directory;
@@ -41,7 +41,7 @@ public record Succession(int generation, List<Long> sequences) {
         live, () -> live.switches().forEach(each -> write(live, each, clusterId)));
   }
 
-  public void write(Deployment live, Switch of, int clusterId) {
+  void write(Deployment live, Switch of, int clusterId) {
     SwitchFiles files = new SwitchFiles(live, of.name());
     for (int serviceIndex = 0; serviceIndex < sequences.size(); serviceIndex++) {
       Directory directory = new Directory(live.fabric().perService().get(serviceIndex));

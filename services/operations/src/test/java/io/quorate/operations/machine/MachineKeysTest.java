@@ -1,4 +1,4 @@
-package io.quorate.ovs.machine;
+package io.quorate.operations.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.quorate.ovs.machine;
+package io.quorate.operations.machine;
 
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;

@@ -1,4 +1,4 @@
-package io.quorate.ovs.run;
+package io.quorate.operations.machinerun;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.json.JsonText;
@@ -9,10 +9,17 @@ import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.tally.FlowsFile;
 import io.quorate.net.socket.ControlSocket;
+import io.quorate.operations.machine.MachineRequest;
+import io.quorate.operations.machine.MachineRequest.TellClients.Step;
 import io.quorate.ovs.host.ClientStatus;
 import io.quorate.ovs.launch.FabricProcesses;
-import io.quorate.ovs.machine.MachineRequest;
-import io.quorate.ovs.machine.MachineRequest.TellClients.Step;
+import io.quorate.ovs.run.LinkFaultInjector;
+import io.quorate.ovs.run.LiveClients;
+import io.quorate.ovs.run.LiveLosses;
+import io.quorate.ovs.run.PlayableFaults;
+import io.quorate.ovs.run.Recordings;
+import io.quorate.ovs.run.RunCounters;
+import io.quorate.ovs.run.RunFaults;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;

@@ -1,11 +1,11 @@
-package io.quorate.ovs.machine;
+package io.quorate.operations.machine;
 
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.machines.Founding;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.fabric.tally.FlowsFile;
+import io.quorate.operations.data.Succession;
 import io.quorate.ovs.host.ClientStatus;
-import io.quorate.ovs.launch.Succession;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.quorate.ovs.run;
+package io.quorate.operations.machinerun;
 
 import io.quorate.base.text.Printable;
 import io.quorate.check.history.History;
@@ -21,9 +21,25 @@ import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.scenario.WaitCauses;
 import io.quorate.fabric.verdict.JudgedHistory;
-import io.quorate.ovs.machine.JoinedFabric;
-import io.quorate.ovs.machine.MachineRequest;
+import io.quorate.operations.machine.JoinedFabric;
+import io.quorate.operations.machine.MachineRequest;
 import io.quorate.ovs.replay.RecordingClocks;
+import io.quorate.ovs.run.FaultPlayer;
+import io.quorate.ovs.run.GroupProgress;
+import io.quorate.ovs.run.HostVerdict;
+import io.quorate.ovs.run.LiveLoad;
+import io.quorate.ovs.run.LiveOperators;
+import io.quorate.ovs.run.LiveResult;
+import io.quorate.ovs.run.LiveRunDirectory;
+import io.quorate.ovs.run.LiveScenario;
+import io.quorate.ovs.run.LiveSettings;
+import io.quorate.ovs.run.MergedHistory;
+import io.quorate.ovs.run.Outage;
+import io.quorate.ovs.run.PlayableFaults;
+import io.quorate.ovs.run.RunCounters;
+import io.quorate.ovs.run.RunEnding;
+import io.quorate.ovs.run.SwitchFaultInjector;
+import io.quorate.ovs.run.WidenedHistory;
 import io.quorate.ovs.switchprocess.HostNotes;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.LinkMode;
@@ -47,7 +63,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs a scenario on a fabric that spans machines, collects what they have recorded, and checks it
- * as a {@link LiveRun} does. All times of the result are those of this machine's clock.
+ * as a {@code LiveRun} does. All times of the result are those of this machine's clock.
  */
 public final class MachineRun implements AutoCloseable {
   private static final Duration LEADER_TIMEOUT = Duration.ofMinutes(2);

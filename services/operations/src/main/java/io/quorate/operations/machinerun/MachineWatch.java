@@ -1,13 +1,15 @@
-package io.quorate.ovs.run;
+package io.quorate.operations.machinerun;
 
 import io.quorate.fabric.Machine;
 import io.quorate.fabric.machines.RemoteClock;
 import io.quorate.net.socket.ControlSocket;
-import io.quorate.ovs.machine.JoinedFabric;
-import io.quorate.ovs.machine.JoinedFabric.Timed;
-import io.quorate.ovs.machine.MachineRequest;
-import io.quorate.ovs.machine.MachineRequest.Ping;
-import io.quorate.ovs.machine.SilentMachine;
+import io.quorate.operations.machine.JoinedFabric;
+import io.quorate.operations.machine.JoinedFabric.Timed;
+import io.quorate.operations.machine.MachineRequest;
+import io.quorate.operations.machine.MachineRequest.Ping;
+import io.quorate.operations.machine.SilentMachine;
+import io.quorate.ovs.run.MergedHistory;
+import io.quorate.ovs.run.Outage;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.util.ArrayList;

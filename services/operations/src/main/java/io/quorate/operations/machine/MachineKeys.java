@@ -1,4 +1,4 @@
-package io.quorate.ovs.machine;
+package io.quorate.operations.machine;
 
 import static io.quorate.net.tls.PemFiles.der;
 

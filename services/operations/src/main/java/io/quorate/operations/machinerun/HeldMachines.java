@@ -1,4 +1,4 @@
-package io.quorate.ovs.run;
+package io.quorate.operations.machinerun;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.json.JsonRecords;
@@ -17,11 +17,14 @@ import io.quorate.fabric.report.LostFrames;
 import io.quorate.fabric.tally.FlowsFile;
 import io.quorate.fabric.tally.SwitchTally;
 import io.quorate.net.socket.ControlSocket;
+import io.quorate.operations.machine.JoinedFabric;
+import io.quorate.operations.machine.MachineRequest;
+import io.quorate.operations.machine.MachineRequest.TellClients;
+import io.quorate.operations.machine.SilentMachine;
 import io.quorate.ovs.host.ClientStatus;
-import io.quorate.ovs.machine.JoinedFabric;
-import io.quorate.ovs.machine.MachineRequest;
-import io.quorate.ovs.machine.MachineRequest.TellClients;
-import io.quorate.ovs.machine.SilentMachine;
+import io.quorate.ovs.run.LiveLoad;
+import io.quorate.ovs.run.LiveLosses;
+import io.quorate.ovs.run.LiveOperators;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
