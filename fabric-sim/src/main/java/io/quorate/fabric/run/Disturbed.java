@@ -19,9 +19,4 @@ public final class Disturbed {
   public static Scenario without(Scenario scenario) {
     return scenario.with(Disturbances.removeFrom(scenario.faults()));
   }
-
-  /** The scenario, disturbed if {@code model} is. */
-  public static Scenario like(Scenario model, Scenario scenario) {
-    return scenario.with(Disturbances.asIn(model.faults(), scenario.faults()));
-  }
 }

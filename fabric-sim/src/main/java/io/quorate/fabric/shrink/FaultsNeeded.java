@@ -2,8 +2,8 @@ package io.quorate.fabric.shrink;
 
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.cause.NeededFaults;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import java.nio.file.Path;
@@ -24,12 +24,11 @@ public final class FaultsNeeded {
    * @param budget for the check of a history
    */
   public static NeededFaults by(Scenario scenario, RunResult result, Budget budget) {
-    Scenario bare = Disturbed.without(scenario);
     ShrinkSearch search =
         new ShrinkSearch(
-            Shrinker.simulator(result, budget).compose(each -> Disturbed.like(scenario, each)),
+            Shrinker.simulator(result, budget),
             Failure.of(result).orElseThrow(),
-            bare,
+            scenario,
             result,
             RUNS_MAX,
             Budget.unlimitedTime());
@@ -37,7 +36,8 @@ public final class FaultsNeeded {
     FewerFaults.removal(search).in(search, ShrinkSearch::acceptIfFailing);
     List<String> needed =
         search.best().faults().faults().stream().map(FaultsNeeded::describe).toList();
-    return new NeededFaults(needed, bare.faults().faults().size(), !search.isOver());
+    return new NeededFaults(
+        needed, Disturbances.others(scenario.faults()).size(), !search.isOver());
   }
 
   /** Saves them in the run's directory, unless the run passed after all. */

@@ -1,6 +1,8 @@
 package io.quorate.fabric.shrink;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.fault.Disturbances;
+import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.RequestList;
 import io.quorate.fabric.run.RunResult;
@@ -43,6 +45,9 @@ final class ShrinkSearch {
 
   private RunResult smallestResult;
 
+  /** Whether runs have the entry {@code disturb}, which the scenarios here leave out. */
+  private boolean isDisturbed;
+
   private Scenario best;
   private RunResult result;
 
@@ -63,11 +68,12 @@ final class ShrinkSearch {
       Budget time) {
     this.run = run;
     this.failure = failure;
-    this.best = original;
+    this.isDisturbed = Disturbances.areIn(original.faults());
+    this.best = Disturbed.without(original);
     this.result = result;
-    this.smallest = original;
+    this.smallest = best;
     this.smallestResult = result;
-    this.originalSize = Size.of(original, result);
+    this.originalSize = Size.of(best, result);
     this.runsMax = runsMax;
     this.time = time;
     this.beganNs = time.clockNs().getAsLong();
@@ -76,6 +82,32 @@ final class ShrinkSearch {
 
   Scenario best() {
     return best;
+  }
+
+  /** The scenario as it is run. */
+  Scenario whole(Scenario scenario) {
+    return scenario.with(
+        isDisturbed
+            ? Disturbances.addTo(scenario.faults())
+            : Disturbances.removeFrom(scenario.faults()));
+  }
+
+  /** Goes on without disturbances if the best scenario fails without them; true if so. */
+  boolean dropDisturbances() {
+    if (!isDisturbed || isOver()) {
+      return false;
+    }
+    isDisturbed = false;
+    RunResult outcome = result(best);
+    if (outcome == null || !Size.of(best, outcome).isWithin(originalSize)) {
+      isDisturbed = true;
+      tried.put(best, true);
+      return false;
+    }
+    tried.clear();
+    smallest = best;
+    smallestResult = outcome;
+    return take(best, outcome, -1);
   }
 
   RunResult result() {
@@ -255,7 +287,7 @@ final class ShrinkSearch {
     runs++;
     RunResult outcome = null;
     try {
-      outcome = run.apply(scenario);
+      outcome = run.apply(whole(scenario));
     } catch (RuntimeException | AssertionError unfit) {
       // An invalid candidate, or one on which a user's model throws, must not hide the failure.
     }

@@ -5,7 +5,6 @@ import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
-import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.Run;
@@ -109,25 +108,13 @@ public final class Shrinker {
       Function<Scenario, RunResult> run,
       int runsMax,
       Budget time) {
-    ShrinkSearch search =
-        new ShrinkSearch(
-            each -> run.apply(Disturbed.like(original, each)),
-            failure,
-            Disturbed.without(original),
-            result,
-            runsMax,
-            time);
+    ShrinkSearch search = new ShrinkSearch(run, failure, original, result, runsMax, time);
     new Shrinker(search).shrink();
     boolean isFinished = !search.isOver();
     search.useFreshSeeds();
     Odds odds = search.odds();
     return new Shrunk(
-        Disturbed.like(original, search.best()),
-        search.result(),
-        failure,
-        odds,
-        search.runs(),
-        isFinished);
+        search.whole(search.best()), search.result(), failure, odds, search.runs(), isFinished);
   }
 
   /**
@@ -175,6 +162,10 @@ public final class Shrinker {
     FewerFrames.name(search);
     finish();
     search.returnToSmallest();
+    if (search.dropDisturbances()) {
+      finish();
+      search.returnToSmallest();
+    }
   }
 
   private void dropFaultsAndTime() {

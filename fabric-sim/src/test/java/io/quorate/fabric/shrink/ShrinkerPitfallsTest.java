@@ -7,10 +7,12 @@ import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.FrameHarm;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
 import io.quorate.fabric.run.Progress;
@@ -104,6 +106,23 @@ final class ShrinkerPitfallsTest {
     assertThat(partly.scenario().faults().faults()).isEmpty();
     assertThat(run(partly.scenario()).count(Figure.OPERATIONS)).isLessThanOrEqualTo(requests);
     assertThat(texts(wholly)).containsExactly("give", "take");
+  }
+
+  @Tag("slow")
+  @Test
+  void disturbancesStayOnlyIfTheFailureNeedsThem() {
+    Scenario failed = Disturbed.of(shrunk(FAILED, ShrinkerPitfallsTest::run, 300).scenario());
+    RunResult fine = run(FewerRequests.with(FAILED, List.of()));
+    Function<Scenario, RunResult> onlyDisturbed =
+        each -> Disturbances.areIn(each.faults()) ? run(each) : fine;
+
+    Shrunk without = shrunk(failed, ShrinkerPitfallsTest::run, Shrinker.RUNS_MAX);
+    Shrunk with = shrunk(failed, onlyDisturbed, Shrinker.RUNS_MAX);
+
+    assertThat(without.scenario().faults().faults()).isEmpty();
+    assertThat(run(without.scenario()).digestText()).isEqualTo(without.result().digestText());
+    assertThat(Disturbances.areIn(with.scenario().faults())).isTrue();
+    assertThat(with.odds().failed()).isPositive();
   }
 
   @Test
