@@ -1,9 +1,11 @@
 package io.quorate.fabric.measure;
 
+import io.quorate.fabric.measure.RequestTimes.Request;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 
 /** Answers a second, from the answers inside a window. Short windows get no rounding error. */
 final class AnswerRate {
@@ -17,16 +19,10 @@ final class AnswerRate {
   static double ofClosedLoop(List<RequestTimes> services, Window window) {
     double rate = 0;
     for (RequestTimes service : services) {
-      Map<Integer, LongSummaryStatistics> answers = new TreeMap<>();
-      service.forEach(
-          each -> {
-            if (each.isAnswered() && window.hasAnswer(each.endedNs())) {
-              answers
-                  .computeIfAbsent(each.process(), _ -> new LongSummaryStatistics())
-                  .accept(each.endedNs());
-            }
-          });
-      rate += answers.values().stream().mapToDouble(each -> ofProcess(each, window)).sum();
+      rate +=
+          answers(service, window, Request::process).values().stream()
+              .mapToDouble(each -> ofProcess(each, window))
+              .sum();
     }
     return rate;
   }
@@ -42,18 +38,27 @@ final class AnswerRate {
   static double ofOpenLoop(List<RequestTimes> services, Window window) {
     double rate = 0;
     for (RequestTimes service : services) {
-      Map<Integer, Long> answers = new TreeMap<>();
-      service.forEach(
-          each -> {
-            if (each.isAnswered() && window.hasAnswer(each.endedNs())) {
-              answers.merge(each.host(), 1L, Long::sum);
-            }
-          });
+      Map<Integer, LongSummaryStatistics> answers = answers(service, window, Request::host);
       for (Map.Entry<Integer, Long> host : service.earliestAnswersNs().entrySet()) {
-        long count = answers.getOrDefault(host.getKey(), 0L);
-        rate += count == 0 ? 0 : window.from(host.getValue()).perSecond(count);
+        LongSummaryStatistics its = answers.get(host.getKey());
+        rate += its == null ? 0 : window.from(host.getValue()).perSecond(its.getCount());
       }
     }
     return rate;
+  }
+
+  /** The times of the window's answers, for each process or host. */
+  private static Map<Integer, LongSummaryStatistics> answers(
+      RequestTimes service, Window window, ToIntFunction<Request> sender) {
+    Map<Integer, LongSummaryStatistics> answers = new TreeMap<>();
+    service.forEach(
+        each -> {
+          if (each.isAnswered() && window.hasAnswer(each.endedNs())) {
+            answers
+                .computeIfAbsent(sender.applyAsInt(each), _ -> new LongSummaryStatistics())
+                .accept(each.endedNs());
+          }
+        });
+    return answers;
   }
 }

@@ -74,8 +74,8 @@ public enum Label {
   OVERLOAD(
       Part.EVERY_RUN,
       "overload",
-      "What [could not keep up](../files/workload.md#overload) with the rate. It is no part of the"
-          + " verdict."),
+      "Whether the service or the clients [fell behind](../files/workload.md#overload) the rate. It"
+          + " is no part of the verdict."),
   OVER_TIME(
       Part.EVERY_RUN, "over time", "With `--interval`: the fewest and the most answers in one."),
   LONGEST_WAIT(
