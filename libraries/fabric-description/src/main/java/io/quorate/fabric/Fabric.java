@@ -3,7 +3,6 @@ package io.quorate.fabric;
 import io.quorate.fabric.file.Entry;
 import io.quorate.fabric.pipeline.PipelineDesign;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -284,22 +283,7 @@ public record Fabric(
    */
   public List<Fabric> perService() {
     return services().stream()
-        .map(
-            each ->
-                new Fabric(
-                    name,
-                    mtuBytes,
-                    each.service(),
-                    switches,
-                    hosts,
-                    links,
-                    each.group(),
-                    flows,
-                    List.of(),
-                    pipeline,
-                    expect,
-                    controllerLatency,
-                    sampling))
+        .map(each -> copy(mtuBytes, List.of(each), hosts, flows, pipeline, expect))
         .toList();
   }
 
@@ -334,62 +318,30 @@ public record Fabric(
 
   /** The same fabric where a group has another id. */
   public Fabric renumbered(int former, int next) {
-    return new Fabric(
-        name,
-        mtuBytes,
-        service,
-        switches,
-        hosts.stream().map(each -> each.group() == former ? each.of(next) : each).toList(),
-        links,
-        group != null && group.id() == former ? group.withId(next) : group,
-        flows,
-        others.stream()
-            .map(
-                each ->
-                    each.group().id() == former
-                        ? new Tenant(each.service(), each.group().withId(next))
-                        : each)
-            .toList(),
-        pipeline,
-        expect,
-        controllerLatency,
-        sampling);
+    List<Tenant> renamed = new ArrayList<>(services());
+    renamed.replaceAll(
+        each ->
+            each.group().id() == former
+                ? new Tenant(each.service(), each.group().withId(next))
+                : each);
+    List<Host> moved =
+        hosts.stream().map(each -> each.group() == former ? each.of(next) : each).toList();
+    return copy(mtuBytes, renamed, moved, flows, pipeline, expect);
   }
 
   /** The same fabric with another group and another largest frame. */
   public Fabric with(PaxosGroup otherGroup, int otherMtuBytes) {
-    return new Fabric(
-        name,
-        otherMtuBytes,
-        service,
-        switches,
-        hosts,
-        links,
-        otherGroup,
-        flows,
-        others,
-        pipeline,
-        expect,
-        controllerLatency,
-        sampling);
+    if (service == null) {
+      throw new IllegalArgumentException(name + " is a plain network and has no Paxos group");
+    }
+    List<Tenant> all = new ArrayList<>(services());
+    all.set(0, new Tenant(service, otherGroup));
+    return copy(otherMtuBytes, all, hosts, flows, pipeline, expect);
   }
 
   /** The same fabric with another pipeline, or with the default one. */
   public Fabric with(@Nullable PipelineDesign otherPipeline) {
-    return new Fabric(
-        name,
-        mtuBytes,
-        service,
-        switches,
-        hosts,
-        links,
-        group,
-        flows,
-        others,
-        otherPipeline,
-        expect,
-        controllerLatency,
-        sampling);
+    return copy(mtuBytes, services(), hosts, flows, otherPipeline, expect);
   }
 
   /** The same fabric with other costs. */
@@ -398,65 +350,33 @@ public record Fabric(
   }
 
   Fabric with(LaterKeys keys) {
-    return new Fabric(
-        name,
-        mtuBytes,
-        service,
-        switches,
-        hosts,
-        links,
-        group,
-        flows,
-        others,
-        pipeline,
-        keys,
-        controllerLatency,
-        sampling);
-  }
-
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof Fabric that && values().equals(that.values());
-  }
-
-  @Override
-  public int hashCode() {
-    return values().hashCode();
-  }
-
-  private List<@Nullable Object> values() {
-    return Arrays.asList(
-        name,
-        mtuBytes,
-        service,
-        switches,
-        hosts,
-        links,
-        group,
-        flows,
-        others,
-        pipeline,
-        expect,
-        controllerLatency,
-        sampling,
-        costs(),
-        baseline());
+    return copy(mtuBytes, services(), hosts, flows, pipeline, keys);
   }
 
   /** The same fabric with other user-defined flow entries. */
   public Fabric withFlows(List<FlowLine> otherFlows) {
+    return copy(mtuBytes, services(), hosts, otherFlows, pipeline, expect);
+  }
+
+  private Fabric copy(
+      int newMtuBytes,
+      List<Tenant> services,
+      List<Host> newHosts,
+      List<FlowLine> newFlows,
+      @Nullable PipelineDesign newPipeline,
+      List<Expectation> newExpect) {
     return new Fabric(
         name,
-        mtuBytes,
-        service,
+        newMtuBytes,
+        services.isEmpty() ? null : services.getFirst().service(),
         switches,
-        hosts,
+        newHosts,
         links,
-        group,
-        otherFlows,
-        others,
-        pipeline,
-        expect,
+        services.isEmpty() ? null : services.getFirst().group(),
+        newFlows,
+        services.stream().skip(1).toList(),
+        newPipeline,
+        newExpect,
         controllerLatency,
         sampling);
   }

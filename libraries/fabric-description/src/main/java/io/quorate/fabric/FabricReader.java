@@ -54,6 +54,9 @@ final class FabricReader {
    *   <dt>{@code rewritten-as}
    *   <dd>In a file that a run has saved: the {@code --baseline} that was applied. It rewrites
    *       nothing.
+   *   <dt>{@code paths}
+   *   <dd>Which paths frames take between switches: {@code quickest} or {@code fewest-links}.
+   *       Default: {@code quickest}; with {@code machines}, {@code fewest-links}.
    *   <dt>{@code flows}
    *   <dd>Flow entries of your own, in {@code ovs-ofctl} syntax, as a list or a block of lines.
    *   <dt>{@code pipeline}
@@ -84,6 +87,7 @@ final class FabricReader {
           "bfd",
           Costs.KEY,
           Baseline.KEY,
+          FixedRouting.KEY,
           "flows",
           PipelineFile.KEY,
           "controller",
@@ -131,8 +135,9 @@ final class FabricReader {
         top.has("paxos") ? withPaxos(name, mtuBytes, switches) : plain(name, mtuBytes, switches);
     VxlanFields.check(fabric, nodes);
     var _ = MachinesReader.read(top.whole(), fabric); // Only live fabrics use them.
-
-    return fabric;
+    return FixedRouting.read(top.get(FixedRouting.KEY), top.has(MachinesReader.KEY))
+        ? FixedRouting.of(fabric)
+        : fabric;
   }
 
   private List<Switch.Port> runningPorts(String switchName) {

@@ -23,6 +23,9 @@ final class FabricWriter {
     if (fabric.baseline() != Baseline.SWITCHES) {
       writer.line("%s: %s", Baseline.KEY, fabric.baseline().word());
     }
+    if (FixedRouting.isIn(fabric)) {
+      writer.line("%s", FixedRouting.LINE);
+    }
     writer.costs(fabric.costs());
     if (fabric.services().size() == 1) {
       writer.service(fabric.service());

@@ -2,14 +2,15 @@ package io.quorate.fabric;
 
 import java.util.AbstractList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the keys of a fabric file for which {@link Fabric} has no component.
+ * Holds the keys of a fabric file for which {@link Fabric} has no component: {@code cost}, {@code
+ * rewritten-as} and {@code paths}.
  *
  * <p>A released record may not grow, and a record has no other fields. So these values travel in
  * the list of its component {@code expect}, which copies of a fabric pass on unchanged. To a caller
- * it is an ordinary list. Only {@code Fabric} knows better, and compares the values in {@code
- * equals}.
+ * it is an ordinary list, except that two such lists with different keys are not equal.
  */
 final class LaterKeys extends AbstractList<Expectation> {
 
@@ -39,6 +40,20 @@ final class LaterKeys extends AbstractList<Expectation> {
 
   LaterKeys withFixedRouting() {
     return new LaterKeys(expect, costs, baseline, true);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return super.equals(other)
+        && (!(other instanceof LaterKeys that)
+            || (costs.equals(that.costs)
+                && baseline == that.baseline
+                && hasFixedRouting == that.hasFixedRouting));
+  }
+
+  @Override
+  public int hashCode() {
+    return expect.hashCode();
   }
 
   @Override

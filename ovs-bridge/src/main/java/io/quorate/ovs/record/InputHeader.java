@@ -1,5 +1,6 @@
 package io.quorate.ovs.record;
 
+import io.quorate.fabric.FixedRouting;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -33,7 +34,9 @@ public record InputHeader(
 
   public static String digestOf(String fabricText) {
     try {
-      byte[] text = fabricText.getBytes(StandardCharsets.UTF_8);
+      // Machines compare this digest, and releases up to 0.7.0 do not write that line.
+      byte[] text =
+          fabricText.replace(FixedRouting.LINE + "\n", "").getBytes(StandardCharsets.UTF_8);
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
     } catch (NoSuchAlgorithmException absent) {
       throw new AssertionError("every JDK has SHA-256", absent);

@@ -8,6 +8,7 @@ import io.quorate.base.json.JsonText;
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.fabric.FixedRouting;
 import io.quorate.fabric.machines.Part;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,7 +73,8 @@ public record AgentFiles(Path runDirectory) {
   }
 
   public Fabric fabric() {
-    return FabricFile.read(file("fabric.yaml"));
+    // Releases up to 0.7.0 do not write the key.
+    return FixedRouting.of(FabricFile.read(file("fabric.yaml")));
   }
 
   /** {@link Part#WHOLE} in a run directory without an agent. */

@@ -62,6 +62,7 @@ public final class LiveFabric implements Deployment {
     this.directory = directory;
     this.state = state;
     this.part = new AgentFiles(directory).part();
+    // A machine that an earlier release has begun lacks the key in its stored file.
     this.fabric = part.isWhole() ? fabric : FixedRouting.of(fabric);
     this.names = new LiveNames(fabric, directory);
     this.shell = new Shell(directory);

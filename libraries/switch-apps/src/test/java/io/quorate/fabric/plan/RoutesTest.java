@@ -1,19 +1,26 @@
 package io.quorate.fabric.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
-import io.quorate.fabric.FixedRouting;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.TopologyChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ways through fabrics that are larger than the shipped ones. */
 class RoutesTest {
+
+  private static final String MACHINES =
+      "machines: [{name: m1, address: 192.0.2.1, runs: [E, A]},"
+          + " {name: m2, address: 192.0.2.2, runs: [B, C]}]";
 
   @Test
   void eachLinkIsLookedAtOnceHoweverManyThereAre() {
@@ -27,23 +34,37 @@ class RoutesTest {
     assertThat(routes.ports("S7", "S59")).hasSize(59);
   }
 
-  @Test
-  void machinesThatMayRunEarlierReleasesCountLinksAndDoNotSteer() {
-    Fabric ring =
-        TestFabrics.parse(
-            "fabric: ring",
-            "switches: [E, A, B, C]",
-            "hosts: [{client: c1, on: E}, {service-host: h1, on: A}]",
-            "links: [{between: [E, A]}, {between: [A, B]}, {between: [B, C]},",
-            "        {between: [E, C], latency: 10ms}]",
-            "paxos: {members: [A, B, C]}");
-    Fabric onMachines = FixedRouting.of(ring).perService().getFirst();
+  private static Fabric ring(String more) {
+    return TestFabrics.parse(
+        "fabric: ring",
+        "switches: [E, A, B, C]",
+        "hosts: [{client: c1, on: E}, {service-host: h1, on: A}]",
+        "links: [{between: [E, A]}, {between: [A, B]}, {between: [B, C]},",
+        "        {between: [E, C], latency: 10ms}]",
+        "paxos: {members: [A, B, C]}",
+        more);
+  }
 
-    assertThat(new Routes(ring, _ -> true).distance("E", "C")).isEqualTo(3);
-    assertThat(SteeringEdges.of(ring)).containsExactly("E");
-    assertThat(new Routes(onMachines, _ -> true).distance("E", "C")).isEqualTo(1);
-    assertThat(SteeringEdges.of(onMachines)).isEmpty();
-    assertThat(FabricFile.write(onMachines)).isEqualTo(FabricFile.write(ring));
+  @ParameterizedTest
+  @ValueSource(strings = {MACHINES, "paths: fewest-links"})
+  void machinesThatMayRunEarlierReleasesCountLinksAndDoNotSteer(String key) {
+    Fabric quickest = ring("paths: quickest");
+    Fabric saved = TestFabrics.parse(FabricFile.write(ring(key))).perService().getFirst();
+
+    assertThat(new Routes(quickest, _ -> true).distance("E", "C")).isEqualTo(3);
+    assertThat(SteeringEdges.of(quickest)).containsExactly("E");
+    assertThat(saved).isEqualTo(ring(key)).isNotEqualTo(ring("bfd: 100ms"));
+    assertThat(new Routes(saved, _ -> true).distance("E", "C")).isEqualTo(1);
+    assertThat(SteeringEdges.of(saved)).isEmpty();
+  }
+
+  @Test
+  void otherPathsAreRefused() {
+    assertThatThrownBy(() -> ring("paths: fewest-link")).hasMessageContaining("fewest-links");
+    assertThatThrownBy(() -> ring(MACHINES + "\npaths: quickest"))
+        .hasMessageContaining("several machines");
+    assertThatThrownBy(() -> TopologyChange.between(ring(""), ring("paths: fewest-links")))
+        .hasMessageContaining("cannot change");
   }
 
   private static Fabric everybodyLinked(int switches) {
