@@ -1,7 +1,7 @@
 package io.quorate.fabric.campaign;
 
-import static io.quorate.fabric.run.SimulatedReport.byWord;
-import static io.quorate.fabric.run.SimulatedReport.line;
+import static io.quorate.fabric.run.FigureLines.byWord;
+import static io.quorate.fabric.run.FigureLines.line;
 
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
@@ -9,6 +9,7 @@ import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.run.Figure;
+import io.quorate.fabric.run.FigureLines;
 import io.quorate.fabric.run.RealServerRuns;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.SimulatedReport;
@@ -41,9 +42,7 @@ public final class SoakSummary {
     boolean controller = soak.totals().containsKey(Figure.COMMITS);
     boolean paxos = !controller && !soak.totals().containsKey(Figure.PACKET_INS);
     List<Line> other =
-        controller
-            ? SimulatedReport.controller(soak::total)
-            : SimulatedReport.networkTraffic(soak::total);
+        controller ? FigureLines.controller(soak::total) : FigureLines.networkTraffic(soak::total);
     return Report.indented(outcome, RunLines.outcome(outcome), seeds(soak))
         .plus(paxos ? paxos(soak) : other)
         .plus(RealServerRuns.lines(soak.outcome(), soak.totals(), soak.done()))
@@ -52,7 +51,7 @@ public final class SoakSummary {
                 .when(soak.failure() == null && SimulatedReport.hasCheckedNothing(soak.totals())))
         .plus(
             paxos && soak.totals().containsKey(Figure.PROBES)
-                ? SimulatedReport.probes(soak::total)
+                ? FigureLines.probes(soak::total)
                 : List.of())
         .plus(
             paxos ? failOver(soak) : Line.fields(failOver(soak).fields()),
@@ -100,7 +99,7 @@ public final class SoakSummary {
             soak.total(Figure.ANSWERED),
             soak.total(Figure.EXPIRED) + soak.total(Figure.GIVEN_UP),
             ""),
-        SimulatedReport.connections(soak::total),
+        FigureLines.connections(soak::total),
         line(soak::total, Label.SLOTS, "{slots} delivered, {noops} no-ops"),
         line(
                 soak::total,
@@ -108,7 +107,7 @@ public final class SoakSummary {
                 "{hosts-back} came back; kept out: {healthy-hosts-kept-out} healthy, {hosts-kept-out} with faulty servers")
             .when(soak.total(Figure.HOST_PACKETS) > 0),
         line(soak::total, Label.ELECTIONS, "{elections} won"),
-        SimulatedReport.disks(soak::total).when(soak.total(Figure.SYNCS) > 0));
+        FigureLines.disks(soak::total).when(soak.total(Figure.SYNCS) > 0));
   }
 
   private static Line failOver(SoakReport soak) {
@@ -121,8 +120,7 @@ public final class SoakSummary {
             times.p50Ns() / NS_PER_MS,
             times.p99Ns() / NS_PER_MS,
             times.maxNs() / NS_PER_MS);
-    return SimulatedReport.failOver(
-        text, times.count(), times.p50Ns(), times.p99Ns(), times.maxNs());
+    return FigureLines.failOver(text, times.count(), times.p50Ns(), times.p99Ns(), times.maxNs());
   }
 
   private static Line faults(SoakReport soak) {

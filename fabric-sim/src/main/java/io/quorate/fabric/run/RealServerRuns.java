@@ -231,7 +231,7 @@ public final class RealServerRuns {
                   count.applyAsLong(Figure.FILE_REQUESTS_SENT) / runs);
     }
     return List.of(
-        SimulatedReport.line(count, Label.REAL_SERVER, text),
+        FigureLines.line(count, Label.REAL_SERVER, text),
         Line.of(
                 Label.NOT_CHECKED,
                 "the server has answered no request, so the outcome is unknown; run for longer, or "

@@ -31,11 +31,11 @@ public final class Summary {
 
   /** Describes what durable members wrote, in one run or many. */
   public static String disks(ToLongFunction<Figure> count) {
-    return SimulatedReport.disks(count).texts().getFirst();
+    return FigureLines.disks(count).texts().getFirst();
   }
 
   /** The word for a verdict in JSON. */
   public static String verdict(Verdict verdict) {
-    return SimulatedReport.word(verdict);
+    return HistoryLines.word(verdict);
   }
 }
