@@ -26,7 +26,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>base</artifactId>
+      <artifactId>fabric-description</artifactId>
       <version>${project.version}</version>
     </dependency>
   </dependencies>

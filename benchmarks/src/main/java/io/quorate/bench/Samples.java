@@ -1,5 +1,6 @@
 package io.quorate.bench;
 
+import io.quorate.plot.Range;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -19,11 +20,9 @@ public final class Samples {
   /** The values of one figure, in the order of the rounds. */
   public record Series(List<Double> values) {
     public double median() {
-      if (values.isEmpty()) {
-        return Double.NaN;
-      }
-      List<Double> sorted = values.stream().sorted().toList();
-      return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+      return Range.of(values.stream().mapToDouble(Double::doubleValue))
+          .map(Range::value)
+          .orElse(Double.NaN);
     }
 
     /** Divides round by round, so that noise on the machine affects both sides alike. */

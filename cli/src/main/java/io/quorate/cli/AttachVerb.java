@@ -10,6 +10,7 @@ import io.quorate.ovs.edge.KernelSupport;
 import io.quorate.ovs.launch.Attachment;
 import io.quorate.ovs.mininet.AttachOptions;
 import io.quorate.ovs.mininet.AttachedRoot;
+import io.quorate.ovs.mininet.AttachedSettings;
 import io.quorate.ovs.mininet.AttachedVariant;
 import io.quorate.ovs.run.AttachPlan;
 import io.quorate.ovs.run.LiveRunDirectory;
@@ -149,7 +150,13 @@ final class AttachVerb implements Callable<Integer>, Checkable {
               + " saved fabric file includes it. Default: none.")
   private long linkDelayNs;
 
-  @Mixin private AttachSettings settings = new AttachSettings();
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description =
+          "Change a key under paxos or cost, like paxos.batch=16, in the fabric that describes the"
+              + " network (docs/test/experiments.md). May be repeated.")
+  private List<String> changes = List.of();
 
   @Mixin private BaselineOption baseline = new BaselineOption();
 
@@ -231,6 +238,7 @@ final class AttachVerb implements Callable<Integer>, Checkable {
     if (!obstacle.isEmpty()) {
       throw BadFile.whole(cache ? "--cache" : "--fast-path", obstacle, "leave it out");
     }
+    AttachedSettings settings = new AttachedSettings(changes);
     return new AttachOptions(
         directory(),
         ovsDirectory == null ? AttachOptions.defaultOvsDirectory() : ovsDirectory,
@@ -245,10 +253,10 @@ final class AttachVerb implements Callable<Integer>, Checkable {
         settings.isDurable(durable) || run.drawsFaults() ? Durability.DURABLE : Durability.VOLATILE,
         Objects.requireNonNullElse(electionNs, 0L),
         cache,
-        variant());
+        variant(settings));
   }
 
-  private AttachedVariant variant() {
+  private AttachedVariant variant(AttachedSettings settings) {
     if (linkDelayNs > LINK_DELAY_NS_MAX) {
       throw BadFile.whole(
           "--link-delay " + Units.time(linkDelayNs),

@@ -3,7 +3,7 @@ package io.quorate.cli;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.sweep.Driver;
-import io.quorate.sweep.Grid;
+import io.quorate.sweep.PlannedRun;
 import io.quorate.sweep.Sample;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -14,17 +14,13 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/**
- * One run of a sweep, as a call of another verb in this process.
- *
- * @param words the call's arguments, without those that say where its output goes
- */
-record PointRun(Grid.Point point, Driver driver, long seed, List<String> words) {
+/** One run of a sweep, as a call of another verb in this process. */
+record PointRun(Console console, PlannedRun planned) {
 
   private static final String COMPLAINT = "quorate: ";
 
   /** Refuses what the run would refuse, and runs nothing. */
-  void check(Console console, String... output) {
+  void check(String... output) {
     OutputStream nowhere = OutputStream.nullOutputStream();
     String[] arguments = arguments(output);
     CommandLine line = CommandTree.forCall(console.into(nowhere, nowhere), arguments);
@@ -38,7 +34,7 @@ record PointRun(Grid.Point point, Driver driver, long seed, List<String> words) 
   }
 
   /** Runs it; {@code output} has the options that name its run directory. */
-  Sample execute(Console console, String... output) {
+  Sample execute(String... output) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Sample.Verdict verdict = verdict(Main.run(console.into(out, err), arguments(output)));
@@ -53,24 +49,24 @@ record PointRun(Grid.Point point, Driver driver, long seed, List<String> words) 
             .map(each -> each.substring(COMPLAINT.length()))
             .toList();
     return new Sample(
-        point,
-        driver,
-        seed,
+        planned.point(),
+        planned.driver(),
+        planned.seed(),
         verdict,
         json.isBlank() ? Sample.NO_SUMMARY : JsonText.object(json),
-        command(console),
+        command(),
         remarks);
   }
 
   private String[] arguments(String... output) {
-    return Stream.of(words, List.of("--json"), List.of(output))
+    return Stream.of(planned.words(), List.of("--json"), List.of(output))
         .flatMap(List::stream)
         .toArray(String[]::new);
   }
 
-  private String command(Console console) {
-    return (driver == Driver.SIMULATOR ? "" : "sudo ")
-        + Stream.concat(Stream.of(console.command()), words.stream())
+  private String command() {
+    return (planned.driver() == Driver.SIMULATOR ? "" : "sudo ")
+        + Stream.concat(Stream.of(console.command()), planned.words().stream())
             .map(ShellText::word)
             .collect(Collectors.joining(" "));
   }

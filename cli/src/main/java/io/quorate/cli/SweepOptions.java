@@ -1,9 +1,10 @@
 package io.quorate.cli;
 
+import io.quorate.fabric.app.WorkloadText;
 import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.file.Units;
 import io.quorate.sweep.Driver;
+import io.quorate.sweep.Experiment;
 import io.quorate.sweep.Grid;
 import io.quorate.sweep.Variable;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -18,7 +20,6 @@ import picocli.CommandLine.Parameters;
 /** The options that decide the runs of a sweep. */
 final class SweepOptions {
 
-  private static final List<String> BASELINES = List.of("switches", "hosts", "unreplicated");
   private static final String LOAD = "clients=1,4,16,64";
   private static final long SIMULATED_NS = 1_000_000_000L;
   private static final long LIVE_NS = 5_000_000_000L;
@@ -77,19 +78,19 @@ final class SweepOptions {
       description =
           "The settings that all points share (docs/files/workload.md). Without think or rate,"
               + " clients do not pause. Default: kv.")
-  String workload = "kv";
+  private String workload = "kv";
 
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
       description = "Change a key of the fabric file for all points. May be repeated.")
-  List<String> changes = List.of();
+  private List<String> changes = List.of();
 
   @Option(
       names = "--faults",
       paramLabel = "FILE",
       description = "Faults to inject into each run (docs/files/fault-file.md). Default: none.")
-  @Nullable String faults;
+  private @Nullable String faults;
 
   @Option(
       names = "--duration",
@@ -104,16 +105,33 @@ final class SweepOptions {
       converter = TimeConverter.class,
       description =
           "Leave this beginning of each run out of its figures. Default: the first tenth.")
-  @Nullable Long warmUpNs;
+  private @Nullable Long warmUpNs;
 
   @Option(
       names = "--interval",
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description = "Also draw the throughput over time, counted in intervals of this length.")
-  @Nullable Long intervalNs;
+  private @Nullable Long intervalNs;
 
-  Driver driver() {
+  Experiment experiment() {
+    Grid grid = grid();
+    Driver driver = driver();
+    long usualNs = driver == Driver.SIMULATOR ? SIMULATED_NS : LIVE_NS;
+    return new Experiment(
+        driver,
+        mininet ? null : fabric(),
+        driverOptions(),
+        grid,
+        LongStream.rangeClosed(seeds.first(), seeds.last()).boxed().toList(),
+        new Experiment.Workloads(WorkloadText.names(), this::workload),
+        changes,
+        faults,
+        new Experiment.Times(
+            Objects.requireNonNullElse(durationNs, usualNs), warmUpNs, intervalNs));
+  }
+
+  private Driver driver() {
     if (live && mininet) {
       throw BadFile.whole("--live", "cannot be combined with --mininet", "choose one");
     }
@@ -121,7 +139,7 @@ final class SweepOptions {
   }
 
   /** The fabric file, for any driver but Mininet. */
-  String fabric() {
+  private String fabric() {
     if (words.isEmpty() || words.getFirst().startsWith("-")) {
       throw BadFile.whole("sweep", "needs a fabric file", "name one, or add --mininet");
     }
@@ -129,7 +147,7 @@ final class SweepOptions {
   }
 
   /** The options after {@code --}. */
-  List<String> driverOptions() {
+  private List<String> driverOptions() {
     if (mininet && !words.isEmpty() && !words.getFirst().startsWith("-")) {
       throw BadFile.whole(
           words.getFirst(), "--mininet takes Mininet's network", "leave the file out");
@@ -137,24 +155,15 @@ final class SweepOptions {
     return words.subList(mininet ? 0 : 1, words.size());
   }
 
-  SeedRange seeds() {
-    return seeds;
-  }
-
-  long durationNs() {
-    return Objects.requireNonNullElse(durationNs, live || mininet ? LIVE_NS : SIMULATED_NS);
-  }
-
   /**
    * A later {@code --vary} replaces an earlier one of that name, so that scripts can be adapted.
    */
-  Grid grid() {
+  private Grid grid() {
     Map<String, Variable> variables = new LinkedHashMap<>();
-    variables.put(Variable.BASELINE, new Variable(Variable.BASELINE, BASELINES));
+    variables.put(Variable.BASELINE, Variable.USUAL_BASELINES);
     List<String> texts = new ArrayList<>(varied);
-    if (varied.isEmpty()
-        && intervalNs == null
-        && !workload.matches(".*[:,] *(clients|rate) *=.*")) {
+    WorkloadText shared = WorkloadText.of(workload);
+    if (varied.isEmpty() && intervalNs == null && !shared.has("clients") && !shared.has("rate")) {
       texts.add(LOAD);
     }
     if (baselines != null) {
@@ -165,10 +174,13 @@ final class SweepOptions {
     return Grid.of(List.copyOf(variables.values()), seeds.size());
   }
 
-  /** How the figures were measured, for the caption of a plot. */
-  String method() {
-    String warmUp = warmUpNs == null ? "the first tenth" : "the first " + Units.time(warmUpNs);
-    String runs = seeds.size() == 1 ? "One run" : "Medians of " + seeds.size() + " runs";
-    return "%s of %s, without %s.".formatted(runs, Units.time(durationNs()), warmUp);
+  /** The point's settings take the place of the shared ones. */
+  private String workload(Grid.Point point) {
+    WorkloadText text = WorkloadText.of(workload);
+    for (String name : WorkloadText.names()) {
+      String value = point.values().get(name);
+      text = value == null ? text : text.with(name, value);
+    }
+    return (text.has("think") || text.has("rate") ? text : text.with("think", "0")).toString();
   }
 }

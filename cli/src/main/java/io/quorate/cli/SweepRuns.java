@@ -1,11 +1,13 @@
 package io.quorate.cli;
 
-import io.quorate.fabric.app.Workload;
-import io.quorate.fabric.campaign.SeedRange;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Line;
+import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.sweep.Driver;
+import io.quorate.sweep.Experiment;
 import io.quorate.sweep.Grid;
+import io.quorate.sweep.PlannedRun;
+import io.quorate.sweep.PointCommands;
 import io.quorate.sweep.Sample;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,12 +15,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.LongStream;
 
-/**
- * Carries out the runs of a sweep. Live runs go round by round, so that a change in the machine's
- * speed hits all curves alike. Predictions come last, so that they disturb no live run.
- */
+/** Carries out the runs of a sweep. Predictions come last, so that they disturb no live run. */
 final class SweepRuns {
 
   private static final String NO_OUT = "--no-out";
@@ -30,37 +28,22 @@ final class SweepRuns {
   private final Grid grid;
   private final Driver driver;
   private final PointCommands commands;
-  private final List<PointRun> runs = new ArrayList<>();
+  private final List<PlannedRun> runs;
   private final List<Sample> samples = new ArrayList<>();
 
-  SweepRuns(Console console, SweepOptions options) {
+  SweepRuns(Console console, Experiment experiment) {
     this.console = console;
-    this.grid = options.grid();
-    this.driver = options.driver();
-    this.commands = new PointCommands(options);
-    grid.variables().forEach(PointCommands::requireKnown);
-    SeedRange seeds = options.seeds();
-    for (long seed : LongStream.rangeClosed(seeds.first(), seeds.last()).toArray()) {
-      for (Grid.Point point : grid.points()) {
-        runs.add(new PointRun(point, driver, seed, commands.measuring(point, seed)));
-      }
-    }
-  }
-
-  /** The workload of the first point. */
-  Workload workload() {
-    return Workload.parse(commands.workload(runs.getFirst().point()));
-  }
-
-  Grid grid() {
-    return grid;
+    this.grid = experiment.grid();
+    this.driver = experiment.driver();
+    this.commands = new PointCommands(experiment);
+    this.runs = commands.measuring();
   }
 
   /** Refuses a sweep of which any point would be refused. */
   void check() {
-    for (PointRun each : runs.subList(0, grid.points().size())) {
+    for (PlannedRun each : runs.subList(0, grid.points().size())) {
       try {
-        each.check(console, driver == Driver.SIMULATOR ? NO_OUT : "--out=.");
+        new PointRun(console, each).check(driver == Driver.SIMULATOR ? NO_OUT : "--out=.");
       } catch (BadFile e) {
         throw new NoRun(List.of("at " + each.point() + ": " + e.getMessage()));
       }
@@ -75,19 +58,19 @@ final class SweepRuns {
                 Line.counted(runs.size(), "run"),
                 driver.place()));
     try (StatusLine progress = new StatusLine(console)) {
-      List<PointRun> simulated = driver == Driver.SIMULATOR ? runs : runLive(directory, progress);
+      List<PlannedRun> simulated = driver == Driver.SIMULATOR ? runs : runLive(directory, progress);
       simulate(simulated, jobs, directory, progress);
     }
     return samples;
   }
 
   /** Returns the runs that predict these runs. */
-  private List<PointRun> runLive(SweepDirectory directory, StatusLine progress) {
-    List<PointRun> predictions = new ArrayList<>();
-    for (PointRun run : runs) {
+  private List<PlannedRun> runLive(SweepDirectory directory, StatusLine progress) {
+    List<PlannedRun> predictions = new ArrayList<>();
+    for (PlannedRun run : runs) {
       progress.show(status("run", samples.size(), runs.size(), run));
       Path place = directory.runDirectory(samples.size() + 1);
-      Sample sample = run.execute(console, "--out", place.toString());
+      Sample sample = new PointRun(console, run).execute("--out", place.toString());
       if (sample.verdict() == Sample.Verdict.ERROR && samples.isEmpty()) {
         throw new NoRun(sample.remarks());
       }
@@ -96,24 +79,27 @@ final class SweepRuns {
         directory.thin(place);
       }
       if (sample.verdict() != Sample.Verdict.ERROR) {
-        List<String> words =
-            driver == Driver.MININET
-                ? commands.predicting(run.point(), run.seed(), place)
-                : commands.predicting(run.point(), run.seed());
-        predictions.add(new PointRun(run.point(), Driver.SIMULATOR, run.seed(), words));
+        predictions.add(
+            commands.predicting(
+                run,
+                place.resolve(LiveRunDirectory.FABRIC),
+                place.resolve(LiveRunDirectory.FAULTS)));
       }
     }
     return predictions;
   }
 
   private void simulate(
-      List<PointRun> simulated, int jobs, SweepDirectory directory, StatusLine progress) {
+      List<PlannedRun> simulated, int jobs, SweepDirectory directory, StatusLine progress) {
     String noun = driver == Driver.SIMULATOR ? "run" : "prediction";
     ExecutorService pool = Executors.newFixedThreadPool(jobs);
     try {
       List<CompletableFuture<Sample>> pending =
           simulated.stream()
-              .map(each -> CompletableFuture.supplyAsync(() -> each.execute(console, NO_OUT), pool))
+              .map(
+                  each ->
+                      CompletableFuture.supplyAsync(
+                          () -> new PointRun(console, each).execute(NO_OUT), pool))
               .toList();
       for (int done = 0; done < pending.size(); done++) {
         if (console.rewrites() || done % Math.ceilDiv(pending.size(), LOGGED_LINES) == 0) {
@@ -131,7 +117,7 @@ final class SweepRuns {
     directory.append(sample);
   }
 
-  private String status(String noun, int done, int all, PointRun next) {
+  private String status(String noun, int done, int all, PlannedRun next) {
     long failed = samples.stream().filter(each -> each.verdict() != Sample.Verdict.FINE).count();
     return "%s %d of %d%s: %s, seed %d"
         .formatted(

@@ -1,14 +1,14 @@
 package io.quorate.cli;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Columns;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.run.ProvidedController;
 import io.quorate.sweep.Csv;
-import io.quorate.sweep.Driver;
+import io.quorate.sweep.Experiment;
+import io.quorate.sweep.Grid;
 import io.quorate.sweep.Results;
 import io.quorate.sweep.Sample;
 import io.quorate.sweep.SweepFiles;
@@ -73,20 +73,22 @@ final class SweepVerb implements Callable<Integer> {
       throw BadFile.whole("--jobs " + jobs, "is out of range", "write 1 to " + JOBS_MAX);
     }
     try {
-      return sweep(new SweepRuns(console, options));
+      return sweep(options.experiment());
     } catch (SweepRuns.NoRun e) {
       console.complain(String.valueOf(e.getMessage()));
       return ExitCode.BAD_INPUT;
     }
   }
 
-  private int sweep(SweepRuns runs) {
-    Fabric fabric = options.driver() == Driver.MININET ? null : fabric();
+  private int sweep(Experiment experiment) {
+    SweepRuns runs = new SweepRuns(console, experiment);
+    String file = experiment.fabric();
+    Fabric fabric = file == null ? null : fabric(file);
     runs.check();
     String name = fabric == null ? "mininet" : fabric.name();
     SweepDirectory directory =
         SweepDirectory.create(
-            out == null ? Path.of("runs", "sweep-" + name) : out, out == null, runs.grid());
+            out == null ? Path.of("runs", "sweep-" + name) : out, out == null, experiment.grid());
     Path table = directory.place().resolve(Csv.RUNS);
     List<Sample> samples;
     try (ShutdownWork _ =
@@ -96,8 +98,9 @@ final class SweepVerb implements Callable<Integer> {
       directory.remove();
       throw e;
     }
-    Results results = new Results(runs.grid(), options.driver(), samples, caveats(fabric));
-    SweepFiles.of(results, heading(name, runs)).forEach(directory::write);
+    Results results = new Results(experiment.grid(), experiment.driver(), samples, fabric);
+    SweepFiles.of(results, experiment.heading(name, load(experiment), command()))
+        .forEach(directory::write);
     SweepSummary summary = new SweepSummary(results, directory.place());
     if (json) {
       console.out().printJson(summary.json());
@@ -107,53 +110,31 @@ final class SweepVerb implements Callable<Integer> {
     return PointRun.exitCode(results.verdict());
   }
 
-  private Fabric fabric() {
-    Fabric fabric = KeptTables.fabric(console, options.fabric());
+  private Fabric fabric(String file) {
+    Fabric fabric = KeptTables.fabric(console, file);
     if (!fabric.hasPaxos() || ProvidedController.isIn(fabric)) {
       throw BadFile.whole(
-          options.fabric(),
+          file,
           "has no clients whose requests could be measured",
           "start from examples/experiments/pod.yaml");
     }
     return fabric;
   }
 
-  private static String[] caveats(@Nullable Fabric fabric) {
-    Stream<Host> hosts = fabric == null ? Stream.of() : fabric.hosts().stream();
-    long edges =
-        hosts
-            .filter(each -> each.role() == Host.Role.CLIENT)
-            .map(Host::attachedTo)
-            .distinct()
-            .count();
-    String mixed =
-        "percentiles are over the requests of clients at "
-            + edges
-            + " switches; without a rate, nearer clients send more";
-    return edges > 1 ? new String[] {mixed} : new String[0];
-  }
-
-  /** The load of all points, as a sentence; empty if it is varied. */
-  private static String load(SweepRuns runs) {
-    if (runs.grid().variables().stream().anyMatch(each -> each.name().matches("clients|rate"))) {
-      return "";
-    }
-    Workload workload = runs.workload();
+  /** The load of the first point, as a sentence. */
+  private static String load(Experiment experiment) {
+    Grid.Point first = experiment.grid().points().getFirst();
+    Workload workload = Workload.parse(experiment.workloads().text().apply(first));
     return workload.rate() > 0
-        ? " Clients offer " + workload.rate() + " requests a second."
-        : " Each client host has " + Line.counted(workload.processesPerClient(), "client") + ".";
+        ? "Clients offer " + workload.rate() + " requests a second."
+        : "Each client host has " + Line.counted(workload.processesPerClient(), "client") + ".";
   }
 
-  private SweepFiles.Heading heading(String name, SweepRuns runs) {
-    Driver driver = options.driver();
-    String title =
-        (driver == Driver.MININET ? "A sweep" : "A sweep of " + name) + " " + driver.place();
-    String command =
-        Stream.concat(
-                Stream.of(console.command()),
-                spec.root().commandLine().getParseResult().originalArgs().stream())
-            .map(ShellText::word)
-            .collect(Collectors.joining(" "));
-    return new SweepFiles.Heading(title, title + ". " + options.method() + load(runs), command);
+  private String command() {
+    return Stream.concat(
+            Stream.of(console.command()),
+            spec.root().commandLine().getParseResult().originalArgs().stream())
+        .map(ShellText::word)
+        .collect(Collectors.joining(" "));
   }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.json.JsonText;
+import io.quorate.base.text.Printable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -99,7 +100,7 @@ public final class Page {
     String d3 = "/META-INF/resources/webjars/d3/" + d3Version();
     Map<String, String> parts =
         Map.of(
-            "TITLE", escaped(title),
+            "TITLE", Printable.inHtml(title),
             "STYLE", resource(Page.class, "page.css"),
             "DATA", data.toString(),
             "LICENCE", resource(Page.class, d3 + "/LICENSE"),
@@ -144,9 +145,5 @@ public final class Page {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private static String escaped(String text) {
-    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
   }
 }

@@ -21,20 +21,20 @@ final class WorkloadParser {
   private WorkloadParser() {}
 
   static Workload parse(String text) {
-    int colon = text.indexOf(':');
-    String kind = colon < 0 ? text : text.substring(0, colon);
+    WorkloadText written = WorkloadText.of(text);
+    String kind = written.kind();
     Protocol protocol =
         Protocol.named(kind)
             .orElseThrow(() -> bad(text, "unknown kind \"" + kind + "\"", adviceOn(kind)));
     Map<String, Long> settings = Workload.DEFAULT.settings();
     settings.put("rate", 0L);
     Set<String> given = new LinkedHashSet<>();
-    for (String part : colon < 0 ? new String[0] : text.substring(colon + 1).split(",", -1)) {
+    for (String part : written.settings()) {
       int equals = part.indexOf('=');
       if (equals < 0) {
         throw bad(text, "\"" + part + "\" is not of the form setting=value", EXAMPLE);
       }
-      String name = part.substring(0, equals).strip();
+      String name = WorkloadText.nameOf(part);
       if (!settings.containsKey(name)) {
         throw bad(
             text,

@@ -1,12 +1,17 @@
 package io.quorate.sweep;
 
 import io.quorate.base.json.JsonObject;
+import io.quorate.fabric.Baseline;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.Host;
 import io.quorate.fabric.file.Units;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What a reader must know about a sweep's figures, each fact once. */
 final class Notes {
@@ -17,7 +22,7 @@ final class Notes {
   private Notes() {}
 
   static List<String> of(Results results) {
-    List<String> notes = new ArrayList<>(results.caveats);
+    List<String> notes = new ArrayList<>(mixedClients(results.fabric));
     for (Function<Sample, List<String>> topic :
         List.<Function<Sample, List<String>>>of(
             Notes::assumptions,
@@ -37,6 +42,21 @@ final class Notes {
       places.forEach((note, points) -> notes.add(note + where(points, results)));
     }
     return notes;
+  }
+
+  private static List<String> mixedClients(@Nullable Fabric fabric) {
+    Stream<Host> hosts = fabric == null ? Stream.of() : fabric.hosts().stream();
+    long edges =
+        hosts
+            .filter(each -> each.role() == Host.Role.CLIENT)
+            .map(Host::attachedTo)
+            .distinct()
+            .count();
+    String mixed =
+        "percentiles are over the requests of clients at "
+            + edges
+            + " switches; without a rate, nearer clients send more";
+    return edges > 1 ? List.of(mixed) : List.of();
   }
 
   private static String where(List<PointResult> points, Results results) {
@@ -68,7 +88,7 @@ final class Notes {
     }
     JsonObject costs = run.summary().object("cost-ns");
     boolean isOnHost =
-        List.of("hosts", "unreplicated").contains(run.point().values().get(Variable.BASELINE));
+        run.summary().has("baseline") && Baseline.named(run.summary().text("baseline")).isOnHosts();
     List<String> texts = new ArrayList<>();
     if (costs.number("member") > 0) {
       texts.add(Units.time(costs.number("member")) + (isOnHost ? " at a host" : " at a switch"));

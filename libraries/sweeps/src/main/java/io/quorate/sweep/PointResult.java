@@ -4,7 +4,6 @@ import io.quorate.plot.Range;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -33,7 +32,7 @@ record PointResult(List<Sample> samples) {
 
   /** Over the runs that have this figure. */
   Optional<Range> range(Metric metric) {
-    return range(samples.stream().flatMapToDouble(each -> each.figure(metric).stream()));
+    return Range.of(samples.stream().flatMapToDouble(each -> each.figure(metric).stream()));
   }
 
   long intervalNs() {
@@ -46,18 +45,9 @@ record PointResult(List<Sample> samples) {
     return IntStream.range(0, runs.stream().mapToInt(List::size).max().orElseThrow())
         .mapToObj(
             at ->
-                range(runs.stream().filter(run -> at < run.size()).mapToDouble(run -> run.get(at))))
+                Range.of(
+                    runs.stream().filter(run -> at < run.size()).mapToDouble(run -> run.get(at))))
         .map(Optional::orElseThrow)
         .toList();
-  }
-
-  /** The median, the least and the greatest. */
-  private static Optional<Range> range(DoubleStream figures) {
-    double[] sorted = figures.sorted().toArray();
-    int last = sorted.length - 1;
-    return last < 0
-        ? Optional.empty()
-        : Optional.of(
-            new Range((sorted[last / 2] + sorted[(last + 1) / 2]) / 2, sorted[0], sorted[last]));
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.sweep;
 
+import io.quorate.fabric.Fabric;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The runs of a sweep, by point. On a real network, the simulator's runs are predictions. */
 public final class Results {
@@ -15,11 +17,15 @@ public final class Results {
   final Driver driver;
   private final List<PointResult> points;
 
-  /** What the sweep's set-up means for all its figures. */
-  final List<String> caveats;
+  /** Null if the sweep has no fabric file. */
+  final @Nullable Fabric fabric;
 
-  public Results(Grid grid, Driver driver, List<Sample> samples, String... caveats) {
-    this.caveats = List.of(caveats);
+  Results(Grid grid, Driver driver, List<Sample> samples) {
+    this(grid, driver, samples, null);
+  }
+
+  public Results(Grid grid, Driver driver, List<Sample> samples, @Nullable Fabric fabric) {
+    this.fabric = fabric;
     this.grid = grid;
     this.driver = driver;
     List<Grid.Point> order = grid.points();

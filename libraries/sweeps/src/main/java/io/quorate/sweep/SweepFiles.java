@@ -1,5 +1,6 @@
 package io.quorate.sweep;
 
+import io.quorate.base.text.Printable;
 import io.quorate.plot.Plot;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,9 +84,9 @@ public final class SweepFiles {
         </html>
         """
         .formatted(
-            escaped(heading.title()),
+            Printable.inHtml(heading.title()),
             STYLE,
-            escaped(heading.command()),
+            Printable.inHtml(heading.command()),
             isFine ? "" : " class=\"failed\"",
             results.verdictText(),
             cells("li", Notes.of(results)),
@@ -106,22 +107,18 @@ public final class SweepFiles {
               .formatted(
                   worst.verdict() == Sample.Verdict.FINE ? "" : " class=\"failed\"",
                   cells("td", rows.get(at + 1)),
-                  escaped(worst.command())));
+                  Printable.inHtml(worst.command())));
     }
     return table.toString();
   }
 
   private static String cells(String tag, List<String> texts) {
     return texts.stream()
-        .map(each -> "<%1$s>%2$s</%1$s>".formatted(tag, escaped(each)))
+        .map(each -> "<%1$s>%2$s</%1$s>".formatted(tag, Printable.inHtml(each)))
         .collect(Collectors.joining());
   }
 
   private static String link(String file) {
     return "<a href=\"%1$s\">%1$s</a>".formatted(file);
-  }
-
-  private static String escaped(String text) {
-    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
   }
 }

@@ -1,6 +1,7 @@
 package io.quorate.sweep;
 
 import io.quorate.base.text.Printable;
+import io.quorate.fabric.Baseline;
 import io.quorate.fabric.file.BadFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,14 @@ public record Variable(String name, List<String> values) {
 
   /** The variable that says who orders the requests. */
   public static final String BASELINE = "baseline";
+
+  /** The curves of a sweep that names none. */
+  public static final Variable USUAL_BASELINES =
+      new Variable(
+          BASELINE,
+          Stream.of(Baseline.SWITCHES, Baseline.HOSTS, Baseline.UNREPLICATED)
+              .map(Baseline::word)
+              .toList());
 
   private static final String EXAMPLE = "write it like clients=1,4,16";
 
@@ -84,12 +93,14 @@ public record Variable(String name, List<String> values) {
     if (!isBaseline()) {
       return name + " " + value;
     }
-    return switch (value) {
-      case "switches" -> "Paxos in switches";
-      case "hosts" -> "Paxos on hosts";
-      case "unreplicated" -> "unreplicated";
-      case "unreplicated-switch" -> "unreplicated in a switch";
-      default -> value.substring(value.lastIndexOf(':') + 1) + " in switches";
+    if (value.contains(":")) {
+      return value.substring(value.lastIndexOf(':') + 1) + " in switches";
+    }
+    return switch (Baseline.named(value)) {
+      case SWITCHES -> "Paxos in switches";
+      case HOSTS -> "Paxos on hosts";
+      case UNREPLICATED -> "unreplicated";
+      case UNREPLICATED_SWITCH -> "unreplicated in a switch";
     };
   }
 

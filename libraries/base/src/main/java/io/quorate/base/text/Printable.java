@@ -62,6 +62,11 @@ public final class Printable {
     return BREAKS.matcher(text).replaceAll(" ");
   }
 
+  /** For the content of an HTML element, but not for an attribute. */
+  public static String inHtml(String text) {
+    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+  }
+
   /** The text in quotes, shortened if it is long. It is not escaped. */
   public static String quoted(String text) {
     return "\"" + shortened(text, QUOTE_CHARS_MAX) + "\"";

@@ -1,4 +1,4 @@
-package io.quorate.cli;
+package io.quorate.ovs.mininet;
 
 import io.quorate.fabric.FabricSetting;
 import io.quorate.fabric.file.BadFile;
@@ -6,10 +6,13 @@ import io.quorate.fabric.file.TextFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import picocli.CommandLine.Option;
 
-/** {@code attach --set}: the keys of a fabric file that need no other network. */
-final class AttachSettings {
+/**
+ * {@code attach --set}: the keys of a fabric file that need no other network.
+ *
+ * @param texts each like {@code KEY=VALUE}
+ */
+public record AttachedSettings(List<String> texts) {
 
   private static final String MEMBERS = "paxos.members";
   private static final String LEADER = "paxos.leader";
@@ -33,16 +36,8 @@ final class AttachSettings {
           paxos: {members: [a, b, c, d, e]}
           """);
 
-  @Option(
-      names = "--set",
-      paramLabel = "KEY=VALUE",
-      description =
-          "Change a key under paxos or cost, like paxos.batch=16, in the fabric that describes the"
-              + " network (docs/test/experiments.md). May be repeated.")
-  private List<String> texts = List.of();
-
   /** The settings that edit the fabric's file. */
-  List<FabricSetting> ofFile() {
+  public List<FabricSetting> ofFile() {
     List<FabricSetting> edits = all().filter(each -> !CHOICES.contains(each.key())).toList();
     for (FabricSetting each : edits) {
       if (!each.key().matches(OTHERS)) {
@@ -57,7 +52,7 @@ final class AttachSettings {
   }
 
   /** A list of members replaces {@code --switches}, and a number keeps the first of them. */
-  List<String> members(List<String> switches) {
+  public List<String> members(List<String> switches) {
     String value = last(MEMBERS).orElse("");
     if (!value.matches("\\d{1,9}")) {
       return value.isEmpty()
@@ -74,11 +69,11 @@ final class AttachSettings {
     return switches.subList(0, count);
   }
 
-  String leader(String otherwise) {
+  public String leader(String otherwise) {
     return last(LEADER).orElse(otherwise);
   }
 
-  boolean isDurable(boolean otherwise) {
+  public boolean isDurable(boolean otherwise) {
     String value = last(DURABILITY).orElse(otherwise ? "durable" : "volatile");
     if (!value.matches("durable|volatile")) {
       throw BadFile.whole(DURABILITY + "=" + value, "is unknown", "write durable, or volatile");
