@@ -465,6 +465,15 @@ class Baselines(Network):
         self.assertRegex(Path("sweep/runs/2/fabric.yaml").read_text(), r"(?s)leader: \W?s2-host.*batch: 4")
         self.assertEqual(state(), before)
 
+    def test_clients_offer_a_rate(self) -> None:
+        self.network(LinearTopo(4))
+        said = self.verdict(f"{self.ROLES} --workload kv:rate=100,requests=50 --warm-up 0s", "60s")
+        self.assertRegex(said, r"(?s)operations +50 made.*offered .*sent late by.*from the planned time")
+        rows = list(csv.DictReader((self.directory / "requests.csv").read_text().splitlines()))
+        self.assertEqual(len(rows), 50)
+        for row in rows:
+            self.assertEqual(int(row["latency_ns"]), int(row["ended_ns"]) - int(row["planned_ns"]))
+
     def test_the_leader_fails_among_switches_with_several_hosts_or_none(self) -> None:
         self.network(TreeTopo(2, 3))
         crash = self.faults("at: 1s, crash: leader, for: 1s")

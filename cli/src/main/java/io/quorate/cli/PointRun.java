@@ -36,7 +36,17 @@ record PointRun(Console console, PlannedRun planned) {
   /** Runs it; {@code output} has the options that name its run directory. */
   Sample execute(String... output) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    ByteArrayOutputStream err =
+        new ByteArrayOutputStream() {
+          /** After Ctrl-C no sample is made, so the run itself must say how its cleanup went. */
+          @Override
+          public synchronized void write(byte[] bytes, int from, int length) {
+            super.write(bytes, from, length);
+            if (ShutdownWork.hasBegun()) {
+              console.err().print(new String(bytes, from, length, StandardCharsets.UTF_8));
+            }
+          }
+        };
     Sample.Verdict verdict = verdict(Main.run(console.into(out, err), arguments(output)));
     String json = out.toString(StandardCharsets.UTF_8);
     List<String> said = err.toString(StandardCharsets.UTF_8).lines().toList();

@@ -37,6 +37,16 @@ final class ShutdownWork implements AutoCloseable {
     }
   }
 
+  /** True once the process is ending. */
+  static boolean hasBegun() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+      return false;
+    } catch (IllegalStateException ending) {
+      return true;
+    }
+  }
+
   <T> T notDuring(Supplier<T> work) {
     turn.lock();
     try {

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** The directory of a sweep. Each run is recorded when it ends, so Ctrl-C loses no finished run. */
-final class SweepDirectory {
+final class SweepDirectory implements AutoCloseable {
 
   /** What stays of a live run that has passed. Its recordings would soon fill the disk. */
   private static final String KEPT =
@@ -23,22 +23,26 @@ final class SweepDirectory {
 
   private final Path place;
   private final Csv csv;
+  private final ShutdownWork interruption;
 
-  private SweepDirectory(Path place, Grid grid) {
+  private SweepDirectory(Console console, Path place, Grid grid) {
     this.place = place;
     this.csv = new Csv(grid);
     write(Csv.RUNS, csv.runsHeader());
+    Path table = place.resolve(Csv.RUNS);
+    this.interruption =
+        new ShutdownWork(() -> console.complain("the finished runs are in " + table));
   }
 
   /** If {@code mayNumber}, a name that is taken gets a number. */
-  static SweepDirectory create(Path wanted, boolean mayNumber, Grid grid) {
+  static SweepDirectory create(Console console, Path wanted, boolean mayNumber, Grid grid) {
     if (!mayNumber && Files.exists(wanted)) {
       throw BadFile.whole(wanted.toString(), "already exists", "name a new directory");
     }
     try {
       StagedDirectory staged = StagedDirectory.reserve(wanted);
       staged.moveTo(staged.place());
-      return new SweepDirectory(staged.place(), grid);
+      return new SweepDirectory(console, staged.place(), grid);
     } catch (IOException e) {
       throw BadFile.whole(
           wanted.toString(),
@@ -55,8 +59,15 @@ final class SweepDirectory {
     return place.resolve("runs").resolve(Integer.toString(number));
   }
 
+  /** Never returns after Ctrl-C, so that a run that was cut short gets no row. */
   void append(Sample sample) {
-    write(Csv.RUNS, csv.row(sample));
+    interruption.notDuring(() -> write(Csv.RUNS, csv.row(sample)));
+  }
+
+  /** Call after the last run. */
+  @Override
+  public void close() {
+    interruption.close();
   }
 
   /** Appends to a file, which is created if need be. */

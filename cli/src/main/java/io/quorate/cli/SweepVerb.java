@@ -6,7 +6,6 @@ import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Columns;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.run.ProvidedController;
-import io.quorate.sweep.Csv;
 import io.quorate.sweep.Experiment;
 import io.quorate.sweep.Grid;
 import io.quorate.sweep.Results;
@@ -88,11 +87,12 @@ final class SweepVerb implements Callable<Integer> {
     String name = fabric == null ? "mininet" : fabric.name();
     SweepDirectory directory =
         SweepDirectory.create(
-            out == null ? Path.of("runs", "sweep-" + name) : out, out == null, experiment.grid());
-    Path table = directory.place().resolve(Csv.RUNS);
+            console,
+            out == null ? Path.of("runs", "sweep-" + name) : out,
+            out == null,
+            experiment.grid());
     List<Sample> samples;
-    try (ShutdownWork _ =
-        new ShutdownWork(() -> console.complain("the finished runs are in " + table))) {
+    try (directory) {
       samples = runs.execute(directory, jobs);
     } catch (SweepRuns.NoRun e) {
       directory.remove();

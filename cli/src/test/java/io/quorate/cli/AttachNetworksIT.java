@@ -33,6 +33,7 @@ final class AttachNetworksIT extends BesideMininet {
         "Paths.test_timeouts_fit_slow_links",
         "Baselines.test_a_member_is_one_link_further_out",
         "Baselines.test_a_sweep_predicts_each_point",
+        "Baselines.test_clients_offer_a_rate",
         "Baselines.test_the_leader_fails_among_switches_with_several_hosts_or_none",
         "Baselines.test_clean_removes_the_shaped_links_and_hosts",
         "Faults.test_clean_undoes_the_faults_of_links",

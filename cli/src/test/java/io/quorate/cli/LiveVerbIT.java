@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryReader;
 import io.quorate.fixture.Patience;
@@ -176,12 +177,78 @@ final class LiveVerbIT {
   @Test
   @Tag("long")
   void clientsOfferARate() throws IOException, InterruptedException {
-    Invocation run = live("run", file(), "--workload=kv:rate=200", "--duration=2s");
+    List<List<Long>> schedulesNs = new ArrayList<>();
+    for (String verb : List.of("run", "live run")) {
+      Path out = root.resolve(verb.replace(' ', '-'));
+      String words = verb + " " + file() + " --workload kv:rate=200,requests=50,askers=1";
+      List<String> call = List.of((words + " --duration 60s --warm-up 0s --out " + out).split(" "));
 
-    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
-    assertThat(run.field("offered"))
-        .matches("(1[7-9]|2[0-2])\\d requests a second; sent late by .*");
-    assertThat(run.field("latency")).contains("from the planned time");
+      Invocation run =
+          Invocation.of(
+              root, command(call.getFirst(), call.stream().skip(1).toArray(String[]::new)));
+
+      assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+      assertThat(run.field("latency")).contains("from the planned time");
+      assertThat(run.field("offered").contains("sent late by")).isEqualTo(!verb.equals("run"));
+      List<Long> plannedNs =
+          SweepTables.read(out.resolve("requests.csv")).stream()
+              .map(row -> Long.parseLong(row.getOrDefault("planned_ns", "")))
+              .toList();
+      schedulesNs.add(plannedNs.stream().map(each -> each - plannedNs.getFirst()).toList());
+    }
+    assertThat(schedulesNs.getLast()).hasSize(50).isEqualTo(schedulesNs.getFirst());
+  }
+
+  @Test
+  @Tag("long")
+  void aSweepGoesOnAfterAViolationAndKeepsItsRecordings() throws IOException, InterruptedException {
+    String service = OwnServiceTest.class.getName();
+    String options =
+        "fabrics/wan-three.yaml --live --baseline switches --vary clients=1,2 --seeds 1"
+            + " --duration 1s --out sweep -- --links direct --service %s:%s$Tickets --model %2$s$OtherModel"
+                .formatted(Invocation.ROOT.resolve("cli/target/test-classes"), service);
+
+    Invocation sweep = Invocation.of(root, command("sweep", options.split(" ")));
+
+    assertThat(sweep.exitCode()).as(sweep.out() + sweep.err()).isEqualTo(ExitCode.VIOLATION);
+    assertThat(SweepTables.read(root.resolve("sweep/points.csv")))
+        .extracting(row -> row.get("driver") + " " + row.get("verdict"))
+        .containsExactly("live violation", "live violation", "simulator fine", "simulator fine");
+    assertThat(sweep.field("run it again")).contains("live run", "OtherModel");
+    assertThat(root.resolve("sweep/runs/2/history.jsonl")).isNotEmptyFile();
+    assertThat(root.resolve("live/wan-three")).doesNotExist();
+  }
+
+  @Test
+  @Tag("long")
+  void anInterruptedSweepKeepsItsFinishedRunsAndRemovesTheFabric()
+      throws IOException, InterruptedException {
+    String options = file() + " --live --vary clients=1 --seeds 1..600 --duration 1s --out sweep";
+    Path said = root.resolve("said");
+    Path fabric = root.resolve("live/" + FABRIC);
+    Process sweep =
+        new ProcessBuilder(command("sweep", options.split(" ")))
+            .directory(root.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(said.toFile())
+            .start();
+    try {
+      Patience.until(
+          "no second run began",
+          () ->
+              !sweep.isAlive()
+                  || (UncheckedIo.get(() -> Files.readString(said)).contains("run 2 of")
+                      && Files.exists(fabric)));
+    } finally {
+      sweep.destroy();
+    }
+
+    assertThat(sweep.waitFor()).as(Files.readString(said)).isEqualTo(143);
+    assertThat(said).content().contains("the finished runs are in", "interrupted: " + FABRIC);
+    assertThat(SweepTables.read(root.resolve("sweep/runs.csv")))
+        .isNotEmpty()
+        .allMatch(row -> "fine".equals(row.get("verdict")));
+    assertThat(fabric).doesNotExist();
   }
 
   @Test

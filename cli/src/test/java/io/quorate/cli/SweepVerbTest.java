@@ -165,6 +165,22 @@ final class SweepVerbTest {
     assertThat(out().resolve("latency.svg")).content().contains("Sequencer in switches");
   }
 
+  /** The sequencer's first member receives one message for each request. */
+  @Test
+  void aUsersProtocolTakesTheMembersCost() throws IOException, URISyntaxException {
+    Invocation call =
+        sweep(
+            POD
+                + " --set service.delivery=packets --set cost.host=0us --vary cost.member=100us,200us"
+                + " --workload kv:clients=32 --duration 100ms",
+            "--baseline=" + source(Sequencer.class));
+
+    assertThat(call.exitCode()).as(call.err()).isZero();
+    List<Map<String, String>> rows = table("points.csv");
+    assertThat(figure(rows.getFirst(), "answers-per-second")).isCloseTo(10_000, within(200.0));
+    assertThat(figure(rows.getLast(), "answers-per-second")).isCloseTo(5_000, within(100.0));
+  }
+
   @Test
   void aRunOfAUsersProtocolIsReplayed() throws URISyntaxException {
     Path run = temp.resolve("run");
