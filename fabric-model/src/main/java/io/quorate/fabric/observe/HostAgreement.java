@@ -8,6 +8,7 @@ import io.quorate.fabric.hosts.log.Restart;
 import io.quorate.fabric.hosts.log.RestartMark;
 import io.quorate.fabric.hosts.log.Ruling;
 import io.quorate.fabric.hosts.log.Stamps;
+import io.quorate.fabric.hosts.log.View;
 import io.quorate.fabric.hosts.site.Payloads;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.server.DuplicateRequestCache;
@@ -103,6 +104,9 @@ public final class HostAgreement implements Observer {
     RestartMark mark = RestartMark.decode(delivery.value().bytes());
     if (mark != null) {
       follow(mark, delivery.slot());
+      return;
+    }
+    if (View.isProposal(delivery.value().bytes())) {
       return;
     }
     Ruling ruling = Ruling.decode(delivery.value().bytes());

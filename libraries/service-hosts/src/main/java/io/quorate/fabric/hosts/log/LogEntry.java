@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param packet a whole UDP packet from its IPv4 header on, a {@link RequestPiece}, a {@link
  *     Ruling}, or nothing
  * @param clock null unless the log began with a tick
+ * @param view the view after this entry; null if all hosts vote, and did so before
  */
 @SuppressWarnings({"ArrayRecordComponent", "EnumOrdinal"}) // Never compared; kinds are only added.
 public record LogEntry(
@@ -28,12 +29,12 @@ public record LogEntry(
     long number,
     long original,
     byte[] packet,
-    @Nullable Clock clock) {
-
+    @Nullable Clock clock,
+    @Nullable View view) {
   static final int HEADER_BYTES = 36;
   private static final int CLOCK_BYTES = 3 * Long.BYTES;
   public static final int BYTES_MAX =
-      HEADER_BYTES + 0xffff + CLOCK_BYTES + 1 + Long.BYTES + Restart.BYTES;
+      HEADER_BYTES + 0xffff + CLOCK_BYTES + 1 + Long.BYTES + Restart.BYTES + View.BYTES;
 
   /** Beside the kind, the flag for a clock behind the packet. */
   private static final int HAS_CLOCK = 0x80;
@@ -49,6 +50,9 @@ public record LogEntry(
 
   private static final int HAS_RESTART = 0x10;
   private static final int FLAGS = HAS_CLOCK | HAS_REVISION | HAS_BASE | HAS_RESTART;
+
+  /** The flag for a view behind the packet. Release 0.7.0 refuses an entry that has it. */
+  private static final int HAS_VIEW = 0x08;
 
   private static final int CHECKED_FROM = 2 * Integer.BYTES;
 
@@ -141,6 +145,22 @@ public record LogEntry(
     }
   }
 
+  /** An entry on which all hosts vote. */
+  public LogEntry(
+      Position position,
+      boolean isLast,
+      Kind kind,
+      long number,
+      long original,
+      byte[] packet,
+      @Nullable Clock clock) {
+    this(position, isLast, kind, number, original, packet, clock, null);
+  }
+
+  LogEntry withView(View next) {
+    return new LogEntry(position, isLast, kind, number, original, packet, clock, next);
+  }
+
   /** An entry without a clock. */
   public LogEntry(
       Position position, boolean isLast, Kind kind, long number, long original, byte[] packet) {
@@ -184,7 +204,10 @@ public record LogEntry(
   }
 
   public int length() {
-    return HEADER_BYTES + packet.length + clockBytes(clockFlags());
+    return HEADER_BYTES
+        + packet.length
+        + (view == null ? 0 : View.BYTES)
+        + clockBytes(clockFlags());
   }
 
   private int clockFlags() {
@@ -207,8 +230,12 @@ public record LogEntry(
   public byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(length());
     out.putInt(length()).putInt(0).putLong(position.slot()).putShort((short) position.index());
-    out.put((byte) (isLast ? 1 : 0)).put((byte) (kind.ordinal() | clockFlags()));
+    out.put((byte) (isLast ? 1 : 0));
+    out.put((byte) (kind.ordinal() | clockFlags() | (view == null ? 0 : HAS_VIEW)));
     out.putLong(number).putLong(original).put(packet);
+    if (view != null) {
+      view.put(out);
+    }
     if (clock != null) {
       clock.put(out);
     }
@@ -234,17 +261,19 @@ public record LogEntry(
     boolean isLast = in.get() != 0;
     int flagged = Byte.toUnsignedInt(in.get());
     int flags = flagged < HAS_CLOCK ? 0 : flagged & FLAGS;
-    int kind = flagged - flags;
+    int kind = (flagged - flags) & ~HAS_VIEW;
+    int viewBytes = (flagged & HAS_VIEW) == 0 ? 0 : View.BYTES;
     long number = in.getLong();
     long original = in.getLong();
-    if (kind >= Kind.values().length || in.remaining() < clockBytes(flags)) {
+    if (kind >= Kind.values().length || in.remaining() < viewBytes + clockBytes(flags)) {
       return null;
     }
-    byte[] packet = new byte[in.remaining() - clockBytes(flags)];
+    byte[] packet = new byte[in.remaining() - viewBytes - clockBytes(flags)];
     in.get(packet);
+    View view = viewBytes == 0 ? null : View.get(in);
     Clock clock = flags == 0 ? null : Clock.get(in, flags);
     LogEntry entry =
-        new LogEntry(position, isLast, Kind.values()[kind], number, original, packet, clock);
+        new LogEntry(position, isLast, Kind.values()[kind], number, original, packet, clock, view);
     return entry.length() == length && entry.isSound() ? entry : null;
   }
 

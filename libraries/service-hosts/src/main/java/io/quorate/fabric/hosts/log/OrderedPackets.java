@@ -33,8 +33,10 @@ public final class OrderedPackets {
 
   public final PacketLog log;
   public final Rulings rulings;
+  public final Views views = new Views();
   public final FileSync sync;
   public final Consents consents;
+  private final KeptEntries viewCopies;
   private final PacketLog ahead;
   private final HostSetup setup;
   private final HostOutput output;
@@ -78,6 +80,13 @@ public final class OrderedPackets {
     this.recent = new RecentRequests(log, setup);
     this.chosen = ahead.next();
     this.rulings = new Rulings(setup.files(), log);
+    this.viewCopies =
+        new KeptEntries(
+            setup.files(),
+            Views.PREFIX,
+            log,
+            (offset, entry) ->
+                views.add(offset, entry.view()) ? entry.withView(views.latest()) : null);
     this.sync = new FileSync(setup.files(), wake);
     this.consents = new Consents(setup.files(), sync);
     ahead.keepFrom(setup.upkeep().isOnDisk() ? 0 : Long.MAX_VALUE);
@@ -196,7 +205,8 @@ public final class OrderedPackets {
     boolean hasRoom = log.append(entry);
     if (hasRoom) {
       recent.remember(offset, entry);
-      rulings.add(entry);
+      rulings.copies.add(offset, entry);
+      viewCopies.add(offset, entry);
     }
     return hasRoom;
   }
@@ -204,11 +214,12 @@ public final class OrderedPackets {
   /** Replaces the damaged entry by another member's; false if the disk has no room. */
   public boolean repair(LogEntry entry) {
     boolean wasRecent = hasRecentDamage();
+    long offset = log.damagedAt();
     if (!log.overwriteDamage(entry)) {
       return false;
     }
     output.count(Count.ENTRY_REPAIRED);
-    rulings.add(entry);
+    rulings.copies.add(offset, entry);
     if (wasRecent && !hasRecentDamage()) {
       recent = new RecentRequests(log, setup);
     }
@@ -238,7 +249,7 @@ public final class OrderedPackets {
       securing.forEach(sync::then);
       securing.clear();
     }
-    if (rulings.flush()) {
+    if (rulings.copies.flush() && viewCopies.flush()) {
       log.syncFinishedFiles(sync);
     }
     sync.pump();

@@ -245,6 +245,11 @@ public final class PacketLog {
     return clock == null ? null : clock.restart();
   }
 
+  /** The view after the last entry, or any view of all hosts in its place. */
+  View view() {
+    return last == null || last.view() == null ? View.FIRST : last.view();
+  }
+
   /** The number of the last request or tick. */
   public long requests() {
     return last == null ? 0 : last.number();

@@ -16,9 +16,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a delivered value is: a request, a retry of one, a piece of one, a tick or a ruling.
- * The decision depends only on the last {@link #reachBytes} of the log, so every member makes the
- * same one, also after a restart.
+ * Decides what a delivered value is: a request, a retry of one, a piece of one, a tick, a ruling or
+ * a view. The decision depends only on the last {@link #reachBytes} of the log, so every member
+ * makes the same one, also after a restart.
  */
 final class RecentRequests {
 
@@ -71,6 +71,15 @@ final class RecentRequests {
    * @param dropped is told why a value that is not empty becomes nothing
    */
   LogEntry decide(LogEntry value, Consumer<Count> dropped) {
+    View before = log.view();
+    boolean isView = View.isProposal(value.packet());
+    View after = isView ? before.after(value.packet(), log.end()) : before;
+    LogEntry entry =
+        isView ? entry(value, Kind.NOTHING, 0, NOTHING, log.clock()) : classify(value, dropped);
+    return before.isAll() && after.isAll() ? entry : entry.withView(after);
+  }
+
+  private LogEntry classify(LogEntry value, Consumer<Count> dropped) {
     if (log.clock() != null && Ruling.decode(value.packet()) != null) {
       return entry(value, Kind.RULING, 0, value.packet(), log.clock());
     }

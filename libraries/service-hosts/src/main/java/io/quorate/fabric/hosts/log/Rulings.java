@@ -13,8 +13,7 @@ public final class Rulings {
 
   public static final String PREFIX = "rulings1-";
 
-  private final PacketLog copies;
-  private final ArrayDeque<LogEntry> unwritten = new ArrayDeque<>();
+  final KeptEntries copies;
   private final TreeMap<Long, Ruling> byStep = new TreeMap<>();
   private final ArrayDeque<Ruling> news = new ArrayDeque<>();
 
@@ -25,42 +24,19 @@ public final class Rulings {
   private long last;
 
   Rulings(HostFiles files, PacketLog log) {
-    NumberedFiles parts = new NumberedFiles(files, PREFIX);
-    long storedBytes = parts.list().stream().mapToLong(each -> files.size(parts.name(each))).sum();
-    this.copies = new PacketLog(files, PREFIX, Long.MAX_VALUE);
-    addAll(copies, 0);
-    unwritten.clear();
-    boolean isDamaged = copies.end() < storedBytes;
-    addAll(log, isDamaged ? 0 : log.synced());
+    this.copies = new KeptEntries(files, PREFIX, log, (_, entry) -> add(entry) ? entry : null);
     news.clear();
   }
 
-  private void addAll(PacketLog log, long from) {
-    log.scan(
-        from,
-        (_, entry) -> {
-          add(entry);
-          return true;
-        });
-  }
-
-  /** Takes each entry of the log. */
-  void add(LogEntry entry) {
+  /** True if the entry is the first ruling on its step. */
+  private boolean add(LogEntry entry) {
     Ruling ruling = entry.kind() == LogEntry.Kind.RULING ? Ruling.decode(entry.packet()) : null;
-    if (ruling != null && byStep.putIfAbsent(ruling.step(), ruling) == null) {
-      reach = Math.max(reach, ruling.copiesUpTo() - ruling.step());
-      last = Math.max(last, ruling.copiesUpTo());
-      news.add(ruling);
-      unwritten.add(entry);
+    if (ruling == null || byStep.putIfAbsent(ruling.step(), ruling) != null) {
+      return false;
     }
-  }
-
-  /** False while the disk has no room for a ruling. */
-  boolean flush() {
-    while (!unwritten.isEmpty() && copies.append(unwritten.element())) {
-      unwritten.remove();
-    }
-    return unwritten.isEmpty() && copies.flush();
+    reach = Math.max(reach, ruling.copiesUpTo() - ruling.step());
+    last = Math.max(last, ruling.copiesUpTo());
+    return news.add(ruling);
   }
 
   /** Null if the log has no ruling on the step. */
