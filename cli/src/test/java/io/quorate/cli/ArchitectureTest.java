@@ -99,10 +99,11 @@ final class ArchitectureTest {
     "site, log driver step",
     "votes, site log driver step",
     "states, site log driver step",
-    "feed, states votes site log driver step",
-    "packetfeed, feed states votes site log driver step",
-    "stepfeed, feed states votes site log driver step",
-    "supervision, stepfeed feed states votes site log driver step"
+    "views, votes site log driver step",
+    "feed, views states votes site log driver step",
+    "packetfeed, feed views states votes site log driver step",
+    "stepfeed, feed views states votes site log driver step",
+    "supervision, stepfeed feed views states votes site log driver step"
   })
   void aLayerOfTheHostsKnowsOnlyThoseBelowIt(String name, String below) {
     String hosts = "io.quorate.fabric.hosts.";

@@ -41,12 +41,6 @@ public interface HostSide {
   default void reached(long slot, boolean hasSkipped) {}
 
   /**
-   * Reports that this switch's replica has caught up to a slot by fetching from another member. The
-   * requests in the fetched slots may have been ordered long ago.
-   */
-  default void fetchedBelow(long slot) {}
-
-  /**
    * False while the replica must ignore a snapshot, because the packet log lacks slots below this
    * one.
    */

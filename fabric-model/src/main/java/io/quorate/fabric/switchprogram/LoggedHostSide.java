@@ -110,14 +110,6 @@ final class LoggedHostSide implements HostSide, HostOutput {
   @Override
   public void reached(long slot, boolean hasSkipped) {
     hosts.reached(slot);
-    if (hasSkipped) {
-      hosts.fetchedBelow(slot);
-    }
-  }
-
-  @Override
-  public void fetchedBelow(long slot) {
-    hosts.fetchedBelow(slot);
   }
 
   @Override

@@ -152,22 +152,12 @@ public final class PaxosProcess implements MemberProgram {
           counters.count(Reason.NOT_A_CLIENTS);
         } else if (takesPart()) {
           host.received(envelope.sender(), envelope.message());
-          receive(envelope);
+          replica.receive(envelope, effects);
           carryOut(frame, envelope.message());
         }
       }
     }
     return Verdict.STOP;
-  }
-
-  private void receive(Envelope envelope) {
-    long before = replica.nextSlot();
-    replica.receive(envelope, effects);
-    if (delivery != null
-        && envelope.message() instanceof Message.Chosen
-        && replica.nextSlot() > before) {
-      delivery.fetchedBelow(replica.nextSlot());
-    }
   }
 
   /**

@@ -76,7 +76,8 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
             DISK_FULL,
             RENEWED,
             SAVED,
-            BACK ->
+            BACK,
+            VIEW ->
             false;
       };
     }

@@ -2,6 +2,7 @@ package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.hosts.site.Stance;
 import io.quorate.fabric.hosts.supervision.RestartStatus;
+import io.quorate.fabric.hosts.views.ViewStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param restart the progress of a restart of all servers from saved files; null from a member of
  *     release 0.6.0, which cannot restart servers from files
  * @param savesFail true if the last save of a local host has failed; null from release 0.6.0
+ * @param view the hosts that vote; null from release 0.7.0 and older ones
  */
 public record LogStatus(
     long bytes,
@@ -34,7 +36,8 @@ public record LogStatus(
     long haltStep,
     @Nullable Stance stance,
     @Nullable RestartStatus restart,
-    @Nullable Boolean savesFail) {
+    @Nullable Boolean savesFail,
+    @Nullable ViewStatus view) {
   /**
    * True while the log accepts no request, because all servers are restarting from a copy of one
    * server's data files.

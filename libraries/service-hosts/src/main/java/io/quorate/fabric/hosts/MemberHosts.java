@@ -6,20 +6,17 @@ import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.feed.FatalStepSearch;
 import io.quorate.fabric.hosts.feed.Feed;
-import io.quorate.fabric.hosts.feed.HostRegisters;
-import io.quorate.fabric.hosts.feed.MissedSlots;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.OrderedPackets;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.SnapshotGate;
-import io.quorate.fabric.hosts.log.Testimony;
 import io.quorate.fabric.hosts.packetfeed.PacketFeed;
 import io.quorate.fabric.hosts.site.Barrier;
+import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.LogRepair;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Note.Health;
-import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.site.UrgentProposal;
 import io.quorate.fabric.hosts.states.Retention;
@@ -35,7 +32,6 @@ import io.quorate.fabric.hosts.supervision.HostSupervisor;
 import io.quorate.fabric.hosts.supervision.ReplayWarnings;
 import io.quorate.fabric.hosts.supervision.Restarts;
 import io.quorate.fabric.hosts.supervision.StartingFiles;
-import io.quorate.fabric.hosts.votes.LocalVotes;
 import io.quorate.fabric.packet.Ipv4;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 final class MemberHosts {
 
   final OrderedPackets packets;
-  final MissedSlots missed;
+
   final SnapshotGate snapshots;
   final Restarts restarts;
   private final Site site;
@@ -56,12 +52,8 @@ final class MemberHosts {
   private final LogRepair repair;
   private final Shelf shelf;
   private final Retention retention;
-  private final ReplyDigests digests;
-  private final LocalVotes votes;
+  private final MemberVotes votes;
   private final List<HostSupervisor> local = new ArrayList<>();
-
-  /** By the index of a service host; null unless it is local. */
-  private final @Nullable HostSupervisor[] byIndex;
 
   /** These three are null unless the servers run under the log's clock. */
   private final @Nullable Ticker ticker;
@@ -80,20 +72,19 @@ final class MemberHosts {
     this.urgent = new UrgentProposal(site.output, site.patienceNs);
     this.warnings = new ReplayWarnings(site);
     this.packets = new OrderedPackets(site.setup, site.output, wake);
-    this.missed = new MissedSlots(site.patienceNs);
+
     this.snapshots = new SnapshotGate(packets);
     this.repair = new LogRepair(site, packets);
     this.shelf = Shelf.of(site, packets, wake);
     this.retention = new Retention(site, packets, shelf);
-    this.digests = new ReplyDigests(site, packets.log);
-    this.byIndex = new HostSupervisor[site.hosts.size()];
+
     HostSetup.Deterministic sources = site.setup.deterministic();
     this.ticker = sources == null ? null : new Ticker(site, urgent, sources, packets);
     int[] indexes =
-        IntStream.range(0, byIndex.length)
+        IntStream.range(0, site.hosts.size())
             .filter(index -> site.hosts.get(index).attachedTo().equals(site.switchName))
             .toArray();
-    this.votes = new LocalVotes(site, indexes, this::isVoting);
+    this.votes = new MemberVotes(site, packets, indexes, local);
     Signs signs = new Signs(site);
     StartingFiles starting = new StartingFiles(site, packets.log, shelf.files());
     for (int index : indexes) {
@@ -101,10 +92,16 @@ final class MemberHosts {
           new HostRegisters(site.output, firstRegister + index * HostRegisters.COUNT);
       FatalStepSearch fatalSearch = new FatalStepSearch(site, site.hosts.get(index));
       Feed.Parts parts =
-          new Feed.Parts(site, index, packets, registers, votes, digests, fatalSearch);
-      Feed feed = site.isStepped ? new StepFeed(parts, signs) : new PacketFeed(parts, missed);
-      byIndex[index] = new HostSupervisor(feed, warnings, shelf, starting, wake);
-      local.add(byIndex[index]);
+          new Feed.Parts(
+              site,
+              index,
+              packets,
+              registers,
+              votes.newSeat(index, registers),
+              votes.digests,
+              fatalSearch);
+      Feed feed = site.isStepped ? new StepFeed(parts, signs) : new PacketFeed(parts);
+      local.add(new HostSupervisor(feed, warnings, shelf, starting, wake));
     }
     this.restarts = new Restarts(site, packets, urgent, shelf, starting, local);
     List<HostRegisters> all = local.stream().map(each -> each.registers).toList();
@@ -117,22 +114,17 @@ final class MemberHosts {
                 urgent,
                 packets,
                 new FinishedSteps(packets.log, barrier, all),
-                digests,
+                votes.digests,
                 local);
   }
 
   void delivered(LogEntry.Position position, boolean isLast, byte[] value) {
-    missed.delivered(site.nowNs());
+
     packets.delivered(position, isLast, value);
     if (barrier != null) {
       barrier.delivered(position, value);
       urgent.delivered(value);
     }
-  }
-
-  private boolean isVoting(int index) {
-    HostSupervisor host = byIndex[index];
-    return host != null && host.isVoting();
   }
 
   void serve(boolean on) {
@@ -170,12 +162,10 @@ final class MemberHosts {
     if (!usesStates()) {
       shelf.states().deleteUnused();
     }
-    // Write the hashes of the hosts' replies to disk in the same pass that sends the replies. A
-    // crash of the switch then loses no hash that a later replay is checked against.
-    digests.keep();
+    dueNs = Math.min(dueNs, votes.pump(isServing));
     shelf.files().deleteUnused(doServersWork());
     retention.pump(!local.isEmpty(), isHeldUp());
-    dueNs = Math.min(dueNs, Math.min(copyStates(), votes.pump()));
+    dueNs = Math.min(dueNs, copyStates());
     return packets.sync.hasWork() ? site.nowNs() : dueNs;
   }
 
@@ -300,14 +290,6 @@ final class MemberHosts {
   boolean take(int node, Note note) {
     boolean isPeer = node >= 1 && node <= site.members && node != site.node;
     switch (note) {
-      case Note.Outvoted outvoted -> {
-        return take(outvoted, false);
-      }
-      case Note.Doubted(Note.Outvoted verdict) -> {
-        return take(verdict, true);
-      }
-      case Note.Settled settled -> digests.add(settled.number(), Testimony.of(settled.digest()));
-      case Note.VotesWanted wanted -> voteAgain(wanted);
       case Note.EndWanted wanted -> {
         return nameEnd(wanted);
       }
@@ -325,13 +307,8 @@ final class MemberHosts {
       case Note.TurnWanted wanted when isPeer -> shelf.turns().answer(node, wanted, health());
       case Note.Turn turn when isPeer -> shelf.turns().take(node, turn);
       case Note.Trouble trouble when isPeer && fatal != null -> fatal.reports.take(node, trouble);
-      case Note.DigestsWanted wanted when isPeer -> digests.serve(node, wanted);
-      case Note.DigestsPart part when isPeer -> {
-        digests.add(part);
-        local.forEach(each -> each.feed.range.received(node, part));
-      }
       default -> {
-        return false;
+        return votes.take(node, note);
       }
     }
     return true;
@@ -349,40 +326,6 @@ final class MemberHosts {
             site.output.toEdge(
                 client, socket, 0, new Note.End(wanted.question(), packets.log.end()).encode()));
     return true;
-  }
-
-  private void voteAgain(Note.VotesWanted wanted) {
-    for (HostSupervisor each : local) {
-      if (each.feed instanceof StepFeed steps && each.isVoting()) {
-        steps.votes.again(steps.voter(), wanted.request(), wanted.socket());
-      }
-    }
-  }
-
-  /**
-   * Handles a report from a client's switch that a host's reply was outvoted. Returns false if the
-   * host belongs to another member. If the report is only a doubt, and the user lets the reply
-   * differ between hosts, the client's switch is told so instead.
-   */
-  private boolean take(Note.Outvoted verdict, boolean isUnsure) {
-    HostSupervisor host = byIndex[verdict.voter().host()];
-    Request request = requestAt(verdict.request());
-    if (isUnsure && request != null && site.mayDiffer(request)) {
-      votes.exempt(request);
-    } else if (host != null) {
-      host.outvoted(
-          verdict,
-          request == null ? "a request that has left the log" : request.describe(),
-          isUnsure);
-    }
-    return host != null;
-  }
-
-  private @Nullable Request requestAt(long offset) {
-    LogEntry entry = packets.log.peek(offset);
-    return entry == null || !(entry.isStep() || entry.kind() == LogEntry.Kind.RETRY)
-        ? null
-        : Request.of(offset, entry);
   }
 
   void doubt() {
@@ -433,7 +376,8 @@ final class MemberHosts {
         step == null ? 0 : step.number(),
         halted == null || fatal == null ? null : fatal.stanceOn(halted),
         restarts.status(),
-        local.stream().anyMatch(HostSupervisor::hasFailedToSave));
+        local.stream().anyMatch(HostSupervisor::hasFailedToSave),
+        votes.status());
   }
 
   private static @Nullable Request haltedAt(HostSupervisor host) {
@@ -473,6 +417,7 @@ final class MemberHosts {
 
   void distrust() {
     local.forEach(HostSupervisor::distrust);
+    votes.distrust();
     if (fatal != null) {
       fatal.finished.distrust();
     }

@@ -8,7 +8,6 @@ import io.quorate.fabric.hosts.driver.HostOutput;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.driver.RestartOrder;
-import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.log.Consents;
 import io.quorate.fabric.hosts.log.DigestFiles;
 import io.quorate.fabric.hosts.log.LogEntry;
@@ -16,6 +15,8 @@ import io.quorate.fabric.hosts.log.NumberedFiles;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.Rulings;
+import io.quorate.fabric.hosts.log.Views;
+import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
@@ -97,6 +98,7 @@ public final class ServiceHosts {
     log.dropFrom(slot);
     new PacketLog(files, PacketLog.AHEAD, HostSetup.LOG_BYTES_DEFAULT).dropFrom(slot);
     new PacketLog(files, Rulings.PREFIX, Long.MAX_VALUE).dropFrom(slot);
+    new PacketLog(files, Views.PREFIX, Long.MAX_VALUE).dropFrom(slot);
     NumberedFiles consents = new NumberedFiles(files, Consents.PREFIX);
     consents.list().forEach(consents::delete);
     SavedStates.dropAfter(files, log.end());
@@ -144,16 +146,6 @@ public final class ServiceHosts {
     if (member != null) {
       member.delivered(new LogEntry.Position(slot, index), isLast, value);
       wake();
-    }
-  }
-
-  /**
-   * Records that the Paxos replica has fetched the slots below {@code slot} from another member.
-   * Other hosts may have answered the requests in those slots long ago.
-   */
-  public void fetchedBelow(long slot) {
-    if (member != null) {
-      member.missed.fetchedBelow(slot, site.nowNs());
     }
   }
 
@@ -286,10 +278,10 @@ public final class ServiceHosts {
     StreamEdge streams = votes.streams;
     DatagramGathering datagrams = votes.datagrams;
     switch (note) {
-      case Note.Withdrawn withdrawn -> votes.take(withdrawn);
+      case Note.Retired _ -> {}
       case Note.Unproven unproven -> votes.take(unproven);
       case Note.Exempt exempt -> votes.take(exempt);
-      case Note.Paused paused -> votes.take(paused);
+
       case Note.End end -> votes.mark.take(end);
       case Note.Skipped(long connection) -> {
         if (isOwnClient && streams != null) {

@@ -297,8 +297,8 @@ class ComebackTest {
     rack.node("S1").act(hosts -> hosts.resync("h1"));
     assertAllInStep();
 
-    rack.node("S2").isOff = rack.node("S3").isOff = true;
-
+    rack.node("S2").isOff = true;
+    rack.stall("h3");
     assertThat(rack.ask("zzget")).containsExactly("zz=3");
   }
 

@@ -62,20 +62,22 @@ class DisputedRepliesTest {
     rack.runUntil(() -> rack.status("h1").state() == State.KEPT_OUT);
   }
 
-  @ParameterizedTest
-  @CsvSource({"true,IN_STEP", "false,KEPT_OUT"})
-  void afterATieOnlyTheClientsReplyPasses(boolean repeatsIt, State end) {
-    rack.node("S3").isOff = true;
+  @Test
+  void aTieWaitsForTheThirdHost() {
+    rack.stall("h3");
     answers.put("h1", "refused");
-    boolean wasStored = rack.ask("put").getFirst().equals("stored");
-    answers.put("h2", wasStored == repeatsIt ? "stored" : "refused");
+    assertThat(rack.ask("put")).isEmpty();
 
-    assertThat(replayOn(rack, "h2")).isEqualTo(end);
+    rack.server("h3").stall(false);
+    rack.run(333);
+
+    assertThat(rack.replies).containsExactly("stored");
+    assertThat(rack.events(Kind.CONTRADICTED)).singleElement().asString().startsWith("h1 answered");
   }
 
   @Test
   void aReplyThatDiffersOnEveryHostKeepsNobodyOut() {
-    rack.losesNote = Note.Settled.class::isInstance;
+
     Stream.of("h1", "h2", "h3").forEach(host -> answers.put(host, "pid of " + host));
     rack.ask("stats");
     answers.put("h1", "a new pid");

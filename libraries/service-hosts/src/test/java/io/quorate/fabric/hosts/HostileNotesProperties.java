@@ -10,8 +10,9 @@ import io.quorate.fabric.hosts.log.RequestPiece;
 import io.quorate.fabric.hosts.log.RestartMark;
 import io.quorate.fabric.hosts.log.Ruling;
 import io.quorate.fabric.hosts.log.Stamps;
-import io.quorate.fabric.hosts.log.Testimony;
+import io.quorate.fabric.hosts.log.View;
 import io.quorate.fabric.hosts.site.Difference;
+import io.quorate.fabric.hosts.site.HostReport;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Payloads;
 import io.quorate.fabric.hosts.site.Stance;
@@ -48,9 +49,9 @@ class HostileNotesProperties {
 
   private static final List<byte[]> SAMPLES =
       List.of(
-          new Note.Vote(0, 0, false, false, 0, 3, 0, List.of(VOTER), new byte[3]).encode(),
-          new Note.Vote(0, 1, true, false, 0, 9, 3, List.of(VOTER), new byte[3]).encode(),
-          new Note.Vote(0, 0, false, true, 0, 17, 0, List.of(VOTER), new byte[17]).encode(),
+          new Note.Vote(0, 0, false, false, false, 0, 3, 0, List.of(VOTER), new byte[3]).encode(),
+          new Note.Vote(0, 1, true, true, false, 0, 9, 3, List.of(VOTER), new byte[3]).encode(),
+          new Note.Vote(0, 0, false, false, true, 0, 17, 0, List.of(VOTER), new byte[17]).encode(),
           new Note.VotesWanted(0, 1).encode(),
           Stamps.tick(1),
           Stamps.firstTick(new LogEntry.Clock(1, SEED, Revision.FIRST)),
@@ -66,23 +67,30 @@ class HostileNotesProperties {
                   1,
                   new StepReport.Datagram(1, 2, 3, 4, new byte[3]))
               .encode(),
-          new Note.Withdrawn(VOTER).encode(),
+          new Note.Retired().encode(),
           OUTVOTED.encode(),
-          new Note.Doubted(OUTVOTED).encode(),
+          new Note.Overdue(0, 1, true).encode(),
           new Note.Exempt(0).encode(),
           new Note.Unproven(VOTER, 0, new byte[3]).encode(),
           new Note.RefeedFails().encode(),
           new Note.KeepsFiles().encode(),
-          new Note.Settled(1, new ReplyDigest(ReplyDigest.Source.EDGE, 1, 2, 3, 4, true)).encode(),
-          new Note.DigestsWanted(1, 9, true).encode(),
-          new Note.DigestsPart(1, true, new byte[2 * Testimony.BYTES]).encode(),
-          new Note.DigestsPart(1, false, new byte[2 * ReplyDigest.BYTES]).encode(),
+          new Note.Settled(1).encode(),
+          new Note.DigestsWanted(1, 9, 1, 3).encode(),
+          new Note.Digests(
+                  new HostReport(VOTER, 90, 80, 70, 60, 1, true, true, true),
+                  1,
+                  3,
+                  new byte[2 * ReplyDigest.BYTES])
+              .encode(),
+          new Note.DigestsPart(1, new byte[2 * ReplyDigest.BYTES]).encode(),
+          View.FIRST.proposal(View.SEAL, 0),
+          new View(0, 0, View.SEAL).proposal(1, 0),
           new Note.LogWanted(0).encode(),
           new Note.LogPart(0, true, true, ENTRY).encode(),
           new Note.StateWanted(0, 0, 0, 0, false).encode(),
           new Note.TurnWanted(1, 0).encode(),
           new Note.Turn(1, Note.Health.FINE).encode(),
-          new Note.Paused(new Note.Voter(0, 0)).encode(),
+          new Note.ReadsViews(true).encode(),
           new Note.Trouble(1, 1, 3, 2, 0, 2, Stance.CONSENTS).encode(),
           new Note.Skipped(1).encode(),
           new Note.MayJoin().encode(),

@@ -137,7 +137,7 @@ class ProofTest {
     rack.run(5_000);
 
     assertThat(rack.status("h1").state()).isEqualTo(State.KEPT_OUT);
-    assertThat(rack.server("h1").starts).as("an original is left alone").isOne();
+    assertThat(rack.events(Kind.CONTRADICTED)).singleElement().asString().startsWith("h1 answered");
   }
 
   @Test
@@ -161,7 +161,7 @@ class ProofTest {
 
     rack.node("S1").act(hosts -> assertThat(hosts.trust("h2")).isFalse());
     rack.node("S1").act(hosts -> assertThat(hosts.trust("h1")).isTrue());
-    rack.node("S2").isOff = rack.node("S3").isOff = true;
+    rack.stall("h2", "h3");
     rack.run(500);
 
     assertThat(rack.status("h1").hasAll()).isTrue();
@@ -192,7 +192,7 @@ class ProofTest {
   }
 
   @Test
-  void hostsThatWereFedAgainDoNotOutvoteTheOneThatHasAWriteWithoutAReply() {
+  void anOriginalThatRestartedHostsOutvoteKeepsItsWriteWithoutAReply() {
     writeAndExpire("signed quiet");
     restartAndWait("h1");
     restartAndWait("h2");
@@ -204,9 +204,9 @@ class ProofTest {
     }
     rack.run(15_000);
 
-    assertThat(rack.replies).isNotEmpty().containsOnly("=1");
     assertThat(rack.server("h3").starts).isOne();
-    assertThat(rack.status("h1").state()).isEqualTo(State.KEPT_OUT);
+    assertThat(rack.server("h3").handle("get")).containsExactly("=1");
+    assertThat(rack.status("h3").state()).isEqualTo(State.KEPT_OUT);
   }
 
   @Test

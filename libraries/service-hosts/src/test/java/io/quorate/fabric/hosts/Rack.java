@@ -8,7 +8,9 @@ import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.HostFiles;
 import io.quorate.fabric.hosts.driver.HostKeeper;
+import io.quorate.fabric.hosts.driver.HostKeeper.Look;
 import io.quorate.fabric.hosts.driver.HostOutput;
+import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.driver.MemoryFiles;
 import io.quorate.fabric.hosts.driver.RequestId;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -109,6 +112,10 @@ final class Rack {
 
   LongSupplier noteDelayNs = () -> 0;
   Predicate<Note> losesNote = _ -> false;
+
+  /** Whether the notes from one switch to another are lost. */
+  BiPredicate<String, String> isCut = (_, _) -> false;
+
   long lookDelayNs;
 
   /** The time from taking a look to its answer. */
@@ -232,6 +239,11 @@ final class Rack {
     }
   }
 
+  /** Pauses the servers of these hosts. */
+  void stall(String... hosts) {
+    Stream.of(hosts).forEach(each -> server(each).stall(true));
+  }
+
   /** Orders a request from the client's port 4000. */
   void send(String request) {
     send(4_000, request);
@@ -275,7 +287,7 @@ final class Rack {
 
   void order(byte[] value) {
     long at = slot++;
-    nodes.values().forEach(node -> node.act(hosts -> hosts.delivered(at, 0, true, value)));
+    nodes.values().forEach(node -> node.deliver(hosts -> hosts.delivered(at, 0, true, value)));
   }
 
   /** Sends a request, and returns all that the client gets within a third of a second. */
@@ -308,6 +320,8 @@ final class Rack {
     final MemoryFiles files = new MemoryFiles();
     private final String name;
     private final long[] registers = new long[ServiceHosts.registers(3)];
+    private final List<Consumer<ServiceHosts>> undelivered = new ArrayList<>();
+    private boolean lags;
     private int busySteps;
     private long timerNs = Long.MAX_VALUE;
     ServiceHosts hosts;
@@ -356,6 +370,19 @@ final class Rack {
       timerNs = Long.MAX_VALUE;
       hosts = open();
       act(each -> each.reached(slot));
+    }
+
+    /** While on, its replica does not learn what is ordered. */
+    void lag(boolean on) {
+      lags = on;
+      while (!lags && !undelivered.isEmpty()) {
+        act(undelivered.removeFirst());
+      }
+    }
+
+    private void deliver(Consumer<ServiceHosts> delivery) {
+      undelivered.add(delivery);
+      lag(lags);
     }
 
     /** The names of its images, the newest last. */
@@ -429,7 +456,7 @@ final class Rack {
         throw new AssertionError("a note of " + note.length + " bytes fits no frame");
       }
       notes++;
-      if (losesNote.test(Note.decode(note, servers.size()))) {
+      if (isCut.test(name, to) || losesNote.test(Note.decode(note, servers.size()))) {
         return;
       }
       int from = fabric.group().node(name);

@@ -217,10 +217,11 @@ class RepliesTest {
     Rack rack = counters();
     rack.server("h3").stall(true);
 
-    assertThat(rack.ask("who")).hasSize(2);
+    assertThat(rack.ask("who")).isEmpty();
     assertThat(rack.events(Kind.SPLIT))
         .containsExactly(
-            "no majority answered request 1 of 10.0.0.1:4000 alike: h1 '=h1', h2 '=h2'");
+            "no majority answered request 1 of 10.0.0.1:4000 alike: h1 '=h1', h2 '=h2'; the"
+                + " client waits for another host, or for `quorate live resync` of the wrong one");
   }
 
   @Test

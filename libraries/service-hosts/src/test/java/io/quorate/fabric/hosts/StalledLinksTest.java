@@ -22,9 +22,10 @@ class StalledLinksTest {
   private final List<Server> all = Stream.of("h1", "h2", "h3").map(rack::server).toList();
 
   static IntStream seeds() {
+
     return IntStream.concat(
         IntStream.range(0, Integer.getInteger("seeds", 20)),
-        IntStream.of(164, 198, 701, 1_136, 1_150, 2_043));
+        IntStream.of(164, 198, 451, 701, 1_150, 2_043));
   }
 
   @ParameterizedTest
@@ -37,7 +38,7 @@ class StalledLinksTest {
 
   /** In these runs, the switches cannot tell from a host's first replies that the host is sound. */
   @ParameterizedTest
-  @ValueSource(ints = {451, 3_140, 3_619, 3_676})
+  @ValueSource(ints = {134, 480, 633, 1_136})
   void aHostInDoubtComesBackByAReplay(int seed) {
     play(seed);
 

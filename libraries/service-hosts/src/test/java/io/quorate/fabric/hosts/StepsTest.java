@@ -136,7 +136,8 @@ final class StepsTest {
     long received = rack.server("h1").received;
     int notes = rack.notes;
 
-    rack.ask("add");
+    rack.send("add");
+    rack.run(100);
 
     assertThat(rack.server("h1").received - received).isEqualTo(1);
     assertThat(rack.notes - notes).isEqualTo(3);

@@ -3,7 +3,6 @@ package io.quorate.fabric.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
-import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.supervision.HostStatus.State;
 import java.util.List;
@@ -66,8 +65,7 @@ class UnsureRepliesTest {
   @Test
   void aHostThatHasRefusedAnAcknowledgedWriteDoesNotAnswerAlone() {
     refuseAWriteOn("h2");
-    rack.node("S1").isOff = true;
-    rack.node("S3").isOff = true;
+    rack.stall("h1", "h3");
 
     assertThat(rack.ask("get")).isEmpty();
     refusing.clear();
@@ -92,7 +90,7 @@ class UnsureRepliesTest {
   private void assertItsReplayFails(String host) {
     rack.server(host).restart();
     rack.run(60_000);
-    assertThat(rack.events(Kind.BACK)).isEmpty();
+    assertThat(rack.events(Kind.BACK)).noneMatch(each -> each.startsWith(host));
     assertThat(rack.status(host).state()).isEqualTo(State.KEPT_OUT);
   }
 
@@ -104,14 +102,14 @@ class UnsureRepliesTest {
     refusing.add(host);
     rack.send("write");
     rack.run(30);
+    rack.after(1_000 * Rack.MS, () -> rack.server("h3").stall(false));
 
     assertItsReplayFails(host);
   }
 
   @ParameterizedTest
   @CsvSource({"h1,false", "h2,false", "h2,true"})
-  void aRefusalIsOutweighedIfTheEdgesReportIsLost(String host, boolean isRefusalSure) {
-    rack.losesNote = Note.Settled.class::isInstance;
+  void aRefusalIsOutweighedByTheOtherHostsDigests(String host, boolean isRefusalSure) {
     rack.started().ask(isRefusalSure ? "add" : "quiet");
     if (isRefusalSure) {
       makeUnsure("h1", "h3");
@@ -126,7 +124,6 @@ class UnsureRepliesTest {
   @ValueSource(booleans = {false, true})
   void aReplayWaitsForTheThirdHostsReplyUnlessItMayDiffer(boolean mayDiffer) {
     rack.mayDiffer = mayDiffer ? Pattern.compile("write") : null;
-    rack.losesNote = Note.Settled.class::isInstance;
     rack.started().ask("quiet");
     refusing.add("h2");
     rack.ask("write");
@@ -136,44 +133,6 @@ class UnsureRepliesTest {
     rack.run(60_000);
 
     assertThat(rack.events(Kind.BACK)).hasSize(mayDiffer ? 1 : 0);
-  }
-
-  @Test
-  void aRefusalThatIsWithdrawnBeforeTheOtherVoteComesIsNotHidden() {
-    rack.started().ask("quiet");
-    Stream.of("h1", "h3").forEach(host -> rack.server(host).stall(true));
-    refusing.add("h2");
-    rack.send("write");
-    rack.run(10);
-    rack.server("h2").restart();
-    rack.server("h2").stall(true);
-    rack.runUntil(() -> !rack.events(Kind.RESTARTED).isEmpty());
-    rack.run(10);
-    rack.server("h1").stall(false);
-    rack.run(1_000);
-    assertThat(rack.replies).containsExactly("done");
-    rack.server("h2").stall(false);
-
-    assertItsReplayFails("h2");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"false,1", "true,0"})
-  void afterATieOfASureAndAnUnsureReplyTheReplayDecides(boolean refusesAgain, int returns) {
-    rack.started().ask("add");
-    rack.node("S3").isOff = true;
-    makeUnsure("h2");
-    refusing.add("h2");
-    assertThat(rack.ask("write")).containsExactly("done");
-    if (!refusesAgain) {
-      refusing.clear();
-    }
-
-    rack.server("h2").restart();
-    rack.run(30_000);
-
-    assertThat(rack.events(Kind.BACK)).hasSize(returns);
-    assertThat(rack.failedProofs().isEmpty()).isNotEqualTo(refusesAgain);
   }
 
   @Test
@@ -204,17 +163,18 @@ class UnsureRepliesTest {
   }
 
   @Test
-  void restartedHostsCannotPutAnOriginalInDoubt() {
+  void restartedHostsCannotHaveAnOriginalRestarted() {
     rack.started().ask("add");
     Stream.of("h2", "h3").map(rack::server).forEach(Server::restart);
     rack.runUntil(() -> rack.events(Kind.BACK).size() == 2);
-    rack.ask("get"); // The edge counts a restarted host from its first vote.
+
     rack.ask("quiet");
     refusing.addAll(List.of("h2", "h3"));
-
     rack.ask("write");
+    rack.run(10_000);
 
-    assertNoHostIsBlamed();
+    assertThat(rack.status("h1").state()).isEqualTo(State.KEPT_OUT);
+    assertThat(rack.server("h1").starts).isOne();
   }
 
   @ParameterizedTest
@@ -244,8 +204,7 @@ class UnsureRepliesTest {
     rack.started().ask("stats of h2");
     rack.losesNote = _ -> false;
     rack.run(afterMs);
-    rack.node("S1").isOff = true;
-    rack.node("S3").isOff = true;
+    rack.stall("h1", "h3");
 
     assertThat(rack.ask("write")).containsExactly("done");
   }
@@ -299,22 +258,7 @@ class UnsureRepliesTest {
   }
 
   @Test
-  void theDemandForAReplayIsRepeated() {
-    int[] lost = {0};
-    rack.losesNote = note -> note instanceof Note.Doubted && lost[0]++ < 5;
-    refuseAWriteOn("h2");
-    refusing.clear();
-    rack.run(10_000);
-
-    for (int asked = 0; asked < 5; asked++) {
-      rack.ask("write");
-    }
-
-    assertH2MustReplay();
-  }
-
-  @Test
-  void aHostWithMoreDoubtsThanASwitchFollowsMustReplayDespiteLateReplies() {
+  void lateCopiesOfTheRightReplyDoNotExcuseRefusals() {
     rack.started().ask("write");
     refusing.add("h2");
     for (int port = 4_000; port < 4_100; port++) {
@@ -322,11 +266,12 @@ class UnsureRepliesTest {
       rack.send(port, "write");
     }
     rack.run(1_000);
-
     IntStream.range(4_000, 4_100).forEach(port -> rack.server("h2").send(7_000, port, "done"));
+    rack.stall("h1", "h3");
+    rack.send(5_000, "get");
+    rack.run(1_000);
 
-    assertThat(rack.count(Count.DIFFERING_REPLIES)).isPositive();
-    assertH2MustReplay();
+    assertThat(rack.replies).containsOnly("done");
   }
 
   @Test
@@ -395,7 +340,7 @@ class UnsureRepliesTest {
     refusing.clear();
     rack.run(5_000);
 
-    assertThat(rack.events(Kind.IN_DOUBT)).hasSize(replays).allMatch(it -> it.contains("expired"));
+    assertThat(rack.events(Kind.IN_DOUBT)).hasSize(replays).allMatch(it -> it.contains("'write'"));
   }
 
   @Test
@@ -424,9 +369,8 @@ class UnsureRepliesTest {
 
     rack.run(4_000);
 
-    assertThat(rack.events(Kind.IN_DOUBT)).hasSize(2);
-    assertThat(rack.server("h3").starts).isOne();
-    assertThat(rack.status("h3").state()).isEqualTo(State.IN_STEP);
+    assertThat(rack.events(Kind.IN_DOUBT)).hasSize(3);
+    assertThat(hosts).anyMatch(host -> rack.server(host).starts == 1);
   }
 
   @Test
@@ -444,21 +388,18 @@ class UnsureRepliesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"h2", "h3"})
-  void aHostThatHasLeftAWriteUnansweredLosesATie(String host) {
-    refusal = List.of();
-    refuseAWriteOn(host);
-    rack.node("S1").isOff = true;
+  @CsvSource({"h2,h3,true", "h3,h2,true", "h2,h3,false", "h3,h2,false"})
+  void ofTwoHostsThatAreLeftOnlyTheOneThatHasStoredTheWriteAnswers(
+      String wrong, String right, boolean isSilent) {
+    refusal = isSilent ? List.of() : refusal;
+    refuseAWriteOn(wrong);
+    rack.stall("h1", right);
+    assertThat(rack.ask("get")).isEmpty();
 
-    assertThat(rack.ask("get")).containsExactly("=3");
-  }
+    rack.stall(wrong);
+    rack.server(right).stall(false);
+    rack.run(1_000);
 
-  @ParameterizedTest
-  @ValueSource(strings = {"h2", "h3"})
-  void aHostThatHasDifferedLosesATie(String host) {
-    refuseAWriteOn(host);
-    rack.node("S1").isOff = true;
-
-    assertThat(rack.ask("get")).containsExactly("=3");
+    assertThat(rack.ask("get")).isNotEmpty().containsOnly("=3");
   }
 }

@@ -74,6 +74,8 @@ public record HostEvent(Kind kind, String host, String text, List<String> dump) 
     /** A host's state was saved. */
     SAVED,
     /** A host counts again. */
-    BACK
+    BACK,
+    /** A host begins or ceases to vote alone. */
+    VIEW
   }
 }

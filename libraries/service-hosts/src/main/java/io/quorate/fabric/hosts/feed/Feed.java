@@ -1,21 +1,21 @@
 package io.quorate.fabric.hosts.feed;
 
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.COUNTS_FROM;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.EPOCH;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ_NUMBER;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SENT_NUMBER;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ_NUMBER;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.SENT_NUMBER;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.log.OrderedPackets;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
-import io.quorate.fabric.hosts.votes.LocalVotes;
+import io.quorate.fabric.hosts.views.Seat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * it finds.
  *
  * <p>This base class has what deterministic mode and the ordinary mode share: the host's position
- * in the log, its port, and the range of requests whose replies are checked. The position survives
- * a restart of the switch. A server has never read more requests than it was sent: {@code READ <=
- * sent()} and {@code READ_NUMBER <= SENT_NUMBER}.
+ * in the log, its port, and the replies that a replay must give. The position survives a restart of
+ * the switch. A server has never read more requests than it was sent: {@code READ <= sent()} and
+ * {@code READ_NUMBER <= SENT_NUMBER}.
  */
 public abstract class Feed {
 
@@ -50,7 +50,7 @@ public abstract class Feed {
       int index,
       OrderedPackets packets,
       HostRegisters registers,
-      LocalVotes votes,
+      Seat seat,
       ReplyDigests digests,
       FatalStepSearch fatalSearch) {}
 
@@ -113,20 +113,20 @@ public abstract class Feed {
   public final HostRegisters registers;
   public final FatalStepSearch fatalSearch;
   public final HostPort port;
-  public final ProofRange range;
-  private final int index;
+  public final Demands demands;
+  public final Seat seat;
   private Runnable failureStore = () -> {};
 
   public Feed(Parts parts) {
     this.site = parts.site();
-    this.index = parts.index();
-    this.host = site.hosts.get(index);
+    this.host = site.hosts.get(parts.index());
+    this.seat = parts.seat();
     this.packets = parts.packets();
     this.log = packets.log;
     this.registers = parts.registers();
     this.fatalSearch = parts.fatalSearch();
     this.port = new HostPort(site, host);
-    this.range = new ProofRange(site, packets, parts.digests());
+    this.demands = new Demands(parts);
   }
 
   // ---------------------------------------------------------------- a server's life
@@ -171,11 +171,6 @@ public abstract class Feed {
    * @return true if it is fed again: others have served requests that it is to get
    */
   public abstract boolean begin(SavedStates.State state, HostKeeper.Look look);
-
-  /** True if other hosts may have served requests before this host's first server began. */
-  public final boolean startsLate() {
-    return log.requests() > 1; // In deterministic mode, a tick precedes every server.
-  }
 
   /** Goes on with a server that was left alone, and may have read all that it was sent. */
   public abstract void readmit(HostKeeper.Look look);
@@ -226,7 +221,7 @@ public abstract class Feed {
   // ---------------------------------------------------------------- its state
 
   public final Note.Voter voter() {
-    return new Note.Voter(index, (int) registers.get(EPOCH));
+    return seat.voter();
   }
 
   /** True if the reply to the entry at this offset votes. */
@@ -258,6 +253,11 @@ public abstract class Feed {
   /** The number of the last request that was sent. */
   public final long lastSent() {
     return registers.get(SENT_NUMBER);
+  }
+
+  /** All of the server's replies to the entries below this offset are recorded. */
+  public long settled() {
+    return registers.get(READ);
   }
 
   /** The offset of the next entry to send. */
@@ -301,7 +301,7 @@ public abstract class Feed {
 
   /** True if its replies vote, and it is not far behind. */
   public boolean isInStep() {
-    return hasCounted() && log.requests() - read() <= BEHIND_MAX;
+    return hasCounted() && log.requests() - read() <= BEHIND_MAX && seat.heldAt() < 0;
   }
 
   /**

@@ -28,7 +28,7 @@ public record ReplyDigest(
     boolean isGapless,
     boolean isMissed) {
 
-  /** Who says so. A later one overrules an earlier one. */
+  /** Who says so. Only releases up to 0.7.0 have stored the last three. */
   public enum Source {
     NOBODY,
     /** A host has sent a reply that may differ, or that may belong to another request. */
@@ -116,50 +116,23 @@ public record ReplyDigest(
     return source == Source.UNSURE_HOST && overlap == OVERLAP_UNKNOWN;
   }
 
+  /** True if both are the same reply, whoever says so. */
+  public boolean isSameReply(ReplyDigest other) {
+    return first == other.first && sum == other.sum && datagrams == other.datagrams;
+  }
+
   private boolean isDraftOf(ReplyDigest longer) {
     return isDraft() && datagrams < longer.datagrams;
   }
 
-  boolean overrulesHosts() {
-    return source.compareTo(Source.HOST) > 0;
-  }
-
-  /**
-   * True if two hosts have recorded different replies. Outside deterministic mode, a reply that may
-   * be a part of the other does not differ.
-   */
-  boolean contradicts(ReplyDigest other, boolean isDeterministic) {
-    return isTestimony(isDeterministic)
-        && other.isTestimony(isDeterministic)
-        && (first != other.first
-            || (sum != other.sum && (isDeterministic || datagrams == other.datagrams)));
-  }
-
-  /**
-   * True if this record counts as a host's word on the reply. In deterministic mode an unsure
-   * record does not count, because it is only a draft, or a reply that the user lets differ.
-   */
-  private boolean isTestimony(boolean isDeterministic) {
-    return source == Source.HOST
-        || (source == Source.UNSURE_HOST && !isDeterministic && hasReply());
-  }
-
   /** This reply, with the other digest's knowledge of when the hosts' replies came. */
-  ReplyDigest timedAs(ReplyDigest other) {
+  public ReplyDigest timedAs(ReplyDigest other) {
     return new ReplyDigest(
         source, first, sum, datagrams, other.overlap, other.isLate, isGapless, other.isMissed);
   }
 
-  /**
-   * Returns a copy of this reply hash, marked as a reply that not all hosts gave. {@code verdict}
-   * replaces the note of who vouches for the reply.
-   */
-  ReplyDigest disputed(Source verdict) {
-    return new ReplyDigest(verdict, first, sum, datagrams, overlap, isLate, isGapless, true);
-  }
-
   /** What the two say together. Hosts may have seen more or less of the same reply. */
-  ReplyDigest merged(ReplyDigest other) {
+  public ReplyDigest merged(ReplyDigest other) {
     if (source == Source.NOBODY || other.source == Source.NOBODY) {
       return source == Source.NOBODY ? other : this;
     }

@@ -1,31 +1,30 @@
 package io.quorate.fabric.hosts.packetfeed;
 
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.COUNTS_FROM;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ;
 
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.fabric.hosts.feed.Demands;
 import io.quorate.fabric.hosts.feed.Feed;
-import io.quorate.fabric.hosts.feed.FirstReplies;
-import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
-import io.quorate.fabric.hosts.log.Testimony;
-import io.quorate.fabric.hosts.site.Note;
-import io.quorate.fabric.hosts.site.ReplyDigests;
+import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Site;
-import io.quorate.fabric.hosts.votes.LocalVotes;
+import io.quorate.fabric.hosts.views.Seat;
 import io.quorate.fabric.hosts.votes.Reply;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
 
 /**
  * Holds one host's replies until they may go to the client's switch for the majority vote. A reply
- * waits until the server is known to have read all earlier requests, and their replies are
- * verified. A provisional hash of the reply is recorded when the reply is sent, and the final hash
- * after the next inspection of the server's socket.
+ * waits until the server is known to have read all earlier requests. A provisional hash of the
+ * reply is recorded when the reply is sent, and the final hash after the next inspection of the
+ * server's socket.
  *
  * <p>A server may restart at any moment, and then answers from an empty state. The vote cannot
  * protect clients if most hosts do that. So a reply also waits until a check made <em>after</em>
@@ -40,13 +39,11 @@ final class HeldReplies {
   private record Retry(long offset, LogEntry entry, long serial) {}
 
   private final Site site;
-  private final int host;
+  private final Demands demands;
   private final HostRegisters registers;
-  private final Proof proof;
+
   private final LostDatagrams losses;
-  private final LocalVotes votes;
-  private final ReplyDigests digests;
-  private final FirstReplies firstReplies;
+  private final Seat seat;
 
   /** Replies that have yet to vote, and those that have voted since the last look; oldest first. */
   private final ArrayDeque<Held> held = new ArrayDeque<>();
@@ -57,15 +54,22 @@ final class HeldReplies {
   /** The datagrams up to this serial number are known to come from the server that is fed. */
   private long verified;
 
-  HeldReplies(Feed.Parts parts, Proof proof, LostDatagrams losses) {
-    this.site = parts.site();
-    this.host = parts.index();
-    this.registers = parts.registers();
-    this.proof = proof;
+  HeldReplies(Feed feed, LostDatagrams losses) {
+    this.site = feed.site;
+    this.demands = feed.demands;
+    this.registers = feed.registers;
+
     this.losses = losses;
-    this.votes = parts.votes();
-    this.digests = parts.digests();
-    this.firstReplies = new FirstReplies(parts.packets().retryReachBytes());
+    this.seat = feed.seat;
+  }
+
+  /** The offset of the first entry whose reply is still held; otherwise the longest. */
+  long heldFrom() {
+    return LongStream.concat(
+            held.stream().mapToLong(each -> each.sent().request.offset()),
+            retries.stream().mapToLong(Retry::offset))
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   /** The datagrams and retries that have yet to vote. */
@@ -107,21 +111,18 @@ final class HeldReplies {
   }
 
   /** Lets the replies go that need wait no longer. */
-  void release(Note.Voter voter) {
+  void release() {
     if (held.isEmpty() || held.element().serial() > verified) {
       return;
     }
     for (int left = held.size(); left > 0; left--) {
       Held each = held.remove();
       long offset = each.sent().request.offset();
-      // Replies that do not vote need not wait for the proof.
-      if (each.serial() <= verified
-          && offset < registers.get(READ)
-          && (offset < registers.get(COUNTS_FROM) || !proof.isOpenAt(offset))) {
-        release(voter, each);
+      if (each.serial() <= verified && offset < registers.get(READ)) {
+        release(each);
         while (!retries.isEmpty() && retries.element().serial() <= each.serial()) {
           Retry retry = retries.remove();
-          answer(voter, retry.offset(), retry.entry());
+          answer(retry.offset(), retry.entry());
         }
       } else {
         held.add(each);
@@ -129,22 +130,21 @@ final class HeldReplies {
     }
   }
 
-  private void release(Note.Voter voter, Held each) {
+  private void release(Held each) {
     Reply reply = each.reply();
-    RequestId id = site.setup.requestId();
-    // A datagram that may be an earlier request's would be repeated with every retry of this one.
-    if (id != null
-        && (!each.sent().isUnsure
-            || id.hash(reply.payload()) == id.hash(reply.request().payload()))) {
-      firstReplies.add(reply);
-    }
-    if (reply.request().offset() < registers.get(COUNTS_FROM)) {
+    Request request = reply.request();
+    if (request.offset() < registers.get(COUNTS_FROM)) {
       site.output.count(Count.WITHHELD_REPLY);
-    } else {
+      if (each.sent().lacksDigest && demands.checks(request)) {
+        seat.replayed(request.number(), each.draft());
+      }
+      seat.add(reply);
+    } else if (seat.record(request.number(), each.draft())) {
       assert !registers.isReplaying() : "a host votes before the end of its replay";
-      digests.add(reply.request().number(), Testimony.of(each.draft(), host));
-      votes.add(voter, reply);
+      seat.add(reply);
       voted.add(each);
+    } else {
+      site.output.count(Count.WITHHELD_REPLY);
     }
   }
 
@@ -152,26 +152,33 @@ final class HeldReplies {
    * Answers the retry at this offset after the replies that are held. The feed goes on meanwhile,
    * so one look serves many retries.
    */
-  void repeat(Note.Voter voter, long offset, LogEntry retry) {
+  void repeat(long offset, LogEntry retry) {
     if (held.isEmpty()) {
-      answer(voter, offset, retry);
+      answer(offset, retry);
     } else {
       retries.add(new Retry(offset, retry, held.getLast().serial()));
     }
   }
 
   /** Votes with the first reply, or abstains if that reply is not known. */
-  private void answer(Note.Voter voter, long offset, LogEntry retry) {
-    List<Reply> first = firstReplies.to(retry.original());
+  private void answer(long offset, LogEntry retry) {
+    List<Reply> first = seat.replyTo(retry.original()).stream().filter(this::isRepeatable).toList();
     site.output.count(first.isEmpty() ? Count.RETRY_UNANSWERED : Count.RETRY_ANSWERED);
     if (first.isEmpty()) {
-      votes.abstain(voter, Request.of(offset, retry.number(), retry.packet()));
+      seat.abstain(Request.of(offset, retry.number(), retry.packet()));
     }
     for (Reply each : first) {
       Request again = Request.of(offset, each.request().number(), retry.packet());
-      votes.add(
-          voter, new Reply(again, each.datagram(), each.tos(), each.payload(), each.mayDiffer()));
+      seat.repeat(new Reply(again, each.datagram(), each.tos(), each.payload(), each.mayDiffer()));
     }
+  }
+
+  /** A datagram that may be an earlier request's would be repeated with every retry of this one. */
+  private boolean isRepeatable(Reply reply) {
+    RequestId id = Objects.requireNonNull(site.setup.requestId());
+    return !reply.mayDiffer()
+        || site.mayDiffer(reply.request())
+        || id.hash(reply.payload()) == id.hash(reply.request().payload());
   }
 
   /** Keeps the digests of the replies that were whole before this time. */
@@ -182,13 +189,13 @@ final class HeldReplies {
       SentRequest sent = each.sent();
       ReplyDigest whole =
           sent.digest(each.reply().mayDiffer(), losses.isLosslessSince(sent.sentNs));
-      digests.add(sent.request.number(), Testimony.of(whole, host));
+      var _ = seat.record(sent.request.number(), whole);
     }
   }
 
   /** Drops all replies, because the server's state is wrong. */
   void clear() {
-    firstReplies.clear();
+    seat.forget();
     // Record the hashes of the replies that were already forwarded. Clients may have received those
     // replies, so a later replay must repeat them.
     keepDigests(Long.MAX_VALUE);

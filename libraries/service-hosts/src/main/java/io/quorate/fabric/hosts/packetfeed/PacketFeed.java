@@ -1,23 +1,23 @@
 package io.quorate.fabric.hosts.packetfeed;
 
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.COUNTS_FROM;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.HAS_LONG_REPLIES;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ_NUMBER;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SENT;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SENT_NUMBER;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SOCKET;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.UNANSWERED;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.HAS_LONG_REPLIES;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ_NUMBER;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.SENT;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.SENT_NUMBER;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.SOCKET;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.UNANSWERED;
 
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.feed.Feed.Asked;
+import io.quorate.fabric.hosts.feed.Feed.Failure;
 import io.quorate.fabric.hosts.feed.HostPort;
-import io.quorate.fabric.hosts.feed.MissedSlots;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
-import io.quorate.fabric.hosts.log.Testimony;
 import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * it.
  *
  * <p>The server says nothing of what it has read or answers. {@link UnreadRequests} infers the
- * former, and the {@link ReplyMatcher} the latter. A host that is fed again, or has fallen behind,
- * must also pass a {@link Proof}.
+ * former, and the {@link ReplyMatcher} the latter. A host that replays the log must also pass a
+ * {@link Proof}.
  */
 public final class PacketFeed extends Feed {
 
@@ -43,9 +43,12 @@ public final class PacketFeed extends Feed {
   /** So many unsent requests are a backlog. */
   private static final int BACKLOG = 4;
 
+  /** After a restart of the switch, replies to so many earlier requests may still come. */
+  private static final int LATE_REQUESTS = 256;
+
   private final LostDatagrams losses = new LostDatagrams();
   private final ReplyDigests digests;
-  private final MissedSlots missed;
+
   private final Proof proof;
   private final HeldReplies held;
   private final ReplyMatcher matcher;
@@ -74,16 +77,16 @@ public final class PacketFeed extends Feed {
   private boolean isBlocked;
   private long readAtLook;
 
-  public PacketFeed(Parts parts, MissedSlots missed) {
+  public PacketFeed(Parts parts) {
     super(parts);
-    this.missed = missed;
+
     this.digests = parts.digests();
-    this.proof = new Proof(site, range, registers, losses);
+    this.proof = new Proof(this, losses);
     this.matcher = new ReplyMatcher(site, registers);
     this.unread = new UnreadRequests(site, host, registers);
     this.drain = new LinkDrain(site, new Probes(site, host, registers), port);
     this.replayEnd = new ReplayEnd(this, unread, proof, matcher, losses);
-    this.held = new HeldReplies(parts, proof, losses);
+    this.held = new HeldReplies(this, losses);
     this.answeredAt = registers.get(READ);
     this.answered = registers.get(READ_NUMBER);
   }
@@ -111,12 +114,20 @@ public final class PacketFeed extends Feed {
     // The rest of a long reply may wait in the host too, although its request counts as answered.
     if (registers.get(UNANSWERED) != Long.MAX_VALUE || registers.get(HAS_LONG_REPLIES) != 0) {
       matcher.expectUnknownReplies();
-      digests.markUnknownAsMissed(voter().host(), read());
+      for (long number = Math.max(1, read() - LATE_REQUESTS); number <= read(); number++) {
+        markIfMissed(number);
+      }
     }
-    range.fallBehind();
     advance();
     doubt();
     return true;
+  }
+
+  /** Records that the server's reply to this request, if any, may be taken for a later one's. */
+  private void markIfMissed(long number) {
+    if (!digests.of(number, voter().host()).hasReply()) {
+      var _ = seat.record(number, ReplyDigest.MISSED);
+    }
   }
 
   @Override
@@ -134,12 +145,7 @@ public final class PacketFeed extends Feed {
       matcher.expectUnknownReplies();
     }
     unseenAtBegin = losses.total();
-    if (!isFirst || startsLate()) {
-      range.fallBehind();
-    }
-    if (!isFirst) {
-      range.beginReplay();
-    }
+
     registers.setReplaying(!isFirst);
     return registers.get(COUNTS_FROM) > 0;
   }
@@ -210,6 +216,12 @@ public final class PacketFeed extends Feed {
   }
 
   @Override
+  public long settled() {
+    return Math.min(
+        Math.min(super.settled(), held.heldFrom()), Math.min(matcher.openFrom(), proof.openFrom()));
+  }
+
+  @Override
   public long confirmedRead() {
     return held.hasUnverified() ? readAtLook : read();
   }
@@ -225,7 +237,7 @@ public final class PacketFeed extends Feed {
         && !unread.mayHaveCopy()
         && !port.isFull()
         && !held.hasUnverified()
-        && !proof.isOpenAt(Long.MAX_VALUE);
+        && !proof.isOpen();
   }
 
   @Override
@@ -257,7 +269,7 @@ public final class PacketFeed extends Feed {
 
   /** True if a replay must not send this request while the server has another one to read. */
   private boolean goesAlone(long offset, long number) {
-    return !counts(offset) && range.isSlowAt(number);
+    return !counts(offset) && demands.isSlowAt(number);
   }
 
   @Override
@@ -279,7 +291,10 @@ public final class PacketFeed extends Feed {
       LogEntry entry = waiting != null && waitingAt == offset ? waiting : log.writtenAt(offset);
       isBlocked = false;
       if (entry == null) {
-        range.reachedEnd();
+
+        return Long.MAX_VALUE;
+      }
+      if (counts(offset) && !seat.mayGet(offset)) {
         return Long.MAX_VALUE;
       }
       long untilNs =
@@ -305,17 +320,14 @@ public final class PacketFeed extends Feed {
   /** Returns the present time if the request has left, and otherwise when to try again. */
   private long send(long offset, LogEntry entry, long nowNs) {
     Request request = Request.of(offset, entry.number(), entry.packet());
-    range.lag();
-    if (missed.contains(entry.position().slot()) && !range.covers(entry.number())) {
-      range.fallBehind();
-    }
+
     if (!port.isFull()) {
       boolean isFull =
           held.size() >= BEHIND_MAX
               || (goesAlone(offset, request.number()) && !unread.isEmpty())
               || !unread.hasRoomFor(request);
       long untilNs = isFull ? Long.MAX_VALUE : matcher.holdsBackUntil(request);
-      untilNs = untilNs > nowNs ? untilNs : proof.allowsNs(request, !counts(offset));
+      untilNs = untilNs > nowNs || counts(offset) ? untilNs : proof.allowsNs(request);
       if (untilNs > nowNs) {
         return untilNs;
       }
@@ -326,7 +338,10 @@ public final class PacketFeed extends Feed {
       registers.set(SENT_NUMBER, entry.number() - 1);
       return nowNs + HostPort.RETRY_NS;
     }
-    proof.sent(expect(request, false));
+    SentRequest sent = expect(request, false);
+    if (!counts(offset)) {
+      proof.sent(sent);
+    }
     return nowNs;
   }
 
@@ -335,7 +350,7 @@ public final class PacketFeed extends Feed {
     sent.isInherited = isInherited;
     SentRequest rival = matcher.rival(request);
     if (rival != null && rival.datagrams == 0) {
-      digests.add(rival.request.number(), Testimony.of(ReplyDigest.MISSED));
+      markIfMissed(rival.request.number());
     }
     unread.add(sent);
     matcher.add(sent);
@@ -348,12 +363,12 @@ public final class PacketFeed extends Feed {
     }
     Request request = Request.of(offset, retry.number(), retry.packet());
     // It waits for the requests before it, so that the client gets its replies in order.
-    boolean isNext = unread.isEmpty() && held.size() < (proof.isOpenAt(offset) ? 1 : BEHIND_MAX);
+    boolean isNext = unread.isEmpty() && held.size() < BEHIND_MAX;
     long doneNs = isNext ? matcher.closesNs(request, retry.original()) : Long.MAX_VALUE;
     if (doneNs > nowNs) {
       return doneNs;
     }
-    held.repeat(voter(), offset, retry);
+    held.repeat(offset, retry);
     return nowNs;
   }
 
@@ -403,7 +418,9 @@ public final class PacketFeed extends Feed {
     }
     answeredAt = Math.max(answeredAt, sent.request.offset());
     answered = Math.max(answered, sent.request.number());
-    proof.replied(sent, payload);
+    if (registers.isReplaying() || proof.isOpen()) {
+      proof.replied(sent, payload);
+    }
     held.add(sent, tos, payload, datagrams());
     advance();
   }
@@ -412,7 +429,7 @@ public final class PacketFeed extends Feed {
   public void checkSender() {
     if (held.hasUnverified() && site.setup.keeper().stillRuns(host, registers.get(SOCKET))) {
       held.verify(datagrams());
-      held.release(voter());
+      held.release();
     }
   }
 
@@ -425,14 +442,12 @@ public final class PacketFeed extends Feed {
     } else {
       readUpTo(first.request.offset(), first.request.number() - 1);
     }
-    held.release(voter());
+    held.release();
   }
 
   @Override
   public boolean hasCounted() {
-    return super.hasCounted()
-        && !registers.isReplaying()
-        && !proof.isOpenAt(registers.get(COUNTS_FROM) - 1);
+    return super.hasCounted() && !registers.isReplaying();
   }
 
   @Override

@@ -3,7 +3,7 @@ package io.quorate.fabric.hosts.packetfeed;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.hosts.driver.HostKeeper;
-import io.quorate.fabric.hosts.feed.HostRegisters;
+import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.packet.Icmp;
 

@@ -1,18 +1,18 @@
 package io.quorate.fabric.hosts.packetfeed;
 
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.COUNTS_FROM;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.HAS_LONG_REPLIES;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SENT_NUMBER;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.HAS_LONG_REPLIES;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.SENT_NUMBER;
 
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.feed.Demands;
 import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.feed.Feed.Failure;
-import io.quorate.fabric.hosts.feed.HostRegisters;
-import io.quorate.fabric.hosts.feed.ProofRange;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.views.Seat;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that a host which is sent old requests repeats every reply that clients got for them. Two
  * requests are in flight together only if they overlapped when the clients sent them.
  *
- * <p>In a replay, every missing reply is a failure, whatever the cause. A host that has merely
- * fallen behind is also checked, but is not blamed for a reply that its link loses.
+ * <p>Every missing reply is a failure, whatever the cause.
  */
 final class Proof {
   private static final int EXPECTED_MAX = 1 << 10;
@@ -37,12 +36,6 @@ final class Proof {
 
     /** When the switch sent the latest request that could trigger the expected reply. */
     long causedNs;
-
-    /**
-     * True if the expected reply is presumed lost on the link, so its absence is no failure. That
-     * is allowed for a host that merely lags, and never in a replay.
-     */
-    boolean isLost;
 
     /** A datagram from the server that the error message quotes if the replayed reply is wrong. */
     byte @Nullable [] suspect;
@@ -68,33 +61,27 @@ final class Proof {
   }
 
   private final Site site;
-  private final ProofRange range;
+  private final Demands demands;
+  private final Seat seat;
   private final HostRegisters registers;
   private final LostDatagrams losses;
-  private final SentDatagrams datagrams;
+  private final SentDatagrams datagrams = new SentDatagrams();
 
   /** Oldest first. */
   private final ArrayDeque<Expected> expected = new ArrayDeque<>();
 
-  /**
-   * True from the loss of one of the host's datagrams until the host's next datagram arrives. In
-   * that time, the switch checks without the usual delay whether a missing reply was lost.
-   */
-  private boolean isLosing;
-
-  Proof(Site site, ProofRange range, HostRegisters registers, LostDatagrams losses) {
-    this.site = site;
-    this.range = range;
-    this.registers = registers;
+  Proof(Feed feed, LostDatagrams losses) {
+    this.site = feed.site;
+    this.demands = feed.demands;
+    this.seat = feed.seat;
+    this.registers = feed.registers;
     this.losses = losses;
-    this.datagrams = new SentDatagrams(range);
   }
 
   void forget() {
     expected.clear();
     datagrams.clear();
-    isLosing = false;
-    range.forget();
+    demands.forget();
   }
 
   /** The requests from this offset on were lost, and will be sent again. */
@@ -103,13 +90,12 @@ final class Proof {
   }
 
   /**
-   * Returns the present time if this request may be sent, and otherwise when to ask again, unless a
-   * reply or a look comes first.
+   * Returns the present time if this request may be replayed, and otherwise when to ask again,
+   * unless a reply or a look comes first.
    */
-  long allowsNs(Request request, boolean isWithheld) {
+  long allowsNs(Request request) {
     long number = request.number();
-    range.extendFor(number, isWithheld);
-    boolean isSlow = isWithheld && range.isSlowAt(number);
+    boolean isSlow = demands.isSlowAt(number);
     for (Expected each : expected) {
       boolean setsPace = isSlow || !each.digest.isLate() || each.digest.overlap() == 0;
       if (each.sent.isAwaited && setsPace && !each.overlaps(number)) {
@@ -119,9 +105,7 @@ final class Proof {
         return each.sent.sentNs + site.patienceNs;
       }
     }
-    return expected.size() == EXPECTED_MAX
-        ? Long.MAX_VALUE
-        : range.knownNs(number, isWithheld, isWithheld && site.mayDiffer(request));
+    return expected.size() == EXPECTED_MAX ? Long.MAX_VALUE : demands.knownNs(request);
   }
 
   void sent(SentRequest sent) {
@@ -132,8 +116,7 @@ final class Proof {
     for (Expected each : expected) {
       each.causedNs = each.overlaps(number) ? sent.sentNs : each.causedNs;
     }
-    ReplyDigest digest = range.agreed(number);
-    sent.isInProof = range.covers(number);
+    ReplyDigest digest = demands.of(sent.request);
     sent.lacksDigest = digest.datagrams() == 0;
     if (!sent.lacksDigest) {
       expected.add(new Expected(sent, digest));
@@ -146,7 +129,6 @@ final class Proof {
    * sent} is the request that the datagram seems to answer.
    */
   void replied(SentRequest sent, byte[] datagram) {
-    isLosing = false;
     int hash = ReplyDigest.hash(datagram);
     datagrams.add(sent, hash, registers.get(SENT_NUMBER), oldestOpen());
     for (Iterator<Expected> all = expected.iterator(); all.hasNext(); ) {
@@ -161,17 +143,22 @@ final class Proof {
     }
   }
 
+  /** The offset of the first request whose reply is still to be checked; otherwise the longest. */
+  long openFrom() {
+    return expected.isEmpty() ? Long.MAX_VALUE : expected.element().sent.request.offset();
+  }
+
   private long oldestOpen() {
     return expected.isEmpty() ? Long.MAX_VALUE : expected.element().sent.request.number();
   }
 
   private boolean tryToFind(Expected reply) {
-    ReplyDigest tied = range.tied(reply.sent.request.number());
+    boolean isChecked = demands.checks(reply.sent.request);
     boolean isFound =
-        isChecked(reply)
-            ? datagrams.take(reply.sent, reply.digest, oldestOpen())
-                || (tied.hasReply() && datagrams.take(reply.sent, tied, oldestOpen()))
-            : !reply.isShort();
+        isChecked ? datagrams.take(reply.sent, reply.digest, oldestOpen()) : !reply.isShort();
+    if (isFound && isChecked) {
+      seat.replayed(reply.sent.request.number(), reply.digest);
+    }
     reply.sent.isAwaited &= !isFound;
     // In a replay, an earlier request may have had the same reply as this request, and that reply
     // may have passed the check. This request's own reply is then still on its way. So the request
@@ -180,16 +167,9 @@ final class Proof {
     return isFound;
   }
 
-  private boolean isChecked(Expected reply) {
-    // Check that a replay must still repeat this reply. Since the request was sent, the client's
-    // switch may have reported that the hosts' original replies had no majority.
-    boolean stillHolds = range.agreed(reply.sent.request.number()).hasReply();
-    return reply.digest.hasReply() && stillHolds && range.checks(reply.sent.request);
-  }
-
-  /** True while the reply to this request, or to an earlier one, is still to be checked. */
-  boolean isOpenAt(long offset) {
-    return !expected.isEmpty() && expected.element().sent.request.offset() <= offset;
+  /** True while a reply is still to be checked. */
+  boolean isOpen() {
+    return !expected.isEmpty();
   }
 
   /** When to inspect the host, because a missing reply holds up further requests. */
@@ -211,8 +191,7 @@ final class Proof {
       Expected reply = all.next();
       SentRequest sent = reply.sent;
       long waitedNs = askedNs - sent.activeNs;
-      if (sent.request.offset() >= registers.get(READ)
-          || (waitedNs < Feed.SUSPECT_NS && !isLosing)) {
+      if (sent.request.offset() >= registers.get(READ) || waitedNs < Feed.SUSPECT_NS) {
         continue;
       }
       if (tryToFind(reply)) {
@@ -223,23 +202,16 @@ final class Proof {
         // The server has sent fewer datagrams than were recorded for this request, but the missing
         // ones may belong to an earlier request. So do not hold up later requests for them, unless
         // an earlier replay has failed here.
-        sent.isAwaited &= range.isSlowAt(sent.request.number());
+        sent.isAwaited &= demands.isSlowAt(sent.request.number());
       }
-      boolean isWrong = isChecked(reply) && isContradicted(reply);
-      boolean isReplayed = sent.request.offset() < registers.get(COUNTS_FROM);
-      if (!isReplayed && !isWrong && !reply.isLost && losses.recent() > 0) {
-        losses.writeOff(1);
-        reply.isLost = true;
-        isLosing = true;
-        sent.isAwaited = false;
-      }
+
       if (waitedNs < site.patienceNs) {
         continue;
       }
-      if (isWrong) {
+      if (demands.checks(sent.request) && isContradicted(reply)) {
         return new Failure(Failure.Kind.WRONG, sent.request, reply.suspect);
       }
-      if (reply.isLost || !isChecked(reply)) {
+      if (!demands.checks(sent.request)) {
         site.output.count(Count.UNCHECKED_REPLY);
         sent.isAwaited = false;
         all.remove();
@@ -255,8 +227,7 @@ final class Proof {
    * datagram can explain the difference.
    */
   private boolean isContradicted(Expected reply) {
-    boolean mayLackPart =
-        registers.get(HAS_LONG_REPLIES) != 0 && (reply.isLost || losses.recent() > 0);
+    boolean mayLackPart = registers.get(HAS_LONG_REPLIES) != 0 && losses.recent() > 0;
     return reply.digest.isBinding() && !reply.sent.isUnsure && !reply.isShort() && !mayLackPart;
   }
 
@@ -265,12 +236,12 @@ final class Proof {
    * each time that the host fails a replay.
    */
   private long waitNs(Expected reply) {
-    boolean isRepeated = range.isSlowAt(reply.sent.request.number());
+    boolean isRepeated = demands.isSlowAt(reply.sent.request.number());
     boolean isAnswered = !reply.isShort() && !reply.sent.followsSilence();
     long longestNs =
         site.lateNs * (isRepeated && reply.digest.isLate() && reply.isShort() ? SLOW_WAITS : 1);
     return losses.recent() > 0 || (isAnswered && !isRepeated)
-        ? Math.min(longestNs, (2L + range.failures()) * site.patienceNs)
+        ? Math.min(longestNs, (2L + demands.failures()) * site.patienceNs)
         : longestNs;
   }
 

@@ -1,12 +1,10 @@
 package io.quorate.fabric.hosts.packetfeed;
 
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.COUNTS_FROM;
 
 import io.quorate.fabric.hosts.feed.Feed;
 
 /**
- * Holds new requests back until a replaying server has repeated all recorded replies. The replay
- * grows if other hosts turn out to have answered further requests.
+ * Holds new requests back until a replaying server has repeated all recorded replies.
  *
  * <p>A replayed request that has had no reply may still get a late one. Without request ids, that
  * reply would be taken for the reply to a new request. So new requests also wait until no such
@@ -20,17 +18,10 @@ record ReplayEnd(
    * replayed reply is still due. Returns the time at which the entry may be sent to the host.
    */
   long tryToPass(long offset) {
-    if (!feed.registers.isReplaying()) {
+    if (!feed.registers.isReplaying() || !feed.counts(offset)) {
       return Long.MIN_VALUE;
     }
-    long knownNs = feed.range.replayKnownNs();
-    if (feed.counts(offset) && feed.range.replaysAfter(feed.lastSent())) {
-      feed.registers.set(COUNTS_FROM, offset + 1);
-    }
-    if (!feed.counts(offset)) {
-      return Long.MIN_VALUE;
-    }
-    long untilNs = knownNs > feed.site.nowNs() ? knownNs : dueNs();
+    long untilNs = dueNs();
     feed.registers.setReplaying(untilNs > feed.site.nowNs());
     return untilNs;
   }
@@ -40,7 +31,7 @@ record ReplayEnd(
    * replayed request, or a reply has yet to be checked.
    */
   long dueNs() {
-    if (!unread.isEmpty() || proof.isOpenAt(Long.MAX_VALUE)) {
+    if (!unread.isEmpty() || proof.isOpen()) {
       return Long.MAX_VALUE;
     }
     return feed.site.setup.requestId() == null && matcher.hasMoreSilences(losses.recent())

@@ -1,11 +1,11 @@
 package io.quorate.fabric.hosts.packetfeed;
 
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.HAS_LONG_REPLIES;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.REPLIES;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.HAS_LONG_REPLIES;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.REPLIES;
 
 import io.quorate.fabric.hosts.driver.RequestId;
-import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Site;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>All hosts must find the same request. So a request {@linkplain #holdsBackUntil waits} until
  * any earlier request that it could be confused with is answered, or was read and got no reply.
  * After an unanswered request, a datagram may be a late reply, so its match is marked as
- * {@linkplain SentRequest#isUnsure uncertain}. The client's switch then blames the host for a
- * differing datagram only if no late reply can explain the difference.
+ * {@linkplain SentRequest#isUnsure uncertain}. The audit then blames the host for a differing
+ * datagram only if no late reply can explain the difference.
  */
 final class ReplyMatcher {
 
@@ -241,6 +241,18 @@ final class ReplyMatcher {
       }
     }
     return expectsUnknownReplies() || (!overdue.isEmpty() && isDue(overdue.getLast()));
+  }
+
+  /**
+   * The offset of the first request whose reply may still begin or go on; otherwise the longest.
+   */
+  long openFrom() {
+    boolean mayGoOn = registers.get(HAS_LONG_REPLIES) != 0;
+    return Stream.concat(overdue.stream(), recent.stream())
+        .filter(each -> isDue(each) || (mayGoOn && site.nowNs() - each.activeNs < site.patienceNs))
+        .mapToLong(each -> each.request.offset())
+        .findFirst()
+        .orElse(Long.MAX_VALUE);
   }
 
   /** True if more than so many requests without a digest are read, and may still get a reply. */

@@ -1,6 +1,5 @@
 package io.quorate.fabric.hosts.packetfeed;
 
-import io.quorate.fabric.hosts.feed.ProofRange;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,22 +42,19 @@ final class SentDatagrams {
     /** The request whose recorded reply this datagram has already matched, or 0. */
     long usedBy;
 
+    /** True if that reply may have been recorded again for a later request. */
+    boolean isShared;
+
     Datagram(int hash, long after) {
       this.hash = hash;
       this.after = after;
     }
   }
 
-  private final ProofRange range;
-
   /** The server's latest datagrams for each client socket, oldest first. */
   private final LinkedHashMap<Long, List<Datagram>> bySocket = new LinkedHashMap<>();
 
   private int combinationsLeft;
-
-  SentDatagrams(ProofRange range) {
-    this.range = range;
-  }
 
   void clear() {
     bySocket.clear();
@@ -67,7 +63,7 @@ final class SentDatagrams {
   void add(SentRequest sent, int hash, long lastSent, long oldestOpen) {
     Datagram datagram = new Datagram(hash, lastSent);
     datagram.beginsReply = sent.datagrams == 1;
-    datagram.usedBy = sent.isInProof ? 0 : sent.request.number();
+
     List<Datagram> all = bySocket.computeIfAbsent(sent.request.socket(), _ -> new ArrayList<>());
     all.add(datagram);
     while (all.size() > SPARE_PER_SOCKET_MAX && all.getFirst().after < oldestOpen) {
@@ -94,12 +90,15 @@ final class SentDatagrams {
     for (Datagram each : all) {
       boolean isInPlace =
           each.after >= number || !digest.isBinding() || (!each.beginsReply && sent.datagrams > 0);
-      if (isInPlace && isFree(each, number, mayShare)) {
+      if (isInPlace && (each.usedBy == 0 || (each.usedBy < number && mayShare && each.isShared))) {
         usable.add(each);
       }
     }
     List<Datagram> reply = find(usable, sent, digest);
-    reply.forEach(each -> each.usedBy = isShared(each) ? each.usedBy : number);
+    for (Datagram each : reply) {
+      each.usedBy = each.isShared ? each.usedBy : number;
+      each.isShared |= digest.isMissed();
+    }
 
     if (!reply.isEmpty() && !digest.isMissed()) {
       // Drop the datagrams that have matched the recorded reply, so that they match no other. If
@@ -113,17 +112,6 @@ final class SentDatagrams {
                       && each.hash != digest.first()));
     }
     return !reply.isEmpty();
-  }
-
-  private boolean isFree(Datagram datagram, long number, boolean mayShare) {
-    long user = datagram.usedBy;
-    return user == 0
-        || (user < number && ((mayShare && isShared(datagram)) || !range.agreed(user).hasReply()));
-  }
-
-  private boolean isShared(Datagram datagram) {
-    ReplyDigest user = range.agreed(datagram.usedBy);
-    return user.isMissed() && user.hasReply();
   }
 
   /** Finds the server's datagrams that make up a recorded reply; empty if there are none. */

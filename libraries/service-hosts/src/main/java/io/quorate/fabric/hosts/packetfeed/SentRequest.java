@@ -31,9 +31,6 @@ final class SentRequest {
   /** True once the server has repeated the whole recorded reply to this request. */
   boolean isComplete;
 
-  /** True if this is an old request, whose reply is compared with the recorded reply. */
-  boolean isInProof;
-
   /** True if the {@link Proof} has no digest for it. */
   boolean lacksDigest;
 

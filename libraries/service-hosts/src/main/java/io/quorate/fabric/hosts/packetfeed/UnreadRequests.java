@@ -1,14 +1,14 @@
 package io.quorate.fabric.hosts.packetfeed;
 
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ_NUMBER;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SENT_NUMBER;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SURPLUS;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ_NUMBER;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.SENT_NUMBER;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.SURPLUS;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.feed.Feed;
-import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Site;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,5 @@
 package io.quorate.fabric.hosts.site;
 
-import io.quorate.fabric.hosts.log.ReplyDigest;
-import io.quorate.fabric.hosts.log.Testimony;
 import io.quorate.fabric.hosts.step.JoinedDatagrams;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
@@ -50,6 +48,7 @@ public sealed interface Note {
    * @param datagram the datagram's index within the reply, or {@link #NO_REPLY}
    * @param mayDiffer true if the user lets this reply differ between hosts, or if the datagram may
    *     answer another request
+   * @param isAlone true if the request's view has only this voter
    * @param isOfStep true if the payload is in deterministic mode's format, {@code Outgoing}
    * @param from the position of {@code bytes} within the whole payload of {@code length} bytes
    */
@@ -57,6 +56,7 @@ public sealed interface Note {
       long request,
       int datagram,
       boolean mayDiffer,
+      boolean isAlone,
       boolean isOfStep,
       int tos,
       int length,
@@ -68,15 +68,27 @@ public sealed interface Note {
     /** The voters do not know the first reply to a retry. */
     public static final int NO_REPLY = 0xffff;
 
-    /** The flag for {@code mayDiffer}, beside the index. */
+    /** The flags beside the index. */
     private static final int MAY_DIFFER = 0x4000;
+
+    private static final int ALONE = 0x8000;
   }
 
   /** To every member: send the edge of this client's socket the votes on a step, if any. */
   record VotesWanted(long request, long socket) implements Note {}
 
-  /** To every edge: the host's state is wrong, and so may its last votes be. */
-  record Withdrawn(Voter voter) implements Note {}
+  /**
+   * To every member: too few hosts have come to this request within a reply timeout.
+   *
+   * @param isRepeated true if that is no single lost reply
+   */
+  record Overdue(long request, long socket, boolean isRepeated) implements Note {}
+
+  /** To every other member: the sender can read views, and perhaps knows that all members can. */
+  record ReadsViews(boolean doAll) implements Note {}
+
+  /** One of the notes of release 0.7.0 that views have made needless. */
+  record Retired() implements Note {}
 
   /**
    * To the host's switch: it has contradicted the agreed reply to the request at this offset.
@@ -86,12 +98,6 @@ public sealed interface Note {
   record Outvoted(
       Voter voter, long request, boolean mayRestart, boolean isMajority, Difference replies)
       implements Note {}
-
-  /**
-   * Tells a host's switch that the host was outvoted on a reply that might be allowed to differ
-   * between hosts. That switch acts on the message unless the user has allowed the difference.
-   */
-  record Doubted(Outvoted verdict) implements Note {}
 
   /**
    * Tells a client's switch that the user lets the replies to the request at this offset differ. A
@@ -108,26 +114,24 @@ public sealed interface Note {
   /** To every member, repeatedly: a server that is kept out has read its predecessor's file. */
   record KeepsFiles() implements Note {}
 
-  /**
-   * From a client's switch to every Paxos member: the digest of the reply that was chosen for this
-   * request. Sent if the hosts' replies differed, or if only a few hosts answered.
-   */
-  record Settled(long number, ReplyDigest digest) implements Note {}
+  /** From an edge of release 0.7.0 or older, which may have passed on one host's reply. */
+  record Settled(long number) implements Note {}
 
   /**
-   * Asks another member for the hashes of its recorded replies to a range of requests.
+   * Asks a member for one host's report, and for its digests of a range of requests.
    *
-   * @param hasHosts true to also get which hosts gave each reply, in a format that release 0.6.0
-   *     cannot read
+   * @param host -1 from a member of release 0.7.0 or older
+   * @param requests the number of the last request in the asker's log
    */
-  record DigestsWanted(long from, long below, boolean hasHosts) implements Note {}
+  record DigestsWanted(long from, long below, int host, long requests) implements Note {}
 
-  /** Carries the reply digests that another switch has asked for, from request {@code from} on. */
-  record DigestsPart(long from, boolean hasHosts, byte[] bytes) implements Note {
-    int count() {
-      return bytes.length / (hasHosts ? Testimony.BYTES : ReplyDigest.BYTES);
-    }
+  /** The answer. A member sends itself no digests, since it has them. */
+  record Digests(HostReport report, long from, long below, byte[] bytes) implements Note {
+    static final int HEADER_BYTES = 1 + VOTER_BYTES + HostReport.BYTES + 2 * Long.BYTES;
   }
+
+  /** The answer between releases up to 0.7.0 and later ones, with one digest for all hosts. */
+  record DigestsPart(long from, byte[] bytes) implements Note {}
 
   /** To a member: send your log from this offset on. */
   record LogWanted(long from) implements Note {}
@@ -180,9 +184,6 @@ public sealed interface Note {
   /** Tells a member that wants to pause a host how healthy the sender's own hosts are. */
   record Turn(long round, Health health) implements Note {}
 
-  /** To every edge: the host is paused for an image, so do not wait for its votes. */
-  record Paused(Voter voter) implements Note {}
-
   /**
    * A member sends this report to all other members, repeatedly, while a server crashes or hangs at
    * a step (a request or clock tick). The members use the reports to agree on skipping that step.
@@ -217,23 +218,36 @@ public sealed interface Note {
     ByteBuffer out =
         switch (this) {
           case Vote vote -> encode(vote);
-          case Withdrawn(Voter voter) -> put(begin(2, 0), voter);
-          case Outvoted outvoted -> encode(8, outvoted);
-          case Doubted(Outvoted verdict) -> encode(29, verdict);
+          case Retired _ -> begin(2, 0);
+          case Overdue(long request, long socket, boolean isRepeated) ->
+              begin(32, 0).putLong(request).putLong(socket).put(flag(isRepeated));
+          case ReadsViews(boolean doAll) -> begin(33, 0).put(flag(doAll));
+          case Outvoted outvoted -> encode(outvoted);
           case Exempt(long request) -> begin(30, 0).putLong(request);
           case Unproven(Voter voter, long request, byte[] bytes) ->
               put(begin(9, bytes.length), voter).putLong(request).put(bytes);
           case RefeedFails _ -> begin(10, 0);
-          case Settled(long number, ReplyDigest digest) -> digest.put(begin(11, 0).putLong(number));
-          case DigestsWanted(long from, long below, boolean hasHosts) ->
-              begin(12, 0).putLong(from).putLong(below).put(flag(hasHosts));
-          case DigestsPart(long from, boolean hasHosts, byte[] bytes) ->
-              begin(hasHosts ? 26 : 13, bytes.length).putLong(from).put(bytes);
+          case Settled(long number) -> begin(11, 0).putLong(number);
+          case DigestsWanted(long from, long below, int host, long requests) ->
+              begin(12, 0)
+                  .putLong(from)
+                  .putLong(below)
+                  .put(flag(false))
+                  .putShort((short) host)
+                  .putLong(requests);
+          case Digests(HostReport report, long from, long below, byte[] bytes) ->
+              report
+                  .put(put(begin(31, HostReport.BYTES + bytes.length), report.voter()))
+                  .putLong(from)
+                  .putLong(below)
+                  .put(bytes);
+          case DigestsPart(long from, byte[] bytes) ->
+              begin(13, bytes.length).putLong(from).put(bytes);
           case VotesWanted(long request, long socket) ->
               begin(15, 0).putLong(request).putLong(socket);
           case TurnWanted(long round, long newest) -> begin(16, 0).putLong(round).putLong(newest);
           case Turn turn -> begin(17, 0).putLong(turn.round()).put((byte) turn.health().ordinal());
-          case Paused(Voter voter) -> put(begin(18, 0), voter);
+
           case Trouble trouble -> encode(trouble);
           case Skipped(long connection) -> begin(20, 0).putLong(connection);
           case MayJoin _ -> begin(23, 0);
@@ -269,7 +283,10 @@ public sealed interface Note {
   private static ByteBuffer encode(Vote vote) {
     ByteBuffer out =
         begin(vote.isOfStep() ? 14 : 1, VOTER_BYTES * vote.voters().size() + vote.bytes().length);
-    int datagram = vote.datagram() | (vote.mayDiffer() ? Vote.MAY_DIFFER : 0);
+    int datagram =
+        vote.datagram()
+            | (vote.mayDiffer() ? Vote.MAY_DIFFER : 0)
+            | (vote.isAlone() ? Vote.ALONE : 0);
     out.putLong(vote.request()).putShort((short) datagram).put((byte) vote.tos());
     out.putShort((short) vote.length()).putShort((short) vote.from());
     out.put((byte) vote.voters().size());
@@ -277,9 +294,9 @@ public sealed interface Note {
     return out.put(vote.bytes());
   }
 
-  private static ByteBuffer encode(int kind, Outvoted note) {
+  private static ByteBuffer encode(Outvoted note) {
     Difference replies = note.replies();
-    ByteBuffer out = put(begin(kind, replies.own().length + replies.other().length), note.voter());
+    ByteBuffer out = put(begin(8, replies.own().length + replies.other().length), note.voter());
     out.putLong(note.request()).put(flag(note.mayRestart())).put(flag(note.isMajority()));
     out.putShort((short) replies.from()).putShort((short) replies.ownLength());
     out.putShort((short) replies.otherLength()).put((byte) replies.own().length);
@@ -316,7 +333,7 @@ public sealed interface Note {
     try {
       return switch (in.get()) {
         case 1 -> vote(in, hosts, false);
-        case 2 -> new Withdrawn(voter(in, hosts));
+        case 2, 18, 29 -> new Retired();
         case 4 -> new LogWanted(offset(in));
         case 5 -> new LogPart(offset(in), in.get() != 0, in.get() != 0, rest(in));
         case 6 -> stateWanted(in);
@@ -325,14 +342,14 @@ public sealed interface Note {
         case 8 -> outvoted(in, hosts);
         case 9 -> new Unproven(voter(in, hosts), offset(in), rest(in));
         case 10 -> new RefeedFails();
-        case 11 -> new Settled(offset(in), ReplyDigest.get(in));
-        case 12 -> new DigestsWanted(offset(in), offset(in), in.hasRemaining() && in.get() != 0);
-        case 13 -> new DigestsPart(offset(in), false, rest(in));
+        case 11 -> new Settled(offset(in));
+        case 12 -> digestsWanted(in, hosts);
+        case 13 -> new DigestsPart(offset(in), rest(in));
         case 14 -> vote(in, hosts, true);
         case 15 -> new VotesWanted(offset(in), offset(in));
         case 16 -> new TurnWanted(in.getLong(), offset(in));
         case 17 -> new Turn(in.getLong(), constant(in, Health.values()));
-        case 18 -> new Paused(voter(in, hosts));
+
         case 19 ->
             new Trouble(
                 in.getChar(),
@@ -348,11 +365,15 @@ public sealed interface Note {
         case 23 -> new MayJoin();
         case 24 -> split(in);
         case 25 -> new KeepsFiles();
-        case 26 -> new DigestsPart(offset(in), true, rest(in));
+
         case 27 -> new FilesWanted(offset(in), offset(in));
         case 28 -> new Restarting(offset(in));
-        case 29 -> new Doubted(outvoted(in, hosts));
+
         case 30 -> new Exempt(offset(in));
+        case 31 ->
+            new Digests(HostReport.get(voter(in, hosts), in), offset(in), offset(in), rest(in));
+        case 32 -> new Overdue(offset(in), offset(in), in.get() != 0);
+        case 33 -> new ReadsViews(in.get() != 0);
         default -> null;
       };
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
@@ -363,8 +384,10 @@ public sealed interface Note {
   private static Vote vote(ByteBuffer in, int hosts, boolean isOfStep) {
     long request = offset(in);
     int field = Short.toUnsignedInt(in.getShort());
-    boolean mayDiffer = field != Vote.NO_REPLY && (field & Vote.MAY_DIFFER) != 0;
-    int datagram = mayDiffer ? field - Vote.MAY_DIFFER : field;
+    int flags = field == Vote.NO_REPLY ? 0 : field & (Vote.MAY_DIFFER | Vote.ALONE);
+    boolean mayDiffer = (flags & Vote.MAY_DIFFER) != 0;
+    boolean isAlone = (flags & Vote.ALONE) != 0;
+    int datagram = field - flags;
     int tos = Byte.toUnsignedInt(in.get());
     int length = Short.toUnsignedInt(in.getShort());
     int from = Short.toUnsignedInt(in.getShort());
@@ -375,7 +398,20 @@ public sealed interface Note {
     require(!voters.isEmpty() && from + in.remaining() <= length);
     require(length <= Step.UDP_BYTES_MAX);
     require(datagram < StepReport.DATAGRAMS_MAX || datagram == Vote.NO_REPLY);
-    return new Vote(request, datagram, mayDiffer, isOfStep, tos, length, from, voters, rest(in));
+    return new Vote(
+        request, datagram, mayDiffer, isAlone, isOfStep, tos, length, from, voters, rest(in));
+  }
+
+  /** Releases up to 0.7.0 write at most a flag behind the range, and ignore what follows it. */
+  private static DigestsWanted digestsWanted(ByteBuffer in, int hosts) {
+    long from = offset(in);
+    long below = offset(in);
+    if (in.remaining() <= 1) {
+      return new DigestsWanted(from, below, -1, 0);
+    }
+    int host = in.position(in.position() + 1).getShort();
+    require(host < hosts);
+    return new DigestsWanted(from, below, host, offset(in));
   }
 
   private static Outvoted outvoted(ByteBuffer in, int hosts) {

@@ -4,15 +4,15 @@ import io.quorate.fabric.hosts.log.DigestFiles;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.ReplyDigest;
-import io.quorate.fabric.hosts.log.Testimony;
 import java.nio.ByteBuffer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A member's {@link ReplyDigest}s for the requests in its packet log. It knows those of its own
- * hosts, and what others have told it.
+ * A member's {@link ReplyDigest}s for the requests in its packet log: one for each host. It records
+ * those of its own hosts, and keeps copies of those that other members have sent.
  */
 public final class ReplyDigests {
-
   private final Site site;
   private final DigestFiles files;
   private final PacketLog log;
@@ -24,85 +24,80 @@ public final class ReplyDigests {
 
   public ReplyDigests(Site site, PacketLog log) {
     this.site = site;
-    this.files = new DigestFiles(site.setup.files(), site.output::count);
+    this.files = new DigestFiles(site.setup.files(), site.hosts.size(), site.output::count);
     this.log = log;
     LogEntry unsynced = log.peek(log.synced());
     files.rewriteFrom(unsynced == null ? 0 : unsynced.number() - DigestFiles.PER_FILE);
   }
 
-  /** The reply that a replay of this request must give. */
-  public ReplyDigest of(long number) {
-    return testimony(number).agreed(site.hosts.size());
+  public ReplyDigest of(long number, int host) {
+    return files.get(number, host);
   }
 
-  public Testimony testimony(long number) {
-    return files.get(number);
+  /** What all hosts' digests of this request say together. */
+  public ReplyDigest merged(long number) {
+    return IntStream.range(0, site.hosts.size())
+        .mapToObj(host -> of(number, host))
+        .reduce(ReplyDigest.NONE, ReplyDigest::merged);
   }
 
-  /** Adds to what is known of a request, unless that is far from the log. */
-  public void add(long number, Testimony news) {
-    if (number < oldest || number > log.requests() + DigestFiles.PER_FILE) {
-      return;
-    }
-    Testimony before = testimony(number);
-    Testimony after = before.merged(news, site.isStepped);
-    if (!after.equals(before)) {
-      files.put(number, after);
+  /** Replaces a host's digest, unless the request is far from the log. */
+  public void put(long number, int host, ReplyDigest digest) {
+    if (number >= oldest && number <= log.requests() + DigestFiles.PER_FILE) {
+      files.put(number, host, digest);
     }
   }
 
-  public void add(Note.DigestsPart part) {
-    ByteBuffer in = ByteBuffer.wrap(part.bytes());
-    for (int index = 0; index < part.count(); index++) {
-      add(
-          part.from() + index,
-          part.hasHosts() ? Testimony.get(in) : Testimony.of(ReplyDigest.get(in)));
-    }
-  }
-
-  /**
-   * Records "no reply seen" for each recent request up to {@code last} that has no recorded reply
-   * from this host. Call after a restart of the switch, when those replies may still come.
-   */
-  public void markUnknownAsMissed(int host, long last) {
-    for (long number = Math.max(1, last - DigestFetch.EARLIER); number <= last; number++) {
-      if (!testimony(number).hasReplyOf(host)) {
-        add(number, Testimony.of(ReplyDigest.MISSED));
+  /** Copies another member's digests. A copy stays if that member has lost the digest. */
+  public void copy(int host, long from, byte[] bytes) {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    for (long number = from; in.remaining() >= ReplyDigest.BYTES; number++) {
+      ReplyDigest digest = ReplyDigest.get(in);
+      if (digest.hasReply() || !of(number, host).hasReply()) {
+        put(number, host, digest);
       }
     }
   }
 
-  /** Writes what is new, and deletes the files of requests that have left the log. */
-  public void keep() {
-    files.flush();
+  /**
+   * Writes what is new, and deletes the files of requests that have left the log. Returns the last
+   * request whose digests the disk has refused, or 0.
+   */
+  public long keep() {
     LogEntry first = log.start() == logStart ? null : log.peek(log.start());
+    long unwritten = files.flush();
     if (first != null) {
       logStart = log.start();
       oldest = first.number();
       files.dropBefore(oldest);
     }
+    return unwritten;
   }
 
   /** How many digests fit a note. */
-  static int perNote(Site site) {
-    return (site.noteBytesMax - Note.HEADER_BYTES) / Testimony.BYTES;
+  public static int perNote(Site site) {
+    return Math.max(1, (site.noteBytesMax - Note.Digests.HEADER_BYTES) / ReplyDigest.BYTES);
   }
 
-  public void serve(int node, Note.DigestsWanted wanted) {
-    long end = Math.min(wanted.below(), wanted.from() + (long) Peers.BURST * perNote(site));
-    for (long from = wanted.from(); from < end; from += perNote(site)) {
-      long below = Math.min(end, from + perNote(site));
-      int bytes = wanted.hasHosts() ? Testimony.BYTES : ReplyDigest.BYTES;
-      ByteBuffer out = ByteBuffer.allocate((int) (below - from) * bytes);
-      for (long number = from; number < below; number++) {
-        if (wanted.hasHosts()) {
-          testimony(number).put(out);
-        } else {
-          of(number).put(out);
-        }
+  /** Answers with a local host's report, or without one to a member of an older release. */
+  public void serve(int node, Note.DigestsWanted wanted, @Nullable HostReport report) {
+    int perNote = perNote(site);
+    long end =
+        Math.clamp(wanted.below(), wanted.from(), wanted.from() + (long) Peers.BURST * perNote);
+    long from = wanted.from();
+    do {
+      long below = node == site.node ? end : Math.min(end, from + perNote);
+      int count = node == site.node ? 0 : (int) (below - from);
+      ByteBuffer out = ByteBuffer.allocate(count * ReplyDigest.BYTES);
+      for (long number = from; number < from + count; number++) {
+        (report == null ? merged(number) : of(number, report.voter().host())).put(out);
       }
-      site.output.toMember(
-          node, new Note.DigestsPart(from, wanted.hasHosts(), out.array()).encode());
-    }
+      Note note =
+          report == null
+              ? new Note.DigestsPart(from, out.array())
+              : new Note.Digests(report, from, below, out.array());
+      site.output.toMember(node, note.encode());
+      from = below;
+    } while (from < end);
   }
 }

@@ -43,6 +43,11 @@ public final class Site {
   /** The service's hosts; notes name them by their index here. */
   public final List<Host> hosts;
 
+  /**
+   * How many hosts must have sent a reply while all hosts vote: most, or fewer by {@code agree}.
+   */
+  public final int quorum;
+
   /** True if the servers run in deterministic mode. */
   public final boolean isStepped;
 
@@ -74,6 +79,8 @@ public final class Site {
     this.output = output;
     this.noteBytesMax = noteBytesMax;
     this.hosts = fabric.hosts().stream().filter(fabric::serves).toList();
+    int majority = hosts.size() / 2 + 1;
+    this.quorum = isByMajority() ? majority : Math.min(majority, fabric.service().agree());
     HostSetup.Deterministic sources = setup.deterministic();
     this.isStepped = sources != null;
     this.hasStreams = sources != null && sources.hasStreams();
@@ -106,6 +113,11 @@ public final class Site {
     return Math.max(PATIENCE_MIN_NS, group.electionTicksMin() * group.tickNs());
   }
 
+  /** False if the fabric file names the number of hosts that must agree. It then has no views. */
+  public boolean isByMajority() {
+    return fabric.service().agree() == Service.MAJORITY;
+  }
+
   public long nowNs() {
     return output.nowNs();
   }
@@ -126,7 +138,11 @@ public final class Site {
 
   /** Sends a note to the switch of the service host with this index. */
   public void toMemberOf(int host, Note note) {
-    output.toMember(fabric.group().node(hosts.get(host).attachedTo()), note.encode());
+    output.toMember(nodeOf(host), note.encode());
+  }
+
+  public int nodeOf(int host) {
+    return fabric.group().node(hosts.get(host).attachedTo());
   }
 
   public void toAllMembers(Note note) {

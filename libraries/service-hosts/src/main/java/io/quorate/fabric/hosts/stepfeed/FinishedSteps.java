@@ -1,11 +1,11 @@
 package io.quorate.fabric.hosts.stepfeed;
 
-import static io.quorate.fabric.hosts.feed.HostRegisters.FINISHED;
-import static io.quorate.fabric.hosts.feed.HostRegisters.PERHAPS_FINISHED;
+import static io.quorate.fabric.hosts.site.HostRegisters.FINISHED;
+import static io.quorate.fabric.hosts.site.HostRegisters.PERHAPS_FINISHED;
 
-import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.site.Barrier;
+import io.quorate.fabric.hosts.site.HostRegisters;
 import java.util.List;
 
 /**

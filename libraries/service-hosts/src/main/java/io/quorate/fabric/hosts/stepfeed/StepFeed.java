@@ -1,19 +1,23 @@
 package io.quorate.fabric.hosts.stepfeed;
 
-import static io.quorate.fabric.hosts.feed.HostRegisters.FINISHED;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.COUNTS_FROM;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.READ_NUMBER;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SENT_NUMBER;
-import static io.quorate.fabric.hosts.feed.HostRegisters.TIMER;
+import static io.quorate.fabric.hosts.site.HostRegisters.FINISHED;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ_NUMBER;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.SENT_NUMBER;
+import static io.quorate.fabric.hosts.site.HostRegisters.TIMER;
 
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.feed.Feed.Asked;
+import io.quorate.fabric.hosts.feed.Feed.Failure;
+import io.quorate.fabric.hosts.feed.Feed.Readiness;
 import io.quorate.fabric.hosts.feed.HostPort;
-import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Streams;
 import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.step.Bundle;
@@ -43,13 +47,13 @@ public final class StepFeed extends Feed {
   /** A step may take so long before its host is called silent; the edges do not wait for that. */
   private static final int SILENT_PATIENCES = 5;
 
-  /** A step that was sent, and the offset of its entry. */
-  private record Sent(long offset, LogEntry entry) {}
+  /** A step that was sent, the offset of its entry, and the reply that a replay must give. */
+  private record Sent(long offset, LogEntry entry, ReplyDigest demanded) {}
 
-  public final StepVotes votes;
+  private final StepVotes votes;
   private final Signs signs;
   private final StepPort steps;
-  private final StepProof proof;
+
   private final StepStart start;
   private final JoinNotes joins;
 
@@ -86,11 +90,10 @@ public final class StepFeed extends Feed {
     super(parts);
     this.signs = signs;
     this.steps = new StepPort(site, host, port);
-    this.proof = new StepProof(site, range);
+
     this.start = new StepStart(site, signs, host, log, steps);
     this.joins = new JoinNotes(site);
-    this.votes =
-        new StepVotes(site, signs, host, parts.votes(), parts.digests(), packets.retryReachBytes());
+    this.votes = new StepVotes(site, signs, host, seat);
     this.next = registers.get(READ);
     this.progressNs = site.nowNs();
     this.resentNs = progressNs;
@@ -98,7 +101,6 @@ public final class StepFeed extends Feed {
 
   @Override
   public boolean resume() {
-    range.fallBehind();
     return next >= log.start() && next <= log.end();
   }
 
@@ -134,9 +136,7 @@ public final class StepFeed extends Feed {
     registers.set(COUNTS_FROM, isFirst ? 0 : log.end());
     fatalSearch.begin(state.requests());
     forget();
-    if (isFirst && startsLate()) {
-      range.fallBehind();
-    }
+
     return registers.get(COUNTS_FROM) > 0;
   }
 
@@ -158,7 +158,7 @@ public final class StepFeed extends Feed {
   public void forget() {
     goBack();
     start.forget();
-    range.forget();
+    demands.forget();
 
     votes.forget();
     reported = 0;
@@ -192,8 +192,7 @@ public final class StepFeed extends Feed {
   private long offerEntries(long nowNs) {
     for (int left = ENTRIES_MAX; left > 0; left--) {
       LogEntry entry = foundNs == Long.MAX_VALUE ? log.writtenAt(next) : null;
-      if (entry == null) {
-        range.reachedEnd();
+      if (entry == null || (counts(next) && !seat.mayGet(next))) {
         return Long.MAX_VALUE;
       }
       long untilNs = offer(entry);
@@ -223,7 +222,7 @@ public final class StepFeed extends Feed {
       if (!open.isEmpty()) {
         return Long.MAX_VALUE;
       }
-      votes.repeat(voter(), next, entry);
+      votes.repeat(next, entry);
     } else if (entry.isStep() && entry.number() > read()) {
       long untilNs = allowsNs(entry);
       if (untilNs > site.nowNs()) {
@@ -236,7 +235,9 @@ public final class StepFeed extends Feed {
         joins.skipped(entry, registers.get(FINISHED));
       }
       assert entry.number() == read() + open.size() + 1 : "steps are sent without a gap";
-      open.add(new Sent(next, given));
+      Request replayed = counts(next) ? null : Request.of(next, given);
+      boolean isChecked = replayed != null && demands.checks(replayed);
+      open.add(new Sent(next, given, isChecked ? demands.of(replayed) : ReplyDigest.NONE));
       openBytes += given.length();
       steps.add(given.step(host.ipv4()), Objects.requireNonNull(given.clock()).revision());
     }
@@ -249,14 +250,16 @@ public final class StepFeed extends Feed {
     boolean goesAlone =
         fatalSearch.isSuspect(number)
             || fatalSearch.isSuspect(number - 1)
-            || (range.isSlowAt(number) && !hasCounted());
+            || (demands.isSlowAt(number) && !hasCounted());
     int window = log.requests() - read() > BEHIND_MAX / 2 ? REPLAY_WINDOW : WINDOW;
     boolean isFull =
         open.size() >= window
             || (!open.isEmpty() && (goesAlone || openBytes + step.length() > WINDOW_BYTES));
     return isFull || FinishedSteps.mayLackRuling(registers, number)
         ? Long.MAX_VALUE
-        : Math.max(proof.allowsNs(number, !counts(next)), fatalSearch.allowsNs(number));
+        : Math.max(
+            counts(next) ? site.nowNs() : demands.knownNs(Request.of(next, step)),
+            fatalSearch.allowsNs(number));
   }
 
   private void advance() {
@@ -332,9 +335,12 @@ public final class StepFeed extends Feed {
     fatalSearch.finished(
         entry.number(), outcome::servesClient, packets.rulings.on(entry.number()), timeNs);
     registers.set(FINISHED, Math.max(registers.get(FINISHED), entry.number()));
-    failure = proof.check(outcome, !counts(step.offset()));
+    failure = StepProof.check(outcome, step.demanded());
     if (failure != null) {
       storeFailure();
+    } else if (!counts(step.offset()) && demands.checks(outcome.request())) {
+      seat.replayed(
+          entry.number(), step.demanded().hasReply() ? step.demanded() : outcome.digest());
     }
     registers.set(READ_NUMBER, entry.number());
     site.output.finished(host, entry.number());
@@ -343,8 +349,8 @@ public final class StepFeed extends Feed {
     } else {
       foundNs = site.nowNs();
     }
-    boolean counts = failure == null && counts(step.offset());
-    votes.cast(voter(), outcome, counts);
+    boolean counts = counts(step.offset());
+    votes.cast(outcome, counts);
     // Only a step of its own shows whose request a datagram to another address answers.
     if (counts && !votes.hasSentElsewhere()) {
       joins.answered(outcome.request(), entry.clock().revision(), !open.isEmpty());

@@ -1,11 +1,8 @@
 package io.quorate.fabric.hosts.stepfeed;
 
-import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.feed.Feed;
-import io.quorate.fabric.hosts.feed.ProofRange;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
-import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.step.Outgoing;
 import org.jspecify.annotations.Nullable;
 
@@ -18,36 +15,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class StepProof {
 
-  private final Site site;
-  private final ProofRange range;
-
-  StepProof(Site site, ProofRange range) {
-    this.site = site;
-    this.range = range;
-  }
-
-  /** Returns the present time if this step may be sent, and otherwise when to ask again. */
-  long allowsNs(long number, boolean isWithheld) {
-    range.extendFor(number, isWithheld);
-    return range.knownNs(number, isWithheld, false);
-  }
+  private StepProof() {}
 
   /** Null unless the step has failed. */
-  Feed.@Nullable Failure check(StepVotes.Outcome outcome, boolean isReplayed) {
+  static Feed.@Nullable Failure check(StepVotes.Outcome outcome, ReplyDigest agreed) {
     Request step = outcome.request();
-    ReplyDigest agreed = range.agreed(step.number());
-    if (!demandsReply(agreed) || !range.checks(step)) {
+    if (!demandsReply(agreed)) {
       return null;
-    }
-    boolean hadDatagram = agreed.sum() != ReplyDigest.hash(Outgoing.NOTHING);
-    if (!outcome.isWhole() && isReplayed && hadDatagram) {
-      return new Feed.Failure(Feed.Failure.Kind.LOST, step, null);
     }
     if (!outcome.isWhole()) {
-      site.output.count(Count.UNCHECKED_REPLY);
-      return null;
+      boolean hadDatagram = agreed.sum() != ReplyDigest.hash(Outgoing.NOTHING);
+      return hadDatagram ? new Feed.Failure(Feed.Failure.Kind.LOST, step, null) : null;
     }
-    if (gives(outcome, agreed) || gives(outcome, range.tied(step.number()))) {
+    if (gives(outcome, agreed)) {
       return null;
     }
     return new Feed.Failure(

@@ -2,18 +2,14 @@ package io.quorate.fabric.hosts.stepfeed;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
-import io.quorate.fabric.hosts.feed.FirstReplies;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
-import io.quorate.fabric.hosts.log.Testimony;
-import io.quorate.fabric.hosts.site.Note;
-import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.step.JoinedDatagrams;
 import io.quorate.fabric.hosts.step.Outgoing;
 import io.quorate.fabric.hosts.step.StepReport;
-import io.quorate.fabric.hosts.votes.LocalVotes;
+import io.quorate.fabric.hosts.views.Seat;
 import io.quorate.fabric.hosts.votes.Reply;
 import io.quorate.fabric.stream.Segment;
 import java.util.ArrayList;
@@ -25,13 +21,10 @@ import java.util.Map;
  * Turns one host's reports into votes. All datagrams of a step go to each edge that has a recipient
  * of one, and to that of its request, so that every edge judges the same whole.
  */
-public final class StepVotes {
+final class StepVotes {
 
   /** The datagrams of one step beyond this are dropped. */
   private static final long STEP_BYTES_MAX = 16 << 20;
-
-  /** How far back in the log an edge can ask for votes. */
-  private static final long ASKED_BYTES = 1 << 19;
 
   /**
    * What a step has caused.
@@ -94,9 +87,7 @@ public final class StepVotes {
   private final Site site;
   private final Signs meanings;
   private final Host host;
-  private final LocalVotes votes;
-  private final ReplyDigests digests;
-  private final FirstReplies recent;
+  private final Seat seat;
 
   /** Those of the oldest open step, by their index. */
   private final List<StepReport> reports = new ArrayList<>();
@@ -104,19 +95,11 @@ public final class StepVotes {
   private long reportBytes;
   private boolean hasSentElsewhere;
 
-  StepVotes(
-      Site site,
-      Signs meanings,
-      Host host,
-      LocalVotes votes,
-      ReplyDigests digests,
-      long retryReachBytes) {
+  StepVotes(Site site, Signs meanings, Host host, Seat seat) {
     this.site = site;
     this.meanings = meanings;
     this.host = host;
-    this.votes = votes;
-    this.digests = digests;
-    this.recent = new FirstReplies(site.setup.requestId() == null ? ASKED_BYTES : retryReachBytes);
+    this.seat = seat;
   }
 
   /** Takes a report on the oldest open step; false if it is a copy, or has no room. */
@@ -209,25 +192,25 @@ public final class StepVotes {
   }
 
   /** Lets the outcome vote if it {@code counts}, and keeps it for retries either way. */
-  void cast(Note.Voter voter, Outcome outcome, boolean counts) {
+  void cast(Outcome outcome, boolean counts) {
     Request request = outcome.request();
     meanings.name(host, outcome.signs());
-    if (outcome.isWhole()) {
-      outcome.replies().forEach(recent::add);
+    if (!counts && outcome.isWhole()) {
+      outcome.replies().forEach(seat::add);
     }
-    if (!counts) {
+    if (!counts || !seat.record(request.number(), outcome.digest())) {
       outcome.replies().stream()
           .filter(each -> each.payload().length > 0)
           .forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
       return;
     }
     meanings.count(outcome.signs());
-    digests.add(request.number(), Testimony.of(outcome.digest(), voter.host()));
+
     if (!outcome.isWhole()) {
       site.output.count(Count.LOST_REPORT);
     }
     if (outcome.replies().isEmpty() && !request.isTick()) {
-      votes.abstain(voter, request);
+      seat.abstain(request);
     }
     for (Reply reply : outcome.replies()) {
       Outgoing sent =
@@ -235,18 +218,15 @@ public final class StepVotes {
       if (sent != null && sent.client() == 0) {
         site.output.count(Count.NO_RECIPIENT);
       }
-      if (!reply.sockets().isEmpty()) {
-        votes.add(voter, reply);
-      }
+      seat.add(reply);
     }
   }
 
-  /**
-   * Answers the retry at this offset with what its sender got the first time. These votes are only
-   * part of their step's, so they are marked as unsure, and no digest is settled by them.
-   */
-  void repeat(Note.Voter voter, long offset, LogEntry retry) {
-    List<Reply> first = recent.to(retry.original());
+  /** Answers the retry at this offset with what its sender got the first time. */
+  void repeat(long offset, LogEntry retry) {
+    List<Reply> first = seat.replyTo(retry.original());
+    // A reply that lacks a datagram would move the others to new places in the vote.
+    first = !first.isEmpty() && first.getLast().datagram() == first.size() - 1 ? first : List.of();
     site.output.count(first.isEmpty() ? Count.RETRY_UNANSWERED : Count.RETRY_ANSWERED);
     Request again = Request.of(offset, retry);
     int index = 0;
@@ -256,31 +236,16 @@ public final class StepVotes {
           && sent.client() == Request.address(again.socket())
           && (sent.address() != sent.client() || sent.port() == Request.port(again.socket()))) {
         Request original = Request.of(offset, each.request().number(), retry.packet());
-        votes.add(voter, new Reply(original, index++, each.tos(), each.payload(), true));
+        seat.repeat(new Reply(original, index++, each.tos(), each.payload(), each.mayDiffer()));
       }
     }
     if (index == 0) {
-      votes.abstain(voter, again);
-    }
-  }
-
-  /** Sends an edge the votes on a step, if they are still known. */
-  public void again(Note.Voter voter, long offset, long socket) {
-    for (Reply each : recent.to(offset)) {
-      votes.send(
-          new Reply(
-              each.request(),
-              each.datagram(),
-              each.tos(),
-              each.payload(),
-              each.mayDiffer(),
-              List.of(socket)),
-          List.of(voter));
+      seat.abstain(again);
     }
   }
 
   void forget() {
-    recent.clear();
+    seat.forget();
     reports.clear();
     reportBytes = 0;
   }

@@ -165,7 +165,7 @@ public final class FatalSteps {
   }
 
   private boolean isFinished(long step) {
-    return finished.surely() >= step || digests.of(step).source() != ReplyDigest.Source.NOBODY;
+    return finished.surely() >= step || digests.merged(step).source() != ReplyDigest.Source.NOBODY;
   }
 
   /** The log would bring any other step again, in the next tick or heartbeat. */

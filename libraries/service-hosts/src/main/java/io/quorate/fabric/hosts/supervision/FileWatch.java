@@ -4,7 +4,7 @@ import io.quorate.base.text.Printable;
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.driver.HostKeeper.Look;
 import io.quorate.fabric.hosts.feed.Feed;
-import io.quorate.fabric.hosts.feed.HostRegisters;
+import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Site;
 

@@ -1,14 +1,14 @@
 package io.quorate.fabric.hosts.supervision;
 
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.EPOCH;
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.PHASE;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.EPOCH;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.PHASE;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.feed.Feed;
-import io.quorate.fabric.hosts.feed.HostRegisters;
+import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Site;
 import java.util.function.BooleanSupplier;
@@ -118,7 +118,7 @@ final class HostLife {
     if (reason.isEmpty() || isSilent() || !feed.isInStep()) {
       return false;
     }
-    feed.range.pass();
+    feed.demands.pass();
     tries.back();
     reason = "";
     site.note(
@@ -168,12 +168,9 @@ final class HostLife {
     }
   }
 
-  /** The edges hear of it last, since a process that dies earlier goes on with the same voter. */
   void leave(Kind kind, String why, Runnable nextPhase) {
     site.note(kind, host.name(), host.name() + " " + why);
-    Note withdrawn = new Note.Withdrawn(feed.voter());
     nextPhase.run();
-    site.toAllEdges(withdrawn);
     reason = why;
     setback.run();
   }
@@ -194,7 +191,7 @@ final class HostLife {
     take(Transition.DISCARD);
     // The operator's `live trust` turns off the check of replayed replies for one server only, so
     // turn the check on again for the host's next server.
-    feed.range.waive(false);
+    feed.demands.waive(false);
     nextEpoch();
     feed.forget();
   }

@@ -1,13 +1,12 @@
 package io.quorate.fabric.hosts.supervision;
 
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SOCKET;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.SOCKET;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.HostKeeper.Look;
 import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.site.Backoff;
-import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Note.Health;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SaveTimes;
@@ -15,6 +14,7 @@ import io.quorate.fabric.hosts.states.SaveTurns.Needs;
 import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.states.SavedStates.State;
 import io.quorate.fabric.hosts.states.Shelf;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Saves the server of one host: it pauses the feed, has the state taken, and keeps that once it is
@@ -44,8 +44,13 @@ final class HostSaves {
   private final String draft;
 
   private Stage stage = Stage.NONE;
+
+  /** A finished state, which is kept once the audit has passed it. */
+  private @Nullable State unchecked;
+
   private boolean isDistrusted;
   private boolean hasFailed;
+  private long takenAt;
   private long begunNs;
   private long pausedNs;
 
@@ -142,9 +147,13 @@ final class HostSaves {
     }
   }
 
-  /** A save that has not begun is given up when the host falls silent or stops counting. */
+  /**
+   * A save that has not begun is given up when the host falls silent or stops counting. So is one
+   * whose server ends before its audit.
+   */
   void cancel() {
     stage = stage == Stage.DRAINING ? Stage.NONE : stage;
+    isDistrusted |= life.phase() != Phase.FED && !feed.seat.audit.hasPassed(takenAt);
   }
 
   /** The server was found wrong, and may have been so when its state was taken. */
@@ -155,11 +164,10 @@ final class HostSaves {
   private void take() {
     State state = new State(feed.sent(), feed.read());
     stage = Stage.TAKING;
+    takenAt = state.offset();
     isDistrusted = false;
     begunNs = site.nowNs();
-    if (shelf.states().areImages()) {
-      site.toAllEdges(new Note.Paused(feed.voter()));
-    }
+
     site.setup.files().delete(draft);
     site.setup
         .keeper()
@@ -178,10 +186,19 @@ final class HostSaves {
     stage = Stage.FINISHING;
     pausedNs = site.nowNs() - begunNs;
     feed.ignoreTrafficSoFar(look);
-    Runnable sync = () -> shelf.states().sync(draft, () -> keep(state));
+    Runnable sync = () -> shelf.states().sync(draft, () -> unchecked = state);
     site.setup
         .keeper()
         .finishSave(host, draft, calls.answerBeside(failure -> after(failure, sync)));
+  }
+
+  /** Call often. */
+  void finish() {
+    State state = unchecked;
+    if (state != null && (isDistrusted || feed.seat.audit.hasPassed(state.offset()))) {
+      unchecked = null;
+      keep(state);
+    }
   }
 
   private void keep(State state) {

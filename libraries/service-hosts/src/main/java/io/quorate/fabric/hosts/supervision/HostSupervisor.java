@@ -1,6 +1,6 @@
 package io.quorate.fabric.hosts.supervision;
 
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SOCKET;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.SOCKET;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.driver.FilesKeeper;
@@ -10,14 +10,16 @@ import io.quorate.fabric.hosts.driver.HostKeeper.Look;
 import io.quorate.fabric.hosts.feed.FatalStepSearch;
 import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.feed.Feed.Asked;
-import io.quorate.fabric.hosts.feed.HostRegisters;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.HostRegisters;
+import io.quorate.fabric.hosts.site.HostReport;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Note.Health;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.states.Shelf;
+import io.quorate.fabric.hosts.views.Audit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -136,12 +138,52 @@ public final class HostSupervisor {
     }
     boolean isSafe = feed.detectsRestarts() || looks.isFresh(site.nowNs());
     long dueNs = life.phase() == Phase.FED && isSafe ? feed(maySave, local) : Long.MAX_VALUE;
+    dueNs = Math.min(dueNs, audit());
     pace.follow(feed.read(), isWorking() && !feed.isIdle(), site.nowNs());
     if (!calls.isBusy() && site.nowNs() >= lookNs()) {
       Asked asked = new Asked(site.nowNs(), feed.read(), feed.datagrams());
       calls.look(look -> looked(look, asked));
     }
     return calls.isBusy() ? dueNs : Math.min(dueNs, lookNs());
+  }
+
+  private long audit() {
+    Audit audit = feed.seat.audit;
+    long checked = audit.next();
+    long dueNs =
+        isFed()
+            ? audit.pump(registers.get(HostRegisters.Field.READ), feed::settled)
+            : Long.MAX_VALUE;
+    Audit.Verdict verdict = isFed() ? audit.verdict() : null;
+    if (verdict != null) {
+      wrongReplies.audited(verdict);
+    }
+    saves.finish();
+    return audit.next() == checked ? dueNs : site.nowNs(); // The feed may have waited for it.
+  }
+
+  /** What the host's member tells the others. A new server votes on no entry that the log has. */
+  public HostReport report(long logEnd, boolean isServed) {
+    boolean isUnused = life.phase() == Phase.EMPTY && feed.voter().epoch() == 0;
+    long done =
+        isFed()
+            ? Math.max(
+                feed.settled(), Math.min(logEnd, registers.get(HostRegisters.Field.COUNTS_FROM)))
+            : isUnused ? 0 : logEnd;
+    return feed.seat.report(logEnd, done, isFed(), isServed && isWorking() && feed.hasCounted());
+  }
+
+  /** The service waits for this host, which can vote alone only after a replay. */
+  public void replayToVoteAlone() {
+    if (isWorking()
+        && keeper.canRestart()
+        && states.origin() != null
+        && !life.warnings.doesReplayFail()) {
+      life.spoil(
+          Kind.MISSED,
+          "must replay the log to vote alone, because it cannot show its reply to request "
+              + feed.seat.audit.unshown());
+    }
   }
 
   private long lookNs() {
@@ -171,7 +213,7 @@ public final class HostSupervisor {
     }
     saves.pump(maySave, local);
     long dueNs = saves.isPaused() && !feed.mustGoOn() ? Long.MAX_VALUE : feed.send();
-    trustedSocket = feed.range.isWaived() ? registers.get(SOCKET) : trustedSocket;
+    trustedSocket = feed.demands.isWaived() ? registers.get(SOCKET) : trustedSocket;
     if (life.follow()) {
       calls.forgetFailure();
     }
@@ -206,8 +248,8 @@ public final class HostSupervisor {
   }
 
   /** An edge has found the host's reply to this request wrong. */
-  public void outvoted(Note.Outvoted verdict, String request, boolean isUnsure) {
-    wrongReplies.outvoted(verdict, request, isUnsure);
+  public void outvoted(Note.Outvoted verdict, String request) {
+    wrongReplies.outvoted(verdict, request);
   }
 
   /** The host may have had packets that the group, or the switch's registers, no longer know of. */
@@ -342,7 +384,11 @@ public final class HostSupervisor {
    */
   boolean tryToSaveFiles(FilesKeeper filesKeeper, String file, Consumer<String> done) {
     boolean isReady =
-        feed.isIdle() && feed.read() == log.requests() && !calls.isBusy() && !saves.isPaused();
+        feed.isIdle()
+            && feed.read() == log.requests()
+            && !calls.isBusy()
+            && !saves.isPaused()
+            && feed.seat.audit.hasPassed(starting.point());
     if (isReady) {
       filesKeeper.saveFiles(
           host, registers.get(SOCKET), starting.point(), file, calls.answer(done));
@@ -383,7 +429,8 @@ public final class HostSupervisor {
   public void trust() {
     tries.forgive();
     calls.backoff.end();
-    feed.range.waive(!life.reason().isEmpty());
+    feed.demands.waive(!life.reason().isEmpty());
+    feed.seat.audit.begin(log.end());
     replacement.files.allow();
     if (life.phase() == Phase.KEPT) {
       life.readmit(seen);

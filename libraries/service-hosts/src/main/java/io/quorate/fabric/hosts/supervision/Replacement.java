@@ -1,6 +1,6 @@
 package io.quorate.fabric.hosts.supervision;
 
-import static io.quorate.fabric.hosts.feed.HostRegisters.Field.SOCKET;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.SOCKET;
 
 import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.driver.FilesKeeper;
@@ -8,7 +8,7 @@ import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.driver.HostKeeper.Look;
 import io.quorate.fabric.hosts.feed.Feed;
-import io.quorate.fabric.hosts.feed.HostRegisters;
+import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
 import org.jspecify.annotations.Nullable;
@@ -286,6 +286,7 @@ final class Replacement {
         life.nextEpoch();
       }
     }
+    feed.seat.audit.begin(feed.demands.isWaived() ? feed.log.end() : origin.offset());
     life.take(Transition.FEED);
   }
 }

@@ -57,6 +57,9 @@ final class StatusReport {
   }
 
   private String awaited() {
+    if (feed.seat.heldAt() >= 0) {
+      return "it must first show that it agrees with the host that has voted alone";
+    }
     if (life.awaitsState() && !starting.areReady()) {
       return "it waits for the files of a restart";
     }

@@ -4,6 +4,7 @@ import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.states.SavedStates;
+import io.quorate.fabric.hosts.views.Audit;
 
 /**
  * Takes a host out of service after a wrong or missing reply, and decides whether its server may be
@@ -35,25 +36,34 @@ final class WrongReplies {
     this.states = states;
   }
 
-  /**
-   * Handles a report from a client's switch that this host's reply was outvoted. If the reply may
-   * have answered another request, the report does not count against the host's limited restarts,
-   * because the replay will show whether the server really differs.
-   */
-  void outvoted(Note.Outvoted verdict, String request, boolean isUnsure) {
+  /** Handles a report from a client's switch that this host's reply was outvoted. */
+  void outvoted(Note.Outvoted verdict, String request) {
     if (life.phase() != Phase.FED || !feed.voter().equals(verdict.voter())) {
       life.tries.show(verdict.request(), verdict.replies());
       return;
     }
-    if (!isUnsure) {
-      life.tries.add(verdict.request(), verdict.replies());
-    }
-    saves.distrust();
+    life.tries.add(verdict.request(), verdict.replies());
     String replies = verdict.replies().text(verdict.isMajority() ? "a majority" : "other hosts");
-    life.spoilOrKeep(
-        isUnsure ? Kind.IN_DOUBT : Kind.CONTRADICTED,
-        "answered " + request + " with " + replies + feed.likelyCause(),
-        verdict.mayRestart());
+    contradicted(Kind.CONTRADICTED, request + " with " + replies, verdict.mayRestart());
+  }
+
+  /**
+   * Handles the audit's verdict. If the reply may have answered another request, no try is used up,
+   * because the replay will show whether the server really differs.
+   */
+  void audited(Audit.Verdict verdict) {
+    if (verdict.isSure()) {
+      life.tries.add(verdict.request().offset(), null);
+    }
+    contradicted(
+        verdict.isSure() ? Kind.CONTRADICTED : Kind.IN_DOUBT,
+        verdict.request().describe() + " otherwise than " + verdict.others(),
+        verdict.hasOriginal() || !feed.voter().isOriginal());
+  }
+
+  private void contradicted(Kind kind, String answer, boolean mayRestart) {
+    saves.distrust();
+    life.spoilOrKeep(kind, "answered " + answer + feed.likelyCause(), mayRestart);
     if (life.phase() == Phase.WRONG) {
       calls.backoff.extend();
       states.discard();
@@ -62,22 +72,18 @@ final class WrongReplies {
 
   /** Handles a replay in which one of the host's replies was wrong, missing or lost. */
   void failed(Feed.Failure failure) {
-    feed.range.failAt(failure.request().number());
+    feed.demands.failAt(failure.request().number());
     if (failure.kind() == Feed.Failure.Kind.LOST) {
       repeatReplay(failure);
       return;
     }
-    if (failure.kind() == Feed.Failure.Kind.MISSING && feed.hasCounted()) {
-      life.spoilOrKeep(
-          Kind.IN_DOUBT,
-          "must replay the log, because its reply to %s is in doubt"
-              .formatted(failure.request().describe()),
-          true);
+    if (feed.demands.isOpen(failure.request())) {
+
+      life.spoil(Kind.IN_DOUBT, failure.describe() + ", and waits for the other hosts' replies");
+      calls.backoff.extend();
       return;
     }
-    Note.Voter voter = feed.voter();
-    boolean hasCounted = feed.hasCounted();
-    life.tries.add(voter, failure);
+    life.tries.add(feed.voter(), failure);
     saves.distrust();
     String cause =
         feed.site.isStepped
@@ -85,16 +91,18 @@ final class WrongReplies {
             : failure.kind() == Feed.Failure.Kind.MISSING
                 ? ", as if that reply were late, or its server not deterministic"
                 : ", as if its server were not deterministic";
-    boolean mayRestart = !voter.isOriginal() || failure.kind() == Feed.Failure.Kind.MISSING;
+
     boolean isInDoubt = failure.kind() == Feed.Failure.Kind.MISSING;
     life.spoilOrKeep(
-        isInDoubt ? Kind.IN_DOUBT : Kind.UNPROVEN, failure.describe() + cause, mayRestart);
+        isInDoubt ? Kind.IN_DOUBT : Kind.UNPROVEN,
+        failure.describe() + cause,
+        !feed.voter().isOriginal());
     if (life.phase() == Phase.WRONG) {
       calls.backoff.extend();
     }
     if (failure.kind() == Feed.Failure.Kind.MISSING && replacement.loaded().offset() > 0) {
       states.setAsideUpTo(failure.request().offset());
-    } else if (!hasCounted) {
+    } else {
       states.setAside(replacement.loaded());
     }
   }
@@ -102,7 +110,7 @@ final class WrongReplies {
   /** Repeats a replay in which the link has lost a reply. The server is not blamed for the loss. */
   private void repeatReplay(Feed.Failure failure) {
     life.spoilOrKeep(Kind.MISSED, failure.describe(), !feed.voter().isOriginal());
-    if (feed.range.failures() > QUICK_REPEATS) {
+    if (feed.demands.failures() > QUICK_REPEATS) {
       calls.backoff.extend();
     }
   }

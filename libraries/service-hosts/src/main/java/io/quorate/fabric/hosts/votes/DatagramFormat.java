@@ -35,11 +35,6 @@ final class DatagramFormat implements VoteFormat {
   }
 
   @Override
-  public boolean mayEndWith(@Nullable Option last) {
-    return true;
-  }
-
-  @Override
   public boolean isRepeated(Poll poll, Option option, SequencedCollection<Poll> polls) {
     return poll.repeats(option) || isCopy(poll, option, polls);
   }

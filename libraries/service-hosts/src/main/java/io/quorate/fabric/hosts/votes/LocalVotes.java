@@ -88,7 +88,7 @@ public final class LocalVotes {
 
   /** The host's reply to this request or retry is not known. */
   public void abstain(Voter voter, Request request) {
-    send(new Reply(request, Vote.NO_REPLY, 0, new byte[0], false), List.of(voter));
+    send(new Reply(request, Vote.NO_REPLY, 0, new byte[0], false), List.of(voter), false);
   }
 
   private static Group groupOf(Pending votes, Reply reply) {
@@ -134,18 +134,18 @@ public final class LocalVotes {
   }
 
   private void send(Pending votes) {
-    votes.groups.forEach(each -> send(each.reply(), each.voters()));
+    votes.groups.forEach(each -> send(each.reply(), each.voters(), false));
     votes.groups.clear();
   }
 
-  /** Sends a vote at once. */
-  public void send(Reply reply, List<Voter> voters) {
+  /** Sends a vote at once; {@code isAlone} is true if the request's view has no other host. */
+  public void send(Reply reply, List<Voter> voters, boolean isAlone) {
     for (long socket : reply.sockets()) {
-      send(reply, voters, socket);
+      send(reply, voters, isAlone, socket);
     }
   }
 
-  private void send(Reply reply, List<Voter> voters, long socket) {
+  private void send(Reply reply, List<Voter> voters, boolean isAlone, long socket) {
     Request request = reply.request();
     Host client = site.client(Request.address(socket));
     if (client == null) {
@@ -162,6 +162,7 @@ public final class LocalVotes {
               request.offset(),
               reply.datagram(),
               reply.mayDiffer(),
+              isAlone,
               site.isStepped,
               reply.tos(),
               payload.length,
@@ -172,16 +173,8 @@ public final class LocalVotes {
       from += step;
     } while (from < payload.length);
     if (!site.isStepped && reply.mayDiffer() && site.mayDiffer(request)) {
-      exempt(request);
-    }
-  }
-
-  /** Tells the client's switch that the user lets the replies to this request differ. */
-  public void exempt(Request request) {
-    Host client = site.client(Request.address(request.socket()));
-    if (client != null) {
-      byte[] note = new Note.Exempt(request.offset()).encode();
-      site.output.toEdge(client, request.socket(), request.number(), note);
+      site.output.toEdge(
+          client, socket, request.number(), new Note.Exempt(request.offset()).encode());
     }
   }
 }

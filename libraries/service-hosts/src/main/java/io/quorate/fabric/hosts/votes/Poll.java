@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The votes of the hosts on one request: a round for each datagram of the reply. */
@@ -26,17 +27,15 @@ final class Poll {
     final int tos;
     final BitSet hosts = new BitSet();
 
-    /** The same, with those whose votes were withdrawn. */
+    /** The same, with those that have sent the datagram for another request. */
     final BitSet senders = new BitSet();
+
+    /** True if one of the hosts is the only one of the request's view. */
+    boolean isAlone;
 
     Option(byte[] payload, int tos) {
       this.payload = payload;
       this.tos = tos;
-    }
-
-    void add(int host) {
-      hosts.set(host);
-      senders.set(host);
     }
   }
 
@@ -44,33 +43,17 @@ final class Poll {
     final List<Option> options = new ArrayList<>(1);
     final BitSet voted = new BitSet();
 
-    /** The datagram of the first vote, which is kept even if that vote is withdrawn. */
-    byte @Nullable [] firstPayload;
-
-    /** The option that had a majority of the hosts that counted then. */
-    @Nullable Option agreed;
-
     /** The option that the client has got. */
     @Nullable Option passed;
 
-    /**
-     * True if the datagram that won this vote was withheld as a duplicate of one the client has.
-     */
-    boolean isRepeated;
-
-    /** The first of those with the most hosts; null if nobody has voted. */
-    @Nullable Option leading() {
-      Option best = null;
+    /** The datagram that most of so many hosts have sent; null if there is none. */
+    @Nullable Option majority(int allHosts) {
       for (Option each : options) {
-        best = best == null || each.hosts.cardinality() > best.hosts.cardinality() ? each : best;
+        if (2 * each.hosts.cardinality() > allHosts) {
+          return each;
+        }
       }
-      return best;
-    }
-
-    void withdraw(int host) {
-      voted.clear(host);
-      options.forEach(each -> each.hosts.clear(host));
-      options.removeIf(each -> each.hosts.isEmpty());
+      return null;
     }
   }
 
@@ -90,6 +73,9 @@ final class Poll {
   final long openedNs;
   final List<Round> rounds = new ArrayList<>(1);
 
+  /** The servers that have voted, by their host. */
+  final Map<Integer, Note.Voter> voters = new TreeMap<>();
+
   /** Hosts that do not know the reply. */
   final BitSet abstained = new BitSet(0);
 
@@ -108,26 +94,14 @@ final class Poll {
   /** True once a round has had no majority, and cannot get one. */
   boolean differs;
 
-  /** True if no datagram had a majority, and replays must give the one that the client gets. */
-  boolean isTied;
-
-  /**
-   * True once some hosts are found to have sent more datagrams for this request than the client
-   * got.
-   */
-  boolean hadSurplus;
-
-  /** True once two hosts have differed, even if one of the votes was withdrawn afterwards. */
-  boolean hadDissent;
-
   /** When it was opened, or the members were last asked for their votes. */
   long askedNs;
 
   /** When the latest vote came. */
   long votedNs;
 
-  /** When the latest round got its majority. */
-  long agreedNs;
+  /** True once the hosts' lack of a majority has been reported. */
+  boolean isReported;
 
   long bytes = OVERHEAD_BYTES;
   private @Nullable Map<Source, Partial> partials;
@@ -164,29 +138,28 @@ final class Poll {
     return partial.payload();
   }
 
-  /** Counts a host's datagram, unless it has sent one for that round before. */
-  void add(int host, int datagram, int tos, byte[] payload) {
-    for (; rounds.size() <= datagram; bytes += OVERHEAD_BYTES) {
+  /** Counts a host's datagram, unless it has sent another for that round before. */
+  void add(int host, Vote vote, byte[] payload) {
+    for (; rounds.size() <= vote.datagram(); bytes += OVERHEAD_BYTES) {
       rounds.add(new Round());
     }
-    Round round = rounds.get(datagram);
-    if (round.voted.get(host)) {
+    Round round = rounds.get(vote.datagram());
+    Option option = null;
+    for (Option each : round.options) {
+      option = Arrays.equals(each.payload, payload) ? each : option;
+    }
+    if (round.voted.get(host) && (option == null || !option.hosts.get(host))) {
       return;
     }
-    assert round.options.stream().noneMatch(each -> each.hosts.get(host))
-        : "a host has two votes in one round";
-    round.voted.set(host);
-    for (Option each : round.options) {
-      if (Arrays.equals(each.payload, payload)) {
-        each.add(host);
-        return;
-      }
+    if (option == null) {
+      option = new Option(payload, vote.tos());
+      round.options.add(option);
+      bytes += OVERHEAD_BYTES + payload.length;
     }
-    round.firstPayload = round.firstPayload == null ? payload : round.firstPayload;
-    hadDissent |= !Arrays.equals(round.firstPayload, payload);
-    round.options.add(new Option(payload, tos));
-    round.options.getLast().add(host);
-    bytes += OVERHEAD_BYTES + payload.length;
+    round.voted.set(host);
+    option.hosts.set(host);
+    option.senders.set(host);
+    option.isAlone |= vote.isAlone();
   }
 
   /** True if one of the option's hosts has also sent all that the client has got so far. */
@@ -244,31 +217,8 @@ final class Poll {
   private boolean wasAgreed(byte[] payload) {
     return rounds.stream()
         .limit(agreed)
-        .map(each -> each.agreed)
+        .map(each -> each.passed)
         .anyMatch(each -> each != null && Arrays.equals(each.payload, payload));
-  }
-
-  /** True if a majority has sent another datagram wherever a host has sent this datagram. */
-  boolean wasOutvoted(byte[] payload) {
-    for (Round round : rounds) {
-      for (Option each : round.options) {
-        if ((round.agreed == null || round.agreed == each)
-            && Arrays.equals(each.payload, payload)) {
-          return false;
-        }
-      }
-    }
-    return true;
-  }
-
-  /** True if one host has sent more copies of a datagram for this request than another host. */
-  boolean hasMore(int host, int other, byte[] payload) {
-    return rounds.stream()
-            .flatMap(round -> round.options.stream())
-            .filter(each -> Arrays.equals(each.payload, payload))
-            .mapToInt(each -> Boolean.compare(each.hosts.get(host), each.hosts.get(other)))
-            .sum()
-        > 0;
   }
 
   /** Those of these hosts whose votes can be held against them, or against others. */
@@ -279,7 +229,7 @@ final class Poll {
   }
 
   /** The hosts that have sent this datagram in any round. */
-  BitSet senders(byte[] payload) {
+  private BitSet senders(byte[] payload) {
     BitSet hosts = new BitSet();
     for (Round round : rounds) {
       round.options.stream()

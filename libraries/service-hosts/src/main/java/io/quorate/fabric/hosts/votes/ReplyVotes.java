@@ -10,34 +10,26 @@ import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.votes.Poll.Option;
 import io.quorate.fabric.hosts.votes.Poll.Round;
 import io.quorate.fabric.stream.StreamEdge;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.SequencedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * At a client's switch, forwards each datagram of a reply once a majority of the voting hosts has
- * sent it, or as many hosts as the setting {@code agree} demands.
+ * At a client's switch, forwards each datagram of a reply once most hosts of the request's view
+ * have sent it, or as many hosts as the setting {@code agree} demands.
  *
- * <ul>
- *   <li>A host that has not reached a request within the reply timeout is left out of the votes,
- *       until it votes in time again.
- *   <li>A majority that consists of restarted hosts waits for the vote of an {@link
- *       Voter#isOriginal original} (a host that has run since the first request), if one takes
- *       part. {@link Disputes} decides what happens to hosts that differ.
- *   <li>If no majority is possible, the client gets the reply of one host. With two competing
- *       replies, the switch first waits one reply timeout, in which the votes of a server that has
- *       restarted are withdrawn. An original is preferred, and then the host whose earlier replies
- *       the clients got.
- * </ul>
+ * <p>The switch drops no host, and breaks no tie that another host's vote could decide. If too few
+ * hosts vote, it tells the members, which may change the view.
  */
 public final class ReplyVotes {
 
   private static final int POLLS_MAX = 1 << 12;
   private static final long BYTES_MAX = 32 << 20;
+  private static final int ALARMS_PER_PATIENCE = 4;
 
   /** Gets the segments among the replies; null unless clients of this switch may use TCP. */
   public final @Nullable StreamEdge streams;
@@ -50,15 +42,27 @@ public final class ReplyVotes {
   private final Site site;
   private final VoteFormat format;
   private final Service service;
-  private final Electorate electorate;
+
   private final Disputes disputes;
   private final ReplyOutlet outlet;
-  private final Doubts doubts;
+
+  /** By host, the offset of the latest request on which it has voted. */
+  private final long[] latest;
+
+  /** The hosts that have not voted since a request was overdue. */
+  private final BitSet silent = new BitSet();
+
+  /**
+   * When the members were last told of an overdue request, and first since a client got a reply.
+   */
+  private long alarmNs = Long.MIN_VALUE;
+
+  private long firstAlarmNs = Long.MAX_VALUE;
 
   /** By the request's offset, oldest first. */
   private final LinkedHashMap<Long, Poll> polls = new LinkedHashMap<>();
 
-  /** The polls whose patience has not run out, and that are open or contested; oldest first. */
+  /** The polls whose patience has not run out, and that are open; oldest first. */
   private final SequencedSet<Poll> timed =
       new TreeSet<>(
           Comparator.<Poll>comparingLong(each -> each.openedNs)
@@ -75,10 +79,10 @@ public final class ReplyVotes {
     this.site = site;
     this.format = site.isStepped ? new StepFormat(site) : new DatagramFormat(site);
     this.service = site.fabric.service();
-    this.electorate = new Electorate(site.hosts.size());
+    this.latest = new long[site.hosts.size()];
+    Arrays.fill(latest, -1);
     this.mark = new AnsweredMark(site, answeredRegister);
-    this.doubts = new Doubts(site, electorate, polls.values());
-    this.disputes = new Disputes(site, format, electorate, doubts, this::withdraw);
+    this.disputes = new Disputes(site, format);
     this.outlet = new ReplyOutlet(site, format, answeredRegister);
     this.streams = outlet.streams;
     HostSetup.Deterministic sources = site.setup.deterministic();
@@ -88,11 +92,7 @@ public final class ReplyVotes {
 
   /** Takes a vote on the request with this number, of the client at this socket. */
   public void take(Vote vote, long socket, long number) {
-    for (Voter voter : vote.voters()) {
-      if (electorate.renews(voter)) {
-        withdraw(voter.host());
-      }
-    }
+
     Poll poll = polls.get(vote.request());
     if (poll == null
         && (mark.isInherited(vote.request())
@@ -119,31 +119,24 @@ public final class ReplyVotes {
     }
     bytes += poll.bytes;
     decide(poll);
-    for (Voter voter : vote.voters()) {
-      if (voter.isOriginal() && electorate.admits(voter)) {
-        disputes.confirm(voter.host());
-      }
-    }
+
     while (polls.size() > POLLS_MAX || bytes > BYTES_MAX) {
       forget(polls.pollFirstEntry().getValue());
     }
   }
 
   private void count(Poll poll, Voter voter, Vote vote, byte @Nullable [] payload) {
-    if (!electorate.admits(voter)) {
-      site.output.count(Count.WITHHELD_REPLY);
-      disputes.tell(electorate.verdict(voter));
-      return;
-    }
-    electorate.voted(voter.host(), poll.request, !isOverdue(poll));
-    doubts.voted(voter.host());
+    poll.voters.putIfAbsent(voter.host(), voter);
+    poll.isExempt |= vote.isOfStep() && vote.mayDiffer();
+    latest[voter.host()] = Math.max(latest[voter.host()], poll.request);
+    silent.clear(voter.host());
     if (vote.mayDiffer()) {
       poll.unsure.set(voter.host());
     }
     if (vote.datagram() == Vote.NO_REPLY) {
       poll.abstained.set(voter.host());
     } else if (payload != null) {
-      poll.add(voter.host(), vote.datagram(), vote.tos(), payload);
+      poll.add(voter.host(), vote, payload);
     }
   }
 
@@ -159,24 +152,9 @@ public final class ReplyVotes {
       answered.add(poll.number);
     }
     disputes.close(poll);
-    doubts.close(poll);
+
     if (timed.remove(poll) && poll.isOpen()) {
       site.output.count(Count.UNDECIDED_REPLY);
-    }
-  }
-
-  public void take(Note.Withdrawn note) {
-    var _ = electorate.renews(note.voter());
-    if (electorate.admits(note.voter())) {
-      electorate.exclude(note.voter().host(), null);
-      withdraw(note.voter().host());
-    }
-  }
-
-  public void take(Note.Paused note) {
-    if (electorate.admits(note.voter())) {
-      electorate.pause(note.voter().host());
-      List.copyOf(timed).forEach(this::decide);
     }
   }
 
@@ -191,110 +169,59 @@ public final class ReplyVotes {
     Poll poll = polls.get(note.request());
     if (poll != null) {
       poll.isExempt = true;
+      decide(poll);
     }
-    doubts.exempt(note.request());
-  }
-
-  private void withdraw(int host) {
-    polls.values().forEach(poll -> poll.rounds.forEach(round -> round.withdraw(host)));
-    List.copyOf(timed).forEach(this::decide);
-    disputes.takeStalled().forEach(this::decide);
   }
 
   /** Ends the polls whose patience has run out; returns when to call again. */
   public long pump() {
     while (!timed.isEmpty() && isOverdue(timed.getFirst())) {
       Poll poll = timed.removeFirst();
+      decide(poll);
       if (poll.isOpen()) {
-        electorate.timedOut(poll.request);
-        decide(poll);
-        List.copyOf(timed).forEach(this::decide);
+        alarm(poll);
       }
       if (poll.isOpen() && !(poll.differs && poll.passed > 0)) {
         site.output.count(Count.UNDECIDED_REPLY);
       }
     }
     long dueNs = Math.min(disputes.pump(), Math.min(format.askForVotes(timed), mark.pump()));
-    dueNs = Math.min(dueNs, doubts.pump());
+
     return timed.isEmpty() ? dueNs : Math.min(dueNs, timed.getFirst().openedNs + site.patienceNs);
+  }
+
+  /** Tells the members if too few hosts have come to an overdue request. */
+  private void alarm(Poll poll) {
+    int present = 0;
+    for (int host = 0; host < latest.length; host++) {
+      silent.set(host, silent.get(host) || latest[host] < poll.request);
+      present += latest[host] < poll.request || poll.abstained.get(host) ? 0 : 1;
+    }
+    long nowNs = site.nowNs();
+    if (site.isByMajority()
+        && present < site.quorum
+        && nowNs - site.patienceNs / ALARMS_PER_PATIENCE >= alarmNs) {
+      boolean isRepeated = poll.openedNs > firstAlarmNs || !poll.abstained.isEmpty();
+      site.toAllMembers(new Note.Overdue(poll.request, poll.socket, isRepeated));
+      alarmNs = nowNs;
+      firstAlarmNs = Math.min(firstAlarmNs, nowNs);
+    }
   }
 
   // ---------------------------------------------------------------- one poll
 
   private void decide(Poll poll) {
-    if (poll.agreed > 0 && isReopened(poll.rounds.get(poll.agreed - 1))) {
-      poll.agreed--;
-    }
-    while (!poll.differs
-        && poll.agreed < poll.rounds.size()
-        && agrees(poll, poll.rounds.get(poll.agreed))) {
-      poll.agreed++;
-    }
-    int passedBefore = poll.passed;
     for (Option next = choice(poll); next != null; next = choice(poll)) {
       pass(poll, next);
     }
-    if (poll.isTied && poll.passed > passedBefore) {
-      disputes.settleTie(poll);
-    }
-    assert Math.max(poll.agreed, poll.passed) <= poll.rounds.size()
-        : "a round without a vote is decided";
-    if (!poll.differs && poll.agreed > 0 && disputes.isWorthTelling(poll)) {
+    if (poll.hasDissent()) {
       disputes.contest(poll);
     }
-    if (!poll.isOpen() && !poll.hasDissent()) {
+    if (!poll.isOpen()) {
       timed.remove(poll);
     } else if (!isOverdue(poll)) {
       timed.add(poll);
     }
-  }
-
-  /** A silent host has voted after all. What a client has got stands as long as its hosts do. */
-  private boolean isReopened(Round round) {
-    Option passed = round.passed;
-    return round.options.size() > 1
-        && (service.agree() != Service.MAJORITY || passed == null || passed.hosts.isEmpty());
-  }
-
-  /** True if the round has its reply. Otherwise notes whether it can still get one. */
-  private boolean agrees(Poll poll, Round round) {
-    Option leading = round.leading();
-    if (leading == null || !hasMajority(poll, round)) {
-      poll.differs = isHopeless(poll, round);
-      if (poll.differs) {
-        disputes.report(poll, round);
-      }
-      return false;
-    }
-    if (doubts.covers(leading.hosts)) {
-      return false;
-    }
-    if (!electorate.hasOriginal(leading.hosts) && service.agree() == Service.MAJORITY) {
-      if (electorate.hasOriginal(poll.sure(round.voted))) {
-        disputes.stall(poll);
-        return false;
-      }
-      if (!isOverdue(poll) && electorate.awaitsOriginal(poll, round)) {
-        return false;
-      }
-    }
-    poll.agreedNs = leading == round.agreed ? poll.agreedNs : site.nowNs();
-    round.agreed = leading;
-    return true;
-  }
-
-  private boolean hasMajority(Poll poll, Round round) {
-    Option leading = round.leading();
-    return leading != null && 2 * leading.hosts.cardinality() > electorate.size(poll, round);
-  }
-
-  private boolean isHopeless(Poll poll, Round round) {
-    Option leading = round.leading();
-    int size = electorate.size(poll, round);
-    int missing = size - round.voted.cardinality();
-    return leading != null
-        && 2 * (leading.hosts.cardinality() + missing) <= size
-        && (round.options.size() > 2 || isOverdue(poll));
   }
 
   /** The client's next datagram; null if none is due. */
@@ -303,57 +230,55 @@ public final class ReplyVotes {
       return null;
     }
     Round round = poll.rounds.get(poll.passed);
-    if (poll.passed < poll.agreed && service.agree() == Service.MAJORITY) {
-      return round.agreed;
-    }
-    if (!poll.differs && service.agree() == Service.MAJORITY) {
-      return null;
+    if (site.isByMajority() && !poll.differs) {
+      for (Option each : round.options) {
+        if (each.isAlone || each.hosts.cardinality() >= site.quorum) {
+          poll.agreed++;
+          return each;
+        }
+      }
+      poll.differs = varies(poll, round);
+      if (!poll.differs) {
+        return null;
+      }
     }
     return round.options.stream()
         .filter(each -> each.hosts.cardinality() >= service.agree() && poll.continues(each))
-        .max((one, other) -> compare(one, other, round))
+        .max(
+            Comparator.<Option, Boolean>comparing(each -> poll.differs && hasOriginal(poll, each))
+                .thenComparingInt(each -> each.hosts.cardinality()))
         .orElse(null);
   }
 
-  /** Positive if the client should get the first of two datagrams that both lack a majority. */
-  private int compare(Option one, Option other, Round round) {
-    int bySize = Integer.compare(one.hosts.cardinality(), other.hosts.cardinality());
-    if (service.agree() != Service.MAJORITY) {
-      return bySize;
+  /**
+   * True if the client gets one of the replies, although none has a majority. Either none can get
+   * one, so that more than a minority differs, or the user lets these replies differ.
+   */
+  private boolean varies(Poll poll, Round round) {
+    if (round.options.size() < 2) {
+      return false;
     }
-    int byOrigin =
-        Boolean.compare(electorate.hasOriginal(one.hosts), electorate.hasOriginal(other.hosts));
-    if (byOrigin != 0) {
-      return byOrigin;
+    BitSet awaited = new BitSet();
+    awaited.set(0, poll.isExempt && isOverdue(poll) ? 0 : latest.length);
+    awaited.andNot(round.voted);
+    if (poll.isExempt) {
+      awaited.andNot(silent);
     }
-    boolean isTie = bySize == 0 && round.options.size() == 2;
-    return isTie ? breakTie(one.hosts, other.hosts) : bySize;
+    int most = round.options.stream().mapToInt(each -> each.hosts.cardinality()).max().orElse(0);
+    return most + awaited.cardinality() < site.quorum;
   }
 
-  /**
-   * Finds the latest datagram that a client has got from only one of two groups of hosts. Returns 1
-   * if the first group has sent that datagram, -1 if the second has, and 0 if there is none.
-   */
-  private int breakTie(BitSet one, BitSet other) {
-    for (Poll poll : polls.sequencedValues().reversed()) {
-      for (Round round : poll.rounds) {
-        Option got = round.passed;
-        if (got != null && got.senders.intersects(one) != got.senders.intersects(other)) {
-          return got.senders.intersects(one) ? 1 : -1;
-        }
-      }
-    }
-    return 0;
+  private static boolean hasOriginal(Poll poll, Option option) {
+    return poll.voters.values().stream()
+        .anyMatch(each -> each.isOriginal() && option.hosts.get(each.host()));
   }
 
   private void pass(Poll poll, Option option) {
     boolean isRepeated = format.isRepeated(poll, option, polls.sequencedValues());
     Round round = poll.rounds.get(poll.passed++);
     assert round.passed == null : "a client gets two datagrams of one round";
-    assert option == round.agreed || poll.differs || service.agree() != Service.MAJORITY
-        : "a datagram passes while its round can still get a majority";
     round.passed = option;
-    round.isRepeated = isRepeated;
+    firstAlarmNs = Long.MAX_VALUE;
     if (isRepeated) {
       site.output.count(Count.LATE_REPLY);
       return;

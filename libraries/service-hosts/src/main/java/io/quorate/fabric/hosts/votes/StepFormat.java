@@ -28,11 +28,6 @@ final class StepFormat implements VoteFormat {
   }
 
   @Override
-  public boolean mayEndWith(@Nullable Option last) {
-    return last != null && Outgoing.ends(last.payload);
-  }
-
-  @Override
   public boolean isRepeated(Poll poll, Option option, SequencedCollection<Poll> polls) {
     return false; // A report names its step and its place.
   }

@@ -13,9 +13,6 @@ sealed interface VoteFormat permits DatagramFormat, StepFormat {
   /** The datagram for which a vote stands; null if there is none. */
   @Nullable Outgoing outgoing(Poll poll, byte[] vote);
 
-  /** True if a reply may end with this option; null stands for no option at all. */
-  boolean mayEndWith(@Nullable Option last);
-
   /** True if the client has got the option's datagram already. The polls are oldest first. */
   boolean isRepeated(Poll poll, Option option, SequencedCollection<Poll> polls);
 

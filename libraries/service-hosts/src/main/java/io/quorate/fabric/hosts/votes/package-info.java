@@ -3,9 +3,8 @@
  *
  * <p>At a host's switch, {@code LocalVotes} sends each {@code Reply} as a vote. At the client's
  * edge, {@code ReplyVotes} collects the votes on a request in a {@code Poll}, and passes on the
- * majority's datagrams. The {@code Electorate} knows which hosts count, and {@code Disputes}
- * reports the hosts that differ. {@code Doubts} follows a host whose differing datagram may only be
- * late. This package does not know how a host is fed.
+ * majority's datagrams. {@code Disputes} names the hosts that differ. This package does not know
+ * how a host is fed.
  *
  * <p>Internal: may change in any version.
  */

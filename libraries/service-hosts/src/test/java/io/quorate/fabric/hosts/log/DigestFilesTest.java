@@ -12,37 +12,35 @@ import org.junit.jupiter.api.Test;
 
 class DigestFilesTest {
 
-  private static final String FILE = "replies3-0000000000000000";
-  private static final Testimony OF_HOST =
-      Testimony.of(new ReplyDigest(Source.HOST, 7, 7, 1, 3, false));
-  private static final Testimony OF_EDGE =
-      Testimony.of(new ReplyDigest(Source.EDGE, 8, 9, 2, 0, true));
+  private static final String FILE = "replies4-3-0000000000000000";
+  private static final ReplyDigest OF_HOST = new ReplyDigest(Source.HOST, 7, 7, 1, 3, false);
+  private static final ReplyDigest OF_EDGE = new ReplyDigest(Source.EDGE, 8, 9, 2, 0, true);
 
   private final MemoryFiles disk = new MemoryFiles();
   private final List<Count> counts = new ArrayList<>();
 
   private DigestFiles open() {
-    return new DigestFiles(disk, counts::add);
+    return new DigestFiles(disk, 3, counts::add);
   }
 
-  private void store(long number, Testimony digest) {
+  private void store(long number, ReplyDigest digest) {
     DigestFiles files = open();
-    files.put(number, digest);
-    files.flush();
+    files.put(number, 1, digest);
+    assertThat(files.flush()).isZero();
   }
 
   @Test
   void aDigestWithAnyDamagedByteIsCountedAndForgotten() {
     store(2, OF_EDGE);
-    for (int at = 32; at < 64; at++) {
+    for (int at = 64; at < 80; at++) {
       store(1, OF_HOST);
       disk.write(FILE, at, new byte[] {(byte) ~disk.read(FILE, at, 1)[0]});
       counts.clear();
 
       DigestFiles files = open();
 
-      assertThat(files.get(1)).isEqualTo(Testimony.NONE);
-      assertThat(files.get(2)).isEqualTo(OF_EDGE);
+      assertThat(files.get(1, 1)).isEqualTo(ReplyDigest.NONE);
+      assertThat(files.get(2, 1)).isEqualTo(OF_EDGE);
       assertThat(counts).containsExactly(Count.DIGEST_DAMAGED);
     }
   }
@@ -56,8 +54,8 @@ class DigestFilesTest {
     DigestFiles.dropAfter(disk, 2);
 
     assertThat(List.of(0, 1, 2, 3))
-        .map(number -> open().get(number))
-        .containsExactly(OF_HOST, OF_EDGE, OF_HOST, Testimony.NONE);
+        .map(number -> open().get(number, 1))
+        .containsExactly(OF_HOST, OF_EDGE, OF_HOST, ReplyDigest.NONE);
     open().dropBefore(DigestFiles.PER_FILE);
     assertThat(disk.names()).isEmpty();
   }
@@ -68,7 +66,7 @@ class DigestFilesTest {
     disk.append(
         "replies2-0000000000000000", HexFormat.of().parseHex("400600000c2ad43c3e847e62f11af77f"));
 
-    assertThat(open().get(0).agreed(3))
+    assertThat(open().get(0, 2))
         .isEqualTo(new ReplyDigest(Source.HOST, 0x0c2ad43c, 0x3e847e62, 6, 0, false));
   }
 }

@@ -108,14 +108,14 @@ final class StoredHostFilesTest {
 
   @Test
   void everyDigestIsRead() {
-    DigestFiles digests = new DigestFiles(files, count -> fail("counted " + count));
-    List<Testimony> all = steps().stream().map(each -> digests.get(each.number())).toList();
+    DigestFiles digests = new DigestFiles(files, 3, count -> fail("counted " + count));
 
-    assertThat(
-            counted(all, each -> each.leading().digest().source() + " " + each.leading().hosts()))
-        .isEqualTo(
-            Map.of("HOST 1", 60L, "HOST 3", 2L, "HOST 7", 85L, "EDGE 2", 1L, "NOBODY 0", 6L));
-    assertThat(digests.get(LONG_REQUEST).agreed(3))
+    for (int host = 0; host < 3; host++) {
+      int index = host;
+      assertThat(counted(steps(), each -> digests.get(each.number(), index).source()))
+          .isEqualTo(Map.of(Source.HOST, 147L, Source.EDGE, 1L, Source.NOBODY, 6L));
+    }
+    assertThat(digests.get(LONG_REQUEST, 0))
         .isEqualTo(new ReplyDigest(Source.HOST, -1663967853, -1663967853, 1, 0, false));
   }
 

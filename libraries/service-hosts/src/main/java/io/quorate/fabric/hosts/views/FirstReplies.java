@@ -1,12 +1,13 @@
-package io.quorate.fabric.hosts.feed;
+package io.quorate.fabric.hosts.views;
 
 import io.quorate.fabric.hosts.votes.Reply;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** One host's recent replies, which a retry gets again. */
-public final class FirstReplies {
+/** One host's recent replies, which a retry or a new view gets again. */
+final class FirstReplies {
 
   private static final long BYTES_MAX = 16 << 20;
 
@@ -21,11 +22,11 @@ public final class FirstReplies {
   private long bytes;
 
   /** {@code reachBytes} is how far back in the log the original of a retry may lie. */
-  public FirstReplies(long reachBytes) {
+  FirstReplies(long reachBytes) {
     this.reachBytes = reachBytes;
   }
 
-  public void add(Reply reply) {
+  void add(Reply reply) {
     long offset = reply.request().offset();
     replies.computeIfAbsent(offset, _ -> new ArrayList<>(1)).add(reply);
     bytes += bytes(reply);
@@ -40,11 +41,18 @@ public final class FirstReplies {
   }
 
   /** The datagrams of the reply to the request at this offset; none if it is not known. */
-  public List<Reply> to(long offset) {
+  List<Reply> to(long offset) {
     return replies.getOrDefault(offset, List.of());
   }
 
-  public void clear() {
+  /** The replies to the entries from this offset on. */
+  Stream<Reply> from(long offset) {
+    return replies.entrySet().stream()
+        .filter(each -> each.getKey() >= offset)
+        .flatMap(each -> each.getValue().stream());
+  }
+
+  void clear() {
     replies.clear();
     bytes = 0;
   }

@@ -1,4 +1,4 @@
-package io.quorate.fabric.hosts.feed;
+package io.quorate.fabric.hosts.site;
 
 import io.quorate.fabric.hosts.driver.HostOutput;
 import java.util.Arrays;

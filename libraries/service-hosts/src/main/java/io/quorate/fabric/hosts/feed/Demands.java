@@ -1,0 +1,139 @@
+package io.quorate.fabric.hosts.feed;
+
+import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.ReplyDigests;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.views.DigestFetch;
+import io.quorate.fabric.hosts.views.Tally;
+
+/** The replies that one host's replay must give, and how carefully the replay must go. */
+public final class Demands {
+
+  /**
+   * When a replay fails at a request, the next replay sends this many requests on either side of
+   * that request one at a time.
+   */
+  private static final int SLOW_REQUESTS = 64;
+
+  private final Site site;
+  private final int host;
+  private final ReplyDigests digests;
+  private final DigestFetch fetch;
+
+  /** When the members are asked again about a request on which hosts have differed. */
+  private long againNs = Long.MIN_VALUE;
+
+  private boolean isWaived;
+
+  /**
+   * The number of the request whose reply was wrong or missing in the last replay. Reset to 0 when
+   * the host is back in service.
+   */
+  private long failedAt;
+
+  private int failures;
+
+  /**
+   * True if this host's replays have failed at requests that lie far apart in the log. The next
+   * replay then sends all requests one at a time.
+   */
+  private boolean isAllSlow;
+
+  Demands(Feed.Parts parts) {
+    this.site = parts.site();
+    this.host = parts.index();
+    this.digests = parts.digests();
+    this.fetch = new DigestFetch(site, parts.packets(), digests);
+  }
+
+  /** While this is on, no reply fails the proof. */
+  public void waive(boolean on) {
+    isWaived = on;
+  }
+
+  public boolean isWaived() {
+    return isWaived;
+  }
+
+  /**
+   * Records that a replay has failed at this request. The next replay sends the nearby requests one
+   * at a time.
+   */
+  public void failAt(long number) {
+    isAllSlow |= failedAt > 0 && !isSlowAt(number);
+    failedAt = number;
+    failures++;
+  }
+
+  /** How many replays have failed since the host was last in service. */
+  public int failures() {
+    return failures;
+  }
+
+  /**
+   * True if a replay must send this request with no other in flight, because of an earlier failure.
+   */
+  public boolean isSlowAt(long number) {
+    return isAllSlow || (failedAt > 0 && Math.abs(number - failedAt) <= SLOW_REQUESTS);
+  }
+
+  /**
+   * Forgets the host's failed replays, and ends the operator's permission to skip the check of its
+   * replies. Call when the host is back in service.
+   */
+  public void pass() {
+    isWaived = false;
+    failedAt = 0;
+    failures = 0;
+    isAllSlow = false;
+  }
+
+  public void forget() {
+    fetch.forget();
+  }
+
+  public void received(Note.Digests note) {
+    fetch.received(note);
+  }
+
+  /** Returns the present time if the request may be replayed, and otherwise when to ask again. */
+  public long knownNs(Request request) {
+    long knownNs = fetch.knownNs(request.number(), !isWaived);
+    Tally tally = knownNs > site.nowNs() || !checks(request) ? null : tally(request);
+    if (tally == null || !tally.isDisputed() || !tally.isOpen()) {
+      return knownNs;
+    }
+    if (site.nowNs() >= againNs) {
+      againNs = site.nowNs() + 2 * site.patienceNs;
+      fetch.forget();
+    }
+    return againNs;
+  }
+
+  /** The reply that a replay must give, with what all hosts have recorded about its timing. */
+  public ReplyDigest of(Request request) {
+    ReplyDigest reply = tally(request).demanded();
+    return site.isStepped || !reply.hasReply()
+        ? reply
+        : reply.timedAs(reply.merged(digests.merged(request.number())));
+  }
+
+  /** True if no client may have got the demanded reply after all, as an absent host could show. */
+  public boolean isOpen(Request request) {
+    return tally(request).isOpen();
+  }
+
+  private Tally tally(Request request) {
+    return fetch.tally(request.offset(), request.number(), host);
+  }
+
+  /**
+   * True if the replayed reply to this request must match the recorded reply. The operator can
+   * waive that check for a host, or for requests whose replies may differ.
+   */
+  public boolean checks(Request request) {
+    return !isWaived && !site.mayDiffer(request);
+  }
+}

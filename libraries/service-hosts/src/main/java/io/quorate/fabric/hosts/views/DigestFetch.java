@@ -1,0 +1,166 @@
+package io.quorate.fabric.hosts.views;
+
+import io.quorate.fabric.hosts.log.OrderedPackets;
+import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.log.View;
+import io.quorate.fabric.hosts.site.HostReport;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.ReplyDigests;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.views.Tally.Standing;
+import io.quorate.fabric.hosts.views.Tally.Witness;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the members for their hosts' digests and reports, from some request on. */
+public final class DigestFetch {
+  /** A question asks for at most so many notes. */
+  static final int NOTES_MAX = 16;
+
+  private static final class Source {
+    /** Its member has sent, or was asked for, the digests of the requests below these. */
+    long sentBelow;
+
+    long askedBelow;
+    long againNs;
+
+    /** When it was first asked without an answer; the longest if it has answered. */
+    long silentNs = Long.MAX_VALUE;
+
+    /** The oldest report, since a later one may promise more than the earlier digests show. */
+    @Nullable HostReport report;
+  }
+
+  private final Site site;
+  private final OrderedPackets packets;
+  private final ReplyDigests digests;
+  private final long retryNs;
+  private final Source[] sources;
+  private long from = Long.MAX_VALUE;
+
+  public DigestFetch(Site site, OrderedPackets packets, ReplyDigests digests) {
+    this.site = site;
+    this.packets = packets;
+    this.digests = digests;
+    this.retryNs = site.fabric.group().retransmitTicks() * site.fabric.group().tickNs();
+    this.sources = new Source[site.hosts.size()];
+    forget();
+  }
+
+  /** The next questions get new answers. */
+  public void forget() {
+    Arrays.setAll(sources, _ -> new Source());
+    from = Long.MAX_VALUE;
+  }
+
+  /** Asks for the digests from the first of these requests on, a little ahead of their use. */
+  void ask(long number, long last) {
+    long ahead = (long) NOTES_MAX * ReplyDigests.perNote(site);
+    from = Math.min(from, number);
+    for (int host = 0; host < sources.length; host++) {
+      Source source = sources[host];
+      if (source.sentBelow < number) {
+        source.sentBelow = number;
+        source.report = null;
+      }
+      boolean isDue = source.silentNs == Long.MAX_VALUE || site.nowNs() >= source.againNs;
+      if (isDue && source.sentBelow <= Math.min(last, number + ahead)) {
+        source.askedBelow = Math.min(last + 1, source.sentBelow + ahead);
+        source.againNs = site.nowNs() + retryNs;
+        source.silentNs = Math.min(source.silentNs, site.nowNs());
+        site.toMemberOf(
+            host,
+            new Note.DigestsWanted(
+                source.sentBelow, source.askedBelow, host, packets.log.requests()));
+      }
+    }
+  }
+
+  /**
+   * Returns the present time once a request's digests are here, and otherwise when to call again.
+   *
+   * @param insists true to wait one reply timeout for each member, and without limit for half of
+   *     the hosts. Every majority includes one of those hosts
+   */
+  public long knownNs(long number, boolean insists) {
+    ask(number, packets.log.requests());
+    long limitNs = insists ? site.patienceNs : Math.min(site.patienceNs, retryNs);
+    boolean isAwaited = false;
+    int heard = 0;
+    long againNs = Long.MAX_VALUE;
+    for (Source source : sources) {
+      if (source.sentBelow > number) {
+        heard++;
+      } else {
+        isAwaited |= site.nowNs() - limitNs < source.silentNs;
+        againNs = Math.min(againNs, source.againNs);
+      }
+    }
+    return !isAwaited && (!insists || 2 * heard >= sources.length) ? site.nowNs() : againNs;
+  }
+
+  /** Call after the note's digests were copied. */
+  public void received(Note.Digests note) {
+    Source source = sources[note.report().voter().host()];
+    long below = Math.min(source.askedBelow, note.below());
+    if (note.from() <= source.sentBelow && below > source.sentBelow) {
+      source.sentBelow = below;
+      source.silentNs = below == source.askedBelow ? Long.MAX_VALUE : site.nowNs();
+      source.report =
+          source.report == null || note.report().done() < source.report.done()
+              ? note.report()
+              : source.report;
+    }
+  }
+
+  /** Null unless the host's member has answered about this request. */
+  @Nullable HostReport report(int host, long number) {
+    return number >= from && number < sources[host].sentBelow ? sources[host].report : null;
+  }
+
+  /**
+   * The votes on the entry at this offset, which is the request with this number or a retry of it.
+   *
+   * @param own the host that is judged, whose later votes cannot contradict it
+   */
+  public Tally tally(long offset, long number, int own) {
+    View view = packets.views.at(offset);
+    List<Witness> witnesses = new ArrayList<>(sources.length);
+    if (view.isAlone() && view.host() < sources.length) {
+      witnesses.add(alone(view, offset, number, own));
+    }
+    for (int host = 0; !view.isAlone() && host < sources.length; host++) {
+      witnesses.add(witness(host, view, offset, number, own));
+    }
+    return new Tally(witnesses, view.isAlone() ? 1 : site.quorum, site.isStepped);
+  }
+
+  private Witness witness(int host, View view, long offset, long number, int own) {
+    HostReport report = reportIn(view, host, number);
+    boolean isLost = report != null && number <= report.lostUpTo();
+    boolean isDone = host == own || (report != null && report.done() > offset);
+    return new Witness(
+        digests.of(number, host), isDone ? isLost ? Standing.LOST : Standing.DONE : Standing.OPEN);
+  }
+
+  /** If the view's host cannot say what it has answered, a host that has agreed with it can. */
+  private Witness alone(View view, long offset, long number, int own) {
+    Witness witness = witness(view.host(), view, offset, number, own);
+    for (int host = 0; witness.standing() != Standing.DONE && host < sources.length; host++) {
+      HostReport report = reportIn(view, host, number);
+      if (report != null && report.audited() > offset) {
+        ReplyDigest reply = witness.reply().hasReply() ? witness.reply() : digests.of(number, host);
+        return new Witness(reply, Standing.DONE);
+      }
+    }
+    return witness;
+  }
+
+  /** A view of one host reopens requests, so only a member that knows that view can close them. */
+  private @Nullable HostReport reportIn(View view, int host, long number) {
+    HostReport report = report(host, number);
+    return report == null || (view.isAlone() && report.logEnd() <= view.since()) ? null : report;
+  }
+}

@@ -1,0 +1,250 @@
+package io.quorate.fabric.hosts.views;
+
+import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.log.OrderedPackets;
+import io.quorate.fabric.hosts.log.View;
+import io.quorate.fabric.hosts.log.Views;
+import io.quorate.fabric.hosts.site.HostReport;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.Site;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Proposes a member's changes of the view.
+ *
+ * <pre>
+ *   all hosts ── too few keep up ──► seal ── a server has passed its audit ──► one host
+ *       ▲                             │ ▲                                       │  │
+ *       ├─────── most keep up ────────┘ └────────── that host fails ────────────┘  │
+ *       └─────── most keep up ─────────────────────────────────────────────────────┘
+ * </pre>
+ */
+public final class ViewChanges {
+  private static final int PROPOSALS_PER_PATIENCE = 10;
+
+  /** After so long without service, a server that cannot show a reply should replay the log. */
+  private static final int REPLAY_PATIENCES = 10;
+
+  private final Site site;
+  private final Views views;
+  private final List<Seat> seats;
+  private final RollCall roll;
+
+  private View view = View.FIRST;
+  private long viewNs;
+
+  /** When an edge has reported that too few hosts vote; the longest if that is over. */
+  private long alarmNs = Long.MAX_VALUE;
+
+  private Note.Overdue alarm = new Note.Overdue(0, 0, false);
+
+  /** True if this member has proposed the seal, so that its host can vote alone. */
+  private boolean isCandidate;
+
+  /** Since when no host serves, as far as this member knows. */
+  private long unservedNs = Long.MAX_VALUE;
+
+  private byte[] proposed = {};
+  private long proposalNs;
+
+  public ViewChanges(Site site, OrderedPackets packets, List<Seat> seats) {
+    this.site = site;
+    this.views = packets.views;
+    this.seats = seats;
+    this.roll = new RollCall(site, packets.log);
+    follow(views.latest());
+  }
+
+  private void follow(View next) {
+    view = next;
+    viewNs = site.nowNs();
+    alarmNs = Long.MAX_VALUE;
+    isCandidate &= next.isSeal();
+    roll.begin(next.since());
+  }
+
+  public void take(HostReport report) {
+    roll.take(report);
+  }
+
+  public void take(int node, Note.ReadsViews note) {
+    roll.take(node, note);
+  }
+
+  public void take(Note.Overdue note) {
+    if (view.isAll() && note.request() >= view.from()) {
+      alarm = note;
+      if (alarmNs == Long.MAX_VALUE) {
+        alarmNs = site.nowNs();
+        roll.begin(note.request() + 1);
+      }
+    }
+  }
+
+  /** Returns when to call again. */
+  public long pump() {
+    if (views.latest().since() != view.since()) {
+      follow(views.latest());
+      announce();
+    }
+    if (!site.isByMajority() || site.quorum == 1) {
+      return Long.MAX_VALUE;
+    }
+    if (view.isAll() && alarmNs == Long.MAX_VALUE && !isAnyHeld()) {
+      unservedNs = Long.MAX_VALUE;
+      return roll.greet();
+    }
+    long dueNs = Math.min(roll.greet(), roll.call());
+    boolean isServed = view.isAll() ? leaveAll() : view.isSeal() ? leaveSeal() : leaveAlone();
+    unservedNs = isServed ? Long.MAX_VALUE : Math.min(unservedNs, site.nowNs());
+    return proposalNs > site.nowNs() ? Math.min(dueNs, proposalNs) : dueNs;
+  }
+
+  private boolean isAnyHeld() {
+    for (Seat each : seats) {
+      if (each.heldAt() >= 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Each of these three returns false while no host serves. */
+  private boolean leaveAll() {
+    if (seats.stream().anyMatch(this::awaitsSeal)) {
+      propose(View.SEAL, 0);
+    }
+    if (alarmNs == Long.MAX_VALUE || !roll.isComplete(alarmNs)) {
+      return true;
+    }
+    // Hosts that keep up may still lose their replies.
+    boolean mayHelp =
+        alarm.isRepeated()
+            && seats.stream().anyMatch(each -> !each.replyTo(alarm.request()).isEmpty());
+    boolean doMostKeepUp = roll.doMostKeepUp();
+    if (!proposeSeal(mayHelp || !doMostKeepUp) && (doMostKeepUp || working().findAny().isEmpty())) {
+      alarmNs = Long.MAX_VALUE;
+    }
+    return alarmNs == Long.MAX_VALUE;
+  }
+
+  /** True if a server waits for requests that the host which voted alone does not finish. */
+  private boolean awaitsSeal(Seat seat) {
+    long end = seat.heldAt() < 0 ? 0 : views.endOfAlone(seat.heldAt());
+    HostReport former = end == 0 ? null : roll.of(views.at(end - 1).host());
+    return former != null && former.done() < end;
+  }
+
+  private boolean leaveSeal() {
+    boolean doMostKeepUp = roll.doMostKeepUp();
+    if (isCandidate || (!doMostKeepUp && isOlder(0.5))) {
+      for (Seat each : working().toList()) {
+        if (each.audit.hasPassed(view.since()) && each.isClean()) {
+          propose(each.host, each.firstOpen(view));
+          return false;
+        }
+      }
+    }
+    if (doMostKeepUp && isOlder(1)) {
+      propose(View.ALL, 0);
+    }
+    return false;
+  }
+
+  private boolean leaveAlone() {
+    boolean serves = roll.keepsUp(view.host()) || !isOlder(1);
+    // Without that host's member, no other host could show that it agrees.
+    if (roll.of(view.host()) != null) {
+      if (roll.doMostKeepUp() && isOlder(2)) {
+        propose(View.ALL, 0);
+      } else {
+        var _ = proposeSeal(!serves);
+      }
+    }
+    return serves;
+  }
+
+  private boolean isOlder(double patiences) {
+    return site.nowNs() - viewNs >= patiences * site.patienceNs;
+  }
+
+  private Stream<Seat> working() {
+    return seats.stream().filter(each -> roll.keepsUp(each.host));
+  }
+
+  /** True if a local host might vote alone, and the seal is proposed for that. */
+  private boolean proposeSeal(boolean isNeeded) {
+    isCandidate = isNeeded && doAllRead() && working().anyMatch(Seat::isClean);
+    if (isCandidate) {
+      propose(View.SEAL, 0);
+    }
+    return isCandidate;
+  }
+
+  private boolean doAllRead() {
+    return roll.doAllRead() || view.since() > 0;
+  }
+
+  private void propose(int next, long from) {
+    byte[] proposal = view.proposal(next, from);
+    if (site.nowNs() >= proposalNs || !Arrays.equals(proposal, proposed)) {
+      proposed = proposal;
+      proposalNs = site.nowNs() + site.patienceNs / PROPOSALS_PER_PATIENCE;
+      var _ = site.output.propose(proposal);
+    }
+  }
+
+  /**
+   * True if the service waits for this server, which only a replay can let vote alone. The last
+   * original is not given up for that.
+   */
+  public boolean needsReplay(Seat seat) {
+    return unservedNs <= site.nowNs() - REPLAY_PATIENCES * site.patienceNs
+        && doAllRead()
+        && seat.audit.unshown() > 0
+        && roll.keepsUp(seat.host)
+        && (!seat.voter().isOriginal()
+            || roll.fresh()
+                .anyMatch(each -> each.isGoodOriginal() && !roll.keepsUp(each.voter().host())));
+  }
+
+  /** The member of the host that votes, or that has voted alone, names the change. */
+  private void announce() {
+    long end = views.endOfAlone(view.since());
+    int named = view.isAll() && end > 0 ? views.at(end - 1).host() : view.host();
+    if (seats.stream().anyMatch(each -> each.host == named)) {
+      site.note(HostEvent.Kind.VIEW, "", "a new view begins: " + status().words());
+    }
+  }
+
+  public ViewStatus status() {
+    List<String> names =
+        IntStream.range(0, site.hosts.size())
+            .filter(host -> view.isAll() || host == view.host())
+            .mapToObj(host -> site.hosts.get(host).name())
+            .toList();
+    return new ViewStatus(
+        names,
+        view.isAlone(),
+        seats.stream().map(this::warning).filter(each -> !each.isEmpty()).toList());
+  }
+
+  private String warning(Seat seat) {
+    String name = site.hosts.get(seat.host).name();
+    String trust = "accept %s as it is with `quorate live trust %s`".formatted(name, name);
+    boolean waits = unservedNs != Long.MAX_VALUE || seat.heldAt() >= 0;
+    if (waits && !doAllRead()) {
+      return name + " cannot vote alone until every member has run release 0.8.0 or later";
+    } else if (site.isByMajority() && seat.audit.unshown() > 0) {
+      return "%s cannot vote alone, because its reply to request %s is lost or unchecked. Replay the log with `quorate live resync %s`, or %s"
+          .formatted(name, seat.audit.unshown(), name, trust);
+    } else if (waits && seat.audit.undecided() > 0) {
+      return "%s cannot show that it agrees with what clients got for request %s. Bring the other hosts' switches back, or %s"
+          .formatted(name, seat.audit.undecided(), trust);
+    }
+    return "";
+  }
+}
