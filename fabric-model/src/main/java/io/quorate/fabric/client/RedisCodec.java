@@ -12,6 +12,9 @@ final class RedisCodec implements StreamCodec {
 
   private static final Pattern LENGTH = Pattern.compile(":\\+?\\d{1,18}");
 
+  /** Redis gives this error before it runs the command. */
+  private static final String NO_MEMORY = "-OOM ";
+
   @Override
   public String encode(String command) {
     String[] words = command.split(" ", -1);
@@ -41,7 +44,8 @@ final class RedisCodec implements StreamCodec {
           item.startsWith("$")
               ? "ok " + item.substring(1)
               : answer.equals("$-1\r\n") ? "nil" : null;
-      case "put" -> item.equals("+OK") ? "ok" : null;
+      case "put" ->
+          item.equals("+OK") ? "ok" : item.startsWith(NO_MEMORY) ? "error out of memory" : null;
       case "append" -> LENGTH.matcher(item).matches() ? "ok " + item.substring(1) : null;
       case "cas" -> okOr("fail", item);
       default -> okOr("nil", item);

@@ -57,6 +57,10 @@ public enum Spared {
       "with `kept-files`: a server that hides its file although it has had fewer than 32 requests",
       "Replication assumes a server that starts empty. A kept state shows only in a file or in a reply, and so few requests may all get their former replies."),
 
+  REFUSALS_WITHOUT_A_MAJORITY(
+      "`refused-writes` with `agree: 1`, with fewer than three hosts, or on more than one host",
+      "Replication assumes that [at most a minority of the hosts differs](../guarantees/replication.md#what-you-get), and that their replies are compared."),
+
   ENDLESS_OVERLOAD(
       "`slow-looks` after the fourth second, for a server that is `connected` and also `quiet` or `late`",
       "Such a server gets a request only after a check has shown that it has read the last one. With only eight checks a second, every workload overloads the server. Quorate promises no response time during an overload."),

@@ -20,8 +20,8 @@ import java.util.function.LongFunction;
 
 /**
  * The scenarios of a campaign on one fabric. Some have random faults ({@link Knobs}), a few have a
- * {@link SickMinority} or a {@link LastingService}, and the others have faults that a {@link
- * Nemesis} aims while it rehearses the run.
+ * {@link SickMinority}, a {@link LastingService} or a {@link RefusingHost}, and the others have
+ * faults that a {@link Nemesis} aims while it rehearses the run.
  *
  * <p>A seed's scenario depends on that seed, the constructor's arguments and the code under test,
  * and not on which other seeds are run, where, or in which order. Steering is confined to fixed
@@ -37,6 +37,7 @@ public final class FabricScenarios implements LongFunction<Scenario> {
   private static final int LOTS = 4;
   private static final int MINORITY_ONE_IN = 10;
   private static final int LASTING_ONE_IN = 16;
+  private static final int REFUSING_ONE_IN = 5;
   private static final int TACTICS_MOST = 20;
 
   /** Paxos is given short timeouts, so its runs need only a part of the duration. */
@@ -122,6 +123,14 @@ public final class FabricScenarios implements LongFunction<Scenario> {
     return Disturbed.of(withClock(LastingService.of(calm)));
   }
 
+  /** The seed's scenario with a host that refuses writes, whatever the seed would draw. */
+  public Scenario refusing(long seed) {
+    Scenario calm = Knobs.tight(fabric, workload, seed, durationNs, application);
+    Scenario drawn = RefusingHost.of(calm, workload, application);
+    return Disturbed.of(
+        isDeterministic ? drawn.with(DrawnServers.deterministic(drawn.faults())) : drawn);
+  }
+
   SeedRun draw(long seed) {
     if (canLast() && isDrawn(seed, "whether lasting", LASTING_ONE_IN)) {
       return new SeedRun(lasting(seed), null);
@@ -129,6 +138,10 @@ public final class FabricScenarios implements LongFunction<Scenario> {
     if (hasSickMinority(seed)) {
       Scenario calm = Knobs.tight(fabric, workload, seed, durationNs, application);
       return new SeedRun(Disturbed.of(withClock(Knobs.withServers(SickMinority.of(calm)))), null);
+    }
+    if (isDrawn(seed, "whether refusing", REFUSING_ONE_IN)
+        && RefusingHost.suits(fabric, application, durationNs)) {
+      return new SeedRun(refusing(seed), null);
     }
     if (!isAimed(seed)) {
       Scenario drawn = Knobs.drawn(fabric, workload, seed, durationNs, application);

@@ -109,9 +109,12 @@ public final class Conversation implements SimulatedConnection.Watcher {
     return openings.isEmpty() || !openings.getLast().isDropped;
   }
 
-  /** Faults may have kept the other hosts from outvoting one that has strayed. */
+  /**
+   * Faults may have kept the other hosts from outvoting one that has strayed or refused a write. An
+   * edge resets a connection on which the hosts tie.
+   */
   private boolean mayLackVotes() {
-    return hasStrayed && streams.isDisturbed.getAsBoolean();
+    return (hasStrayed || streams.hasRefused.getAsBoolean()) && streams.isDisturbed.getAsBoolean();
   }
 
   private boolean mayOpenAgain() {

@@ -46,6 +46,7 @@ public final class RightAnswers implements Observer {
 
   private final Service service;
   private final BooleanSupplier mayLackVotes;
+  private final BooleanSupplier hasRefused;
   private final ViolationSink report;
   private final Reassembly fragments = new Reassembly();
 
@@ -58,8 +59,16 @@ public final class RightAnswers implements Observer {
   /** How often each datagram may still be sent. */
   private final Map<Answer, Integer> due = new LinkedHashMap<>();
 
-  /** {@code mayLackVotes} tells whether faults may have left a stray host's vote alone. */
-  public RightAnswers(Service service, BooleanSupplier mayLackVotes, ViolationSink report) {
+  /**
+   * @param mayLackVotes tells whether faults may have left a stray host's vote alone
+   * @param hasRefused tells whether a host has refused a write; the history then judges the replies
+   */
+  public RightAnswers(
+      Service service,
+      BooleanSupplier mayLackVotes,
+      BooleanSupplier hasRefused,
+      ViolationSink report) {
+    this.hasRefused = hasRefused;
     this.service = service;
     this.mayLackVotes = mayLackVotes;
     this.report = report;
@@ -134,7 +143,8 @@ public final class RightAnswers implements Observer {
   }
 
   private boolean isExcused(Answer answer) {
-    return answer.bytes().startsWith(NONCE)
+    return hasRefused.getAsBoolean()
+        || answer.bytes().startsWith(NONCE)
         || (answer.bytes().startsWith(STRAY) && mayLackVotes.getAsBoolean());
   }
 

@@ -32,6 +32,9 @@ public final class RightStreams {
   /** True once a fault has begun. */
   final BooleanSupplier isDisturbed;
 
+  /** True once a host has refused a write, so that the copy no longer predicts the bytes. */
+  final BooleanSupplier hasRefused;
+
   private final Fabric fabric;
 
   /** By the client's address and port. */
@@ -48,7 +51,12 @@ public final class RightStreams {
   /** The most conversations that the server may have had at once. */
   private long most;
 
-  public RightStreams(Fabric fabric, BooleanSupplier isDisturbed, ViolationSink report) {
+  public RightStreams(
+      Fabric fabric,
+      BooleanSupplier isDisturbed,
+      BooleanSupplier hasRefused,
+      ViolationSink report) {
+    this.hasRefused = hasRefused;
     this.fabric = fabric;
     this.isDisturbed = isDisturbed;
     this.report = report;

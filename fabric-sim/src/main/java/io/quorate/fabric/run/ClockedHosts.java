@@ -77,6 +77,7 @@ final class ClockedHosts {
   private final Set<ServerHabit> habits;
   private final ViolationSink report;
   private final SeededRandom random;
+  private final RefusedWrites refusals;
   private final boolean mayStray;
   private final int serviceIndex;
 
@@ -95,16 +96,25 @@ final class ClockedHosts {
   /** When a server last got a new step. */
   private long steppedNs;
 
-  ClockedHosts(RunContext context, Fabric fabric, int serviceIndex, ViolationSink report) {
+  ClockedHosts(
+      RunContext context,
+      Fabric fabric,
+      int serviceIndex,
+      RefusedWrites refusals,
+      ViolationSink report) {
+    this.refusals = refusals;
     this.context = context;
     this.application = context.scenario.application();
     this.fabric = fabric;
     this.habits = context.habits();
     this.report = report;
     this.random = new SeededRandom(context.scenario.seed()).split("stray");
-    this.answers = new RightAnswers(fabric.service(), this::mayStrayVoteAlone, report);
+    this.answers =
+        new RightAnswers(fabric.service(), this::mayStrayVoteAlone, refusals::hasRefused, report);
     this.streams =
-        application.hasStreams() ? new StreamsRun(context, fabric, serviceIndex, report) : null;
+        application.hasStreams()
+            ? new StreamsRun(context, fabric, serviceIndex, refusals::hasRefused, report)
+            : null;
     this.real =
         application instanceof RealServer server
             ? new RealCopies(server, fabric, context.requests::of)
@@ -132,7 +142,8 @@ final class ClockedHosts {
         streams == null
             ? program(service -> service, () -> false)
             : AnsweringProgram.of(
-                streams.checks.watching(streams.server(() -> false)), fabric.service().udpPort());
+                streams.checks.watching(streams.server(service -> service, () -> false)),
+                fabric.service().udpPort());
     RestartingTaker copy = new RestartingTaker(takers(program));
     return step -> {
       if (streams != null && step.kind() == Step.Kind.START) {
@@ -196,7 +207,7 @@ final class ClockedHosts {
           return does;
         };
     return new ClockedServer(
-        installation(ofHost, strays),
+        installation(host, ofHost, strays),
         this::getsTick,
         habits.contains(ServerHabit.IMAGES),
         step -> fatal == null ? SimulatedServer.Fate.RUNS : fatal.fateOf(host, step),
@@ -207,13 +218,15 @@ final class ClockedHosts {
   }
 
   private ClockedServer.Installation installation(
-      UnaryOperator<UdpService> ofHost, BooleanSupplier strays) {
+      String host, UnaryOperator<UdpService> ofHost, BooleanSupplier strays) {
     if (real == null && streams != null) {
-      StreamService kept = streams.server(strays);
+      StreamService kept = streams.server(service -> refusals.started(host, service), strays);
       return () -> takers(AnsweringProgram.of(kept, fabric.service().udpPort()));
     }
     Supplier<StepTaker> kept =
-        real == null ? takers(program(ofHost, strays)) : new RepeatingHost(real);
+        real == null
+            ? takers(program(service -> ofHost.apply(refusals.started(host, service)), strays))
+            : new RepeatingHost(real);
     return () -> kept;
   }
 
@@ -264,7 +277,8 @@ final class ClockedHosts {
       steppedNs = steps.count() > known ? context.simulator.nowNs() : steppedNs;
       List<StepReport> reports = runner.get();
       // A server with kept files is meant to differ. Its clients' bytes are still checked.
-      boolean mayDiffer = hasStrayed || habits.contains(ServerHabit.KEPT_FILES);
+      boolean mayDiffer =
+          hasStrayed || habits.contains(ServerHabit.KEPT_FILES) || refusals.mayDiffer(host);
       boolean isCompared = streams == null ? !(application instanceof Protocol) : !mayDiffer;
       if (isCompared && real == null && !expected.isEmpty()) {
         EqualAnswers.compare(host, step, expected, reports, report);

@@ -63,6 +63,7 @@ final class HostsRun {
   final @Nullable ClockedHosts clocked;
 
   final SaveWatch saves;
+  final RefusedWrites refusals;
 
   private final List<Observer> observers = new ArrayList<>();
   private final List<ServedPort> servers = new ArrayList<>();
@@ -82,19 +83,20 @@ final class HostsRun {
     this.isLearner = isLearner;
     this.report = report;
     this.saves = new SaveWatch(context, servers, report);
+    this.refusals = new RefusedWrites(context, serviceFabric);
     this.equalAnswers = new EqualAnswers(report);
     Service service = serviceFabric.service();
     boolean hasHosts = service.delivery() == Service.Delivery.PACKETS;
     HostAgreement.Listener listener = HostAgreement.Listener.NONE;
     this.clocked =
         hasHosts && context.isDeterministic()
-            ? new ClockedHosts(context, serviceFabric, serviceIndex, report)
+            ? new ClockedHosts(context, serviceFabric, serviceIndex, refusals, report)
             : null;
     if (clocked != null) {
       observers.add(clocked.answers);
       listener = clocked.steps;
     } else if (hasHosts && context.scenario.application() instanceof Protocol shipped) {
-      RightAnswers answers = new RightAnswers(service, () -> false, report);
+      RightAnswers answers = new RightAnswers(service, () -> false, refusals::hasRefused, report);
       observers.add(answers);
       listener = answers.expecting(withHabits(shipped.service()));
     }
@@ -134,7 +136,10 @@ final class HostsRun {
   private SimulatedServer start(String host) {
     return clocked == null
         ? new PlainServer(
-            ofHosts.started(host, withHabits(copy(host)), () -> serverOf(host).receivedCount()))
+            ofHosts.started(
+                host,
+                refusals.started(host, withHabits(copy(host))),
+                () -> serverOf(host).receivedCount()))
         : clocked.start(
             host,
             service -> ofHosts.started(host, service, () -> serverOf(host).receivedCount() + 1),
@@ -256,7 +261,9 @@ final class HostsRun {
   }
 
   private boolean breaksConditions() {
-    return ofHosts.hasDeviated() || (clocked != null && clocked.hasStrayed());
+    return ofHosts.hasDeviated()
+        || refusals.hasRefused()
+        || (clocked != null && clocked.hasStrayed());
   }
 
   /**

@@ -33,14 +33,15 @@ final class OddServer implements StreamService {
   /** The pieces of a long write cause something only now and then. */
   private static final int PIECE_ONE_IN = 16;
 
-  private final StreamService redis = new RedisServer();
+  private final StreamService redis;
   private final Predicate<Connection> strays;
   private final List<Connection> open = new ArrayList<>();
   private final NavigableMap<Long, List<Runnable>> timers = new TreeMap<>();
   private @Nullable ServiceContext context;
 
   /** While {@code strays} is true, the server sends other bytes than its own. */
-  OddServer(Predicate<Connection> strays) {
+  OddServer(RedisServer redis, Predicate<Connection> strays) {
+    this.redis = redis;
     this.strays = strays;
   }
 

@@ -190,7 +190,11 @@ final class ServedClients {
                         && log.restart().stage() != RestartStatus.Stage.NONE);
   }
 
+  /** After a refused write, only a majority of the other hosts is sure to be trusted. */
   private int hostsNeeded() {
+    if (service.hosts.refusals.hasRefused()) {
+      return Math.max(fabric.service().agree(), RefusedWrites.voters(fabric).size() / 2 + 1);
+    }
     return fabric.service().delivery() == Service.Delivery.PACKETS
         ? Math.max(1, fabric.service().agree())
         : 0;
@@ -201,6 +205,7 @@ final class ServedClients {
     for (SimulatedInstance member : service.members()) {
       for (HostStatus each : member.hosts()) {
         if (each.state() == HostStatus.State.IN_STEP
+            && !service.hosts.refusals.mayDiffer(each.name())
             && !service.hosts.hasMetFatalRequest(each.name())) {
           inStep.add(fabric.host(each.name()));
         }

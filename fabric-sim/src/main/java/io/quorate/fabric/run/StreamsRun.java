@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Protocol;
+import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.BrokenConnection;
 import io.quorate.fabric.client.ClientProcesses;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The TCP connections of one service in a run: their two ends, and their checks. */
@@ -45,24 +47,30 @@ final class StreamsRun {
   private final List<OddClients> odd = new ArrayList<>();
   private int connections;
 
-  StreamsRun(RunContext context, Fabric fabric, int serviceIndex, ViolationSink report) {
+  StreamsRun(
+      RunContext context,
+      Fabric fabric,
+      int serviceIndex,
+      BooleanSupplier hasRefused,
+      ViolationSink report) {
     this.context = context;
     this.service = fabric.service();
     this.serviceIndex = serviceIndex;
     this.report = report;
-    this.checks = new RightStreams(fabric, () -> !context.isUndisturbed(), report);
+    this.checks = new RightStreams(fabric, () -> !context.isUndisturbed(), hasRefused, report);
     this.hasOddOnes =
         context.habits().contains(ServerHabit.ODD_STREAMS)
             && context.scenario.application() instanceof Protocol;
     this.random = new SeededRandom(context.scenario.seed()).split("streams/" + serviceIndex);
   }
 
-  /** A new copy of the service. */
-  StreamService server(BooleanSupplier strays) {
+  /** A new copy of the service. {@code ofHost} adds the habits of its host. */
+  StreamService server(UnaryOperator<UdpService> ofHost, BooleanSupplier strays) {
     if (context.scenario.application() instanceof OwnService own) {
       return (StreamService) own.copies().get();
     }
-    return hasOddOnes ? new OddServer(to -> strays(strays, to)) : new RedisServer();
+    RedisServer redis = new RedisServer(ofHost.apply(Protocol.REDIS.service()));
+    return hasOddOnes ? new OddServer(redis, to -> strays(strays, to)) : redis;
   }
 
   private boolean strays(BooleanSupplier strays, StreamService.Connection on) {

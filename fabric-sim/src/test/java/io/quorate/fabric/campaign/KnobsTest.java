@@ -118,7 +118,8 @@ final class KnobsTest {
     assertThat(drawn)
         .flatMap(each -> List.of(each, LastingService.of(each)))
         .flatMap(each -> ServerHabit.in(each.faults()))
-        .hasSameElementsAs(EnumSet.complementOf(EnumSet.of(ServerHabit.ODD_STREAMS)));
+        .hasSameElementsAs(
+            EnumSet.complementOf(EnumSet.of(ServerHabit.ODD_STREAMS, ServerHabit.REFUSED_WRITES)));
   }
 
   @Test

@@ -35,6 +35,9 @@ final class Hunt {
    */
   static final String QUIET = "-quiet";
 
+  /** Ends the name of a fabric on which every run has a host that refuses writes. */
+  static final String REFUSING = "-refusing";
+
   /** Each fabric has a range of seeds of its own, since a seed turns the same knobs on all. */
   private static final int RANGE = 1_024;
 

@@ -47,7 +47,14 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
     Fabric fabric =
         TestFabrics.shipped(
             name.replaceFirst(
-                String.join("|", Hunt.REDIS, Hunt.LASTING, Hunt.STRAY, Hunt.BATCHES, Hunt.QUIET),
+                String.join(
+                    "|",
+                    Hunt.REDIS,
+                    Hunt.LASTING,
+                    Hunt.STRAY,
+                    Hunt.BATCHES,
+                    Hunt.QUIET,
+                    Hunt.REFUSING),
                 ""));
     Workload workload = name.endsWith(Hunt.REDIS) ? Workload.parse("redis") : Workload.DEFAULT;
     if (name.endsWith(Hunt.STRAY)) {
@@ -75,6 +82,9 @@ public final class Trial implements BiFunction<String, Long, List<String>> {
     FabricScenarios campaign =
         new FabricScenarios(
             fabric, workload, DURATION_NS, ProvidedStore.orProtocol(fabric, workload));
+    if (name.endsWith(Hunt.REFUSING)) {
+      return campaign::refusing;
+    }
     return name.endsWith(Hunt.LASTING) ? campaign::lasting : campaign;
   }
 

@@ -48,7 +48,12 @@ final class DrawnServersTest {
 
     assertThat(drawn)
         .map(each -> DrawnServers.ofStreams(each, drawn.indexOf(each)))
-        .flatMap(each -> List.of(each, campaign.lasting(seeds.nextLong()).faults()))
+        .flatMap(
+            each ->
+                List.of(
+                    each,
+                    campaign.lasting(seeds.nextLong()).faults(),
+                    campaign.refusing(1).faults()))
         .flatMap(ServerHabit::in)
         .containsOnly(ServerHabit.values());
     assertThat(drawn).filteredOn(FaultSchedule.NONE::equals).hasSizeBetween(70, 120);

@@ -122,7 +122,13 @@ public enum ServerHabit {
    * The packet log is on disk, and its sync fails now and then. The unsynced bytes stay readable in
    * the page cache, but never reach the disk.
    */
-  FAILED_SYNCS;
+  FAILED_SYNCS,
+
+  /**
+   * One host's servers refuse a few writes that the others store, as on a full disk, and say so in
+   * their replies. The servers are {@link #UNSAVED}.
+   */
+  REFUSED_WRITES;
 
   /** True if a server with this habit may fail to repeat its replies, and is then kept out. */
   public boolean breaksConditions() {
@@ -130,7 +136,8 @@ public enum ServerHabit {
         || this == RANDOM
         || this == KEPT_FILES
         || this == STRAY
-        || this == WRONG_REPLAY;
+        || this == WRONG_REPLAY
+        || this == REFUSED_WRITES;
   }
 
   /** The habit's name in a fault file. */
@@ -154,6 +161,11 @@ public enum ServerHabit {
     if (!Collections.disjoint(
         habits, EnumSet.of(UNLIMITED_LOG, BAD_DISK, RESTARTS, FAILED_SYNCS))) {
       habits.add(ON_DISK);
+    }
+    if (habits.contains(REFUSED_WRITES)) {
+      // A simulated saved state is a list of requests, which does not show a refusal.
+      habits.add(UNSAVED);
+      habits.remove(RESTARTS);
     }
     if (habits.contains(DAMAGED_IMAGES) || habits.contains(SLOW_IMAGES)) {
       habits.add(IMAGES);

@@ -54,6 +54,11 @@
  *   <li>{@code random}: The servers add a random bit to one reply in 64; for {@code kv}.
  *   <li>{@code kept-files}: The servers keep their state when they restart.
  *   <li>{@code wrong-replay}: The servers change or omit a single reply in most replays.
+ *   <li>{@code refused-writes}: The servers of one host refuse about one put in 64, as on a full
+ *       disk, and say so in their replies. They may refuse again in a replay. The seed chooses the
+ *       host. From the first refusal on, the replies are judged only by the clients' history. The
+ *       servers are {@code unsaved}, and have no {@code restarts}. For {@code kv}, {@code
+ *       memcached} and {@code redis}, with at least three hosts, and not with {@code agree: 1}.
  *   <li>{@code deterministic}: The servers run in deterministic mode, as with {@code
  *       --deterministic}. Then {@code late}, {@code connected} and {@code batches} have no effect.
  *   <li>{@code stray}: The servers include one server that sends one wrong datagram. That datagram
