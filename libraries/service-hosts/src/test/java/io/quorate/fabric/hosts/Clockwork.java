@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** A server's program that uses the time and random numbers, and sends to more than the sender. */
 final class Clockwork implements SteppedServer.Program {
@@ -28,6 +29,9 @@ final class Clockwork implements SteppedServer.Program {
 
   /** What a connection gets for "name". */
   String name = "same";
+
+  /** Answers the requests that this class does not know. */
+  Function<String, List<String>> others = _ -> List.of();
 
   private final Map<Long, Long> counts = new HashMap<>();
   private final List<Step> watchers = new ArrayList<>();
@@ -59,7 +63,12 @@ final class Clockwork implements SteppedServer.Program {
         periodNs = words[0].equals("every") ? delayNs : 0;
         ringsAt = words[0].equals("ring") ? request.client() : periodNs == 0 ? RELAY : 0;
       }
-      default -> strays(server);
+      default -> {
+        others
+            .apply(Rack.text(request.payload()))
+            .forEach(each -> reply(server, request, PORT, each));
+        strays(server);
+      }
     }
     return true;
   }
