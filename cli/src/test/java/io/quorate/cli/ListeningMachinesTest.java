@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
+import io.quorate.fixture.OutsideTmp;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.NetworkNamespace;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Clients that are in no fabric file use three machines with {@code --listen}, while machines fail.
@@ -51,6 +53,7 @@ final class ListeningMachinesTest {
 
   private final TestMachines machines = new TestMachines(root);
   private String recipe = "";
+  private String server = "";
 
   ListeningMachinesTest() throws IOException {
     machines.writeFabric("three-machines", "fabric.yaml");
@@ -132,6 +135,49 @@ final class ListeningMachinesTest {
   @Test
   void redisClientsThatMoveUnderRandomFaultsSeeALinearizableHistory() throws Exception {
     start("redis");
+    assertLinearizableUnderRandomFaults((_, _) -> {});
+  }
+
+  /**
+   * The first Redis of h2 may not write one key. Another machine is cut off just after that write.
+   */
+  @Test
+  void redisClientsSeeALinearizableHistoryAlthoughOneHostRefusesAWrite(
+      @TempDir(factory = OutsideTmp.class) Path marks) throws Exception {
+    Files.createFile(marks.resolve("refuses-h2"));
+    recipe = "redis";
+    server =
+        """
+        : >%1$s/started-$HOST_NAME
+        [ ! -e %1$s/refuses-$HOST_NAME ] || set -- --user default on nopass +@all %%R~* %%W~[^%2$d]
+        exec %3$s "$@"
+        """
+            .formatted(marks, MovingClient.LASTING_KEY, recipeFile("serve"));
+    bootAll();
+    assertLinearizableUnderRandomFaults(
+        (writer, random) -> {
+          Files.delete(marks.resolve("refuses-h2"));
+          Files.delete(marks.resolve("started-h2"));
+          NetworkNamespace.callIn(
+              machines.namespace("net"),
+              () -> {
+                writer.writeOnce();
+                return true;
+              });
+          // The two hosts that are left differ, so the service may wait for the third. A power cut
+          // would lose that one's record of its reply.
+          Failure failure = random.nextBoolean() ? Failure.CABLE : Failure.PARTITION;
+          strike(random.nextBoolean() ? "m1" : "m3", failure, () -> Wait.sleep(3_000));
+          Patience.until("h2 is not replaced", () -> Files.exists(marks.resolve("started-h2")));
+        });
+  }
+
+  /** What happens while the clients run, before the random faults. */
+  private interface Prelude {
+    void play(MovingClient client, Random random) throws IOException;
+  }
+
+  private void assertLinearizableUnderRandomFaults(Prelude prelude) throws Exception {
     long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     Queue<String> history = new ConcurrentLinkedQueue<>();
@@ -154,6 +200,8 @@ final class ListeningMachinesTest {
                           return true;
                         })));
       }
+      awaitAnswers(answers, 0);
+      prelude.play(new MovingClient(PORT, seed, history, names, answers), random);
       for (int round = 0; round < 8; round++) {
         int struck = random.nextInt(answers.length());
         Failure failure = Failure.values()[random.nextInt(Failure.values().length)];
@@ -257,6 +305,11 @@ final class ListeningMachinesTest {
 
   private void start(String name) throws IOException {
     recipe = name;
+    server = recipeFile("serve");
+    bootAll();
+  }
+
+  private void bootAll() throws IOException {
     for (String machine : TestMachines.NAMES) {
       boot(machine);
     }
@@ -273,7 +326,7 @@ final class ListeningMachinesTest {
         "--no-record",
         "--criu=none",
         recipe.equals("memcached") ? "--request-id=memcached" : "--tcp",
-        "--server=" + recipeFile("serve"),
+        "--server=" + server,
         "--listen=0.0.0.0:" + PORT,
         "--metrics=0.0.0.0:9740");
   }

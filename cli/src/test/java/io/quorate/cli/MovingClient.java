@@ -21,6 +21,9 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 final class MovingClient {
   private static final int TIMEOUT_MS = 1_500;
 
+  /** The clients read this key too, but only {@link #writeOnce} writes it. */
+  static final int LASTING_KEY = 3;
+
   private final int port;
   private final Random random;
   private final Queue<String> history;
@@ -46,6 +49,15 @@ final class MovingClient {
    * open.
    */
   void visitAMachine() {
+    visit(1 + random.nextInt(40), false);
+  }
+
+  /** Writes the {@link #LASTING_KEY}, which no other write hides. */
+  void writeOnce() {
+    visit(1, true);
+  }
+
+  private void visit(int calls, boolean isLasting) {
     int machine = random.nextInt(TestMachines.NAMES.size());
     int process = names.incrementAndGet();
     try (Socket socket = new Socket()) {
@@ -56,8 +68,10 @@ final class MovingClient {
       BufferedReader in =
           new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
-      for (int left = 1 + random.nextInt(40); left > 0; left--) {
-        call(process, socket, in);
+      for (int left = calls; left > 0; left--) {
+        boolean writes = isLasting || random.nextBoolean();
+        int key = isLasting ? LASTING_KEY : random.nextInt(LASTING_KEY + (writes ? 0 : 1));
+        call(process, writes, key, socket, in);
         answersByMachine.incrementAndGet(machine);
         Wait.sleep(20);
       }
@@ -66,14 +80,17 @@ final class MovingClient {
     }
   }
 
-  private void call(int process, Socket socket, BufferedReader in) throws IOException {
-    boolean writes = random.nextBoolean();
-    int key = random.nextInt(3);
+  private void call(int process, boolean writes, int key, Socket socket, BufferedReader in)
+      throws IOException {
     String value = writes ? "" + names.incrementAndGet() : "nil";
     record(process, "invoke", writes, key, value);
     String command = writes ? "SET " + key + " " + value : "GET " + key;
     socket.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.US_ASCII));
     String first = in.readLine();
+    if (writes && key == LASTING_KEY && first != null && first.startsWith("-NOPERM")) {
+      record(process, "fail", true, key, value);
+      return;
+    }
     assertThat(first).matches(writes ? "[+]OK" : "[$]-?[0-9]+");
     record(process, "ok", writes, key, writes || first.equals("$-1") ? value : in.readLine());
   }
