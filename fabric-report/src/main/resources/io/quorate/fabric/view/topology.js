@@ -6,7 +6,7 @@ import { bind } from 'report/shell.js';
 import { select } from 'report/side.js';
 import { cached, onPaint, state } from 'report/state.js';
 import { Surface, between } from 'report/surface.js';
-import { colourOf, during, links, nodes, run, sent, shapeOf, shown, time } from 'view/events.js';
+import { colourOf, during, eventsLike, lastUntil, links, nodes, run, sent, shapeOf, shown, time } from 'view/events.js';
 import { layOut, route } from 'view/layout.js';
 import { conditionOf, conditionOfLink, leads, memberAt, members, partitionsAt } from 'view/spans.js';
 
@@ -118,6 +118,14 @@ function addMembers() {
   );
 }
 
+const viewChanges = eventsLike(({ kind, node, text }) => kind === 'note' && !node && text.startsWith('view after request '));
+
+/** Which service hosts vote at the cursor. */
+function presentView() {
+  const change = lastUntil(viewChanges, state.cursor);
+  return change === undefined ? 'view: all hosts vote' : shapeOf(change).text;
+}
+
 export function addTopology() {
   if (!nodes.length) {
     emptyPanel('beside', 'Topology', 'This run has neither a fabric.yaml nor a timeline that names its nodes.');
@@ -126,6 +134,7 @@ export function addTopology() {
   const { body, note } = panel('beside', 'Topology');
   const surface = new Surface(body, 'The network at the cursor');
   const caption = body.appendChild(element('div', 'bad caption'));
+  const view = viewChanges.length ? body.appendChild(element('div', 'faint caption')) : undefined;
   const places = layOut(nodes, links);
   const switchesFirst = d3.sort(nodes, ({ kind }) => kind !== 'switch');
   note.after(...playControls());
@@ -145,6 +154,7 @@ export function addTopology() {
     for (const node of switchesFirst) drawNode(frame, node);
     note.textContent = run.hasTimeline ? `${flying.toLocaleString('en')} in flight` : 'no frames recorded';
     caption.textContent = partitionsAt(state.cursor).map(({ text }) => text).join('; ');
+    if (view) view.textContent = presentView();
     publish({ nodes: nodes.length, flying, cut: links.filter((link) => conditionOfLink(link, state.cursor) === 'cut').length });
   });
   addMembers();

@@ -55,6 +55,10 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   private final Map<Integer, MemberTrace> traces = new TreeMap<>();
   private final SlotTally tally = new SlotTally();
   private final Set<Integer> reportLoss = new LinkedHashSet<>();
+
+  /** The changes of the view that the timeline has. Every member reports each change. */
+  private final Set<String> views = new LinkedHashSet<>();
+
   private long votesFound;
   private long snapshots;
   private long framesSent;
@@ -397,7 +401,11 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   public void noted(SimulatedInstance at, HostEvent event) {
     digest.add(RecordKind.CONDITION, at.node(), simulator.nowNs(), event.text());
     hostEvents.accept(event);
-    note(at.name(), TraceEvent.Kind.NOTE, event.text());
+    if (event.kind() != HostEvent.Kind.VIEW) {
+      note(at.name(), TraceEvent.Kind.NOTE, event.text());
+    } else if (views.add(at.serviceIndex() + event.text())) {
+      note("", TraceEvent.Kind.NOTE, event.text());
+    }
   }
 
   @Override

@@ -14,10 +14,10 @@ final class HostBugs {
                   "The client gets the first reply, whatever the other hosts say.")
               .in(
                   "fabric/hosts/votes/ReplyVotes",
-                  "return leading != null && 2 * leading.hosts.cardinality() > electorate.size(poll, round);",
-                  "return leading != null;"),
-          named("silent-host-waited-for", "A host counts however long it is silent.")
-              .in("fabric/hosts/votes/ReplyVotes", "electorate.timedOut(poll.request);", ""),
+                  "each.isAlone || each.hosts.cardinality() >= site.quorum",
+                  "true"),
+          named("silent-host-waited-for", "The view keeps all hosts, however long most are silent.")
+              .in("fabric/hosts/votes/ReplyVotes", "alarm(poll);", ""),
           named(
                   "host-goes-on-after-a-gap",
                   "A switch that went on with a snapshot logs what comes next.")
@@ -59,16 +59,16 @@ final class HostBugs {
                   "SentRequest sent = recent.getLast();"),
           named("proof-never-fails", "A host that is fed again counts whatever it has answered.")
               .in(
-                  "fabric/hosts/packetfeed/Proof",
-                  "return reply.digest.hasReply() && stillHolds && range.checks(reply.sent.request);",
+                  "fabric/hosts/feed/Demands",
+                  "return !isWaived && !site.mayDiffer(request);",
                   "return false;"),
           named(
                   "unsure-reply-not-proved",
                   "A replay need not give a reply that may belong to another request.")
               .in(
                   "fabric/hosts/packetfeed/Proof",
-                  "return reply.digest.hasReply() &&",
-                  "return reply.digest.isBinding() &&"),
+                  "boolean isChecked = demands.checks(reply.sent.request);",
+                  "boolean isChecked = demands.checks(reply.sent.request) && reply.digest.isBinding();"),
           named(
                   "kept-socket-taken-for-empty",
                   "A new server counts as empty, whatever it has found in its socket.")

@@ -16,7 +16,7 @@ import java.util.Locale;
 public record Service(
     int ipv4, long mac, int udpPort, Delivery delivery, int agree, Machine machine) {
 
-  /** The default of {@code agree}: a majority of the hosts that are in step. */
+  /** The default of {@code agree}: a majority of the hosts of the request's view. */
   public static final int MAJORITY = 0;
 
   /** A service whose state machine, if it has one, is {@link Machine#KEY_VALUE}. */

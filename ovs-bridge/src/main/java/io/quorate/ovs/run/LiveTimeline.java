@@ -10,6 +10,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.OwnService;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.trace.TimelineWriter;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.fabric.trace.TraceEvent.Detail;
@@ -21,9 +22,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +78,11 @@ final class LiveTimeline implements TraceLog, AutoCloseable {
 
   /** Adds events with times from the start of the run; call it before the first {@link #log}. */
   void addHostEvents(List<HostNotes.Event> events) {
+    Set<String> views = new LinkedHashSet<>(); // Every member reports each change of the view.
     for (HostNotes.Event each : events) {
+      if (each.kind() == HostEvent.Kind.VIEW && !views.add(each.text())) {
+        continue;
+      }
       ofHistories.add(
           TraceEvent.at(Math.max(0, each.timeNs()), each.host(), Kind.NOTE, each.text()));
     }

@@ -89,7 +89,8 @@ public record HostNotes(List<Event> events, Map<String, Long> counts) {
     public boolean isTrouble() {
       return kind != HostEvent.Kind.SAVED
           && kind != HostEvent.Kind.RENEWED
-          && kind != HostEvent.Kind.BACK;
+          && kind != HostEvent.Kind.BACK
+          && kind != HostEvent.Kind.VIEW;
     }
   }
 

@@ -1,6 +1,5 @@
 package io.quorate.fabric.hosts.packetfeed;
 
-
 import io.quorate.fabric.hosts.feed.Feed;
 
 /**

@@ -33,34 +33,30 @@
  *   <li>A look has shown that the new server is empty, and the server has been given the newest
  *       saved state, if there is one ({@code Replacement}).
  *   <li>The server has had the <em>replay</em>: the requests that the log had when the feed began,
- *       and those that its member was still copying. Outside deterministic mode, the replay also
- *       has the requests that other hosts had answered by then. The replies to the replay are
- *       withheld.
- *   <li>The <em>proof</em> has found each reply that a client got for those requests ({@code
- *       Proof}, or {@code StepProof} in deterministic mode). Exempt are the replies that {@code
- *       --may-differ} covers, and those of which the hosts gave three versions without a majority.
+ *       and those that its member was still copying. The replies to the replay are withheld.
+ *   <li>The <em>proof</em> has found each reply that a client may have got for those requests
+ *       ({@code Proof}, or {@code StepProof} in deterministic mode). Exempt are the replies that
+ *       {@code --may-differ} covers.
  *   <li>Outside deterministic mode and without {@code --request-id}, no replayed request can still
  *       get a late reply ({@code ReplayEnd}).
  * </ol>
  *
- * <p>The replies to later requests then vote. The status says <em>in step</em> once the host is
- * also near the end of the log.
+ * <p>The replies to later requests then vote, as far as the package {@code views} allows. The
+ * status says <em>in step</em> once the host is also near the end of the log.
  *
  * <h2>When a host is kept out</h2>
  *
- * <p>A failed proof or an edge's verdict leads to WRONG, and so to a new server ({@code
- * WrongReplies}). Its replay sends one request at a time where the proof failed. Each such failure
- * uses up a try, and the third leads to KEPT ({@code FailedTries}). A host that has counted for two
- * minutes has all its tries again. No try is used up by a reply that the link has lost, by a
- * restart of the switch, or by a mere doubt about a host that counts.
+ * <p>A failed proof, or the verdict of an edge or of the audit, leads to WRONG, and so to a new
+ * server ({@code WrongReplies}). Its replay sends one request at a time where the proof failed.
+ * Each such failure uses up a try, and the third leads to KEPT ({@code FailedTries}). A host that
+ * has counted for two minutes has all its tries again. No try is used up by a reply that the link
+ * has lost, by a restart of the switch, or by a reply that no client may have got after all.
  *
  * <p>A host goes from FED straight to KEPT if a restart might erase the only copy of a write:
  *
  * <ul>
- *   <li>An <em>original</em>, whose server has run since the first request, is kept if its proof
- *       finds a wrong or a lost reply, or if only restarted hosts contradict it.
- *   <li>Any host is kept if less than a majority contradicts it, unless an original contradicts a
- *       restarted host.
+ *   <li>An <em>original</em>, whose server has run since the first request, is kept unless a
+ *       majority with another original contradicts it.
  *   <li>A host that has counted is kept for as long as another host's replay keeps failing ({@code
  *       ReplayWarnings}). If its switch restarts meanwhile, the host waits for the operator.
  * </ul>

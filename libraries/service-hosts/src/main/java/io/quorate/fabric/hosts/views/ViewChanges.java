@@ -1,7 +1,9 @@
 package io.quorate.fabric.hosts.views;
 
 import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.OrderedPackets;
+import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.View;
 import io.quorate.fabric.hosts.log.Views;
 import io.quorate.fabric.hosts.site.HostReport;
@@ -29,6 +31,7 @@ public final class ViewChanges {
   private static final int REPLAY_PATIENCES = 10;
 
   private final Site site;
+  private final PacketLog log;
   private final Views views;
   private final List<Seat> seats;
   private final RollCall roll;
@@ -52,6 +55,7 @@ public final class ViewChanges {
 
   public ViewChanges(Site site, OrderedPackets packets, List<Seat> seats) {
     this.site = site;
+    this.log = packets.log;
     this.views = packets.views;
     this.seats = seats;
     this.roll = new RollCall(site, packets.log);
@@ -211,12 +215,14 @@ public final class ViewChanges {
                 .anyMatch(each -> each.isGoodOriginal() && !roll.keepsUp(each.voter().host())));
   }
 
-  /** The member of the host that votes, or that has voted alone, names the change. */
+  /** All members use the same words, so that a run can show the change once. */
   private void announce() {
-    long end = views.endOfAlone(view.since());
-    int named = view.isAll() && end > 0 ? views.at(end - 1).host() : view.host();
-    if (seats.stream().anyMatch(each -> each.host == named)) {
-      site.note(HostEvent.Kind.VIEW, "", "a new view begins: " + status().words());
+    LogEntry entry = log.peek(view.since());
+    if (entry != null && !seats.isEmpty()) {
+      site.note(
+          HostEvent.Kind.VIEW,
+          "",
+          "view after request " + entry.number() + ": " + status().words());
     }
   }
 
