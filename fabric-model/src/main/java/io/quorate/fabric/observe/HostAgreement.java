@@ -74,6 +74,7 @@ public final class HostAgreement implements Observer {
 
   private final LogCursor cursor = new LogCursor();
   private long datagrams;
+  private long proposedViews;
   private boolean hasSeed;
 
   /**
@@ -107,6 +108,7 @@ public final class HostAgreement implements Observer {
       return;
     }
     if (View.isProposal(delivery.value().bytes())) {
+      proposedViews++;
       return;
     }
     Ruling ruling = Ruling.decode(delivery.value().bytes());
@@ -250,5 +252,10 @@ public final class HostAgreement implements Observer {
   /** Client datagrams that were ordered whole, retries included. */
   public long ordered() {
     return datagrams;
+  }
+
+  /** Proposed views that were ordered, whether or not they changed the view. */
+  public long proposedViews() {
+    return proposedViews;
   }
 }

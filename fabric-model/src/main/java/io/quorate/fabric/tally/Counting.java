@@ -16,7 +16,7 @@ public enum Counting {
   /** A fixed number of packets per request. */
   REQUESTS,
 
-  /** Heartbeats and their acknowledgements, which depend on elapsed time. */
+  /** Heartbeats, their acknowledgements and the audits of hosts, which depend on elapsed time. */
   BEATS,
 
   /** Requests and heartbeats, as in entries that match only a port or a member's address. */
@@ -44,9 +44,12 @@ public enum Counting {
     if (PERIODIC.stream().anyMatch(type -> is(match, Field.ETH_TYPE, type.code()))) {
       return BEATS;
     }
-    boolean noBeat =
-        match.has(Field.ETH_TYPE)
-            || (match.has(Field.ETH_DST) && Addressing.nodeOf(match.value(Field.ETH_DST)) <= 0);
+    boolean isToMember =
+        match.has(Field.ETH_DST) && Addressing.nodeOf(match.value(Field.ETH_DST)) > 0;
+    if (isToMember && is(match, Field.ETH_TYPE, EtherType.REPLY.code())) {
+      return BEATS;
+    }
+    boolean noBeat = match.has(Field.ETH_TYPE) || (match.has(Field.ETH_DST) && !isToMember);
     return noBeat ? REQUESTS : BOTH;
   }
 

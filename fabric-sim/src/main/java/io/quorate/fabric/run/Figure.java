@@ -168,7 +168,10 @@ public enum Figure {
   /** Counted only by campaigns. */
   FAULTS_LEFT_OUT("scheduled faults that did not begin"),
   WARM_UP_NS("the warm-up, if one was given (ns)"),
-  INTERVAL_NS("the interval in which answers are counted, if one was given (ns)");
+  INTERVAL_NS("the interval in which answers are counted, if one was given (ns)"),
+
+  /** Counted only if some view was proposed. */
+  PROPOSED_VIEWS("proposed views of the hosts that were ordered");
 
   private final String meaning;
 

@@ -424,6 +424,9 @@ final class HostsRun {
     figures.merge(Figure.HOSTS_SILENT, count(HostEvent.Kind.SILENT), Long::sum);
     figures.merge(Figure.HOSTS_BACK, count(HostEvent.Kind.BACK), Long::sum);
     figures.merge(Figure.HOSTS_SAVED, count(HostEvent.Kind.SAVED), Long::sum);
+    if (agreement.proposedViews() > 0) {
+      figures.merge(Figure.PROPOSED_VIEWS, agreement.proposedViews(), Long::sum);
+    }
     if (clocked != null) {
       figures.merge(Figure.JOINED_STEPS, clocked.steps.joinedSteps(), Long::sum);
     }

@@ -210,7 +210,10 @@ class WholeRunsTest {
         .isEqualTo(run.count(Figure.OPERATIONS) + run.count(Figure.RETRIES));
     assertThat(run.count(Figure.SLOTS))
         .isEqualTo(
-            run.count(Figure.NOOPS) + run.count(Figure.REPEATED) + run.count(Figure.HOST_PACKETS));
+            run.count(Figure.NOOPS)
+                + run.count(Figure.REPEATED)
+                + run.count(Figure.PROPOSED_VIEWS)
+                + run.count(Figure.HOST_PACKETS));
     assertThat(run.count(Figure.LOST))
         .isEqualTo(run.count(Figure.SENT) - run.count(Figure.HOST_PACKETS));
     assertThat(run.latency().p50Ns()).isPositive().isLessThanOrEqualTo(run.latency().p99Ns());
