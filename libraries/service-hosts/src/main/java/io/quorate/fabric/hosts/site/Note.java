@@ -101,7 +101,7 @@ public sealed interface Note {
 
   /**
    * Tells a client's switch that the user lets the replies to the request at this offset differ. A
-   * vote cannot say so, because release 0.6.0 has one flag for such replies and for unsure replies.
+   * vote cannot say so, because it has one flag for such replies and for unsure replies.
    */
   record Exempt(long request) implements Note {}
 

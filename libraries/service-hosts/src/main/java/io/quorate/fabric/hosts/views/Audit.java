@@ -184,7 +184,7 @@ public final class Audit {
       hasNews = walk(read, settled.getAsLong());
       marks.store(shifts.owed());
     }
-    if (!hasNews && marks.next < read && site.nowNs() >= roundNs(read)) {
+    if (!hasNews && stuckNs != Long.MAX_VALUE && site.nowNs() >= roundNs(read)) {
       ask();
     }
     return hasNews ? site.nowNs() : roundNs(read);
@@ -205,8 +205,7 @@ public final class Audit {
 
   /** A round asks for twice as much as the last one has used, so a stuck audit costs little. */
   private void ask() {
-    int perNote = ReplyDigests.perNote(site);
-    long span = Math.clamp(2 * (number - askedFrom), perNote, DigestFetch.NOTES_MAX * perNote);
+    long span = Math.clamp(2 * (number - askedFrom), ReplyDigests.perNote(site), fetch.ahead);
     askedNs = site.nowNs();
     askedFrom = number;
     askedUpTo = Math.min(log.requests(), number + span - 1);
@@ -218,9 +217,12 @@ public final class Audit {
   private boolean walk(long read, long settled) {
     for (int left = ENTRIES_MAX; left > 0; left--) {
       long offset = marks.next;
-      LogEntry entry = offset < read && !views.at(offset).isSeal() ? log.entryAt(offset) : null;
+      if (offset >= read || views.at(offset).isSeal()) {
+        return false;
+      }
+      LogEntry entry = log.entryAt(offset);
       if (entry == null || !passes(offset, entry, offset < settled)) {
-        stuckNs = offset < read ? Math.min(stuckNs, site.nowNs()) : stuckNs;
+        stuckNs = Math.min(stuckNs, site.nowNs());
         return false;
       }
       moveTo(offset + entry.length());
@@ -231,7 +233,11 @@ public final class Audit {
   private boolean passes(long offset, LogEntry entry, boolean isSettled) {
     boolean isRetry = entry.kind() == LogEntry.Kind.RETRY;
     LogEntry step = isRetry && entry.original() >= marks.base ? log.peek(entry.original()) : entry;
-    if (step == null || !step.isStep() || views.at(offset).host() == host) {
+    if (views.at(offset).host() == host) {
+      answered = offset + entry.length();
+      return true;
+    }
+    if (step == null || !step.isStep()) {
       return true;
     }
     Request request = Request.of(offset, step);
@@ -294,7 +300,7 @@ public final class Audit {
         number >= askedFrom && number <= askedUpTo && site.nowNs() - askedNs >= site.patienceNs / 4;
     return views.at(marks.next).isAll()
         && wasAsked
-        && (marks.unshown > 0 || stuckNs <= site.nowNs() - waitNs);
+        && (marks.unshown > 0 || stuckNs <= askedNs - waitNs);
   }
 
   private Verdict verdictOn(Request request, ReplyDigest chosen, boolean isSure) {

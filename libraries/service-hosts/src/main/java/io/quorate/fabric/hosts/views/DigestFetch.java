@@ -5,6 +5,7 @@ import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.View;
 import io.quorate.fabric.hosts.site.HostReport;
 import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.site.Peers;
 import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.views.Tally.Standing;
@@ -12,12 +13,11 @@ import io.quorate.fabric.hosts.views.Tally.Witness;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the members for their hosts' digests and reports, from some request on. */
 public final class DigestFetch {
-  /** A question asks for at most so many notes. */
-  static final int NOTES_MAX = 16;
 
   private static final class Source {
     /** Its member has sent, or was asked for, the digests of the requests below these. */
@@ -33,6 +33,9 @@ public final class DigestFetch {
     @Nullable HostReport report;
   }
 
+  /** A question asks for at most so many digests, so that all answers fit a link's queue. */
+  final int ahead;
+
   private final Site site;
   private final OrderedPackets packets;
   private final ReplyDigests digests;
@@ -45,6 +48,8 @@ public final class DigestFetch {
     this.packets = packets;
     this.digests = digests;
     this.retryNs = site.fabric.group().retransmitTicks() * site.fabric.group().tickNs();
+    int hostsMax = IntStream.rangeClosed(1, site.members).map(site::hostsAt).max().orElse(0);
+    this.ahead = Math.max(1, Peers.BURST / (1 + hostsMax * hostsMax)) * ReplyDigests.perNote(site);
     this.sources = new Source[site.hosts.size()];
     forget();
   }
@@ -57,7 +62,7 @@ public final class DigestFetch {
 
   /** Asks for the digests from the first of these requests on, a little ahead of their use. */
   void ask(long number, long last) {
-    long ahead = (long) NOTES_MAX * ReplyDigests.perNote(site);
+
     from = Math.min(from, number);
     for (int host = 0; host < sources.length; host++) {
       Source source = sources[host];

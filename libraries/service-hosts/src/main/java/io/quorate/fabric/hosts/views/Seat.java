@@ -198,9 +198,9 @@ public final class Seat {
 
   /** The first request that the server would take over if it voted alone after this seal. */
   long firstOpen(View seal) {
-    long least = Math.max(views.at(seal.since() - 1).from(), registers.get(COUNTS_FROM));
+
     return recent
-        .from(Math.max(least, audit.answered()))
+        .from(Math.max(registers.get(COUNTS_FROM), audit.answered()))
         .mapToLong(each -> each.request().offset())
         .min()
         .orElse(seal.since());

@@ -160,13 +160,10 @@ public final class ViewChanges {
 
   private boolean leaveAlone() {
     boolean serves = roll.keepsUp(view.host()) || !isOlder(1);
-    // Without that host's member, no other host could show that it agrees.
-    if (roll.of(view.host()) != null) {
-      if (roll.doMostKeepUp() && isOlder(2)) {
-        propose(View.ALL, 0);
-      } else {
-        var _ = proposeSeal(!serves);
-      }
+    if (roll.doMostKeepUp() && isOlder(2)) {
+      propose(View.ALL, 0);
+    } else {
+      var _ = proposeSeal(!serves);
     }
     return serves;
   }
