@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.hosts.views.ViewStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.paxos.message.Message.Refusal;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,9 +33,22 @@ final class PacketLogsTest {
     assertThat(all.hasCopyOutside(here)).isEqualTo(hasCopy);
   }
 
+  @Test
+  void theStatusShowsTheViewAndEachWarning() {
+    ViewStatus view = new ViewStatus(List.of("h1"), true, List.of("h2 cannot vote alone"));
+    PacketLogs logs = new PacketLogs(Map.of("S1", member(true, HostStatus.State.IN_STEP, view)));
+
+    assertThat(logs.describe()).contains("view: h1 votes alone", "view: h2 cannot vote alone");
+  }
+
   private static InstanceStatus member(boolean canReplay, HostStatus.State state) {
+    return member(canReplay, state, null);
+  }
+
+  private static InstanceStatus member(
+      boolean canReplay, HostStatus.State state, @Nullable ViewStatus view) {
     List<HostStatus> hosts = List.of(new HostStatus("h", state, 1, 0, ""));
-    LogStatus log = new LogStatus(100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, null, null);
+    LogStatus log = new LogStatus(100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, null, view);
     return new InstanceStatus(
         0,
         1,
