@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fixture.OutsideTmp;
 import io.quorate.fixture.Patience;
 import io.quorate.ovs.Live;
 import io.quorate.ovs.port.NetworkNamespace;
@@ -31,11 +30,11 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Clients that are in no fabric file use three machines with {@code --listen}, while machines fail.
@@ -53,7 +52,6 @@ final class ListeningMachinesTest {
 
   private final TestMachines machines = new TestMachines(root);
   private String recipe = "";
-  private String server = "";
 
   ListeningMachinesTest() throws IOException {
     machines.writeFabric("three-machines", "fabric.yaml");
@@ -135,46 +133,69 @@ final class ListeningMachinesTest {
   @Test
   void redisClientsThatMoveUnderRandomFaultsSeeALinearizableHistory() throws Exception {
     start("redis");
-    assertLinearizableUnderRandomFaults((_, _) -> {});
+    assertLinearizableUnderRandomFaults((_, _, _) -> {});
   }
 
   /**
    * The first Redis of h2 may not write one key. Another machine is cut off just after that write.
    */
   @Test
-  void redisClientsSeeALinearizableHistoryAlthoughOneHostRefusesAWrite(
-      @TempDir(factory = OutsideTmp.class) Path marks) throws Exception {
-    Files.createFile(marks.resolve("refuses-h2"));
-    recipe = "redis";
-    server =
-        """
-        : >%1$s/started-$HOST_NAME
-        [ ! -e %1$s/refuses-$HOST_NAME ] || set -- --user default on nopass +@all %%R~* %%W~[^%2$d]
-        exec %3$s "$@"
-        """
-            .formatted(marks, MovingClient.LASTING_KEY, recipeFile("serve"));
-    bootAll();
+  void redisClientsSeeALinearizableHistoryAlthoughOneHostRefusesAWrite() throws Exception {
+    start("redis");
     assertLinearizableUnderRandomFaults(
-        (writer, random) -> {
-          Files.delete(marks.resolve("refuses-h2"));
-          Files.delete(marks.resolve("started-h2"));
+        (writer, random, _) -> {
+          ProcessHandle refuser = redisOf("m2");
+          String forbid =
+              "ACL SETUSER default resetkeys %R~* %W~[^" + MovingClient.LASTING_KEY + "]";
+          String admin = "/proc/" + refuser.pid() + "/cwd/admin";
+          assertThat(new Shell(root).attempt(forbid, "redis-cli", "-s", admin).output())
+              .startsWith("OK");
           NetworkNamespace.callIn(
               machines.namespace("net"),
               () -> {
                 writer.writeOnce();
                 return true;
               });
-          // The two hosts that are left differ, so the service may wait for the third. A power cut
-          // would lose that one's record of its reply.
-          Failure failure = random.nextBoolean() ? Failure.CABLE : Failure.PARTITION;
+          Failure failure = Failure.values()[random.nextInt(Failure.values().length)];
           strike(random.nextBoolean() ? "m1" : "m3", failure, () -> Wait.sleep(3_000));
-          Patience.until("h2 is not replaced", () -> Files.exists(marks.resolve("started-h2")));
+          Patience.until("h2 is not replaced", () -> !refuser.isAlive());
         });
+  }
+
+  @Test
+  void afterARollingUpgradeFromRelease070OneHostServesAlone() throws Exception {
+    Path former = TestMachines.release("b9c56866");
+    TestMachines.NAMES.forEach(each -> machines.launchers.put(each, former));
+    start("redis");
+    assertLinearizableUnderRandomFaults(
+        (_, _, answers) -> {
+          for (String machine : TestMachines.NAMES) {
+            machines.stop(machine);
+            machines.launchers.remove(machine);
+            boot(machine);
+            awaitAllReady();
+            IntStream.range(0, answers.length()).forEach(each -> awaitAnswers(answers, each));
+          }
+          signal("STOP", "m1", "m2");
+          awaitAnswers(answers, 0);
+          assertThat(machines.log("m3")).contains("h3 votes alone");
+          signal("CONT", "m1", "m2");
+          Patience.until("h3 stays alone", () -> machines.log("m3").contains("all hosts vote"));
+        });
+  }
+
+  private ProcessHandle redisOf(String machine) {
+    return machines.running(machine, "redis-server").getFirst();
+  }
+
+  private void signal(String name, String... ofMachines) {
+    Stream.of(ofMachines)
+        .forEach(each -> machines.shell("kill -" + name + " " + redisOf(each).pid()));
   }
 
   /** What happens while the clients run, before the random faults. */
   private interface Prelude {
-    void play(MovingClient client, Random random) throws IOException;
+    void play(MovingClient client, Random random, AtomicIntegerArray answers) throws IOException;
   }
 
   private void assertLinearizableUnderRandomFaults(Prelude prelude) throws Exception {
@@ -201,7 +222,7 @@ final class ListeningMachinesTest {
                         })));
       }
       awaitAnswers(answers, 0);
-      prelude.play(new MovingClient(PORT, seed, history, names, answers), random);
+      prelude.play(new MovingClient(PORT, seed, history, names, answers), random, answers);
       for (int round = 0; round < 8; round++) {
         int struck = random.nextInt(answers.length());
         Failure failure = Failure.values()[random.nextInt(Failure.values().length)];
@@ -305,11 +326,7 @@ final class ListeningMachinesTest {
 
   private void start(String name) throws IOException {
     recipe = name;
-    server = recipeFile("serve");
-    bootAll();
-  }
 
-  private void bootAll() throws IOException {
     for (String machine : TestMachines.NAMES) {
       boot(machine);
     }
@@ -326,7 +343,7 @@ final class ListeningMachinesTest {
         "--no-record",
         "--criu=none",
         recipe.equals("memcached") ? "--request-id=memcached" : "--tcp",
-        "--server=" + server,
+        "--server=" + recipeFile("serve"),
         "--listen=0.0.0.0:" + PORT,
         "--metrics=0.0.0.0:9740");
   }

@@ -176,6 +176,22 @@ final class TestMachines implements AutoCloseable {
     }
   }
 
+  /** The processes of a machine that run this program. */
+  List<ProcessHandle> running(String machine, String program) {
+    return Objects.requireNonNull(agents.get(machine))
+        .descendants()
+        .filter(each -> nameOf(each).equals(program))
+        .toList();
+  }
+
+  private static String nameOf(ProcessHandle process) {
+    try {
+      return Files.readString(Path.of("/proc/" + process.pid(), "comm")).strip();
+    } catch (IOException ended) {
+      return "";
+    }
+  }
+
   boolean hasEnded(String machine) {
     return !Objects.requireNonNull(agents.get(machine)).isAlive();
   }
