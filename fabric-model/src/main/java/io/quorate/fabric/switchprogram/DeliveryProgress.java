@@ -133,6 +133,7 @@ final class DeliveryProgress {
   void reconfigured(Effect.Reconfigured now) {
     host.reconfigured(now);
     if (delivery != null && now.inForce() && !isForeign()) {
+      delivery.configure(now.configuration());
       delivery.serve(now.configuration().isLearner(replica.get().config().self()));
     }
   }

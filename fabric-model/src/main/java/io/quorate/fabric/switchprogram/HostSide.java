@@ -6,6 +6,7 @@ import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.stream.StreamEdge;
+import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ public interface HostSide {
 
   /** {@code isNew} is false if this switch has had the delivery before. */
   default void delivered(Effect.Deliver delivery, boolean isNew) {}
+
+  /** A changed configuration is in force. */
+  default void configure(Configuration group) {}
 
   /** The replica goes on at this slot; {@code hasSkipped} if it never delivered some before it. */
   default void reached(long slot, boolean hasSkipped) {}

@@ -14,6 +14,7 @@ import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Addressing;
 import io.quorate.fabric.stream.StreamEdge;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
+import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution;
@@ -53,6 +54,7 @@ final class LoggedHostSide implements HostSide, HostOutput {
 
   private ServiceHosts hosts;
   private boolean isServing = true;
+  private @Nullable Configuration changed;
 
   LoggedHostSide(
       SwitchPrograms.Setup setup,
@@ -90,6 +92,15 @@ final class LoggedHostSide implements HostSide, HostOutput {
     segments.clear();
     hosts = open();
     hosts.serve(isServing);
+    if (changed != null) {
+      hosts.configure(changed);
+    }
+  }
+
+  @Override
+  public void configure(Configuration inForce) {
+    changed = inForce;
+    hosts.configure(inForce);
   }
 
   @Override

@@ -52,7 +52,7 @@ final class MemberHosts {
   private final LogRepair repair;
   private final Shelf shelf;
   private final Retention retention;
-  private final MemberVotes votes;
+  final MemberVotes votes;
   private final List<HostSupervisor> local = new ArrayList<>();
 
   /** These three are null unless the servers run under the log's clock. */

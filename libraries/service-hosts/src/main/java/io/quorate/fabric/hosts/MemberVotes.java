@@ -14,6 +14,7 @@ import io.quorate.fabric.hosts.views.Seat;
 import io.quorate.fabric.hosts.views.ViewChanges;
 import io.quorate.fabric.hosts.views.ViewStatus;
 import io.quorate.fabric.hosts.votes.LocalVotes;
+import io.quorate.paxos.Configuration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -32,6 +33,9 @@ final class MemberVotes {
   private final List<HostSupervisor> local;
   private final List<Seat> seats = new ArrayList<>();
   private final ViewChanges changes;
+
+  /** True once a change of the group has taken this member's hosts out of service. */
+  private boolean isRemoved;
 
   /** Questions wait until the log and the digests that their answers rely on are written. */
   private final List<Question> questions = new ArrayList<>();
@@ -92,13 +96,20 @@ final class MemberVotes {
       HostSupervisor host = local(wanted.host());
       if (host != null || wanted.host() < 0) {
         digests.serve(
-            node, wanted, host == null ? null : host.report(packets.log.end(), isServing));
+            node,
+            wanted,
+            host == null ? null : host.report(packets.log.end(), isServing, isRemoved));
       }
     }
   }
 
   private void mayHaveLost(long number) {
     seats.forEach(each -> each.mayHaveLost(number));
+  }
+
+  void configure(Configuration group) {
+    isRemoved = !group.isLearner(site.node);
+    changes.configure(group);
   }
 
   /** The digests may lack their latest changes, or all of them. */

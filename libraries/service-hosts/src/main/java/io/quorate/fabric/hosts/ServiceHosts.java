@@ -31,6 +31,7 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Reassembly;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.stream.StreamEdge;
+import io.quorate.paxos.Configuration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -184,6 +185,14 @@ public final class ServiceHosts {
    */
   public boolean needsDeliveriesAgain() {
     return member != null && member.packets.needsDeliveriesAgain();
+  }
+
+  /** A changed configuration of the group is in force. The views follow its learners. */
+  public void configure(Configuration group) {
+    if (member != null) {
+      member.votes.configure(group);
+      wake();
+    }
   }
 
   /** Hosts are fed only while their switch is a learner. */

@@ -49,9 +49,9 @@ class HostileNotesProperties {
 
   private static final List<byte[]> SAMPLES =
       List.of(
-          new Note.Vote(0, 0, false, false, false, 0, 3, 0, List.of(VOTER), new byte[3]).encode(),
-          new Note.Vote(0, 1, true, true, false, 0, 9, 3, List.of(VOTER), new byte[3]).encode(),
-          new Note.Vote(0, 0, false, false, true, 0, 17, 0, List.of(VOTER), new byte[17]).encode(),
+          new Note.Vote(0, 0, false, 0, false, 0, 3, 0, List.of(VOTER), new byte[3]).encode(),
+          new Note.Vote(0, 1, true, 1, false, 0, 9, 3, List.of(VOTER), new byte[3]).encode(),
+          new Note.Vote(0, 0, false, 3, true, 0, 17, 0, List.of(VOTER), new byte[17]).encode(),
           new Note.VotesWanted(0, 1).encode(),
           Stamps.tick(1),
           Stamps.firstTick(new LogEntry.Clock(1, SEED, Revision.FIRST)),

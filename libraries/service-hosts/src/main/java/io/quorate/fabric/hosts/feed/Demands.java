@@ -100,7 +100,7 @@ public final class Demands {
 
   /** Returns the present time if the request may be replayed, and otherwise when to ask again. */
   public long knownNs(Request request) {
-    long knownNs = fetch.knownNs(request.number(), !isWaived);
+    long knownNs = fetch.knownNs(request, !isWaived);
     Tally tally = knownNs > site.nowNs() || !checks(request) ? null : tally(request);
     if (tally == null || !tally.isDisputed() || !tally.isOpen()) {
       return knownNs;

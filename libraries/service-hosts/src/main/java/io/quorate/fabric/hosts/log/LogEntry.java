@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param packet a whole UDP packet from its IPv4 header on, a {@link RequestPiece}, a {@link
  *     Ruling}, or nothing
  * @param clock null unless the log began with a tick
- * @param view the view after this entry; null if all hosts vote, and did so before
+ * @param view the view after this entry; null if the hosts of the first view vote, and did so
+ *     before
  */
 @SuppressWarnings({"ArrayRecordComponent", "EnumOrdinal"}) // Never compared; kinds are only added.
 public record LogEntry(

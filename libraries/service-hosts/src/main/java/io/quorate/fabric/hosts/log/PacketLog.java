@@ -245,7 +245,7 @@ public final class PacketLog {
     return clock == null ? null : clock.restart();
   }
 
-  /** The view after the last entry, or any view of all hosts in its place. */
+  /** The view after the last entry, or the first view in the place of one like it. */
   View view() {
     return last == null || last.view() == null ? View.FIRST : last.view();
   }

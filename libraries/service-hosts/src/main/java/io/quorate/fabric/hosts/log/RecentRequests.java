@@ -76,7 +76,7 @@ final class RecentRequests {
     View after = isView ? before.after(value.packet(), log.end()) : before;
     LogEntry entry =
         isView ? entry(value, Kind.NOTHING, 0, NOTHING, log.clock()) : classify(value, dropped);
-    return before.isAll() && after.isAll() ? entry : entry.withView(after);
+    return before.isLikeFirst() && after.isLikeFirst() ? entry : entry.withView(after);
   }
 
   private LogEntry classify(LogEntry value, Consumer<Count> dropped) {

@@ -1,6 +1,5 @@
 package io.quorate.fabric.hosts.log;
 
-import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -8,14 +7,18 @@ import org.jspecify.annotations.Nullable;
 public final class Views {
   public static final String PREFIX = "views1-";
 
-  private final TreeMap<Long, View> byFrom = new TreeMap<>(Map.of(0L, View.FIRST));
+  private final TreeMap<Long, View> byFrom = new TreeMap<>();
   private View latest = View.FIRST;
   private long sealedAt = -1;
+
+  public Views() {
+    byFrom.put(0L, latest);
+  }
 
   /** Takes the view that the entry at this offset names; true if the view is new. */
   public boolean add(long offset, @Nullable View named) {
     if (named == null
-        ? latest.isAll() || offset <= latest.since()
+        ? latest.isLikeFirst() || offset <= latest.since()
         : named.since() <= latest.since()) {
       return false;
     }
@@ -35,7 +38,7 @@ public final class Views {
     return offset >= latest.from() ? latest : byFrom.floorEntry(offset).getValue();
   }
 
-  /** True if this host may still vote on the entry at this offset. */
+  /** False if the entry at this offset is sealed, or another host's alone. */
   public boolean mayVote(int host, long offset) {
     View view = at(offset);
     return view.since() > sealedAt && (view.isAll() || view.host() == host);

@@ -48,7 +48,7 @@ public sealed interface Note {
    * @param datagram the datagram's index within the reply, or {@link #NO_REPLY}
    * @param mayDiffer true if the user lets this reply differ between hosts, or if the datagram may
    *     answer another request
-   * @param isAlone true if the request's view has only this voter
+   * @param viewSize how many hosts the request's view has; 0 if they are those of the first view
    * @param isOfStep true if the payload is in deterministic mode's format, {@code Outgoing}
    * @param from the position of {@code bytes} within the whole payload of {@code length} bytes
    */
@@ -56,7 +56,7 @@ public sealed interface Note {
       long request,
       int datagram,
       boolean mayDiffer,
-      boolean isAlone,
+      int viewSize,
       boolean isOfStep,
       int tos,
       int length,
@@ -71,7 +71,7 @@ public sealed interface Note {
     /** The flags beside the index. */
     private static final int MAY_DIFFER = 0x4000;
 
-    private static final int ALONE = 0x8000;
+    private static final int HAS_SIZE = 0x8000;
   }
 
   /** To every member: send the edge of this client's socket the votes on a step, if any. */
@@ -286,8 +286,12 @@ public sealed interface Note {
     int datagram =
         vote.datagram()
             | (vote.mayDiffer() ? Vote.MAY_DIFFER : 0)
-            | (vote.isAlone() ? Vote.ALONE : 0);
-    out.putLong(vote.request()).putShort((short) datagram).put((byte) vote.tos());
+            | (vote.viewSize() > 0 ? Vote.HAS_SIZE : 0);
+    out.putLong(vote.request()).putShort((short) datagram);
+    if (datagram != Vote.NO_REPLY && vote.viewSize() > 0) {
+      out.putChar((char) vote.viewSize());
+    }
+    out.put((byte) vote.tos());
     out.putShort((short) vote.length()).putShort((short) vote.from());
     out.put((byte) vote.voters().size());
     vote.voters().forEach(voter -> put(out, voter));
@@ -384,9 +388,9 @@ public sealed interface Note {
   private static Vote vote(ByteBuffer in, int hosts, boolean isOfStep) {
     long request = offset(in);
     int field = Short.toUnsignedInt(in.getShort());
-    int flags = field == Vote.NO_REPLY ? 0 : field & (Vote.MAY_DIFFER | Vote.ALONE);
+    int flags = field == Vote.NO_REPLY ? 0 : field & (Vote.MAY_DIFFER | Vote.HAS_SIZE);
     boolean mayDiffer = (flags & Vote.MAY_DIFFER) != 0;
-    boolean isAlone = (flags & Vote.ALONE) != 0;
+    int size = (flags & Vote.HAS_SIZE) == 0 ? 0 : in.getChar();
     int datagram = field - flags;
     int tos = Byte.toUnsignedInt(in.get());
     int length = Short.toUnsignedInt(in.getShort());
@@ -399,7 +403,7 @@ public sealed interface Note {
     require(length <= Step.UDP_BYTES_MAX);
     require(datagram < StepReport.DATAGRAMS_MAX || datagram == Vote.NO_REPLY);
     return new Vote(
-        request, datagram, mayDiffer, isAlone, isOfStep, tos, length, from, voters, rest(in));
+        request, datagram, mayDiffer, size, isOfStep, tos, length, from, voters, rest(in));
   }
 
   /** Releases up to 0.7.0 write at most a flag behind the range, and ignore what follows it. */

@@ -8,12 +8,15 @@ import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.HostOutput;
 import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.log.View;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.index.LongMap;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.stream.Segment;
+import io.quorate.paxos.Configuration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,10 +46,8 @@ public final class Site {
   /** The service's hosts; notes name them by their index here. */
   public final List<Host> hosts;
 
-  /**
-   * How many hosts must have sent a reply while all hosts vote: most, or fewer by {@code agree}.
-   */
-  public final int quorum;
+  /** True if any one host's reply is good, so that no host is compared with the others. */
+  public final boolean isUnchecked;
 
   /** True if the servers run in deterministic mode. */
   public final boolean isStepped;
@@ -66,6 +67,8 @@ public final class Site {
   public final long lateNs;
 
   private final int[] hostsByNode;
+  private final int[] nodes;
+  private final long firstMembers;
   private final LongMap<Host> clients = new LongMap<>();
 
   /** A client of each edge switch, whose address leads a note there. */
@@ -79,8 +82,7 @@ public final class Site {
     this.output = output;
     this.noteBytesMax = noteBytesMax;
     this.hosts = fabric.hosts().stream().filter(fabric::serves).toList();
-    int majority = hosts.size() / 2 + 1;
-    this.quorum = isByMajority() ? majority : Math.min(majority, fabric.service().agree());
+    this.isUnchecked = hosts.size() == 1 || fabric.service().agree() == 1;
     HostSetup.Deterministic sources = setup.deterministic();
     this.isStepped = sources != null;
     this.hasStreams = sources != null && sources.hasStreams();
@@ -88,7 +90,9 @@ public final class Site {
     this.node = fabric.group().node(switchName);
     this.members = fabric.group().members().size();
     this.hostsByNode = new int[members + 1];
-    hosts.forEach(each -> hostsByNode[fabric.group().node(each.attachedTo())]++);
+    this.nodes = hosts.stream().mapToInt(each -> fabric.group().node(each.attachedTo())).toArray();
+    Arrays.stream(nodes).forEach(each -> hostsByNode[each]++);
+    this.firstMembers = withHosts(fabric.group().initial());
     this.patienceNs = patienceNs(fabric.group());
 
     this.lateNs = LATE_PATIENCES * patienceNs;
@@ -118,6 +122,36 @@ public final class Site {
     return fabric.service().agree() == Service.MAJORITY;
   }
 
+  private long withHosts(Configuration group) {
+    return Arrays.stream(nodes)
+        .filter(group::isLearner)
+        .mapToLong(each -> 1L << each)
+        .reduce(0, (one, other) -> one | other);
+  }
+
+  /** The view of all hosts that get requests under this configuration. */
+  public View allOf(Configuration group) {
+    return new View(0, 0, View.ALL, withHosts(group) == firstMembers ? 0 : withHosts(group));
+  }
+
+  public boolean isIn(View view, int host) {
+    long among = view.members() == 0 ? firstMembers : view.members();
+    return view.isAll() ? (among & (1L << nodes[host])) != 0 : view.host() == host;
+  }
+
+  public int sizeOf(View view) {
+    int size = 0;
+    for (int host = 0; host < nodes.length; host++) {
+      size += isIn(view, host) ? 1 : 0;
+    }
+    return size;
+  }
+
+  /** How many hosts of a view of this size must have sent a reply. */
+  public int quorumOf(int size) {
+    return Math.min(size / 2 + 1, isByMajority() ? size : fabric.service().agree());
+  }
+
   public long nowNs() {
     return output.nowNs();
   }
@@ -142,7 +176,7 @@ public final class Site {
   }
 
   public int nodeOf(int host) {
-    return fabric.group().node(hosts.get(host).attachedTo());
+    return nodes[host];
   }
 
   public void toAllMembers(Note note) {

@@ -163,14 +163,18 @@ public final class HostSupervisor {
   }
 
   /** What the host's member tells the others. A new server votes on no entry that the log has. */
-  public HostReport report(long logEnd, boolean isServed) {
+  public HostReport report(long logEnd, boolean isServed, boolean isRemoved) {
     boolean isUnused = life.phase() == Phase.EMPTY && feed.voter().epoch() == 0;
     long done =
         isFed()
             ? Math.max(
                 feed.settled(), Math.min(logEnd, registers.get(HostRegisters.Field.COUNTS_FROM)))
             : isUnused ? 0 : logEnd;
-    return feed.seat.report(logEnd, done, isFed(), isServed && isWorking() && feed.hasCounted());
+    return feed.seat.report(
+        logEnd,
+        isRemoved ? Long.MAX_VALUE : done,
+        isFed(),
+        isServed && isWorking() && feed.hasCounted());
   }
 
   /** The service waits for this host, which can vote alone only after a replay. */

@@ -168,7 +168,7 @@ public final class Audit {
    */
   public long pump(long read, LongSupplier settled) {
     followViews();
-    if (site.quorum == 1) {
+    if (site.isUnchecked) {
       marks.next = read; // Any host's reply is good.
     } else if (marks.next < log.start()) {
       cannotShow(Math.max(1, number));

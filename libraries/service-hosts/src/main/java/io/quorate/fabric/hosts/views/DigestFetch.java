@@ -2,6 +2,7 @@ package io.quorate.fabric.hosts.views;
 
 import io.quorate.fabric.hosts.log.OrderedPackets;
 import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.View;
 import io.quorate.fabric.hosts.site.HostReport;
 import io.quorate.fabric.hosts.site.Note;
@@ -87,23 +88,26 @@ public final class DigestFetch {
    * Returns the present time once a request's digests are here, and otherwise when to call again.
    *
    * @param insists true to wait one reply timeout for each member, and without limit for half of
-   *     the hosts. Every majority includes one of those hosts
+   *     the view's hosts. Every majority includes one of those hosts
    */
-  public long knownNs(long number, boolean insists) {
+  public long knownNs(Request request, boolean insists) {
+    long number = request.number();
+    View view = packets.views.at(request.offset());
     ask(number, packets.log.requests());
     long limitNs = insists ? site.patienceNs : Math.min(site.patienceNs, retryNs);
     boolean isAwaited = false;
     int heard = 0;
     long againNs = Long.MAX_VALUE;
-    for (Source source : sources) {
+    for (int host = 0; host < sources.length; host++) {
+      Source source = sources[host];
       if (source.sentBelow > number) {
-        heard++;
-      } else {
+        heard += !view.isAll() || site.isIn(view, host) ? 1 : 0;
+      } else if (!view.isAll() || site.isIn(view, host)) {
         isAwaited |= site.nowNs() - limitNs < source.silentNs;
         againNs = Math.min(againNs, source.againNs);
       }
     }
-    return !isAwaited && (!insists || 2 * heard >= sources.length) ? site.nowNs() : againNs;
+    return !isAwaited && (!insists || 2 * heard >= site.sizeOf(view)) ? site.nowNs() : againNs;
   }
 
   /** Call after the note's digests were copied. */
@@ -133,13 +137,16 @@ public final class DigestFetch {
   public Tally tally(long offset, long number, int own) {
     View view = packets.views.at(offset);
     List<Witness> witnesses = new ArrayList<>(sources.length);
-    if (view.isAlone() && view.host() < sources.length) {
-      witnesses.add(alone(view, offset, number, own));
+    for (int host = 0; host < sources.length; host++) {
+      // Without views, a host that has joined later votes too.
+      if (site.isIn(view, host) || (!site.isByMajority() && digests.of(number, host).hasReply())) {
+        witnesses.add(
+            view.isAlone()
+                ? alone(view, offset, number, own)
+                : witness(host, view, offset, number, own));
+      }
     }
-    for (int host = 0; !view.isAlone() && host < sources.length; host++) {
-      witnesses.add(witness(host, view, offset, number, own));
-    }
-    return new Tally(witnesses, view.isAlone() ? 1 : site.quorum, site.isStepped);
+    return new Tally(witnesses, site.quorumOf(witnesses.size()), site.isStepped);
   }
 
   private Witness witness(int host, View view, long offset, long number, int own) {
@@ -163,9 +170,9 @@ public final class DigestFetch {
     return witness;
   }
 
-  /** A view of one host reopens requests, so only a member that knows that view can close them. */
+  /** A new view may reopen requests, so only a member that knows the view can close them. */
   private @Nullable HostReport reportIn(View view, int host, long number) {
     HostReport report = report(host, number);
-    return report == null || (view.isAlone() && report.logEnd() <= view.since()) ? null : report;
+    return report == null || (view.since() > 0 && report.logEnd() <= view.since()) ? null : report;
   }
 }

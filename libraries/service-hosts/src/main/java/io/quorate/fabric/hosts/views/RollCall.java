@@ -1,10 +1,12 @@
 package io.quorate.fabric.hosts.views;
 
 import io.quorate.fabric.hosts.log.PacketLog;
+import io.quorate.fabric.hosts.log.View;
 import io.quorate.fabric.hosts.site.Backoff;
 import io.quorate.fabric.hosts.site.HostReport;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Site;
+import io.quorate.paxos.Configuration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -31,6 +33,7 @@ final class RollCall {
   private final ArrayDeque<Long> ends = new ArrayDeque<>();
 
   private long callNs = Long.MIN_VALUE;
+  private boolean doAllRead;
 
   RollCall(Site site, PacketLog log) {
     this.site = site;
@@ -39,32 +42,38 @@ final class RollCall {
     this.heardNs = new long[reports.length];
     this.greeting = new Backoff(site, Backoff.PAUSE_MAX_NS);
     readers.set(site.node);
-    if (site.setup.files().names().contains(READERS)) {
-      readers.set(1, site.members + 1);
-    }
+    this.doAllRead = site.setup.files().names().contains(READERS);
   }
 
   boolean doAllRead() {
-    return readers.cardinality() == site.members;
+    return doAllRead;
   }
 
   /** Tells the other members that this one reads views. Returns when to call again. */
-  long greet() {
-    if (!doAllRead() && greeting.isOver()) {
+  long greet(Configuration group) {
+    if (!doAllRead
+        && IntStream.rangeClosed(1, site.members).filter(group::isMember).allMatch(readers::get)) {
+      noteThatAllRead();
+    }
+    if (!doAllRead && greeting.isOver()) {
       greeting.extend();
       site.toOtherMembers(new Note.ReadsViews(false));
     }
     return doAllRead() ? Long.MAX_VALUE : site.nowNs() + site.patienceNs;
   }
 
+  private void noteThatAllRead() {
+    doAllRead = true;
+    var _ = site.setup.files().append(READERS, new byte[0]);
+  }
+
   void take(int node, Note.ReadsViews note) {
-    boolean didAll = doAllRead();
-    readers.set(note.doAll() ? 1 : node, (note.doAll() ? site.members : node) + 1);
-    if (doAllRead() && !didAll) {
-      var _ = site.setup.files().append(READERS, new byte[0]);
-    }
-    if (doAllRead() && !note.doAll()) {
-      site.output.toMember(node, new Note.ReadsViews(true).encode());
+    boolean isNew = !readers.get(node);
+    readers.set(node);
+    if (note.doAll() && !doAllRead) {
+      noteThatAllRead();
+    } else if (!note.doAll() && (doAllRead || isNew)) {
+      site.output.toMember(node, new Note.ReadsViews(doAllRead).encode());
     }
   }
 
@@ -118,7 +127,11 @@ final class RollCall {
     return report != null && report.isWorking() && report.read() >= ends.element();
   }
 
-  boolean doMostKeepUp() {
-    return IntStream.range(0, reports.length).filter(this::keepsUp).count() >= site.quorum;
+  boolean doMostKeepUp(View view) {
+    long keeping =
+        IntStream.range(0, reports.length)
+            .filter(host -> site.isIn(view, host) && keepsUp(host))
+            .count();
+    return 2 * keeping > site.sizeOf(view);
   }
 }

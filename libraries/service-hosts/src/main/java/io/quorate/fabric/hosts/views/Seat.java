@@ -142,8 +142,8 @@ public final class Seat {
         IntStream.range(0, site.hosts.size())
             .filter(each -> digests.of(number, each).isSameReply(own))
             .count();
-    if (own.hasReply() && equal >= site.quorum && mayVote(reply.request().offset())) {
-      votes.send(reply, List.of(voter()), true);
+    if (own.hasReply() && 2 * equal > site.hosts.size() && mayVote(reply.request().offset())) {
+      votes.send(reply, List.of(voter()), 1);
     }
   }
 
@@ -154,7 +154,7 @@ public final class Seat {
 
   /** The server's reply to this request or retry is not known. */
   public void abstain(Request request) {
-    if (views.at(request.offset()).isAll() && views.mayVote(host, request.offset())) {
+    if (views.at(request.offset()).isAll() && mayVote(request.offset())) {
       votes.abstain(voter(), request);
     }
   }
@@ -173,17 +173,26 @@ public final class Seat {
       if (!mayVote(each.request().offset())) {
         site.output.count(Count.WITHHELD_REPLY);
       } else if (views.at(each.request().offset()).isAlone()) {
-        votes.send(each, List.of(voter()), true);
+        votes.send(each, List.of(voter()), 1);
       } else if (!each.sockets().isEmpty()) {
-        votes.add(voter(), each);
+        votes.add(voter(), each, viewSize(each.request().offset()));
       }
     }
     unsent.clear();
   }
 
   private boolean mayVote(long offset) {
-    return views.mayVote(host, offset)
-        && (views.at(offset).isAll() || (hasEntered(offset) && isClean()));
+    View view = views.at(offset);
+    boolean isIn =
+        view.isAll()
+            ? site.isIn(view, host) || !site.isByMajority()
+            : hasEntered(offset) && isClean();
+    return views.mayVote(host, offset) && isIn;
+  }
+
+  private int viewSize(long offset) {
+    View view = views.at(offset);
+    return view.isLikeFirst() ? 0 : site.sizeOf(view);
   }
 
   /** Repeats the votes on an entry for the edge of this socket. Call after {@link #release}. */
@@ -191,8 +200,7 @@ public final class Seat {
     if (offset >= registers.get(COUNTS_FROM) && mayVote(offset)) {
       recent
           .to(offset)
-          .forEach(
-              each -> votes.send(each.to(socket), List.of(voter()), views.at(offset).isAlone()));
+          .forEach(each -> votes.send(each.to(socket), List.of(voter()), viewSize(offset)));
     }
   }
 

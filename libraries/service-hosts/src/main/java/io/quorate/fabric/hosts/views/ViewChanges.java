@@ -9,6 +9,7 @@ import io.quorate.fabric.hosts.log.Views;
 import io.quorate.fabric.hosts.site.HostReport;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Site;
+import io.quorate.paxos.Configuration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,6 +37,10 @@ public final class ViewChanges {
   private final List<Seat> seats;
   private final RollCall roll;
 
+  /** The configuration that is in force, and the view of all hosts that it asks for. */
+  private Configuration group;
+
+  private View all = View.FIRST;
   private View view = View.FIRST;
   private long viewNs;
 
@@ -59,7 +64,13 @@ public final class ViewChanges {
     this.views = packets.views;
     this.seats = seats;
     this.roll = new RollCall(site, packets.log);
+    this.group = site.fabric.group().initial();
     follow(views.latest());
+  }
+
+  public void configure(Configuration inForce) {
+    group = inForce;
+    all = site.allOf(inForce);
   }
 
   private void follow(View next) {
@@ -94,17 +105,26 @@ public final class ViewChanges {
       follow(views.latest());
       announce();
     }
-    if (!site.isByMajority() || site.quorum == 1) {
+    if (!site.isByMajority() || site.isUnchecked) {
       return Long.MAX_VALUE;
     }
-    if (view.isAll() && alarmNs == Long.MAX_VALUE && !isAnyHeld()) {
+    long greetNs = roll.greet(group);
+    boolean isCalm = view.isAll() && !isOutdated() && alarmNs == Long.MAX_VALUE && !isAnyHeld();
+    if (isCalm || !group.isLearner(site.node)) {
       unservedNs = Long.MAX_VALUE;
-      return roll.greet();
+      return greetNs;
     }
-    long dueNs = Math.min(roll.greet(), roll.call());
+    long dueNs = Math.min(greetNs, roll.call());
     boolean isServed = view.isAll() ? leaveAll() : view.isSeal() ? leaveSeal() : leaveAlone();
     unservedNs = isServed ? Long.MAX_VALUE : Math.min(unservedNs, site.nowNs());
     return proposalNs > site.nowNs() ? Math.min(dueNs, proposalNs) : dueNs;
+  }
+
+  /**
+   * True if a switch with hosts has joined or left the group since this view of all hosts began.
+   */
+  private boolean isOutdated() {
+    return view.members() != all.members() && doAllRead();
   }
 
   private boolean isAnyHeld() {
@@ -118,6 +138,12 @@ public final class ViewChanges {
 
   /** Each of these three returns false while no host serves. */
   private boolean leaveAll() {
+    if (isOutdated() && site.sizeOf(all) > 1) {
+      propose(View.ALL, 0);
+      return true;
+    } else if (isOutdated()) {
+      return !proposeSeal(true);
+    }
     if (seats.stream().anyMatch(this::awaitsSeal)) {
       propose(View.SEAL, 0);
     }
@@ -128,7 +154,7 @@ public final class ViewChanges {
     boolean mayHelp =
         alarm.isRepeated()
             && seats.stream().anyMatch(each -> !each.replyTo(alarm.request()).isEmpty());
-    boolean doMostKeepUp = roll.doMostKeepUp();
+    boolean doMostKeepUp = doMostKeepUp();
     if (!proposeSeal(mayHelp || !doMostKeepUp) && (doMostKeepUp || working().findAny().isEmpty())) {
       alarmNs = Long.MAX_VALUE;
     }
@@ -143,7 +169,7 @@ public final class ViewChanges {
   }
 
   private boolean leaveSeal() {
-    boolean doMostKeepUp = roll.doMostKeepUp();
+    boolean doMostKeepUp = doMostKeepUp();
     if (isCandidate || (!doMostKeepUp && isOlder(0.5))) {
       for (Seat each : working().toList()) {
         if (each.audit.hasPassed(view.since()) && each.isClean()) {
@@ -160,12 +186,18 @@ public final class ViewChanges {
 
   private boolean leaveAlone() {
     boolean serves = roll.keepsUp(view.host()) || !isOlder(1);
-    if (roll.doMostKeepUp() && isOlder(2)) {
+    if (doMostKeepUp() && isOlder(2)) {
       propose(View.ALL, 0);
     } else {
       var _ = proposeSeal(!serves);
     }
     return serves;
+  }
+
+  /** A single host needs an audit, so it never makes a view of all hosts. */
+  private boolean doMostKeepUp() {
+    View next = view.isAll() ? view : all;
+    return roll.doMostKeepUp(next) && (view.isAll() || site.sizeOf(next) > 1);
   }
 
   private boolean isOlder(double patiences) {
@@ -190,7 +222,7 @@ public final class ViewChanges {
   }
 
   private void propose(int next, long from) {
-    byte[] proposal = view.proposal(next, from);
+    byte[] proposal = view.proposal(next, from, next == View.ALL ? all.members() : 0);
     if (site.nowNs() >= proposalNs || !Arrays.equals(proposal, proposed)) {
       proposed = proposal;
       proposalNs = site.nowNs() + site.patienceNs / PROPOSALS_PER_PATIENCE;
@@ -226,7 +258,7 @@ public final class ViewChanges {
   public ViewStatus status() {
     List<String> names =
         IntStream.range(0, site.hosts.size())
-            .filter(host -> view.isAll() || host == view.host())
+            .filter(host -> site.isIn(view, host))
             .mapToObj(host -> site.hosts.get(host).name())
             .toList();
     return new ViewStatus(

@@ -93,7 +93,7 @@ final class Disputes {
 
   private void judge(Poll poll) {
     for (Round round : poll.rounds) {
-      Option right = round.majority(site.hosts.size());
+      Option right = round.majority(Math.max(poll.viewSize, round.voted.cardinality()));
       if (right == null) {
         report(poll, round);
         return;
@@ -113,7 +113,7 @@ final class Disputes {
     if (voter == null) {
       return;
     }
-    if (site.quorum == 1) { // Any host's reply is good, so one that differs keeps its place.
+    if (site.isUnchecked) { // Any host's reply is good, so one that differs keeps its place.
       poll.voters.remove(host);
       site.output.count(Count.DIFFERING_REPLIES);
       if (++dissents <= REPORTS_MAX) {

@@ -33,7 +33,7 @@ public final class LocalVotes {
     }
   }
 
-  private record Group(Reply reply, List<Voter> voters) {}
+  private record Group(Reply reply, int viewSize, List<Voter> voters) {}
 
   private static final class Pending {
     final long dueNs;
@@ -68,7 +68,8 @@ public final class LocalVotes {
     Arrays.fill(latest, newest);
   }
 
-  public void add(Voter voter, Reply reply) {
+  /** {@code viewSize} is as in a {@link Vote}. */
+  public void add(Voter voter, Reply reply, int viewSize) {
     Key key = new Key(reply.request().offset(), reply.datagram());
     latest[voter.host()] = key;
     newest = key.compareTo(newest) > 0 ? key : newest;
@@ -76,7 +77,7 @@ public final class LocalVotes {
     Pending votes =
         pending.computeIfAbsent(
             key, _ -> new Pending(site.nowNs() + site.patienceNs / HOLDS_PER_PATIENCE));
-    Group group = groupOf(votes, reply);
+    Group group = groupOf(votes, reply, viewSize);
     group.voters().add(voter);
     if (!isAnyAwaited(key)) {
       send(pending.remove(key));
@@ -88,10 +89,10 @@ public final class LocalVotes {
 
   /** The host's reply to this request or retry is not known. */
   public void abstain(Voter voter, Request request) {
-    send(new Reply(request, Vote.NO_REPLY, 0, new byte[0], false), List.of(voter), false);
+    send(new Reply(request, Vote.NO_REPLY, 0, new byte[0], false), List.of(voter), 0);
   }
 
-  private static Group groupOf(Pending votes, Reply reply) {
+  private static Group groupOf(Pending votes, Reply reply, int viewSize) {
     for (Group each : votes.groups) {
       if (each.voters().size() < VOTERS_MAX
           && each.reply().mayDiffer() == reply.mayDiffer()
@@ -100,7 +101,7 @@ public final class LocalVotes {
         return each;
       }
     }
-    votes.groups.add(new Group(reply, new ArrayList<>()));
+    votes.groups.add(new Group(reply, viewSize, new ArrayList<>()));
     return votes.groups.getLast();
   }
 
@@ -134,18 +135,18 @@ public final class LocalVotes {
   }
 
   private void send(Pending votes) {
-    votes.groups.forEach(each -> send(each.reply(), each.voters(), false));
+    votes.groups.forEach(each -> send(each.reply(), each.voters(), each.viewSize()));
     votes.groups.clear();
   }
 
-  /** Sends a vote at once; {@code isAlone} is true if the request's view has no other host. */
-  public void send(Reply reply, List<Voter> voters, boolean isAlone) {
+  /** Sends a vote at once. */
+  public void send(Reply reply, List<Voter> voters, int viewSize) {
     for (long socket : reply.sockets()) {
-      send(reply, voters, isAlone, socket);
+      send(reply, voters, viewSize, socket);
     }
   }
 
-  private void send(Reply reply, List<Voter> voters, boolean isAlone, long socket) {
+  private void send(Reply reply, List<Voter> voters, int viewSize, long socket) {
     Request request = reply.request();
     Host client = site.client(Request.address(socket));
     if (client == null) {
@@ -162,7 +163,7 @@ public final class LocalVotes {
               request.offset(),
               reply.datagram(),
               reply.mayDiffer(),
-              isAlone,
+              viewSize,
               site.isStepped,
               reply.tos(),
               payload.length,

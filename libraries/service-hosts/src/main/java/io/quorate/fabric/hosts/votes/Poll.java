@@ -73,6 +73,9 @@ final class Poll {
   final long openedNs;
   final List<Round> rounds = new ArrayList<>(1);
 
+  /** How many hosts vote on the request, unless one host takes the request over. */
+  int viewSize;
+
   /** The servers that have voted, by their host. */
   final Map<Integer, Note.Voter> voters = new TreeMap<>();
 
@@ -106,7 +109,8 @@ final class Poll {
   long bytes = OVERHEAD_BYTES;
   private @Nullable Map<Source, Partial> partials;
 
-  Poll(long request, long number, long socket, long openedNs) {
+  Poll(long request, long number, long socket, long openedNs, int viewSize) {
+    this.viewSize = viewSize;
     this.request = request;
     this.number = number;
     this.socket = socket;
@@ -159,7 +163,8 @@ final class Poll {
     round.voted.set(host);
     option.hosts.set(host);
     option.senders.set(host);
-    option.isAlone |= vote.isAlone();
+    option.isAlone |= vote.viewSize() == 1;
+    viewSize = vote.viewSize() > 1 ? vote.viewSize() : viewSize;
   }
 
   /** True if one of the option's hosts has also sent all that the client has got so far. */

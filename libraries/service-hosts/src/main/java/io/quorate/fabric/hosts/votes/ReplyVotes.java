@@ -3,6 +3,7 @@ package io.quorate.fabric.hosts.votes;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.log.View;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Note.Vote;
 import io.quorate.fabric.hosts.site.Note.Voter;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.SequencedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,7 @@ public final class ReplyVotes {
   private final VoteFormat format;
   private final Service service;
 
+  private final int firstSize;
   private final Disputes disputes;
   private final ReplyOutlet outlet;
 
@@ -79,6 +82,7 @@ public final class ReplyVotes {
     this.site = site;
     this.format = site.isStepped ? new StepFormat(site) : new DatagramFormat(site);
     this.service = site.fabric.service();
+    this.firstSize = site.sizeOf(View.FIRST);
     this.latest = new long[site.hosts.size()];
     Arrays.fill(latest, -1);
     this.mark = new AnsweredMark(site, answeredRegister);
@@ -101,7 +105,7 @@ public final class ReplyVotes {
       return;
     }
     if (poll == null) {
-      poll = new Poll(vote.request(), number, socket, site.nowNs());
+      poll = new Poll(vote.request(), number, socket, site.nowNs(), firstSize);
       polls.put(poll.request, poll);
       timed.add(poll);
       disputes.opened();
@@ -199,7 +203,7 @@ public final class ReplyVotes {
     }
     long nowNs = site.nowNs();
     if (site.isByMajority()
-        && present < site.quorum
+        && present < site.quorumOf(poll.viewSize)
         && nowNs - site.patienceNs / ALARMS_PER_PATIENCE >= alarmNs) {
       boolean isRepeated = poll.openedNs > firstAlarmNs || !poll.abstained.isEmpty();
       site.toAllMembers(new Note.Overdue(poll.request, poll.socket, isRepeated));
@@ -232,7 +236,7 @@ public final class ReplyVotes {
     Round round = poll.rounds.get(poll.passed);
     if (site.isByMajority() && !poll.differs) {
       for (Option each : round.options) {
-        if (each.isAlone || each.hosts.cardinality() >= site.quorum) {
+        if (each.isAlone || each.hosts.cardinality() >= site.quorumOf(poll.viewSize)) {
           poll.agreed++;
           return each;
         }
@@ -258,14 +262,16 @@ public final class ReplyVotes {
     if (round.options.size() < 2) {
       return false;
     }
-    BitSet awaited = new BitSet();
-    awaited.set(0, poll.isExempt && isOverdue(poll) ? 0 : latest.length);
-    awaited.andNot(round.voted);
+    long awaited = poll.viewSize - round.voted.cardinality();
     if (poll.isExempt) {
-      awaited.andNot(silent);
+      long active =
+          IntStream.range(0, latest.length)
+              .filter(host -> !silent.get(host) && !round.voted.get(host))
+              .count();
+      awaited = isOverdue(poll) ? 0 : Math.min(awaited, active);
     }
     int most = round.options.stream().mapToInt(each -> each.hosts.cardinality()).max().orElse(0);
-    return most + awaited.cardinality() < site.quorum;
+    return most + awaited < site.quorumOf(poll.viewSize);
   }
 
   private static boolean hasOriginal(Poll poll, Option option) {
