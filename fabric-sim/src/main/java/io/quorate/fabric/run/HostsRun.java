@@ -260,7 +260,8 @@ final class HostsRun {
         || breaksConditions();
   }
 
-  private boolean breaksConditions() {
+  /** True once some server may have given another reply than the others. */
+  boolean breaksConditions() {
     return ofHosts.hasDeviated()
         || refusals.hasRefused()
         || (clocked != null && clocked.hasStrayed());

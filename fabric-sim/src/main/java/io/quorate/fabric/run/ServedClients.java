@@ -190,9 +190,9 @@ final class ServedClients {
                         && log.restart().stage() != RestartStatus.Stage.NONE);
   }
 
-  /** After a refused write, only a majority of the other hosts is sure to be trusted. */
+  /** Once a server has differed, one host may be unable to show that it agrees with the clients. */
   private int hostsNeeded() {
-    if (service.hosts.refusals.hasRefused()) {
+    if (service.hosts.breaksConditions()) {
       return Math.max(fabric.service().agree(), RefusedWrites.voters(fabric).size() / 2 + 1);
     }
     return fabric.service().delivery() == Service.Delivery.PACKETS
