@@ -57,6 +57,7 @@
  */
 #define OUTSIDE_VARIABLE "QUORATE_OUTSIDE"
 #define TMP_VARIABLE "QUORATE_SHARED_TMP"
+#define LIMITS_VARIABLE "QUORATE_LIMITS"
 
 /* ------------------------------------------------------------------------------------ calls.c */
 
@@ -494,10 +495,10 @@ bool is_of_control_groups(const char *path);
 /* ------------------------------------------------------------------------------------- limits.c */
 
 /*
- * Gives the server the same resource limits on all hosts. The server's first process calls this
- * function before it executes the server's command.
+ * Sets the umask and the resource limits of the server's first process. `given` is null for fixed
+ * values, "inherited" for the process's own, or a list as ProcessLimits.java writes it.
  */
-void fix_limits(void);
+void set_first_limits(const char *given);
 
 /*
  * Call after a system call fails with EMFILE. Warns the user if the machine's real limit on open

@@ -165,6 +165,7 @@ static void create_state(const struct step *start, uint32_t service, uint16_t po
   server->turn = &server->init;
   note_devices();
   note_first_files();
+  if (has(NAMED_TMP)) find_named_entries(program.arguments);
   if (has(OWN_TMP)) make_own_tmp();
 }
 
@@ -183,8 +184,8 @@ static _Noreturn void run_first_process(struct thread *thread) {
   must(KERNEL(setpgid), "make a process group");
   await_first_turn(thread);
   fix_addresses();
-  if (has(FIXED_LIMITS)) fix_limits();
-  if (has(FIXED_ENVIRONMENT)) KERNEL(umask, S_IWGRP | S_IWOTH);
+  const char *limits = has(GIVEN_LIMITS) ? variable(program.environment, LIMITS_VARIABLE) : NULL;
+  if (has(FIXED_LIMITS)) set_first_limits(limits);
   if (has(FIXED_ENVIRONMENT)) reset_signals();
   thread->process->is_loading = true;
   thread->process->mask_after_loading = program.mask;

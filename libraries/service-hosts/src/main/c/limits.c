@@ -1,8 +1,8 @@
 /*
  * Resource limits (rlimits). Servers size their tables and stacks by these limits, which differ
- * between a shell, sudo and systemd. So the preloaded library reports the same initial limits on
- * all hosts, and tracks each process's changes. The real limits in the kernel match the reported
- * ones as far as the machine allows.
+ * between a shell, sudo and systemd. So the preloaded library reports the limits of the first
+ * start on all hosts, and tracks each process's changes. The real limits in the kernel match the
+ * reported ones as far as the machine allows.
  */
 #include "calls.h"
 
@@ -55,20 +55,58 @@ static long apply(pid_t id, unsigned resource, struct rlimit shown) {
   return KERNEL(prlimit64, id, resource, &within);
 }
 
-/*
- * When the server starts, only RLIMIT_NOFILE and RLIMIT_STACK are really set in the kernel; the
- * other resource limits are merely reported to the server. RLIMIT_STACK must be equal on all hosts,
- * because Linux derives the memory layout from that limit.
- */
-void fix_limits(void) {
-  struct rlimit *limits = ME->process->limits;
-  for (int i = 0; i < RLIM_NLIMITS; i++) limits[i] = RESOURCES[i].first;
-  must(apply(0, RLIMIT_NOFILE, limits[RLIMIT_NOFILE]), "set the limit of descriptors");
+/* Reads a number or "unlimited", and the comma after it. */
+static rlim_t read_value(const char **text, unsigned base) {
+  const char *end = strchrnul(*text, ',');
+  rlim_t value = 0;
+  bool is_number = end > *text && *text + strspn(*text, "0123456789") == end;
+  bool is_unlimited = strncmp(*text, "unlimited", strlen("unlimited")) == 0;
+  if (!is_number && !is_unlimited) give_up("$" LIMITS_VARIABLE " is no list of limits");
+  for (const char *each = *text; each < end; each++) value = base * value + (*each - '0');
+  *text = *end ? end + 1 : end;
+  return is_number ? value : NONE;
+}
+
+static void take_given(struct rlimit limits[RLIM_NLIMITS], const char *given) {
+  bool is_inherited = strcmp(given, "inherited") == 0;
+  if (!is_inherited) KERNEL(umask, read_value(&given, 8));
+  for (int i = 0; i < RLIM_NLIMITS; i++) {
+    if (is_inherited) {
+      must(KERNEL(getrlimit, i, &limits[i]), "read a limit");
+    } else {
+      limits[i].rlim_cur = read_value(&given, 10);
+      limits[i].rlim_max = read_value(&given, 10);
+    }
+  }
+  /* Containers allow a billion descriptors, and some servers would close each of them. */
+  struct rlimit *files = &limits[RLIMIT_NOFILE];
+  files->rlim_max = MIN(files->rlim_max, RESOURCES[RLIMIT_NOFILE].first.rlim_max);
+  files->rlim_cur = MIN(files->rlim_cur, files->rlim_max);
+}
+
+/* Linux derives the layout of memory from the stack's limit, so that limit must hold exactly. */
+static void set_stack_limit(rlim_t bytes) {
   struct rlimit stack;
   must(KERNEL(getrlimit, RLIMIT_STACK, &stack), "read the limit of the stack");
-  stack.rlim_cur = limits[RLIMIT_STACK].rlim_cur;
+  stack.rlim_cur = bytes;
   stack.rlim_max = MAX(stack.rlim_max, stack.rlim_cur);
-  must(KERNEL(setrlimit, RLIMIT_STACK, &stack), "give the server a stack of 8 MiB (ulimit -Hs)");
+  must(KERNEL(setrlimit, RLIMIT_STACK, &stack), "give the server its stack (ulimit -Hs)");
+}
+
+/* Of the fixed limits, only those of descriptors and of the stack reach the kernel. */
+void set_first_limits(const char *given) {
+  struct rlimit *limits = ME->process->limits;
+  if (given) {
+    take_given(limits, given);
+  } else {
+    KERNEL(umask, S_IWGRP | S_IWOTH);
+    for (int i = 0; i < RLIM_NLIMITS; i++) limits[i] = RESOURCES[i].first;
+  }
+  for (int i = 0; i < RLIM_NLIMITS; i++) {
+    bool is_real = i == RLIMIT_NOFILE || (given && i != RLIMIT_STACK);
+    if (is_real) must(apply(0, i, limits[i]), "set a limit");
+  }
+  set_stack_limit(limits[RLIMIT_STACK].rlim_cur);
 }
 
 void check_descriptor_limit(void) {

@@ -8,6 +8,7 @@
 #include <sys/prctl.h>
 
 #include "paths.h"
+#include "piped.h"
 
 enum { PAGE = 4096, PARTS_MAX = 256 };
 
@@ -59,8 +60,13 @@ static void map_part(const struct image *image, const Elf64_Phdr *part) {
                (part->p_flags & PF_X ? PROT_EXEC : 0);
   uintptr_t begin = image->base + part->p_vaddr, lead = begin % PAGE;
   uintptr_t zeros = begin + part->p_filesz;
+  if (has(STATIC_IN_MEMORY)) {
+    /* Only execve can make Linux refuse writes to a running program's file. */
+    must(KERNEL(mprotect, begin - lead, lead + part->p_memsz, PROT_READ | PROT_WRITE), LOADING);
+    read_fully(image->fd, (void *)begin, part->p_filesz, part->p_offset);
+  }
   must(KERNEL(mprotect, begin - lead, lead + part->p_memsz, rights), LOADING);
-  if (!part->p_filesz) return;
+  if (has(STATIC_IN_MEMORY) || !part->p_filesz) return;
   must(KERNEL(mmap, begin - lead, lead + part->p_filesz, rights, MAP_PRIVATE | MAP_FIXED, image->fd,
               part->p_offset - lead),
        LOADING);
@@ -109,6 +115,7 @@ void run_static_program(char **arguments, char **environment) {
   process->loads_static = false;
   load(&image);
   if (!find_path_of(image.fd, process->static_program)) must(-ENOENT, "read /proc");
+  if (server->is_piped && server->is_starting) note_source(image.fd);
   KERNEL(close, image.fd);
   describe(&image, strcpy(name, process->started_as), environment);
   const char *slash = strrchr(name, '/');

@@ -90,7 +90,7 @@ static enum layer find_layer(void) {
   const char *path = place.path;
   struct stat own;
   place.file = (struct stat){0};
-  if (!below(TMP, path)) {
+  if (!is_in_own_tmp(path)) {
     /*
      * The kernel must resolve the symbolic links in /proc itself, because the text that readlink
      * returns for such a link may not be the link's real target.
@@ -184,7 +184,7 @@ static bool walk(int folder, const char *path, bool follows) {
   for (int links = 0; !is_last_name();) {
     take_name();
     place.layer = NOT_TMP;
-    if (place.path[0] && !below(TMP, place.path) && !strstr(place.rest, "..")) break;
+    if (place.path[0] && !is_in_own_tmp(place.path) && !strstr(place.rest, "..")) break;
     place.layer = find_layer();
     if (S_ISDIR(place.file.st_mode)) continue;
     if (!S_ISLNK(place.file.st_mode) || (!follows && !place.rest[0])) break;
@@ -254,6 +254,7 @@ static long change_shared_parent(void) {
   bool is_guarded = place.layer == SHARED && parent.st_mode & S_ISVTX;
   if (is_guarded && !is_owner(&parent) && !is_owner(&place.file)) return -EPERM;
   note_modified(id_of(&parent));
+  name_private_change(place.path);
   return 0;
 }
 
@@ -281,6 +282,7 @@ static long copy_to_own_layer(void) {
     KERNEL(unlink, path);
     return error;
   }
+  name_private_change(place.path);
   note_created(id_of(&copy));
   note_times(id_of(&copy), (struct timespec[]){place.file.st_mtim, place.file.st_mtim});
   place.layer = OWN;
@@ -380,7 +382,7 @@ const char *shared_folder(int fd) {
   static char path[PATH_MAX];
   if (!has(OWN_TMP) || server->shares_tmp) return NULL;
   if (!find_path_of(fd, path) || below(real_path(WORLD), path)) return NULL;
-  return below(TMP, path) ? path : NULL;
+  return is_in_own_tmp(path) ? path : NULL;
 }
 
 long open_twin(const char *folder) {

@@ -99,6 +99,17 @@ void keep_outside_files(void);
  */
 void mount_outside_files(const char *copies);
 
+/* -------------------------------------------------------------------------------- named_tmp.c */
+
+/* Finds the entries of /tmp that have the working directory, or that these arguments name. */
+void find_named_entries(char *const arguments[]);
+
+/* True if the server's changes at this resolved path are private. */
+bool is_in_own_tmp(const char *path);
+
+/* Warns of a private change that the user may expect to see on the machine. */
+void name_private_change(const char *path);
+
 /* ---------------------------------------------------------------------------------- own_tmp.c */
 
 /* Creates the folder that the server gets as its private /tmp. Call before the server runs. */

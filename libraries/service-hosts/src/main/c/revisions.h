@@ -10,7 +10,7 @@
  * The range of revisions (versions of the preloaded library's behaviour) that this code can run.
  * Logs of revision 1 are run by the separate code in the folder revision1.
  */
-enum { OLDEST_REVISION = 2, NEWEST_REVISION = 3 };
+enum { OLDEST_REVISION = 2, NEWEST_REVISION = 4 };
 
 /*
  * Each constant names a change in the preloaded library's behaviour. The constant's value is the
@@ -72,4 +72,10 @@ enum change {
    * than one packet, protected by a checksum.
    */
   LONG_ENTRIES = 3,
+  /* A folder in /tmp that has the working directory, or that the command names, is not private. */
+  NAMED_TMP = 4,
+  /* The server starts with the umask and the limits that $QUORATE_LIMITS gives. */
+  GIVEN_LIMITS = 4,
+  /* A static program is read into memory and not mapped, so its file may be overwritten. */
+  STATIC_IN_MEMORY = 4,
 };

@@ -389,6 +389,13 @@ struct server {
   unsigned hidden_count;
   uint64_t hidden[1 << 17];
 
+  /* See named_tmp.c. */
+  unsigned named_count;
+  struct named_entry {
+    uint64_t hash;
+    bool is_folder;
+  } named_entries[256];
+
   /*
    * A queue of requests to save a copy of a file that the server has read, or to delete such a
    * copy. The copies let a replay read the same bytes. The queue is processed when a step ends.

@@ -43,6 +43,7 @@ final class LiveBuildOptions {
           "--shut-down",
           "--start-timeout",
           "--ignore-seccomp",
+          "--revision",
           "--capture");
 
   @Option(

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.process.PreloadedLibrary;
+import io.quorate.fabric.process.ProcessLimits;
 import io.quorate.fabric.process.ServerFailure;
 import io.quorate.fabric.process.StartOptions;
 import java.util.List;
@@ -59,6 +60,10 @@ final class PreloadVerb implements Callable<Integer> {
   public Integer call() {
     int number = port.read();
     StartOptions options = start.read();
+    if (options.revision() != null) {
+      throw BadFile.whole(
+          ServerStartOptions.REVISION, "is chosen by the switches", "give the option to attach");
+    }
     String sender = addressVariable();
     if (!command.isEmpty()) {
       console.complain("preload: write -- before the server's command");
@@ -68,6 +73,7 @@ final class PreloadVerb implements Callable<Integer> {
       String others = System.getenv().getOrDefault("LD_PRELOAD", "");
       String libraries = PreloadedLibrary.installed() + (others.isBlank() ? "" : ":" + others);
       console.out().print("LD_PRELOAD=" + libraries + "\nSERVICE_PORT=" + number + "\n" + sender);
+      console.out().print(ProcessLimits.VARIABLE + "=" + ProcessLimits.INHERITED + "\n");
       options.variables().forEach((name, value) -> console.out().print(name + "=" + value + "\n"));
       return ExitCode.FINE;
     } catch (ServerFailure e) {

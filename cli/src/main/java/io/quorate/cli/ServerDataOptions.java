@@ -78,12 +78,19 @@ final class ServerDataOptions {
     if (files != null && !hasServer) {
       throw BadFile.whole("--files", "needs --server", "name the server that reads the files");
     }
-    if (!hasServer && !start.words().isEmpty()) {
+    // The switches choose the revision, also for servers that the user starts.
+    if (!hasServer
+        && !start.words().isEmpty()
+        && !start.words().getFirst().equals(ServerStartOptions.REVISION)) {
       throw BadFile.whole(start.words().getFirst(), "needs --server", "leave the option out");
     }
     if (start.read().ignoresSeccomp() && !hosts.isDeterministic()) {
       throw BadFile.whole(
           "--ignore-seccomp", "needs --deterministic or --tcp", "leave the option out");
+    }
+    if (start.read().revision() != null && !hosts.isDeterministic()) {
+      throw BadFile.whole(
+          ServerStartOptions.REVISION, "needs --deterministic or --tcp", "leave the option out");
     }
     if (hosts.save() != null) {
       refuseCriu("contradicts --save");

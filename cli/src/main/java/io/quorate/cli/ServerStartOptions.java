@@ -6,11 +6,14 @@ import io.quorate.fabric.process.StartOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The command-line options that control a real server's startup, in simulated and live runs. */
 final class ServerStartOptions {
+
+  static final String REVISION = "--revision";
 
   @Option(
       names = StartOptions.TIMEOUT_OPTION,
@@ -26,6 +29,14 @@ final class ServerStartOptions {
               + " then runs without that protection.")
   private boolean ignoresSeccomp;
 
+  @Option(
+      names = REVISION,
+      paramLabel = "N",
+      description =
+          "In deterministic mode, let new servers see what they saw in an earlier release: 2 for"
+              + " 0.6, and 3 for 0.7. Default: 4.")
+  private @Nullable Integer revision;
+
   StartOptions read() {
     return over(StartOptions.DEFAULT);
   }
@@ -36,11 +47,21 @@ final class ServerStartOptions {
    */
   StartOptions over(StartOptions saved) {
     StartOptions options = ignoresSeccomp ? saved.ignoringSeccomp() : saved;
+    StartOptions timed =
+        with(
+            options,
+            StartOptions.TIMEOUT_OPTION,
+            timeoutNs,
+            ns -> options.withTimeout(Duration.ofNanos(ns)));
+    return with(timed, REVISION, revision, timed::withRevision);
+  }
+
+  private static <T> StartOptions with(
+      StartOptions without, String option, @Nullable T value, Function<T, StartOptions> change) {
     try {
-      return timeoutNs == null ? options : options.withTimeout(Duration.ofNanos(timeoutNs));
+      return value == null ? without : change.apply(value);
     } catch (IllegalArgumentException e) {
-      throw BadFile.whole(
-          StartOptions.TIMEOUT_OPTION, "is out of range", String.valueOf(e.getMessage()));
+      throw BadFile.whole(option, "is out of range", String.valueOf(e.getMessage()));
     }
   }
 
@@ -56,6 +77,9 @@ final class ServerStartOptions {
     }
     if (ignoresSeccomp) {
       words.add("--ignore-seccomp");
+    }
+    if (revision != null) {
+      words.addAll(List.of(REVISION, revision.toString()));
     }
     return words;
   }

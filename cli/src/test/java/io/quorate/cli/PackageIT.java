@@ -164,7 +164,8 @@ final class PackageIT {
     Path place = unpacked();
     Path library = file(place.resolve("share/quorate/clock"), ".so");
     String quorate = place + "/bin/quorate";
-    String variables = "LD_PRELOAD=" + library.toRealPath() + "\nSERVICE_PORT=7\n";
+    String variables =
+        "LD_PRELOAD=" + library.toRealPath() + "\nSERVICE_PORT=7\nQUORATE_LIMITS=inherited\n";
 
     assertThat(call(temp, "CC=none", quorate, "preload", "--port=7").out()).isEqualTo(variables);
 

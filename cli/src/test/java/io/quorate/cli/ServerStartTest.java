@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers whose start is unusual, and machines on which deterministic mode cannot start. */
 @Tag("long")
@@ -119,6 +121,50 @@ final class ServerStartTest {
     ending(ExitCode.FINE, qualify("--ignore-seccomp"));
     ending(ExitCode.FINE, run("--ignore-seccomp"));
     ending(ExitCode.FINE, "replay", folder.resolve("run"), "--server", server);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "port.setsockopt(socket.IPPROTO_IP, socket.IP_TTL, 255)",
+        "assert os.sysconf('SC_PHYS_PAGES') * os.sysconf('SC_PAGESIZE') != 8 << 30"
+      })
+  void aServerOfTheSecondRevisionStartsWithTheOptionThatItsFailureNames(String need)
+      throws IOException {
+    beginWith(need);
+
+    assertThat(ending(ExitCode.BAD_INPUT, run())).contains("--revision 2");
+    assertThat(ending(ExitCode.VIOLATION, qualify())).contains("--revision 2");
+    ending(ExitCode.FINE, qualify("--revision=2"));
+    ending(ExitCode.FINE, run("--revision=2"));
+    ending(ExitCode.FINE, "replay", folder.resolve("run"), "--server", server);
+    assertThat(ending(ExitCode.BAD_INPUT, run("--revision=1"))).contains("from 2 to");
+  }
+
+  @Test
+  void aServerHasItsScriptsUmaskStackAndTemporaryFolder() throws IOException, InterruptedException {
+    beginWith(
+        "import resource, sys; print(oct(os.umask(0)), resource.getrlimit(resource.RLIMIT_STACK)[0] >> 20, file=open(sys.argv[1], 'a'), flush=True)");
+    server += " " + folder.resolve("seen");
+    List<String> command =
+        new ArrayList<>(List.of("sh", "-ec", "umask 077; ulimit -s 65536; exec \"$@\"", "script"));
+    command.addAll(Invocation.javaCommand(List.of(), run()));
+
+    Invocation call = Invocation.of(Path.of("/"), command);
+
+    assertThat(call.exitCode()).as(call.err()).isEqualTo(ExitCode.FINE);
+    assertThat(Files.readAllLines(folder.resolve("seen"))).containsOnly("0o77 64");
+  }
+
+  @Test
+  void aRunSaysThatAServersFileInTmpIsPrivate() throws IOException {
+    Path unnamed = Files.createTempDirectory(Path.of("/tmp"), "unnamed");
+    beginWith("open('%s/seen', 'a')".formatted(unnamed));
+    try {
+      assertThat(ending(ExitCode.FINE, run())).contains("only the server sees", unnamed.toString());
+    } finally {
+      Files.delete(unnamed);
+    }
   }
 
   @Test

@@ -93,6 +93,15 @@ public final class Server {
     return this;
   }
 
+  /**
+   * Lets the server see what it saw in an earlier release, as {@code --revision} does: 2 for 0.6,
+   * and 3 for 0.7. The default is the newest revision.
+   */
+  public Server revision(int number) {
+    start = start.withRevision(number);
+    return this;
+  }
+
   /** Sets the bytes that a client sends for a request. */
   public Server encodeRequest(Function<String, byte[]> bytes) {
     encoder = bytes;

@@ -8,6 +8,7 @@ import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.process.LibraryLines;
 import io.quorate.fabric.script.RequestScript;
 import io.quorate.fabric.switchprogram.BrokenRule;
 import java.time.Duration;
@@ -164,6 +165,9 @@ public final class RealCopies implements AutoCloseable {
     lines.stream()
         .skip(Math.max(0, lines.size() - OUTPUT_LINES))
         .forEach(each -> findings.add(PRINTED + Printable.line(each)));
+    LibraryLines.in(pair.output().lines())
+        .filter(each -> each.startsWith(LibraryLines.PRIVATE_CHANGE))
+        .forEach(findings::add);
     return findings;
   }
 

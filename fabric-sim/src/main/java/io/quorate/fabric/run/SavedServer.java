@@ -11,6 +11,7 @@ import io.quorate.fabric.file.Fields;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.file.YamlFile;
+import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.process.ServerProgram;
 import io.quorate.fabric.process.ServerVersion;
 import io.quorate.fabric.process.StartOptions;
@@ -51,6 +52,9 @@ public record SavedServer(
    */
   private static final int FORMAT_WITH_START = 2;
 
+  /** The format of a server with {@code --revision}. Release 0.7.0 cannot read it. */
+  private static final int FORMAT_WITH_REVISION = 3;
+
   private static final List<String> KEYS =
       List.of(
           "format",
@@ -59,6 +63,7 @@ public record SavedServer(
           "step-timeout",
           "start-timeout",
           "ignore-seccomp",
+          "revision",
           "tcp",
           "workload",
           "requests",
@@ -69,7 +74,9 @@ public record SavedServer(
     List<String> lines = new ArrayList<>();
     lines.add("# The real server of this run. Quorate never runs the command from this file.");
     boolean hasStart = !program.start().equals(StartOptions.DEFAULT);
-    lines.add("format: " + (hasStart ? FORMAT_WITH_START : FORMAT));
+    Integer revision = program.start().revision();
+    int format = hasStart ? FORMAT_WITH_START : FORMAT;
+    lines.add("format: " + (revision == null ? format : FORMAT_WITH_REVISION));
     lines.add("command: " + Entry.yamlText(program.command()));
     if (program.files() != null) {
       lines.add("files: " + Entry.yamlText(String.valueOf(program.files())));
@@ -78,6 +85,9 @@ public record SavedServer(
     if (hasStart) {
       lines.add("start-timeout: " + Units.time(program.start().timeout().toNanos()));
       lines.add("ignore-seccomp: " + program.start().ignoresSeccomp());
+    }
+    if (revision != null) {
+      lines.add("revision: " + revision);
     }
     lines.add("tcp: " + server.hasStreams());
     if (server.workload() != null) {
@@ -108,8 +118,9 @@ public record SavedServer(
     }
     Fields fields = YamlFile.parse(TextFile.read(run.resolve(NAME))).fields("a server", KEYS);
     Entry format = fields.need("format", "format: " + FORMAT);
-    boolean hasStart = format.text("a number").equals(Integer.toString(FORMAT_WITH_START));
-    if (!hasStart && !format.text("a number").equals(Integer.toString(FORMAT))) {
+    String number = format.text("a number");
+    boolean hasStart = !number.equals(Integer.toString(FORMAT));
+    if (!number.matches("[%d-%d]".formatted(FORMAT, FORMAT_WITH_REVISION))) {
       throw format.bad("unknown format", "use the version of Quorate that made the run");
     }
     boolean isTcp = fields.need("tcp", "tcp: true").yesOrNo();
@@ -137,6 +148,12 @@ public record SavedServer(
             StartOptions.TIMEOUT_MIN.toNanos(),
             StartOptions.TIMEOUT_MAX.toNanos());
     StartOptions start = StartOptions.DEFAULT.withTimeout(Duration.ofNanos(timeoutNs));
+    Entry revision = fields.get("revision");
+    if (revision != null) {
+      start =
+          start.withRevision(
+              (int) Units.count(revision, "revisions", Revision.SECOND, Revision.NEWEST));
+    }
     return fields.need("ignore-seccomp", "ignore-seccomp: false").yesOrNo()
         ? start.ignoringSeccomp()
         : start;

@@ -138,7 +138,7 @@ final class Servers {
           for (HostStatus each : waiting) {
             String ending = new ServerRequest.Check(each.name()).send(live.runDirectory());
             if (!ending.isEmpty()) {
-              throw new TopologyException(ending);
+              throw new TopologyException(ending + options.hosts().start().adviceOnRevision());
             }
           }
           return waiting.isEmpty();

@@ -70,20 +70,21 @@ record InstanceFactory(
             mayDiffer == null ? null : HostOptions.pattern(mayDiffer),
             disk,
             keeper,
-            wanted.isDeterministic() ? ofThisMachine(wanted.hasStreams()) : null,
+            wanted.isDeterministic() ? ofThisMachine(wanted) : null,
             wanted.upkeep(),
             areMembersEdges),
         keeper,
         new HostNotebook(files.hostNotes(serviceIndex), logger));
   }
 
-  private static HostSetup.Deterministic ofThisMachine(boolean hasStreams) {
+  private static HostSetup.Deterministic ofThisMachine(HostOptions wanted) {
     SecureRandom random = new SecureRandom();
     return new HostSetup.Deterministic(
         () -> ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()),
         () -> new Step.Seed(random.nextLong(), random.nextLong()),
-        hasStreams,
-        PreloadedLibrary.newestRevision());
+        wanted.hasStreams(),
+        PreloadedLibrary.newestRevision(),
+        wanted.start().revisionUpTo(PreloadedLibrary.newestRevision()));
   }
 
   private LiveInstance.Log log(InstanceMachine.Position position) {

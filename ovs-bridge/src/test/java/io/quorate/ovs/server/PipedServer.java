@@ -31,18 +31,21 @@ final class PipedServer implements PreloadedEdge.Stepped, AutoCloseable {
   }
 
   /** What a command prints that ends without binding a port. */
-  static String outputOf(String command) {
+  static String outputOf(String command, int revision) {
     try (PipedServer server = new PipedServer(command)) {
-      assertThatThrownBy(server::start).isInstanceOf(ServerFailure.class);
+      assertThatThrownBy(() -> server.start(revision)).isInstanceOf(ServerFailure.class);
       return server.process.output();
     }
   }
 
   PipedServer start() {
+    return start(Revision.NEWEST);
+  }
+
+  private PipedServer start(int revision) {
     var _ =
         process.take(
-            Step.start(
-                0, 0, PreloadedServer.START_NS, SEED, PreloadedServer.PORT, Revision.NEWEST));
+            Step.start(0, 0, PreloadedServer.START_NS, SEED, PreloadedServer.PORT, revision));
     return this;
   }
 

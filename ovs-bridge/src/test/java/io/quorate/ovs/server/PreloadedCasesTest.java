@@ -138,15 +138,25 @@ final class PreloadedCasesTest {
 
   @TestFactory
   List<DynamicTest> underTheSecondRevisionACaseSeesWhatItSawInItsRelease() throws IOException {
-    ReleasedCases released = new ReleasedCases(SOURCES.resolve("revision2.txt"));
+    return asReleased(Revision.SECOND);
+  }
+
+  @TestFactory
+  @Tag("long")
+  List<DynamicTest> underTheThirdRevisionACaseSeesWhatItSawInItsRelease() throws IOException {
+    return asReleased(Revision.THIRD);
+  }
+
+  private List<DynamicTest> asReleased(int revision) throws IOException {
+    ReleasedCases released = new ReleasedCases(SOURCES.resolve("revision" + revision + ".txt"));
     assertThat(names).containsAll(released.names());
     return forEach(
         chosen().stream().filter(released.names()::contains),
-        "Release 0.6.0 (-) and this library (+) differ:",
+        "The release (-) and this library (+) differ:",
         name ->
             bench ->
                 released.differences(
-                    name, bench.underLibrary(folder.resolve("cases"), name, 0, Revision.SECOND)));
+                    name, bench.underLibrary(folder.resolve("cases"), name, 0, revision)));
   }
 
   @TestFactory

@@ -19,7 +19,11 @@ record PreloadedCommands(Path folder) {
   }
 
   String run(String command, boolean hasNamespaces) throws IOException {
-    return hasNamespaces ? run("exec", command, Revision.NEWEST) : PipedServer.outputOf(command);
+    return run(command, hasNamespaces, Revision.NEWEST);
+  }
+
+  String run(String command, boolean hasNamespaces, int revision) throws IOException {
+    return hasNamespaces ? run("exec", command, revision) : PipedServer.outputOf(command, revision);
   }
 
   /** {@code caller} is shell text that runs without the library, and ends with {@code exec}. */

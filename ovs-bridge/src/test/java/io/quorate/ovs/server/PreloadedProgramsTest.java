@@ -48,6 +48,20 @@ final class PreloadedProgramsTest {
   }
 
   @Test
+  void aStaticProgramOutlivesANewContentOfItsFile() throws IOException {
+    Files.writeString(
+        folder.resolve("main.c"),
+        """
+        #include <stdio.h>
+        int main(int count, char **words) { return !fopen(words[0], "w") || puts("alive") < 0; }
+        """);
+    var _ = shell("cd %s; cc -static -o program main.c".formatted(folder));
+
+    assertThat(commands().run(folder + "/program", true)).isEqualTo("alive\n");
+    assertThat(folder.resolve("program")).isEmptyFile();
+  }
+
+  @Test
   void aProgramThatIsStartedThroughItsLoaderHasTheLogsTime() throws IOException {
     assertThat(commands().run("/lib64/ld-linux-x86-64.so.2 /bin/date +%s", true))
         .isEqualTo("1999999999\n");

@@ -3,6 +3,7 @@ package io.quorate.ovs.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.process.ProcessLimits;
 import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -86,6 +87,20 @@ final class PreloadedSetUpTest {
         .contains("5.11.0-quorate", "16384")
         .isEqualTo(run("exec", command));
     assertThat(commands().run(other, command, Revision.SECOND)).contains(" 2.6.", "2000", "4000");
+  }
+
+  @Test
+  void storedLimitsReplaceTheCallersFromTheFourthRevisionOn() throws IOException {
+    String command = "umask; ulimit -a; ulimit -Ha";
+    String caller =
+        "umask 077; ulimit -Ss 4000; ulimit -Sf 9999; %s=%s exec"
+            .formatted(ProcessLimits.VARIABLE, ProcessLimits.ofThisProcess());
+    String inheriting = ProcessLimits.VARIABLE + "=" + ProcessLimits.INHERITED + " exec";
+
+    assertThat(run(caller, command)).isEqualTo(run(inheriting, command));
+    assertThat(run("umask 077; ulimit -Ss 4000; " + inheriting, command)).contains("0077", " 4000");
+    assertThat(commands().run(caller, command, Revision.THIRD)).isEqualTo(run("exec", command));
+    assertThat(run(ProcessLimits.VARIABLE + "=22,1 exec", command)).contains("no list of limits");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.hosts.step.Revision;
+import io.quorate.fabric.process.LibraryLines;
 import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a server writes below /tmp is its own, with and without namespaces. */
+/**
+ * What a server writes below /tmp is its own, with and without namespaces. Under revision 3 that
+ * holds also for a folder that the command names.
+ */
 @Live(programs = {"cc", "unshare", "nsenter"})
 final class PreloadedTmpTest {
 
@@ -48,7 +52,9 @@ final class PreloadedTmpTest {
     var _ = shell(plant + "; " + calls + " >expected; " + plant);
     String before = shell(listing);
 
-    String output = commands.run(calls + " | diff expected - | head; echo compared", hasNamespaces);
+    String output =
+        commands.run(
+            calls + " | diff expected - | head; echo compared", hasNamespaces, Revision.THIRD);
 
     assertThat(output)
         .as("./test --only PreloadedTmpTest -Dseeds=%d", seeds)
@@ -72,7 +78,7 @@ final class PreloadedTmpTest {
             .formatted(own);
 
     for (int start = 0; start < 2; start++) {
-      assertThat(commands.run(command, hasNamespaces).lines())
+      assertThat(commands.run(command, hasNamespaces, Revision.THIRD).lines())
           .containsExactly(own, own, "b'word' " + own + "/socket");
     }
     assertThat(Path.of(own)).doesNotExist();
@@ -85,7 +91,7 @@ final class PreloadedTmpTest {
         "cd %s; touch old/deep/own; mv old new; mkdir old; find old new -type f | sort"
             .formatted(folder);
 
-    assertThat(commands.run(command, true).lines())
+    assertThat(commands.run(command, true, Revision.THIRD).lines())
         .containsExactly("new/deep/file", "new/deep/own");
     assertThat(folder.resolve("old/deep/file")).hasContent("kept");
   }
@@ -98,7 +104,7 @@ final class PreloadedTmpTest {
         "cd %s; setpriv --reuid 65534 sh -c 'rm -f file; echo >file; mkdir new' 2>&1 | wc -l; cat file"
             .formatted(folder);
 
-    assertThat(commands.run(command, true).lines()).containsExactly("3", "kept");
+    assertThat(commands.run(command, true, Revision.THIRD).lines()).containsExactly("3", "kept");
   }
 
   @Test
@@ -107,7 +113,7 @@ final class PreloadedTmpTest {
         "cd %s; mkdir -p %s && find long -type d | wc -l && rm -r long"
             .formatted(folder, ("long/" + "g".repeat(200) + "/").repeat(25));
 
-    assertThat(commands.run(command, true)).isEqualTo("50\n");
+    assertThat(commands.run(command, true, Revision.THIRD)).isEqualTo("50\n");
   }
 
   @Test
@@ -118,13 +124,45 @@ final class PreloadedTmpTest {
         "cd /tmp; touch %1$s-own; ls -A; /usr/bin/python3 -S -c 'import %1$s'"
             .formatted(folder.getFileName());
 
-    assertThat(commands.run(command, true).lines())
+    assertThat(commands.run(command, true, Revision.THIRD).lines())
         .containsExactly(folder.getFileName() + "-own", "imported");
   }
 
   @Test
   void withoutNamespacesMkdirMakesItsParentsInTheServersOwnFolder() throws IOException {
     assertThat(commands.run("mkdir -p $TMPDIR/one/two; ls $TMPDIR/one", false)).isEqualTo("two\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aFolderThatTheCommandNamesIsTheMachines(boolean hasNamespaces) throws IOException {
+    String command = "sh -c 'echo seen >${0#*=}/log' --dir=" + folder;
+
+    assertThat(commands.run(command, hasNamespaces)).isEmpty();
+    assertThat(folder.resolve("log")).hasContent("seen");
+  }
+
+  @Test
+  void theWorkingDirectoryIsTheMachinesAlsoWithABlankInItsName() throws IOException {
+    Path blank = Files.createDirectory(Path.of(folder + " b"));
+    try {
+      assertThat(commands.run("cd '%s'; exec".formatted(blank), "touch one", Revision.NEWEST))
+          .isEmpty();
+      assertThat(commands.run("touch '%s/two' /tmp/three".formatted(blank), true).lines())
+          .singleElement()
+          .asString()
+          .contains("its changes of /tmp/three");
+      assertThat(blank.toFile().list()).containsExactlyInAnyOrder("one", "two");
+    } finally {
+      FileTrees.delete(blank);
+    }
+  }
+
+  @Test
+  void aChangeInAnotherFolderIsPrivateAndIsNamed() throws IOException {
+    assertThat(commands.run("OUT=%s exec".formatted(folder), "touch $OUT/log", Revision.NEWEST))
+        .startsWith(LibraryLines.PREFIX + LibraryLines.PRIVATE_CHANGE + "in " + folder + ";");
+    assertThat(folder.resolve("log")).doesNotExist();
   }
 
   @Test

@@ -22,6 +22,9 @@ public final class LibraryLines {
   /** Begins the warning that the server's memory addresses will differ from host to host. */
   public static final String RANDOM_ADDRESSES = "addresses in memory stay random";
 
+  /** Begins the warning that a change below {@code /tmp} does not reach the machine. */
+  public static final String PRIVATE_CHANGE = "only the server sees its changes ";
+
   public static final String SLOW_START = "the server has not started yet";
 
   private LibraryLines() {}
@@ -39,6 +42,7 @@ public final class LibraryLines {
    */
   public static boolean isAlikeOnAllHosts(String line) {
     return line.startsWith("refused ")
+        || line.startsWith(PRIVATE_CHANGE)
         || line.startsWith("unshare makes no ")
         || line.contains("--ignore-seccomp");
   }

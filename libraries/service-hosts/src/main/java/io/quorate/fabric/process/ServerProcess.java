@@ -54,8 +54,12 @@ public final class ServerProcess implements AutoCloseable {
       List.of(
           "HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM".split(" ", -1));
 
+  /** The shell's exit values for a program that it cannot find or execute. */
+  private static final List<Integer> NOT_RUN = List.of(126, 127);
+
   private static final int LIKE_TMP = 0b1_111_111_111;
   private static final int SIGNALLED = 128;
+  private static final int REVISION_OFFSET = 2;
   private static final int HOST_OFFSET = 4;
 
   private final ServerCommand command;
@@ -86,7 +90,7 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   /**
-   * Returns at once. The command runs when the copy gets a start of the newest revision.
+   * Returns at once. The command runs when the copy gets a start.
    *
    * @throws ServerFailure if this machine cannot run servers
    */
@@ -140,6 +144,7 @@ public final class ServerProcess implements AutoCloseable {
     variables.put("SERVICE_PORT", Integer.toString(command.port()));
     variables.put("SERVER_DIR", folder.resolve("files").toString());
     variables.put("QUORATE_NAMESPACES", command.usesNamespaces() ? "yes" : "no");
+    variables.put(ProcessLimits.VARIABLE, ProcessLimits.INHERITED);
     variables.putAll(command.start().variables());
     return builder;
   }
@@ -150,7 +155,7 @@ public final class ServerProcess implements AutoCloseable {
     return receive();
   }
 
-  /** Lets the server begin a step, whose host is replaced by the command's host. */
+  /** Lets the server begin a step, in which the command's host and revision replace the step's. */
   public void send(Step step) {
     if (isInStep) {
       throw new IllegalStateException("the reports of the former step were not received");
@@ -162,6 +167,7 @@ public final class ServerProcess implements AutoCloseable {
     isInStep = true;
     byte[] bytes =
         ByteBuffer.wrap(step.encode()).putInt(HOST_OFFSET, command.hostAddress()).array();
+    bytes[REVISION_OFFSET] = (byte) command.start().revisionUpTo(step.revision());
     ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + bytes.length);
     try {
       process.getOutputStream().write(frame.putInt(bytes.length).put(bytes).array());
@@ -217,20 +223,22 @@ public final class ServerProcess implements AutoCloseable {
     if (isStarted) {
       return new ServerFailure(hangs ? Kind.HANG : Kind.CRASH, what, words);
     }
+    boolean hasRun = !hangs && !NOT_RUN.contains(process.exitValue());
+    String advice = hasRun ? command.start().adviceOnRevision() : "";
     // A program outside the library's control may print after the library's refusal.
     for (String each : lines.reversed()) {
       String said = Printable.line(each.replaceFirst("^.*?" + LibraryLines.PREFIX, ""));
       if (said.startsWith(LibraryLines.FAILED_SET_UP)) {
         return ServerFailure.unavailable(said);
       } else if (said.startsWith(LibraryLines.REFUSED_SERVER)) {
-        return new ServerFailure(Kind.NO_START, said, words);
+        return new ServerFailure(Kind.NO_START, said + advice, words);
       }
     }
     String reason =
         words.isEmpty() ? "it printed nothing" : words.replaceFirst("^" + LibraryLines.PREFIX, "");
     String event = hangs ? "the server " + command.start().overdue() : what + " during its start";
     return new ServerFailure(
-        Kind.NO_START, event + ": " + reason + LibraryLines.earlierRefusal(lines), words);
+        Kind.NO_START, event + ": " + reason + LibraryLines.earlierRefusal(lines) + advice, words);
   }
 
   private static String ending(int status) {

@@ -1,18 +1,23 @@
 package io.quorate.fabric.process;
 
+import io.quorate.fabric.hosts.step.Revision;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The user's options for starting a server in deterministic mode.
  *
  * @param timeoutSeconds how long the server may take until it listens
  * @param ignoresSeccomp true if a seccomp filter is accepted without being installed
+ * @param revision the {@link Revision} that the user has chosen for new servers; null for the
+ *     newest
  */
-public record StartOptions(long timeoutSeconds, boolean ignoresSeccomp) {
+public record StartOptions(
+    long timeoutSeconds, boolean ignoresSeccomp, @Nullable Integer revision) {
 
-  public static final StartOptions DEFAULT = new StartOptions(120, false);
+  public static final StartOptions DEFAULT = new StartOptions(120, false, null);
 
   /**
    * The command-line option that limits how long a server may take to start. Every error message
@@ -28,11 +33,31 @@ public record StartOptions(long timeoutSeconds, boolean ignoresSeccomp) {
     if (limit.compareTo(TIMEOUT_MIN) < 0 || limit.compareTo(TIMEOUT_MAX) > 0) {
       throw new IllegalArgumentException("a start timeout is from 1 second to 12 hours");
     }
-    return new StartOptions(limit.minusNanos(1).toSeconds() + 1, ignoresSeccomp);
+    return new StartOptions(limit.minusNanos(1).toSeconds() + 1, ignoresSeccomp, revision);
   }
 
   public StartOptions ignoringSeccomp() {
-    return new StartOptions(timeoutSeconds, true);
+    return new StartOptions(timeoutSeconds, true, revision);
+  }
+
+  public StartOptions withRevision(int number) {
+    if (number < Revision.SECOND || number > Revision.NEWEST) {
+      throw new IllegalArgumentException(
+          "a revision is from %d to %d".formatted(Revision.SECOND, Revision.NEWEST));
+    }
+    return new StartOptions(timeoutSeconds, ignoresSeccomp, number);
+  }
+
+  /** The revision of new servers on a machine that can run none after {@code newest}. */
+  public int revisionUpTo(int newest) {
+    return revision == null ? newest : Math.min(revision, newest);
+  }
+
+  /** A clause for the message about a server that has ended during its start; may be empty. */
+  public String adviceOnRevision() {
+    return revision == null
+        ? "; if the server ran with Quorate 0.6 or 0.7, try --revision 2 or 3"
+        : "";
   }
 
   public Duration timeout() {

@@ -102,7 +102,9 @@ final class ServerProcessTest {
     assertThat(failureOf(command.withHangLimit(Duration.ofMillis(20)), "H"))
         .isEqualTo("HANG: the server hangs");
     assertThat(failureOf(command("echo bad option; exit 2", hasNamespaces), ""))
-        .isEqualTo("NO_START: the server exited with 2 during its start: bad option");
+        .isEqualTo(
+            "NO_START: the server exited with 2 during its start: bad option"
+                + StartOptions.DEFAULT.adviceOnRevision());
   }
 
   @Tag("long")

@@ -63,10 +63,15 @@ record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
 
   /** Returns when the server listens, which {@code listens} is asked without a pause. */
   void awaitStart(BooleanSupplier listens) {
+    awaitStart(listens, "");
+  }
+
+  /** {@code advice} ends the message about a server that ends during its start. */
+  void awaitStart(BooleanSupplier listens, String advice) {
     long limitNs = lab.startLimitNs();
     long beginNs = lab.nowNs();
     while (!listens.getAsBoolean()) {
-      requireAlive(LabFailure.Kind.NO_START);
+      requireAlive(LabFailure.Kind.NO_START, advice);
       if (lab.nowNs() - beginNs > limitNs) {
         throw new LabFailure(
             LabFailure.Kind.NO_START,
@@ -78,6 +83,10 @@ record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
 
   /** Throws if the server has ended, or the lab's time is over. */
   void requireAlive(LabFailure.Kind otherwise) {
+    requireAlive(otherwise, "");
+  }
+
+  private void requireAlive(LabFailure.Kind otherwise, String advice) {
     Integer code = box.exitCode();
     if (code != null) {
       if (words().startsWith(LibraryLines.FAILED_SET_UP)) {
@@ -87,7 +96,8 @@ record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
           otherwise,
           "the server %s: %s"
               .formatted(
-                  code == 0 ? "ended, or left the foreground" : "exited with " + code, words()));
+                  code == 0 ? "ended, or left the foreground" : "exited with " + code,
+                  words() + advice));
     }
     lab.requireTime();
   }

@@ -28,7 +28,8 @@ final class SteppedCopy implements Copy {
     this.cable = cable;
     this.port = port;
     this.transcript = new Transcript(conditions, conditions.startNs());
-    Step start = transcript.start(host.address(), 0, PreloadedLibrary.newestRevision());
+    int revision = host.lab().subject.start().revisionUpTo(PreloadedLibrary.newestRevision());
+    Step start = transcript.start(host.address(), 0, revision);
     host.awaitStart(
         () -> {
           send(start);
@@ -38,7 +39,8 @@ final class SteppedCopy implements Copy {
             rests = comesToRest();
           }
           return rests;
-        });
+        },
+        host.lab().subject.start().adviceOnRevision());
     host.lookAtFiles(transcript);
   }
 

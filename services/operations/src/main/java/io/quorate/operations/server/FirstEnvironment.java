@@ -3,6 +3,7 @@ package io.quorate.operations.server;
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
+import io.quorate.fabric.process.ProcessLimits;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Shell;
@@ -23,9 +24,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the environment variables and working directory with which a service's servers first
- * started. In deterministic mode, later servers get the same environment, because a replay may
- * depend on it. Data from release 0.6.0 or earlier has no stored environment.
+ * Stores the environment variables, umask, limits and working directory with which a service's
+ * servers first started. In deterministic mode, later servers get the same environment, because a
+ * replay may depend on it. Data from release 0.6.0 or earlier has no stored environment.
  */
 public record FirstEnvironment(Path runDirectory) {
 
@@ -89,6 +90,7 @@ public record FirstEnvironment(Path runDirectory) {
     variables.remove(Shell.MARK);
     variables.put("PATH", SystemPrograms.ofThisProcess().path());
     variables.put("LC_ALL", Shell.locale());
+    variables.put(ProcessLimits.VARIABLE, ProcessLimits.ofThisProcess());
     chooseLocale(command, variables);
     return new Offer(JsonText.write(new Stored(here(), isEmpty(here()), variables)), false);
   }
@@ -128,6 +130,7 @@ public record FirstEnvironment(Path runDirectory) {
     Stored first = read();
     if (first == null) {
       variables.put("LC_ALL", "C");
+      variables.put(ProcessLimits.VARIABLE, ProcessLimits.INHERITED);
       return withQuestionMarks(command);
     }
     variables

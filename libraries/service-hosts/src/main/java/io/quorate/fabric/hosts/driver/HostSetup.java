@@ -35,11 +35,21 @@ public record HostSetup(
    * @param wallNs gives the nanoseconds since 1970
    * @param seeds gives secret random seeds; the log keeps the first seed that is ordered
    * @param hasStreams true if clients may use TCP as well as UDP
-   * @param revision the newest version of deterministic mode that this machine can run, which the
-   *     switch proposes for a new log
+   * @param revision the newest version of deterministic mode that this machine can run
+   * @param newRevision the revision that the switch proposes for new servers
    */
   public record Deterministic(
-      LongSupplier wallNs, Supplier<Step.Seed> seeds, boolean hasStreams, int revision) {}
+      LongSupplier wallNs,
+      Supplier<Step.Seed> seeds,
+      boolean hasStreams,
+      int revision,
+      int newRevision) {
+    /** For a machine that proposes the newest revision that it can run. */
+    public Deterministic(
+        LongSupplier wallNs, Supplier<Step.Seed> seeds, boolean hasStreams, int revision) {
+      this(wallNs, seeds, hasStreams, revision, revision);
+    }
+  }
 
   public static final long LOG_BYTES_DEFAULT = 1L << 28;
 

@@ -19,11 +19,14 @@ public final class Revision {
    */
   public static final int LONG_ENTRIES = 3;
 
+  /** The revision in which deterministic mode behaves as in release 0.7.0. */
+  public static final int THIRD = 3;
+
   /**
    * The latest revision of deterministic mode's behaviour. {@code revisions.h} lists the changes
    * since revision 2.
    */
-  public static final int NEWEST = 3;
+  public static final int NEWEST = 4;
 
   private Revision() {}
 }

@@ -101,6 +101,7 @@ public final class Ticker {
   }
 
   private byte[] firstTick(long timeNs) {
-    return Stamps.firstTick(new LogEntry.Clock(timeNs, sources.seeds().get(), sources.revision()));
+    return Stamps.firstTick(
+        new LogEntry.Clock(timeNs, sources.seeds().get(), sources.newRevision()));
   }
 }

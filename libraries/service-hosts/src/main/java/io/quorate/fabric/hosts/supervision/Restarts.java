@@ -113,7 +113,7 @@ public final class Restarts {
               group.acceptors().size() / 2 + 1,
               wanted == RestartOrder.AT_NEXT_START,
               sources.seeds().get(),
-              sources.revision());
+              sources.newRevision());
       expiresNs = site.nowNs() + site.lateNs;
     }
   }
