@@ -32,6 +32,8 @@
 /* This folder is the server's private /tmp. The server's writes below /tmp are redirected here. */
 #define WORLD_OWN WORLD "/own"
 #define WORLD_LIBRARY WORLD "/libquorate-inside.so"
+/* While this file exists, a recipe gives its server the settings with which an older log began. */
+#define OLDER_LOG WORLD "/older-log"
 
 /*
  * This folder holds copies of the programs, libraries and settings that the server has read, so

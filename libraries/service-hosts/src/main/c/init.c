@@ -37,6 +37,9 @@ enum { ROUTINE_PROCESSES = 4 };
 /* Until the bind, the clock of a piped server runs so much faster than real time. */
 enum { PIPED_SPEED = 40 };
 
+/* HostCommand.java makes this file while the server is asked to end. */
+#define ENDING WORLD "/ending"
+
 /* So many descriptors of a program outside the order are searched for the service's port. */
 enum { SEARCHED_FDS = 64 };
 
@@ -299,6 +302,14 @@ static bool end_brief_waits(void) {
   return has_ended;
 }
 
+/* A server may need its timers to end in order, and no further step will move its clock. */
+static void run_while_ending(void) {
+  while (server->binder && KERNEL(access, ENDING, F_OK) == 0) {
+    server->signs |= OUTSIDE_INPUT;
+    run_without_port();
+  }
+}
+
 static void await_step(void) {
   static ns look_at, look_span = LOOK_MAX;
   /* Only steps reach a piped server, so the real time between steps cannot matter. */
@@ -312,6 +323,7 @@ static void await_step(void) {
       bool had_brief_waits = end_brief_waits();
       bool has_input =
           look_outside(is_routine ? ROUTINE_PROCESSES : PROCESSES_MAX) || had_brief_waits;
+      run_while_ending();
       if (!server->binder) outlive_server();
       if (has_input) server->signs |= OUTSIDE_INPUT;
       look_span = has_input ? LOOK_MIN : MIN(2 * look_span, LOOK_MAX);

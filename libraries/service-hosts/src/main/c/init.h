@@ -145,6 +145,8 @@ int exit_status_of(int status);
 /* `folder` is the real $SERVER_DIR, or null. */
 void build_world(const char *library, const char *folder);
 
+void mark_older_log(void);
+
 /* Shows the entries of a folder that a mount has covered, and closes the folder's descriptor. */
 void uncover(long former, const char *folder);
 

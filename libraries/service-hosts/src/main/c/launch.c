@@ -167,6 +167,7 @@ static void create_state(const struct step *start, uint32_t service, uint16_t po
   note_first_files();
   if (has(NAMED_TMP)) find_named_entries(program.arguments);
   if (has(OWN_TMP)) make_own_tmp();
+  if (!has(DURABLE_RECIPES) && !server->is_piped) mark_older_log();
 }
 
 /* The server must not depend on the signals that its caller blocks or ignores. */

@@ -78,4 +78,6 @@ enum change {
   GIVEN_LIMITS = 4,
   /* A static program is read into memory and not mapped, so its file may be overwritten. */
   STATIC_IN_MEMORY = 4,
+  /* The recipes keep their servers' own durability. Before, the file OLDER_LOG turns it off. */
+  DURABLE_RECIPES = 4,
 };

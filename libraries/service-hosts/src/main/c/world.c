@@ -86,6 +86,11 @@ static void reopen_in_world(int fd) {
   KERNEL(close, copy);
 }
 
+void mark_older_log(void) {
+  must(KERNEL(mknod, OLDER_LOG, S_IFREG), "make " OLDER_LOG);
+  must(KERNEL(chmod, OLDER_LOG, 0444), "make " OLDER_LOG);
+}
+
 void build_world(const char *library, const char *folder) {
   must(KERNEL(unshare, CLONE_NEWNS | CLONE_NEWUTS), "make namespaces");
   must(KERNEL(mount, NULL, "/", NULL, MS_REC | MS_SLAVE), "separate the server's mounts");

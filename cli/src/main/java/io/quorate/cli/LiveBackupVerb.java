@@ -64,7 +64,7 @@ final class LiveBackupVerb implements Callable<Integer> {
                     source.halted() ? ", the last before the server fails" : " or a later one"));
     if (!backup.isKnownToBeComplete()) {
       console.complain(
-          "warning: the backup lacks any data that the server has only in memory; start the fabric with --flush, or with --data-in-files if there is no such data");
+          "warning: the backup lacks any data that the server has only in memory; start the fabric with a --flush that writes such data, or with --flush true if there is none");
     }
     return ExitCode.FINE;
   }

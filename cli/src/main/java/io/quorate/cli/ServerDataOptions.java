@@ -55,8 +55,8 @@ final class ServerDataOptions {
       names = "--shut-down",
       paramLabel = "COMMAND",
       description =
-          "Shell command that ends a server in order, before a restart. Default: the script"
-              + " shut-down of a shipped recipe.")
+          "Shell command that ends a server in order, before a restart. Default: SIGTERM to all"
+              + " its processes, or the script shut-down of a shipped recipe.")
   private @Nullable String shutDown;
 
   @Mixin private final ServerStartOptions start = new ServerStartOptions();
@@ -114,7 +114,7 @@ final class ServerDataOptions {
       boolean isKnownRecipe = recipeFlush != null || recipeShutDown != null;
       return new OwnFiles(
           isDataInFiles,
-          isKnownRecipe || flush != null || (isDataInFiles && shutDown == null),
+          isKnownRecipe || flush != null,
           flush == null ? recipeFlush : flush,
           shutDown == null ? recipeShutDown : shutDown);
     }

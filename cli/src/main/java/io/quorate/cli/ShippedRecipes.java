@@ -24,6 +24,9 @@ final class ShippedRecipes {
   private static final Pattern RECIPE =
       Pattern.compile("((?<!\\S)/\\S*/)?(examples/servers/[\\w-]+/)serve\\b");
 
+  /** With this line, a recipe's script says what it needs of a server, as a regular expression. */
+  private static final Pattern FITS = Pattern.compile("(?m)^# Fits .* that has: (.*)$");
+
   private static final int MAX_SCRIPT_BYTES = 64 << 10;
 
   private ShippedRecipes() {}
@@ -40,7 +43,10 @@ final class ShippedRecipes {
     Matcher recipe =
         RECIPE.matcher(lastLine.startsWith("exec ") ? server + " " + lastLine : server);
     if (!recipe.find()) {
-      return besideOriginal(program, script);
+      return fitting(
+          Path.of(System.getProperty("quorate.home", ""), "examples/servers").toAbsolutePath(),
+          server + "\n" + program,
+          script);
     }
     return Stream.of(recipe.group(1), System.getProperty("quorate.home", ""))
         .filter(Objects::nonNull)
@@ -67,21 +73,24 @@ final class ShippedRecipes {
   }
 
   /**
-   * Recognizes a user's copy of a recipe's start script by its text, and returns the path of the
-   * named script in the original recipe's folder. Null if no recipe matches.
+   * Recognizes a user's copy of a recipe, which may be edited or come from another release. Returns
+   * the path of the recipe's named script, or null if no recipe has one that fits this text.
    */
-  private static @Nullable String besideOriginal(String text, String script) {
-    Path recipes =
-        Path.of(System.getProperty("quorate.home", ""), "examples/servers").toAbsolutePath();
-    if (text.isEmpty() || !Files.isDirectory(recipes)) {
+  static @Nullable String fitting(Path recipes, String text, String script) {
+    if (!Files.isDirectory(recipes)) {
       return null;
     }
     return UncheckedIo.get(() -> FileTrees.list(recipes)).stream()
-        .filter(each -> Files.exists(each.resolve(script)))
-        .filter(each -> text.equals(shortText(each.resolve("serve").toFile())))
-        .map(each -> ShellText.word(each.resolve(script).toString()))
+        .map(each -> each.resolve(script))
+        .filter(each -> fits(each, text.replaceAll("(?m)^\\s*#.*", "")))
+        .map(each -> ShellText.word(each.toString()))
         .findFirst()
         .orElse(null);
+  }
+
+  private static boolean fits(Path script, String commands) {
+    Matcher need = FITS.matcher(shortText(script.toFile()));
+    return need.find() && Pattern.compile(need.group(1), Pattern.DOTALL).matcher(commands).find();
   }
 
   private static Path find(Path given) {

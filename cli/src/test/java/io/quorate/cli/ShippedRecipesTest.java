@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ShippedRecipesTest {
   @Test
@@ -21,5 +23,16 @@ final class ShippedRecipesTest {
 
     Files.writeString(wrapper, "# Adapted from " + recipe + "/serve\nexec another-server\n");
     assertThat(ShippedRecipes.beside("sh " + wrapper, "flush")).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"redis,flush", "postgresql,shut-down", "mariadb,shut-down"})
+  void anEditedCopyGetsTheScriptOfItsRecipe(String name, String script) throws IOException {
+    Path recipes = Invocation.ROOT.resolve("examples/servers");
+    String text = Files.readString(recipes.resolve(name + "/serve"));
+
+    assertThat(ShippedRecipes.fitting(recipes, text.replace("$SERVICE_PORT", "7000"), script))
+        .contains(name + "/" + script);
+    assertThat(ShippedRecipes.fitting(recipes, text.replaceAll("(?m)^", "# "), script)).isNull();
   }
 }

@@ -128,7 +128,7 @@ final class RedisTable implements AutoCloseable {
 
   private RedisBenchmark replicated(String fabric, Path logs, List<String> tuning) {
     List<String> options = new ArrayList<>(tuning);
-    options.addAll(List.of("--tcp", "--server", checkout.resolve(RECIPE + "serve").toString()));
+    options.addAll(List.of("--tcp", "--server", checkout.resolve(RECIPE + "serve") + " --save ''"));
     Testbed testbed = launch(fabric, logs, options);
     return new RedisBenchmark(
         testbed, Server.of(testbed.live.fabric().service()).address(), Map.of());

@@ -1,5 +1,8 @@
 package io.quorate.operations.server;
 
+import java.nio.file.Files;
+import io.quorate.fabric.process.StartOptions;
+import io.quorate.ovs.topology.Wait;
 import io.quorate.operations.data.ServerFolder;
 import io.quorate.ovs.server.Server;
 import io.quorate.ovs.server.ServerOutput;
@@ -25,6 +28,11 @@ final class HostCommand implements Server {
 
   /** The least exit value of a process that a signal has ended. */
   private static final int SIGNALLED = 128;
+
+  private static final int SIGTERM = 15;
+
+  /** Below init's folder in {@code /proc}, the file that {@code init.c} looks for. */
+  private static final String ENDING = "root/run/quorate-server/ending";
 
   static final String PRELOAD = "LD_PRELOAD";
 
@@ -99,6 +107,55 @@ final class HostCommand implements Server {
     return OptionalLong.of(process.pid());
   }
 
+  /**
+   * Sends SIGTERM to all processes of this server, as systemd does, and waits for their end. Throws
+   * if they outlast the timeout, or if the server crashes.
+   */
+  void terminate(Duration timeout) throws IOException {
+    List<RunningProcess> own =
+        inits().stream()
+            .flatMap(each -> ProcessHandle.of(each.pid()).stream())
+            .flatMap(each -> RunningProcess.below(each).stream())
+            .filter(each -> !each.name().equals(INIT))
+            .toList();
+    withRunningClock(
+        () -> {
+          signal("TERM", own.isEmpty() ? members() : own);
+          if (!Wait.atMost(timeout, () -> !process.isAlive() && members().isEmpty())) {
+            throw new TopologyException(
+                "the server has not ended within %d s of SIGTERM (its last output: %s); raise %s, or give --shut-down a command that ends it"
+                    .formatted(timeout.toSeconds(), lastWords(), StartOptions.TIMEOUT_OPTION));
+          }
+        });
+    if (process.exitValue() > SIGNALLED && process.exitValue() != SIGNALLED + SIGTERM) {
+      throw new TopologyException(
+          "the server has crashed after SIGTERM, with signal %d: %s"
+              .formatted(process.exitValue() - SIGNALLED, lastWords()));
+    }
+  }
+
+  /** Lets this server's clock follow real time during the work, since no step moves it then. */
+  void withRunningClock(Runnable work) throws IOException {
+    List<Path> marks =
+        inits().stream().map(each -> Path.of("/proc/" + each.pid(), ENDING)).toList();
+    for (Path each : marks) {
+      Files.writeString(each, "");
+    }
+    try {
+      work.run();
+    } finally {
+      // The file is gone if the server has ended.
+      marks.forEach(
+          each -> {
+            var _ = each.toFile().delete();
+          });
+    }
+  }
+
+  private List<RunningProcess> inits() {
+    return descendants().stream().filter(each -> each.name().equals(INIT)).toList();
+  }
+
   @Override
   public boolean isAlive() {
     return process.isAlive();
@@ -118,8 +175,7 @@ final class HostCommand implements Server {
   /** A server would notice that its own processes were stopped, but not that its init was. */
   @Override
   public void pause(boolean paused) {
-    List<RunningProcess> inits =
-        descendants().stream().filter(each -> each.name().equals(INIT)).toList();
+    List<RunningProcess> inits = inits();
     List<RunningProcess> all = Stream.concat(inits.stream(), members().stream()).toList();
     // A server that was paused during its start may have had no init yet.
     signal(paused ? "STOP" : "CONT", paused && !inits.isEmpty() ? inits : all);

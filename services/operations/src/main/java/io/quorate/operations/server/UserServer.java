@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,9 @@ final class UserServer {
 
   /** When the current server's folder was filled with its starting files. */
   private volatile Instant startedAt = Instant.MIN;
+
+  /** The latest server; null before the first. */
+  private volatile @Nullable HostCommand server;
 
   UserServer(
       Deployment live,
@@ -73,8 +77,10 @@ final class UserServer {
           options.upkeep().isOnDisk() || options.ownFiles().holdData() || !live.part().isWhole(),
           filler);
       startedAt = Instant.now();
-      return new HostCommand(
-          live, port, command, options.isDeterministic() ? preloading() : Map.of());
+      HostCommand started =
+          new HostCommand(live, port, command, options.isDeterministic() ? preloading() : Map.of());
+      server = started;
+      return started;
     } catch (IOException e) {
       throw new TopologyException("cannot prepare " + folder.path() + ": " + e.getMessage(), e);
     } catch (ServerFailure e) {
@@ -117,8 +123,8 @@ final class UserServer {
   }
 
   /**
-   * Runs the user's flush and shutdown commands, so that new servers can start from this server's
-   * files. Returns the folder of those files.
+   * Flushes and ends the server, so that new servers can start from its files. Returns the folder
+   * of those files.
    */
   Path finish() throws IOException {
     String kib =
@@ -129,14 +135,18 @@ final class UserServer {
     if (folder.path().toFile().getUsableSpace() < 2 * 1024 * Long.parseLong(kib)) {
       throw new TopologyException("the disk has no room for two more copies of the files");
     }
-    if (options.ownFiles().flush() == null
-        && options.ownFiles().shutDown() == null
-        && !hasWrittenFile()) {
+    HostCommand ending = Objects.requireNonNull(server);
+    ending.withRunningClock(this::flush);
+    String shutDown = options.ownFiles().shutDown();
+    if (shutDown == null) {
+      ending.terminate(options.start().timeout());
+    } else {
+      ending.withRunningClock(() -> run("--shut-down", shutDown));
+    }
+    if (options.ownFiles().flush() == null && shutDown == null && !hasWrittenFile()) {
       throw new TopologyException(
           "the server has written no file since its start, so its data may be only in memory; give --flush a command, or `true` if nothing must be written");
     }
-    flush();
-    run("--shut-down", options.ownFiles().shutDown());
     return folder.path();
   }
 
