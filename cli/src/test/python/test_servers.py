@@ -119,6 +119,41 @@ class Care(unittest.TestCase):
         up()
         self.assertRegex(Client()("CONFIG", "GET", "save"), r"save \d")
 
+    def test_tablespace(self) -> None:
+        """Each host has its own second disk."""
+        link = 'install -d -o postgres /srv/$HOST_NAME; ln -sfn /srv/$HOST_NAME "$SERVER_DIR/fast"'
+        up(server=f"{link}; exec {POSTGRESQL}")
+        self.assertNotIn("outside", fabric.live("status"))
+        sql("create tablespace fast location '/run/quorate-server/files/fast'")
+        sql("create table stock tablespace fast as select 75")
+
+        self.assertRegex(fabric.live("status"), r"no restart or backup: .* outside \$SERVER_DIR, in /srv/h")
+        for words in (["restart"], ["backup", "monday"]):
+            with self.assertRaisesRegex(AssertionError, r"keeps data outside \$SERVER_DIR"):
+                fabric.live(*words)
+        self.assertFalse(Path("monday").exists())
+        self.assertEqual(sql("table stock"), "75")
+
+        sql("alter table stock set tablespace pg_default", "drop tablespace fast")
+        fabric.until(fabric.are_all_in_step)
+        fabric.live("restart")
+        self.assertEqual(sql("table stock"), "75")
+
+    def test_dump_outside_the_folder(self) -> None:
+        """The dump appears only at SIGTERM. A log and a process id outside are no data."""
+        others = "--logfile /srv/$HOST_NAME.txt --pidfile /srv/$HOST_NAME.pid"
+        up(server=f"mkdir -p /srv/$HOST_NAME; {PLAIN_REDIS} --dir /srv/$HOST_NAME {others}")
+        Client()("SET", "stock", 75)
+        self.assertNotIn("outside", fabric.live("status"))
+        with self.assertRaisesRegex(AssertionError, r"outside \$SERVER_DIR, in /srv/h./dump.rdb; move"):
+            fabric.live("restart")
+        self.assertEqual(Client()("GET", "stock"), "75")
+
+    def test_link_to_a_temporary_folder(self) -> None:
+        up(server=f'ln -s "$TMPDIR" "$SERVER_DIR/fast"; exec {RECIPE}/serve')
+        with self.assertRaisesRegex(AssertionError, "the link fast leads .* to a temporary folder"):
+            fabric.live("restart")
+
 
 if __name__ == "__main__":
     unittest.main(warnings="ignore")

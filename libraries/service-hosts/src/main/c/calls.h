@@ -59,6 +59,7 @@
  */
 #define OUTSIDE_VARIABLE "QUORATE_OUTSIDE"
 #define TMP_VARIABLE "QUORATE_SHARED_TMP"
+#define WRITTEN_VARIABLE "QUORATE_WRITTEN"
 #define LIMITS_VARIABLE "QUORATE_LIMITS"
 
 /* ------------------------------------------------------------------------------------ calls.c */
@@ -391,6 +392,10 @@ uint64_t shown_number(struct file_id file);
 void note_created_outside(struct file_id file);
 
 bool was_created(struct file_id file);
+
+/* Whether written.c has looked at the file. */
+void mark_noted(struct file_id file);
+bool was_noted(struct file_id file);
 
 /* True if the server has created or changed the file. */
 bool was_changed(struct file_id file);

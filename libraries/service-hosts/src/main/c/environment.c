@@ -65,7 +65,7 @@ static char **without(const char *const names[], size_t count, char *const envir
 
 char **without_options(char *const environment[]) {
   static const char *const options[] = {TIMEOUT_VARIABLE, SECCOMP_VARIABLE, OUTSIDE_VARIABLE,
-                                        TMP_VARIABLE, LIMITS_VARIABLE};
+                                        TMP_VARIABLE,     LIMITS_VARIABLE,  WRITTEN_VARIABLE};
   return without(options, COUNT(options), environment);
 }
 

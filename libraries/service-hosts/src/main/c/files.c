@@ -6,6 +6,7 @@
 
 #include "calls.h"
 #include "init.h"
+#include "paths.h"
 #include "piped.h"
 #include "scheduler.h"
 
@@ -50,7 +51,9 @@ static note *creation_of(int folder, const char *path) {
 
 void note_written(int fd) {
   const struct descriptor *descriptor = descriptor_of(fd);
-  if (descriptor->kind == REGULAR_FILE) note_modified(descriptor->file);
+  if (descriptor->kind != REGULAR_FILE) return;
+  note_modified(descriptor->file);
+  note_data(fd, descriptor->file);
 }
 
 static dev_t device_of(int folder, const char *path) {
@@ -151,7 +154,7 @@ long on_openat(int folder, const char *path, int flags, mode_t mode) {
     note_path(creation_of(folder, path), fd, "", 0);
     note_parent(folder, path);
   } else if (flags & O_TRUNC) {
-    note_written(fd);
+    if (kind_of(fd) == REGULAR_FILE) note_modified(descriptor_of(fd)->file);
   } else if (server->is_piped && server->is_starting && (flags & O_ACCMODE) == O_RDONLY) {
     if (S_ISREG(file.st_mode) && !was_created(id_of(&file))) note_source(fd);
   }
@@ -200,7 +203,9 @@ long on_symlink(const char *target, const char *path) {
 long on_linkat(int former_folder, const char *former, int folder, const char *path) {
   (void)former_folder;
   (void)former;
-  return add_name(note_linked, folder, path);
+  long error = add_name(note_linked, folder, path);
+  if (!error) note_new_name(folder, path);
+  return error;
 }
 
 long on_link(const char *former, const char *path) {
@@ -233,6 +238,7 @@ long on_renameat2(int former_folder, const char *former, int folder, const char 
   if (error) return error;
   if (replaces) note_lost_name(&replaced);
   note_path(note_linked, folder, path, AT_SYMLINK_NOFOLLOW);
+  note_new_name(folder, path);
   note_parent(former_folder, former);
   note_parent(folder, path);
   return 0;

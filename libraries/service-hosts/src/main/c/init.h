@@ -147,6 +147,9 @@ void build_world(const char *library, const char *folder);
 
 void mark_older_log(void);
 
+/* Makes the target if it is missing. */
+long bind_mount(const char *source, const char *target, bool is_folder);
+
 /* Shows the entries of a folder that a mount has covered, and closes the folder's descriptor. */
 void uncover(long former, const char *folder);
 

@@ -79,6 +79,7 @@ static void read_options(void) {
   server->ignores_seccomp = seccomp && strcmp(seccomp, "ignore") == 0;
   server->shares_tmp = variable(program.environment, TMP_VARIABLE);
   server->outside.is_kept = !piped.folder && variable(program.environment, OUTSIDE_VARIABLE);
+  server->written.is_listed = !piped.folder && variable(program.environment, WRITTEN_VARIABLE);
 }
 
 static void check_revision(int revision) {
@@ -276,6 +277,8 @@ static _Noreturn void become_warden(void) {
   must(KERNEL(prctl, PR_SET_NAME, "quorate-warden"), "name a process");
   build_world(program.library, variable(program.environment, "SERVER_DIR"));
   const char *copies = variable(program.environment, OUTSIDE_VARIABLE);
+  const char *list = variable(program.environment, WRITTEN_VARIABLE);
+  if (list) mount_list_of_written_files(list);
   if (copies) mount_outside_files(copies);
   if (must(KERNEL(fork), "start init") == 0) run_program_as_init();
   while (true) {

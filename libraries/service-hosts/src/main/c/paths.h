@@ -99,6 +99,19 @@ void keep_outside_files(void);
  */
 void mount_outside_files(const char *copies);
 
+/* ---------------------------------------------------------------------------------- written.c */
+
+/* Call when the server has written to a regular file. */
+void note_data(int fd, struct file_id file);
+
+/* Call when the server has given a file another name. */
+void note_new_name(int folder, const char *path);
+
+/* Init calls this whenever it gets the turn. */
+void list_written_files(void);
+
+void mount_list_of_written_files(const char *path);
+
 /* -------------------------------------------------------------------------------- named_tmp.c */
 
 /* Finds the entries of /tmp that have the working directory, or that these arguments name. */

@@ -248,6 +248,7 @@ struct inode {
    * machine's /tmp.
    */
   bool is_twin;
+  bool is_noted;                  /* see written.c */
   uint64_t removal;               /* the count of removals when this file was removed */
   uint64_t number;                /* 0 until the file needs one */
   ns accessed, modified, changed; /* each 0 until the server sets it */
@@ -405,6 +406,13 @@ struct server {
     size_t bytes;
     char notes[4 << 20];
   } outside;
+
+  /* The paths that init has yet to list, each with a zero; see written.c. */
+  struct {
+    bool is_listed;
+    size_t bytes;
+    char paths[1 << 20];
+  } written;
 
   /* Only a piped server uses the rest; see piped.h. */
   bool is_piped, is_translated;

@@ -6,7 +6,7 @@
 #include "calls.h"
 #include "init.h"
 
-static long bind_mount(const char *source, const char *target, bool is_folder) {
+long bind_mount(const char *source, const char *target, bool is_folder) {
   if (is_folder) {
     KERNEL(mkdir, target, 0755);
   } else {

@@ -27,7 +27,10 @@ final class ServerCareIT extends BesideMininet {
         "mariadb_keeps_its_users",
         "attributes",
         "umask_and_limits_of_the_first_start",
-        "older_log_keeps_the_former_settings"
+        "older_log_keeps_the_former_settings",
+        "tablespace",
+        "dump_outside_the_folder",
+        "link_to_a_temporary_folder"
       })
   void nothingIsLostOrReset(String name) throws IOException, InterruptedException {
     python(CASES.resolve("test_servers.py"), "Care.test_" + name);

@@ -1,10 +1,17 @@
 package io.quorate.operations.server;
 
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.text.Printable;
+import io.quorate.fabric.report.Line;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -25,6 +32,12 @@ public record OutsideFiles(Path runDirectory) {
    * marker shows that a server has completed a replay with those copies, so they must be kept.
    */
   private static final String PROVED = "proved";
+
+  /** The paths that {@code written.c} has listed, each with a zero behind it. */
+  private static final String WRITTEN = "written";
+
+  /** The library adds nothing to a list of this size. */
+  private static final int WRITTEN_BYTES_MAX = 16 << 20;
 
   private Path folder(long point) {
     return RunFile.KEPT.in(runDirectory).resolve(PREFIX + point).toAbsolutePath();
@@ -50,6 +63,59 @@ public record OutsideFiles(Path runDirectory) {
   Path open(long point) throws IOException {
     return Files.setPosixFilePermissions(
         Files.createDirectories(folder(point)), PosixFilePermissions.fromString("rwx--x--x"));
+  }
+
+  /** Returns the file in which servers that start at this log offset list their data outside. */
+  Path listOfWritten(long point) throws IOException {
+    return Files.write(
+        open(point).resolve(WRITTEN),
+        new byte[0],
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
+  }
+
+  /**
+   * The files in which this machine's servers keep data outside their folders, such as those of a
+   * tablespace. No server needs to run.
+   */
+  public List<String> written() {
+    return points().stream().flatMap(this::written).distinct().sorted().toList();
+  }
+
+  private Stream<String> written(long point) {
+    try {
+      byte[] list = Files.readAllBytes(folder(point).resolve(WRITTEN));
+      return Stream.of(new String(list, StandardCharsets.UTF_8).split("\0", 0))
+          .filter(each -> list.length >= WRITTEN_BYTES_MAX || mayExist(each));
+    } catch (NoSuchFileException none) {
+      return Stream.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Java cannot look for a name that its locale cannot encode. */
+  private static boolean mayExist(String path) {
+    try {
+      return path.contains("\ufffd") || Files.isRegularFile(Path.of(path));
+    } catch (InvalidPathException foreign) {
+      return true;
+    }
+  }
+
+  /** Names the data of {@link #written}, and says what to do; empty if there is none. */
+  public Optional<String> describeWritten() {
+    List<String> files = written();
+    return files.stream()
+        .findFirst()
+        .map(
+            first ->
+                "the server keeps data outside $SERVER_DIR, in %s%s; move that data into $SERVER_DIR, or delete what the server can do without"
+                    .formatted(
+                        Printable.line(first),
+                        files.size() == 1
+                            ? ""
+                            : " and " + Line.counted(files.size() - 1, "other file")));
   }
 
   /**

@@ -38,6 +38,9 @@ public final class ServerFileNotes {
                       ? ""
                       : "only with --data-in-files (docs/run/operate.md#upgrades), "));
     }
+    new OutsideFiles(live.runDirectory())
+        .describeWritten()
+        .ifPresent(each -> lines.add("no restart or backup: " + each));
     Path home =
         DataFolder.of(live.runDirectory()).map(DataFolder::path).orElse(live.runDirectory());
     for (ServicePort each : ServicePort.here(live)) {

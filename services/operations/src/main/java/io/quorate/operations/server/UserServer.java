@@ -1,5 +1,6 @@
 package io.quorate.operations.server;
 
+import io.quorate.base.text.Printable;
 import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fabric.process.ServerFailure;
 import io.quorate.operations.data.DataFolder;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * before a start, has the server flush to it, and deletes old files. Thread-safe.
  */
 final class UserServer {
+  /** For find: the server's folders {@code own}, {@code tmp} and {@code shm}. */
+  private static final String PRIVATE_FOLDERS = "/run/quorate-server/[ots]*";
+
   private final Deployment live;
   private final ServicePort port;
   private final String command;
@@ -97,6 +102,7 @@ final class UserServer {
     if (options.upkeep().isOnDisk()) {
       variables.put("QUORATE_OUTSIDE", outside.open(point).toString());
     }
+    variables.put("QUORATE_WRITTEN", outside.listOfWritten(point).toString());
     return variables;
   }
 
@@ -116,10 +122,40 @@ final class UserServer {
 
   /**
    * Runs the user's {@code --flush} command, if any, which makes the running server write its data
-   * to its files.
+   * to its files. Throws if the server's folder then lacks some data.
    */
   void flush() {
+    requireAllInFolder();
     run("--flush", options.ownFiles().flush());
+    requireAllInFolder();
+  }
+
+  private void requireAllInFolder() {
+    Optional<String> elsewhere = outside.describeWritten().or(this::describeTemporaryLink);
+    if (elsewhere.isPresent()) {
+      throw new TopologyException(elsewhere.orElseThrow());
+    }
+  }
+
+  /** The server's private folders end with the server, and so would a tablespace in them. */
+  private Optional<String> describeTemporaryLink() {
+    return new Shell(live.runDirectory())
+        .attempt(
+            "",
+            "find",
+            folder.path().toString(),
+            "-lname",
+            PRIVATE_FOLDERS,
+            "-printf",
+            "link %P\\n")
+        .output()
+        .lines()
+        .filter(each -> each.startsWith("link "))
+        .findFirst()
+        .map(
+            each ->
+                "the %s leads from $SERVER_DIR to a temporary folder of the server; move its data into $SERVER_DIR"
+                    .formatted(Printable.line(each)));
   }
 
   /**
@@ -143,6 +179,7 @@ final class UserServer {
     } else {
       ending.withRunningClock(() -> run("--shut-down", shutDown));
     }
+    requireAllInFolder();
     if (options.ownFiles().flush() == null && shutDown == null && !hasWrittenFile()) {
       throw new TopologyException(
           "the server has written no file since its start, so its data may be only in memory; give --flush a command, or `true` if nothing must be written");
