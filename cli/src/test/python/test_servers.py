@@ -2,8 +2,10 @@
 
 import os
 import struct
+import time
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import redis_fabric as fabric
 from redis_fabric import HOSTS, RECIPE, RUN, Client
@@ -153,6 +155,38 @@ class Care(unittest.TestCase):
         up(server=f'ln -s "$TMPDIR" "$SERVER_DIR/fast"; exec {RECIPE}/serve')
         with self.assertRaisesRegex(AssertionError, "the link fast leads .* to a temporary folder"):
             fabric.live("restart")
+
+    def test_wrong_clock(self) -> None:
+        def ahead_days() -> int:
+            return round((int(Client()("TIME").split()[0]) - time.time()) / 86_400)
+
+        source = fabric.ROOT / "cli/src/test/c/clock_ahead.c"
+        fabric.run("cc", "-shared", "-fPIC", "-o", "/srv/ahead.so", source)
+        with mock.patch.dict(os.environ, LD_PRELOAD="/srv/ahead.so"):
+            up()
+        Client()("SET", "stock", 75)
+        self.assertEqual(ahead_days(), 365)
+        fabric.live("stop")
+
+        fabric.up("--criu", "none")
+
+        self.assertEqual((ahead_days(), Client()("GET", "stock")), (0, "75"))
+        self.assertEqual(Client()("SET", "session", "ann", "EXAT", int(time.time()) + 86_400), "OK")
+        fabric.crash("h1")
+        self.assertEqual(Client()("GET", "session"), "ann")
+        self.assertNotIn("wrong time", fabric.live("status"))
+
+    def test_revision_for_a_start_that_fails(self) -> None:
+        """Only revision 2 shows the machine's own kernel."""
+        server = f"uname -r | grep -v quorate && exec {RECIPE}/serve"
+        up("--revision", 2, server=server)
+        Client()("SET", "stock", 75)
+        fabric.live("stop")
+        with self.assertRaisesRegex(AssertionError, "--revision 2"):
+            up(server=server)
+        fabric.live("stop")
+        up("--revision", 2, server=server)
+        self.assertEqual(Client()("GET", "stock"), "75")
 
 
 if __name__ == "__main__":

@@ -30,7 +30,9 @@ final class ServerCareIT extends BesideMininet {
         "older_log_keeps_the_former_settings",
         "tablespace",
         "dump_outside_the_folder",
-        "link_to_a_temporary_folder"
+        "link_to_a_temporary_folder",
+        "wrong_clock",
+        "revision_for_a_start_that_fails"
       })
   void nothingIsLostOrReset(String name) throws IOException, InterruptedException {
     python(CASES.resolve("test_servers.py"), "Care.test_" + name);

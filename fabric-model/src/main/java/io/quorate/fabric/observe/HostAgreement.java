@@ -54,6 +54,9 @@ public final class HostAgreement implements Observer {
      */
     default void restart(Step.Seed seed, boolean hasEnded) {}
 
+    /** The servers of a restart are to begin with another seed and time. */
+    default void amended(RestartMark.Amendment terms) {}
+
     /** True if requests count only from the first tick on, which gives the log its seed. */
     default boolean needsSeed() {
       return false;
@@ -137,6 +140,8 @@ public final class HostAgreement implements Observer {
     clock = hasSeed ? Restart.apply(clock, mark, slot + 1, slot) : clock;
     if (mark instanceof RestartMark.Plan plan) {
       listener.restart(plan.seed(), false);
+    } else if (mark instanceof RestartMark.Amendment terms) {
+      listener.amended(terms);
     } else if (clock.base() != baseBefore) {
       listener.restart(clock.seed(), true);
     }

@@ -76,7 +76,7 @@ public final class SwitchPrograms {
     this.ingress = ingresses.get();
     HostSetup.Deterministic sources = hostSetup == null ? null : hostSetup.deterministic();
     if (sources != null) {
-      useWallClock(sources.wallNs());
+      useWallClock(() -> sources.stampNs(host.nowNs()));
     }
     this.member =
         member == null ? null : member.make(host, counters, registers, packets ? hosts : null);

@@ -2,6 +2,7 @@ package io.quorate.fabric.invariant;
 
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.breach.Invariant;
+import io.quorate.fabric.hosts.log.RestartMark;
 import io.quorate.fabric.hosts.log.Ruling;
 import io.quorate.fabric.hosts.step.JoinedDatagrams;
 import io.quorate.fabric.hosts.step.Step;
@@ -62,6 +63,8 @@ public final class SameSteps implements HostAgreement.Listener {
 
   /** The random seeds that the servers were given at their restarts from saved files. */
   private final List<Step.Seed> restartSeeds = new ArrayList<>();
+
+  private final Map<Long, Long> amendedNs = new TreeMap<>();
 
   private long restarts;
   private LongConsumer skips = _ -> {};
@@ -132,10 +135,16 @@ public final class SameSteps implements HostAgreement.Listener {
             Step.start(
                 start.host(),
                 count(),
-                steps.getLast().step().timeNs(),
+                amendedNs.getOrDefault(seed.low(), steps.getLast().step().timeNs()),
                 seed,
                 start.port(),
                 start.revision()));
+  }
+
+  @Override
+  public void amended(RestartMark.Amendment terms) {
+    restartSeeds.add(terms.seed());
+    amendedNs.put(terms.seed().low(), terms.timeNs());
   }
 
   public long restarts() {
@@ -179,7 +188,8 @@ public final class SameSteps implements HostAgreement.Listener {
     }
     First first = steps.get((int) number);
     boolean isSame =
-        step.timeNs() == first.step().timeNs()
+        (step.timeNs() == first.step().timeNs()
+                || (isStart && step.timeNs() == amendedNs.getOrDefault(step.seed().low(), 0L)))
             && (step.seed().equals(first.step().seed())
                 || (isStart && restartSeeds.contains(step.seed())))
             && (isStart || isSameRequest(step, first.step()));

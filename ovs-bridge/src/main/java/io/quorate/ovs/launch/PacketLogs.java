@@ -212,6 +212,11 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
     if (isRestarting()) {
       lines.add("restarting: requests wait until a server has started from the saved files");
     }
+    logs().stream()
+        .map(each -> Objects.requireNonNullElse(each.wrongClock(), ""))
+        .filter(each -> !each.isEmpty())
+        .findFirst()
+        .ifPresent(each -> lines.add("wrong time: " + each));
     lines.addAll(obstacles());
     return lines;
   }

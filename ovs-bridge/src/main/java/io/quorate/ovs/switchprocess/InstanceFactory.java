@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.MajorityClock;
 import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.process.PreloadedLibrary;
@@ -28,7 +29,7 @@ record InstanceFactory(
     String switchName,
     SwitchFiles files,
     LaunchOptions options,
-    boolean areMembersEdges,
+    boolean isOnSeveralMachines,
     Map<String, PortSockets> sockets,
     Executor loop,
     Consumer<String> failed,
@@ -72,19 +73,22 @@ record InstanceFactory(
             keeper,
             wanted.isDeterministic() ? ofThisMachine(wanted) : null,
             wanted.upkeep(),
-            areMembersEdges),
+            isOnSeveralMachines),
         keeper,
         new HostNotebook(files.hostNotes(serviceIndex), logger));
   }
 
-  private static HostSetup.Deterministic ofThisMachine(HostOptions wanted) {
+  private HostSetup.Deterministic ofThisMachine(HostOptions wanted) {
     SecureRandom random = new SecureRandom();
     return new HostSetup.Deterministic(
         () -> ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()),
         () -> new Step.Seed(random.nextLong(), random.nextLong()),
         wanted.hasStreams(),
         PreloadedLibrary.newestRevision(),
-        wanted.start().revisionUpTo(PreloadedLibrary.newestRevision()));
+        wanted.start().revisionUpTo(PreloadedLibrary.newestRevision()),
+        isOnSeveralMachines
+            ? new MajorityClock(fabric.group().initial().acceptors().size() / 2 + 1)
+            : null);
   }
 
   private LiveInstance.Log log(InstanceMachine.Position position) {

@@ -234,7 +234,7 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
   /** The wall clock is an input only when it has moved against the monotonic one. */
   private void followWallClock(long nowNs) {
     HostSetup.Deterministic sources = config.hosts().setup().deterministic();
-    long offsetNs = sources == null ? 0 : sources.wallNs().getAsLong() - nowNs;
+    long offsetNs = sources == null ? 0 : sources.stampNs(nowNs) - nowNs;
     if (Math.abs(offsetNs - wallOffsetNs) > WALL_ERROR_NS) {
       wallOffsetNs = offsetNs;
       record(new Input.WallClock(nowNs, offsetNs));

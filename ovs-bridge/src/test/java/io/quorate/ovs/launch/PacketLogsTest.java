@@ -48,7 +48,8 @@ final class PacketLogsTest {
   private static InstanceStatus member(
       boolean canReplay, HostStatus.State state, @Nullable ViewStatus view) {
     List<HostStatus> hosts = List.of(new HostStatus("h", state, 1, 0, ""));
-    LogStatus log = new LogStatus(100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, null, view);
+    LogStatus log =
+        new LogStatus(100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, null, view, null);
     return new InstanceStatus(
         0,
         1,

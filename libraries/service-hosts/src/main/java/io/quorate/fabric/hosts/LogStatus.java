@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     release 0.6.0, which cannot restart servers from files
  * @param savesFail true if the last save of a local host has failed; null from release 0.6.0
  * @param view the hosts that vote; null from release 0.7.0 and older ones
+ * @param wrongClock names a large difference of the clocks, or is empty; null from release 0.7.0
  */
 public record LogStatus(
     long bytes,
@@ -37,7 +38,8 @@ public record LogStatus(
     @Nullable Stance stance,
     @Nullable RestartStatus restart,
     @Nullable Boolean savesFail,
-    @Nullable ViewStatus view) {
+    @Nullable ViewStatus view,
+    @Nullable String wrongClock) {
   /**
    * True while the log accepts no request, because all servers are restarting from a copy of one
    * server's data files.

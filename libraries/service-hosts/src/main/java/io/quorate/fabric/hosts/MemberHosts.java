@@ -13,6 +13,7 @@ import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.SnapshotGate;
 import io.quorate.fabric.hosts.packetfeed.PacketFeed;
 import io.quorate.fabric.hosts.site.Barrier;
+import io.quorate.fabric.hosts.site.ClockReadings;
 import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.LogRepair;
 import io.quorate.fabric.hosts.site.Note;
@@ -377,7 +378,8 @@ final class MemberHosts {
         halted == null || fatal == null ? null : fatal.stanceOn(halted),
         restarts.status(),
         local.stream().anyMatch(HostSupervisor::hasFailedToSave),
-        votes.status());
+        votes.status(),
+        ClockReadings.warning(site, log.clock()));
   }
 
   private static @Nullable Request haltedAt(HostSupervisor host) {

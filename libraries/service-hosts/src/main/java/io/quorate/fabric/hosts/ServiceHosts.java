@@ -16,6 +16,7 @@ import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.Rulings;
 import io.quorate.fabric.hosts.log.Views;
+import io.quorate.fabric.hosts.site.ClockReadings;
 import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Site;
@@ -47,6 +48,7 @@ public final class ServiceHosts {
 
   private final Site site;
   private final ReplyVotes votes;
+  private final ClockReadings clocks;
 
   /** Null at a switch that is no member. */
   private final @Nullable MemberHosts member;
@@ -63,6 +65,7 @@ public final class ServiceHosts {
       Fabric fabric, String switchName, HostSetup setup, int noteBytesMax, HostOutput output) {
     this.site = new Site(fabric, switchName, setup, noteBytesMax, output);
     this.votes = new ReplyVotes(site, ANSWERED);
+    this.clocks = new ClockReadings(site);
     this.member = site.node == 0 ? null : new MemberHosts(site, ANSWERED + 1, this::wake);
   }
 
@@ -117,6 +120,7 @@ public final class ServiceHosts {
   public void pump() {
     if (site.nowNs() >= dueNs) {
       dueNs = Math.min(member == null ? Long.MAX_VALUE : member.pump(), votes.pump());
+      dueNs = Math.min(dueNs, clocks.pump());
     }
     if (votes.streams != null) {
       votes.streams.pump();
@@ -275,6 +279,8 @@ public final class ServiceHosts {
         votes.take(vote, socket, number);
         return;
       }
+    } else if (note instanceof Note.Reading reading && clocks.take(node, reading)) {
+      return;
     } else if (note != null
         && (takeAtEdge(note, isOwnClient) || (member != null && member.take(node, note)))) {
       return;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.hosts.driver.FilesKeeper;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.HostFiles;
 import io.quorate.fabric.hosts.driver.HostKeeper;
@@ -12,6 +13,7 @@ import io.quorate.fabric.hosts.driver.HostKeeper.Look;
 import io.quorate.fabric.hosts.driver.HostOutput;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.MajorityClock;
 import io.quorate.fabric.hosts.driver.MemoryFiles;
 import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.driver.Upkeep;
@@ -46,6 +48,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +83,15 @@ final class Rack {
 
   /** The wall clock at the start. */
   long epochNs = 1_800_000_000_000L * MS;
+
+  /** How far each switch's clock is ahead; null if the switches share one clock. */
+  @Nullable ToLongFunction<String> aheadNs;
+
+  /** The revision that the operator has chosen. */
+  int chosenRevision = Revision.NEWEST;
+
+  /** True if the servers can restart from their files, of which they have none. */
+  boolean hasFiles;
 
   Predicate<String> lacksOption = _ -> false;
   ToIntFunction<String> revisionAt = _ -> Revision.NEWEST;
@@ -258,7 +270,10 @@ final class Rack {
         Udp.frame(1, 2, from.ipv4(), fabric.service().ipv4(), port, toPort, bytes(request));
     Ipv4.setIdentification(frame, IP, (int) (nowNs / (1_000 * MS)), true);
     byte[] bare = Arrays.copyOfRange(frame, IP, frame.length);
-    byte[] packet = hasOption(from.attachedTo()) ? Stamps.stamped(bare, wallNs()) : bare;
+    byte[] packet =
+        hasOption(from.attachedTo())
+            ? Stamps.stamped(bare, node(from.attachedTo()).stampNs.getAsLong())
+            : bare;
     for (byte[] value :
         packet.length <= VALUE_BYTES_MAX
             ? List.of(packet)
@@ -331,6 +346,8 @@ final class Rack {
     /** The process is killed just before this write of a register, counted from 1; 0 for never. */
     int killedAtWrite;
 
+    LongSupplier stampNs = () -> 0;
+
     Node(String name) {
       this.name = name;
       this.hosts = open();
@@ -346,10 +363,13 @@ final class Rack {
       HostFiles disk = (HostFiles) Proxy.newProxyInstance(type[0].getClassLoader(), type, refusing);
       HostSetup.Deterministic sources =
           new HostSetup.Deterministic(
-              Rack.this::wallNs,
+              () -> wallNs() + (aheadNs == null ? 0 : aheadNs.applyAsLong(name)),
               () -> new Step.Seed(name.hashCode(), nowNs),
               hasStreams,
-              revisionAt.applyAsInt(name));
+              revisionAt.applyAsInt(name),
+              Math.min(chosenRevision, revisionAt.applyAsInt(name)),
+              aheadNs == null ? null : new MajorityClock(2));
+      stampNs = () -> sources.stampNs(nowNs);
       HostSetup setup =
           new HostSetup(
               logBytes,
@@ -577,6 +597,11 @@ final class Rack {
     public void restart(Host host, Consumer<String> done) {
       server(host.name()).restart();
       later(() -> done.accept(""));
+    }
+
+    @Override
+    public @Nullable FilesKeeper filesKeeper() {
+      return hasFiles ? new NoFiles(Rack.this, files, this::later) : null;
     }
 
     @Override

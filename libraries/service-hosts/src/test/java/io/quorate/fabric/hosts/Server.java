@@ -54,6 +54,9 @@ final class Server {
   /** Those that the starts of all its servers have named. */
   final Set<Integer> revisions = new TreeSet<>();
 
+  /** The time in the latest start. */
+  long startNs;
+
   /** Whether the link doubles a frame, in either direction. */
   BooleanSupplier doubles = () -> false;
 
@@ -176,6 +179,7 @@ final class Server {
     Step decoded = Step.decode(step);
     if (decoded != null && decoded.kind() == Step.Kind.START) {
       revisions.add(decoded.revision());
+      startNs = decoded.timeNs();
     }
     return steps.receive(step).stream()
         .map(

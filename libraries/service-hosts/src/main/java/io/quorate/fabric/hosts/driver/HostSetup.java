@@ -37,17 +37,30 @@ public record HostSetup(
    * @param hasStreams true if clients may use TCP as well as UDP
    * @param revision the newest version of deterministic mode that this machine can run
    * @param newRevision the revision that the switch proposes for new servers
+   * @param majority null if all switches share one clock
    */
   public record Deterministic(
       LongSupplier wallNs,
       Supplier<Step.Seed> seeds,
       boolean hasStreams,
       int revision,
-      int newRevision) {
-    /** For a machine that proposes the newest revision that it can run. */
+      int newRevision,
+      @Nullable MajorityClock majority) {
+    /** For switches that share one clock, and propose the newest revision that they can run. */
     public Deterministic(
         LongSupplier wallNs, Supplier<Step.Seed> seeds, boolean hasStreams, int revision) {
-      this(wallNs, seeds, hasStreams, revision, revision);
+      this(wallNs, seeds, hasStreams, revision, revision, null);
+    }
+
+    /** The time for a request or a tick, at this monotonic time. */
+    public long stampNs(long nowNs) {
+      return majority == null ? wallNs.getAsLong() : majority.stampNs(wallNs.getAsLong(), nowNs);
+    }
+
+    /** What is known of the true time; null while too few members have been heard. */
+    public MajorityClock.@Nullable Bounds bounds(long nowNs) {
+      long ownNs = wallNs.getAsLong();
+      return majority == null ? new MajorityClock.Bounds(ownNs, ownNs) : majority.bounds(nowNs);
     }
   }
 

@@ -115,9 +115,9 @@ public record LogEntry(
      * Decodes the time, random seed and restart state that a log entry carries in deterministic
      * mode. The entry's flags say which optional fields are present.
      */
-    static Clock get(ByteBuffer in, int flags) {
+    static Clock get(ByteBuffer in, int flags, long startNs) {
       long base = (flags & HAS_BASE) == 0 ? 0 : in.getLong();
-      Restart restart = (flags & HAS_RESTART) == 0 ? null : Restart.get(in);
+      Restart restart = (flags & HAS_RESTART) == 0 ? null : Restart.get(in, startNs);
       long timeNs = in.getLong();
       Step.Seed seed = new Step.Seed(in.getLong(), in.getLong());
       return new Clock(
@@ -233,7 +233,9 @@ public record LogEntry(
     out.putInt(length()).putInt(0).putLong(position.slot()).putShort((short) position.index());
     out.put((byte) (isLast ? 1 : 0));
     out.put((byte) (kind.ordinal() | clockFlags() | (view == null ? 0 : HAS_VIEW)));
-    out.putLong(number).putLong(original).put(packet);
+    // A restart's entries are no steps and no retries, so the field is free.
+    Restart restart = clock == null ? null : clock.restart();
+    out.putLong(number).putLong(restart == null ? original : restart.startNs()).put(packet);
     if (view != null) {
       view.put(out);
     }
@@ -272,7 +274,8 @@ public record LogEntry(
     byte[] packet = new byte[in.remaining() - viewBytes - clockBytes(flags)];
     in.get(packet);
     View view = viewBytes == 0 ? null : View.get(in);
-    Clock clock = flags == 0 ? null : Clock.get(in, flags);
+    Clock clock = flags == 0 ? null : Clock.get(in, flags, original);
+    original = (flags & HAS_RESTART) == 0 ? original : 0;
     LogEntry entry =
         new LogEntry(position, isLast, Kind.values()[kind], number, original, packet, clock, view);
     return entry.length() == length && entry.isSound() ? entry : null;

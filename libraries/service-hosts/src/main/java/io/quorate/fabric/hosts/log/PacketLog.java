@@ -220,7 +220,9 @@ public final class PacketLog {
   public LogEntry.@Nullable Clock clockAt(long offset) {
     long at = offset;
     for (LogEntry entry = entryAt(at); clock() != null && entry != null; entry = entryAt(at)) {
-      if (entry.clock() != null) {
+      // The servers' time is decided only at the end of the restart from whose files they begin.
+      Restart restart = entry.clock() == null ? null : entry.clock().restart();
+      if (entry.clock() != null && (restart == null || restart.point() != base())) {
         return entry.clockBefore();
       }
       at += entry.length();

@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param slot the Paxos slot of that entry
  * @param storedAt a bit for each member that has stored the files
  * @param isStarted true once a server has started from the files
+ * @param startNs the time with which the new servers begin; 0 for the log's time
  */
 public record Restart(
-    RestartMark.Plan plan, long point, long slot, long storedAt, boolean isStarted) {
+    RestartMark.Plan plan, long point, long slot, long storedAt, boolean isStarted, long startNs) {
   static final int BYTES = RestartMark.Plan.BYTES + 3 * Long.BYTES + 1;
 
   /**
@@ -31,9 +32,13 @@ public record Restart(
     Restart after =
         switch (mark) {
           case RestartMark.Plan plan ->
-              before == null ? new Restart(plan, offset, slot, 0, false) : before;
+              before == null ? new Restart(plan, offset, slot, 0, false, 0) : before;
           case RestartMark.Progress news ->
               before != null && before.slot == news.slot() ? before.after(news) : before;
+          case RestartMark.Amendment terms ->
+              before != null && before.plan.seed().low() == terms.formerSeed()
+                  ? before.under(terms)
+                  : before;
         };
     if (after != null && after.isStored() && after.isStarted) {
       return after.firstClock(clock.timeNs());
@@ -43,15 +48,24 @@ public record Restart(
 
   private @Nullable Restart after(RestartMark.Progress news) {
     return switch (news.stage()) {
-      case STORED -> new Restart(plan, point, slot, storedAt | (1L << news.node()), isStarted);
-      case STARTED -> new Restart(plan, point, slot, storedAt, true);
+      case STORED ->
+          new Restart(plan, point, slot, storedAt | (1L << news.node()), isStarted, startNs);
+      case STARTED -> new Restart(plan, point, slot, storedAt, true, startNs);
       case CANCELLED -> null;
     };
   }
 
+  private Restart under(RestartMark.Amendment terms) {
+    RestartMark.Plan amended =
+        new RestartMark.Plan(
+            plan.source(), plan.copies(), plan.isHeld(), terms.seed(), terms.revision());
+    return new Restart(amended, point, slot, storedAt, false, terms.timeNs());
+  }
+
   /** The time, random seed and version of deterministic mode that restarted servers begin with. */
   public LogEntry.Clock firstClock(long timeNs) {
-    return new LogEntry.Clock(timeNs, plan.seed(), plan.revision(), point, null);
+    return new LogEntry.Clock(
+        startNs == 0 ? timeNs : startNs, plan.seed(), plan.revision(), point, null);
   }
 
   public boolean isStoredAt(int node) {
@@ -71,8 +85,9 @@ public record Restart(
         .put((byte) (isStarted ? 1 : 0));
   }
 
-  static Restart get(ByteBuffer in) {
+  /** An entry has {@code startNs} in its header. */
+  static Restart get(ByteBuffer in, long startNs) {
     return new Restart(
-        RestartMark.Plan.get(in), in.getLong(), in.getLong(), in.getLong(), in.get() != 0);
+        RestartMark.Plan.get(in), in.getLong(), in.getLong(), in.getLong(), in.get() != 0, startNs);
   }
 }

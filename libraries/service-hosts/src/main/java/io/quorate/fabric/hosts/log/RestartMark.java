@@ -1,5 +1,6 @@
 package io.quorate.fabric.hosts.log;
 
+import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.step.Step;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,30 @@ public sealed interface RestartMark {
     private static final int BYTES = Long.BYTES + Short.BYTES + 1;
   }
 
+  /**
+   * Gives the new servers of the restart that is under way another start time or revision. The new
+   * seed tells them from servers that have started before.
+   *
+   * @param formerSeed the low half of the seed that is replaced; any other restart ignores the
+   *     value
+   */
+  record Amendment(long formerSeed, long timeNs, Step.Seed seed, int revision)
+      implements RestartMark {
+    private static final int BYTES = 4 * Long.BYTES + 1;
+
+    private static @Nullable Amendment get(ByteBuffer in) {
+      Amendment read =
+          new Amendment(
+              in.getLong(),
+              in.getLong(),
+              new Step.Seed(in.getLong(), in.getLong()),
+              Byte.toUnsignedInt(in.get()));
+      return read.timeNs > 0 && Stamps.isTime(read.timeNs) && read.revision >= Revision.FIRST
+          ? read
+          : null;
+    }
+  }
+
   enum Stage {
     /** The reporting switch has the saved server files safely on its disk. */
     STORED,
@@ -61,6 +86,15 @@ public sealed interface RestartMark {
   default byte[] encode() {
     return switch (this) {
       case Plan plan -> plan.put(ByteBuffer.allocate(1 + Plan.BYTES).put(FIRST_BYTE)).array();
+      case Amendment(long formerSeed, long timeNs, Step.Seed seed, int revision) ->
+          ByteBuffer.allocate(1 + Amendment.BYTES)
+              .put(FIRST_BYTE)
+              .putLong(formerSeed)
+              .putLong(timeNs)
+              .putLong(seed.high())
+              .putLong(seed.low())
+              .put((byte) revision)
+              .array();
       case Progress(long slot, int node, Stage stage) ->
           ByteBuffer.allocate(1 + Progress.BYTES)
               .put(FIRST_BYTE)
@@ -79,6 +113,9 @@ public sealed interface RestartMark {
     ByteBuffer in = ByteBuffer.wrap(value).position(1);
     if (in.remaining() == Plan.BYTES) {
       return Plan.get(in);
+    }
+    if (in.remaining() == Amendment.BYTES) {
+      return Amendment.get(in);
     }
     int stage = Byte.toUnsignedInt(value[value.length - 1]);
     return in.remaining() == Progress.BYTES && stage < Stage.values().length

@@ -83,9 +83,13 @@ public final class Stamps {
   }
 
   /** The range ends in the year 2116, so that no sum of times overflows. */
+  static boolean isTime(long timeNs) {
+    return timeNs >>> (Long.SIZE - 2) == 0;
+  }
+
   private static long timeAt(byte[] value, int at) {
     long timeNs = ByteBuffer.wrap(value).getLong(at);
-    return timeNs >>> (Long.SIZE - 2) == 0 ? timeNs : NO_TIME;
+    return isTime(timeNs) ? timeNs : NO_TIME;
   }
 
   /** The clock with which the value would begin a log; null unless it is a {@link #firstTick}. */
@@ -94,7 +98,7 @@ public final class Stamps {
     if (at < 0 || value.length == TICK_BYTES) {
       return null;
     }
-    return LogEntry.Clock.get(ByteBuffer.wrap(value).position(at + 1), 0);
+    return LogEntry.Clock.get(ByteBuffer.wrap(value).position(at + 1), 0, 0);
   }
 
   static byte[] unstamped(byte[] packet) {

@@ -214,6 +214,11 @@ public sealed interface Note {
   /** The answer: all that was chosen before the question lies below this offset. */
   record End(long question, long offset) implements Note {}
 
+  /**
+   * From a member to all switches: its machine's time of day. Members answer one that is asking.
+   */
+  record Reading(long timeNs, boolean isAsking) implements Note {}
+
   default byte[] encode() {
     ByteBuffer out =
         switch (this) {
@@ -250,6 +255,8 @@ public sealed interface Note {
 
           case Trouble trouble -> encode(trouble);
           case Skipped(long connection) -> begin(20, 0).putLong(connection);
+          case Reading(long timeNs, boolean isAsking) ->
+              begin(50, 0).putLong(timeNs).put(flag(isAsking));
           case MayJoin _ -> begin(23, 0);
           case KeepsFiles _ -> begin(25, 0);
           case Split(JoinedDatagrams entry) -> encode(entry);
@@ -378,6 +385,7 @@ public sealed interface Note {
             new Digests(HostReport.get(voter(in, hosts), in), offset(in), offset(in), rest(in));
         case 32 -> new Overdue(offset(in), offset(in), in.get() != 0);
         case 33 -> new ReadsViews(in.get() != 0);
+        case 50 -> new Reading(offset(in), in.get() != 0);
         default -> null;
       };
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {

@@ -26,6 +26,7 @@ final class StepStart {
   private final Host host;
   private final PacketLog log;
   private final StepPort port;
+  private final RestartTerms terms;
 
   /** When the first start was sent, or the longest; earlier reports are a former server's. */
   private long sentNs = Long.MAX_VALUE;
@@ -43,6 +44,7 @@ final class StepStart {
     this.host = host;
     this.log = log;
     this.port = port;
+    this.terms = new RestartTerms(site);
   }
 
   /**
@@ -82,7 +84,11 @@ final class StepStart {
       return null;
     }
     Restart restart = now.restart();
-    return restart == null ? now.at(then.timeNs()) : restart.firstClock(then.timeNs());
+    if (restart == null) {
+      return now.at(then.timeNs());
+    }
+    LogEntry.Clock first = restart.firstClock(then.timeNs());
+    return terms.areAccepted(restart, first) ? first : null;
   }
 
   private boolean isLate() {

@@ -74,13 +74,19 @@ public final class Ticker {
     if (clock != null && clock.timeNs() != seenTimeNs) {
       seenTimeNs = clock.timeNs();
       seenNs = nowNs;
+      if (sources.majority() != null) {
+        sources.majority().logged(seenTimeNs, nowNs);
+      }
     }
     if (packets.hasGap()
         || packets.log.restart() != null
         || (clock != null && wantedNs == Long.MAX_VALUE)) {
       return Long.MAX_VALUE;
     }
-    long timeNs = sources.wallNs().getAsLong();
+    if (clock == null && sources.bounds(nowNs) == null) {
+      return nowNs + turnNs;
+    }
+    long timeNs = sources.stampNs(nowNs);
     if (clock != null) {
       // Timers keep their pace even if the log's time is ahead of this machine's.
       timeNs = Math.max(timeNs, clock.timeNs() + nowNs - seenNs);

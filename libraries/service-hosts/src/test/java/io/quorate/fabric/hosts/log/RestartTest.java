@@ -2,6 +2,7 @@ package io.quorate.fabric.hosts.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.hosts.log.RestartMark.Amendment;
 import io.quorate.fabric.hosts.log.RestartMark.Plan;
 import io.quorate.fabric.hosts.log.RestartMark.Progress;
 import io.quorate.fabric.hosts.log.RestartMark.Stage;
@@ -48,6 +49,30 @@ class RestartTest {
   void storedFilesAreNotEnoughUntilAServerHasStartedFromThem() {
     assertThat(after(PLAN, at(1, Stage.STORED), at(2, Stage.STORED)).base())
         .isEqualTo(BEFORE.base());
+  }
+
+  @Test
+  void onlyTheFirstAmendmentOfAPlanCountsAndNeedsAnotherStart() {
+    RestartMark first = new Amendment(PLAN.seed().low(), 1, new Step.Seed(5, 6), 2);
+    RestartMark second = new Amendment(PLAN.seed().low(), 9, new Step.Seed(7, 8), 4);
+    RestartMark started = at(1, Stage.STARTED);
+    RestartMark one = at(1, Stage.STORED);
+    RestartMark two = at(2, Stage.STORED);
+
+    assertThat(after(PLAN, started, first, one, two).restart()).isNotNull();
+    assertThat(after(PLAN, first, second, one, two, started))
+        .isEqualTo(new LogEntry.Clock(1, new Step.Seed(5, 6), 2, ENTRY_BYTES, null));
+    assertThat(after(PLAN, first, at(1, Stage.CANCELLED), second)).isEqualTo(BEFORE);
+  }
+
+  @Test
+  void anEntryKeepsAnAmendedTime() {
+    LogEntry.Clock clock = after(PLAN, new Amendment(PLAN.seed().low(), 1, new Step.Seed(5, 6), 2));
+    LogEntry entry =
+        new LogEntry(
+            LogEntry.Position.FIRST, true, LogEntry.Kind.NOTHING, 1, 0, new byte[0], clock);
+
+    assertThat(LogEntry.decode(entry.encode(), 0)).usingRecursiveComparison().isEqualTo(entry);
   }
 
   @Test
