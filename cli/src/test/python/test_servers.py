@@ -107,7 +107,7 @@ class Care(unittest.TestCase):
         server = f"{RECIPE}/serve --dbfilename $(umask)-$(ulimit -s)"
         for shell in ("umask 077; ulimit -Ss 16384", "umask 002"):
             words = ["--links", "direct", "--tcp", "--criu", "none", "--data", fabric.DATA, "--server", server]
-            launcher = [fabric.ROOT / "quorate", "live", "up", RECIPE / "fabric.yaml"]
+            launcher = [os.environ["QUORATE"], "live", "up", RECIPE / "fabric.yaml"]
             fabric.run("sh", "-ec", f'{shell}; exec "$@"', "script", *launcher, *words)
             self.assertEqual(Client()("CONFIG", "GET", "dbfilename"), "dbfilename 0077-16384")
             fabric.live("stop")

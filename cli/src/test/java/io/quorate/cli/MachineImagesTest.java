@@ -26,6 +26,8 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -110,6 +112,32 @@ final class MachineImagesTest {
     assertThat(RunFile.KEPT.in(machines.runDirectory("m3", NAME)).resolve("environment1.json"))
         .hasSameTextualContentAs(RunFile.KEPT.in(here).resolve("environment1.json"));
     assertThat(status()).noneMatch(line -> line.matches(".*(answered|otherwise than).*"));
+  }
+
+  @Test
+  @Live(programs = "cc")
+  void aMachineWithAWrongClockDoesNotMoveTheServersTime() throws Exception {
+    String source =
+        Invocation.ROOT.resolve("cli/src/test/c/clock_ahead.c").toAbsolutePath().toString();
+    assertThat(
+            Invocation.of(root, List.of("cc", "-shared", "-fPIC", "-o", "ahead.so", source))
+                .exitCode())
+        .isZero();
+    for (String machine : List.of("m1", "m2", "m3")) {
+      boot(machine, "--criu", "none");
+    }
+    awaitAllInStep();
+    machines.stop("m1");
+    machines.preloaded.put("m1", root.resolve("ahead.so"));
+
+    boot("m1", "--criu", "none");
+
+    await(() -> machines.log("m1").split("m1 runs S", -1).length > 2);
+    awaitAllInStep();
+    long tomorrow = Instant.now().plus(Duration.ofDays(1)).getEpochSecond();
+    assertThat(ask("SET session ann EXAT " + tomorrow)).isEqualTo("+OK");
+    assertThat(ask("EXISTS session")).isEqualTo(":1");
+    assertThat(status()).anyMatch(line -> line.contains("S1's machine is 365 days ahead"));
   }
 
   private void boot(String machine, String... more) throws IOException {

@@ -56,6 +56,9 @@ final class TestMachines implements AutoCloseable {
   /** The machines that have another version installed. */
   final Map<String, Path> launchers = new LinkedHashMap<>();
 
+  /** By machine, a library for all its programs. */
+  final Map<String, Path> preloaded = new LinkedHashMap<>();
+
   private final Path root;
   private final String prefix = "machines" + ProcessHandle.current().pid();
   private final Map<String, Process> agents = new LinkedHashMap<>();
@@ -87,6 +90,9 @@ final class TestMachines implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of("env", "QUORATE_RUN=" + root.resolve(machine)));
     command.add(
         "JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1"); // For the children; it halves their cost.
+    if (preloaded.containsKey(machine)) {
+      command.add("LD_PRELOAD=" + preloaded.get(machine));
+    }
     command.addAll(
         launchers.containsKey(machine)
             ? List.of(launchers.get(machine).toString())

@@ -191,7 +191,7 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
                 lines.add(
                     "no new server starts: "
                         + each
-                        + ". The data is safe. Remove the cause, and stop and start the fabric; or go back with `quorate live restart --cancel`"));
+                        + ". The data is safe. Remove the cause, and stop and start the fabric; a server of an earlier release may need --revision 2 or 3. Or go back with `quorate live restart --cancel`"));
     halt().ifPresent(each -> lines.add("halted: " + each));
     return lines;
   }

@@ -138,7 +138,7 @@ final class Servers {
           for (HostStatus each : waiting) {
             String ending = new ServerRequest.Check(each.name()).send(live.runDirectory());
             if (!ending.isEmpty()) {
-              throw new TopologyException(ending + options.hosts().start().adviceOnRevision());
+              throw new TopologyException(ending + adviceOnRevision(options, each));
             }
           }
           return waiting.isEmpty();
@@ -152,6 +152,14 @@ final class Servers {
                   starting(switches).stream().map(HostStatus::name).collect(joining(", ")),
                   start.overdue()));
     }
+  }
+
+  private static String adviceOnRevision(LaunchOptions options, HostStatus host) {
+    StartOptions start = options.hosts().start();
+    return host.revision() == 0 || start.revisionUpTo(host.revision()) == host.revision()
+        ? start.adviceOnRevision()
+        : "; this log keeps revision %d, so --revision needs a new folder for --data"
+            .formatted(host.revision());
   }
 
   private static List<HostStatus> starting(SwitchProcesses switches) {

@@ -1,8 +1,6 @@
 package io.quorate.operations.server;
 
-import java.nio.file.Files;
 import io.quorate.fabric.process.StartOptions;
-import io.quorate.ovs.topology.Wait;
 import io.quorate.operations.data.ServerFolder;
 import io.quorate.ovs.server.Server;
 import io.quorate.ovs.server.ServerOutput;
@@ -11,7 +9,9 @@ import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -172,7 +172,10 @@ final class UserServer {
       throw new TopologyException("the disk has no room for two more copies of the files");
     }
     HostCommand ending = Objects.requireNonNull(server);
-    ending.withRunningClock(this::flush);
+    requireAllInFolder();
+    if (options.ownFiles().flush() != null) {
+      ending.withRunningClock(this::flush);
+    }
     String shutDown = options.ownFiles().shutDown();
     if (shutDown == null) {
       ending.terminate(options.start().timeout());

@@ -15,6 +15,7 @@ import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -53,7 +54,10 @@ public record ServiceRestart(RunningService service) {
     if (after.stage() == Stage.NONE && after.base() == before.base()) {
       throw new TopologyException(
           "the restart has failed, and the former servers go on: "
-              + (after.failure().isEmpty() ? "another member has cancelled it" : after.failure()));
+              + (after.failure().isEmpty() ? "another member has cancelled it" : after.failure())
+              + (after.failure().contains("does not start")
+                  ? service.options().hosts().start().adviceOnRevision()
+                  : ""));
     }
   }
 
@@ -138,6 +142,14 @@ public record ServiceRestart(RunningService service) {
     Map<String, InstanceStatus> members = members();
     // Throws if a member runs a Quorate release that is too old to restart servers from files.
     members.keySet().forEach(this::statusOf);
+    // Release 0.7.0 cannot run the revision that a later release proposes.
+    if (members.values().stream()
+            .map(each -> Objects.requireNonNull(each.packetLog()).wrongClock() == null)
+            .distinct()
+            .count()
+        > 1) {
+      throw new TopologyException("some members run release 0.7.0; upgrade all machines first");
+    }
     boolean isOldLog =
         members.values().stream()
             .flatMap(each -> each.hosts().stream())

@@ -22,10 +22,8 @@ final class RestartTerms {
 
   private final Site site;
 
-  /** The restart that was last seen, and since when. */
+  /** The restart that was last seen. */
   private long point = -1;
-
-  private long seenNs;
 
   /**
    * Each amendment voids the servers that have started, so a host asks only until its first start.
@@ -42,14 +40,11 @@ final class RestartTerms {
   boolean areAccepted(Restart restart, LogEntry.Clock first) {
     if (restart.point() != point) {
       point = restart.point();
-      seenNs = site.nowNs();
       isAccepted = false;
     }
     HostSetup.Deterministic sources = Objects.requireNonNull(site.setup.deterministic());
     MajorityClock.Bounds bounds = sources.bounds(site.nowNs());
     if (isAccepted || bounds == null) {
-      // Members of release 0.7.0 tell no time, and know no amendment.
-      isAccepted |= site.nowNs() - seenNs >= site.lateNs / 2;
       return isAccepted;
     }
     long timeNs = startNs(first.timeNs(), bounds);
