@@ -22,6 +22,9 @@ final class WrongReplies {
   private final Replacement replacement;
   private final SavedStates states;
 
+  /** The offset of the request in the audit's latest verdict. */
+  private long judged = -1;
+
   WrongReplies(
       HostLife life,
       KeeperCalls calls,
@@ -49,12 +52,13 @@ final class WrongReplies {
 
   /**
    * Handles the audit's verdict. If the reply may have answered another request, no try is used up,
-   * because the replay will show whether the server really differs.
+   * unless the server before this one has differed at the same request.
    */
   void audited(Audit.Verdict verdict) {
-    if (verdict.isSure()) {
+    if (verdict.isSure() || verdict.request().offset() == judged) {
       life.tries.add(verdict.request().offset(), null);
     }
+    judged = verdict.request().offset();
     contradicted(
         verdict.isSure() ? Kind.CONTRADICTED : Kind.IN_DOUBT,
         verdict.request().describe() + " otherwise than " + verdict.others(),
