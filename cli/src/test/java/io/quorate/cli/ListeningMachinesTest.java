@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
@@ -178,9 +179,11 @@ final class ListeningMachinesTest {
           }
           signal("STOP", "m1", "m2");
           awaitAnswers(answers, 0);
-          assertThat(machines.log("m3")).contains("h3 votes alone");
+          Path log = machines.runDirectory("m3", "three-machines").resolve("logs/switch-S3.log");
+          assertThat(log).content().contains("h3 votes alone");
           signal("CONT", "m1", "m2");
-          Patience.until("h3 stays alone", () -> machines.log("m3").contains("all hosts vote"));
+          Patience.until(
+              "h3 stays alone", () -> contentOf(log.toFile()).contains("all hosts vote"));
         });
   }
 
