@@ -87,6 +87,23 @@ final class LiveVerbIT {
   }
 
   @Test
+  void aNetworkWithoutPaxosIsRunToo() throws IOException, InterruptedException {
+    Path fabric =
+        Files.writeString(
+            root.resolve("plain.yaml"),
+            """
+            fabric: plain
+            switches: [S1]
+            hosts: [{host: a, on: S1}, {host: b, on: S1}]
+            """);
+
+    Invocation run = live("run", fabric.toString(), "--duration", "200ms");
+
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    assertThat(run.field("fabric")).startsWith("plain");
+  }
+
+  @Test
   @Tag("long")
   void baselinesRunLive() throws IOException, InterruptedException {
     for (String baseline : List.of("hosts", "unreplicated")) {

@@ -63,7 +63,7 @@ public final class LiveRun {
       LiveNetworkResult result =
           new LiveNetwork(live, logger)
               .run(scenario.faults(), scenario.durationNs(), directory.draft());
-      LiveSettings settings = new LiveSettings(live.fabric(), live.links(), LaunchOptions.of(live));
+      LiveSettings settings = new LiveSettings(live.fabric(), live.links(), null);
       return directory.finish(
           scenario.faults(), LiveReport.of(result).plus(settings.ignored(scenario)));
     }

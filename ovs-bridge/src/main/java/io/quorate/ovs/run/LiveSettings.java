@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks {@link IgnoredSettings} about a live or attached fabric.
  *
- * @param launch null if other commands have started the processes, on several machines
+ * @param launch null for a plain network, and on several machines, where other commands have
+ *     started the processes
  */
 public record LiveSettings(Fabric fabric, LinkMode links, @Nullable LaunchOptions launch) {
 
