@@ -10,9 +10,11 @@ import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.ServerHabit;
+import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.hosts.views.ViewStatus;
 import io.quorate.fabric.invariant.RightAnswers;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.Observer;
@@ -21,9 +23,9 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.PlainServer;
 import io.quorate.fabric.sim.ServedPort;
+import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.SimulatedKeeper;
 import io.quorate.fabric.sim.SimulatedServer;
-import io.quorate.fabric.sim.SwitchNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -215,10 +217,13 @@ final class HostsRun {
     }
   }
 
-  private HostStatus status(ServedPort server) {
+  private SimulatedInstance memberOf(ServedPort server) {
     String at = server.host().host().attachedTo();
-    SwitchNode node = Objects.requireNonNull(context.fabric.switches().get(at));
-    return node.instances().get(serviceIndex).hosts().stream()
+    return Objects.requireNonNull(context.fabric.switches().get(at)).instances().get(serviceIndex);
+  }
+
+  private HostStatus status(ServedPort server) {
+    return memberOf(server).hosts().stream()
         .filter(each -> each.name().equals(server.host().name()))
         .findFirst()
         .orElseGet(
@@ -308,11 +313,21 @@ final class HostsRun {
   boolean areLost() {
     boolean areTooFew =
         (mayBeGivenUp() || served().anyMatch(this::isKeptOutInDoubt))
-            && awaited().count() < Math.max(1, serviceFabric.service().agree());
+            && (awaited().count() < Math.max(1, serviceFabric.service().agree())
+                || (2 * awaited().count() <= served().count()
+                    && awaited().allMatch(this::awaitsTrust)));
     // A fabric on disks must never lose its data.
     boolean areAllGone =
         served().allMatch(each -> isGivenUp(each) && !habits.contains(ServerHabit.ON_DISK));
     return !servers.isEmpty() && (areTooFew || areAllGone);
+  }
+
+  /** True if the host cannot show what clients have got, and its status names the remedy. */
+  private boolean awaitsTrust(ServedPort server) {
+    LogStatus log = memberOf(server).logStatus();
+    ViewStatus view = log == null ? null : log.view();
+    String remedy = "`quorate live trust " + server.host().name() + "`";
+    return view != null && view.warnings().stream().anyMatch(each -> each.contains(remedy));
   }
 
   /** True if every awaited host has handled all requests, and counts. */
