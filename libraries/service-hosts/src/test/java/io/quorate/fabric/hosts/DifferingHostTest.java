@@ -2,6 +2,8 @@ package io.quorate.fabric.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.fabric.hosts.site.Note;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -294,6 +296,73 @@ class DifferingHostTest {
 
     whileAlone(loser, this::readTwice);
     startAgain("h3");
+
+    assertClientSawOneServer();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPowerCutTakesTheRecordOfAVoteAndTheReplayRefuses(Mode mode) {
+    start(mode);
+    pause("h3");
+    writeIsAcknowledged();
+    rack.node("S2").isOff = true;
+    fullDisks.add("h1");
+    rack.node("S1").startAfterPowerCut();
+    rack.run(3_000);
+
+    readTwice();
+    rack.node("S2").start();
+    resume("h3");
+
+    assertClientSawOneServer();
+  }
+
+  @Test
+  void aMemberThatHasMissedTheSealRepeatsAReplyThatNeverHadAMajority() {
+    rack.requestId = RequestId.FIRST_TWO_BYTES;
+    start(Mode.PACKETS);
+    rack.isCut = (from, to) -> from.equals("S3") || to.equals("S3");
+    readTwice();
+    rack.replies.clear();
+    pause("h2", "h3");
+    fullDisks.add("h1");
+    rack.losesNote =
+        note -> note instanceof Note.Vote vote && Rack.text(vote.bytes()).endsWith("refused");
+    rack.send(send("put blue") + " put blue");
+    rack.node("S3").lag(true);
+    readTwice();
+    assertThat(rack.replies).as("the replies of h1 alone").isNotEmpty();
+
+    resume("h2");
+    rack.isCut = (_, _) -> false;
+    rack.run(2_000);
+    resume("h3");
+    rack.run(100);
+    rack.node("S3").lag(false);
+
+    assertClientSawOneServer();
+  }
+
+  @Test
+  void aHostWhoseLinkHasLostAReplyIsAskedWhatTheLoneHostHasAnswered() {
+    start(Mode.PACKETS);
+    rack.run(5_000);
+    pause("h2", "h3");
+    fullDisks.add("h1");
+    String write = send("put blue");
+    rack.runUntil(() -> repliesTo(write).contains("refused"));
+    rack.isCut = (from, to) -> from.equals("S1") && to.equals("S2");
+    rack.server("h3").loses = text -> text.endsWith("stored");
+    resume("h3");
+    rack.run(10_000);
+    rack.node("S1").isOff = true;
+    resume("h2");
+
+    readTwice();
+    readTwice();
+    rack.isCut = (_, _) -> false;
+    rack.node("S1").start();
 
     assertClientSawOneServer();
   }

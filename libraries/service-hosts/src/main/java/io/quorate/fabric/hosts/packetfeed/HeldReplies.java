@@ -169,7 +169,7 @@ final class HeldReplies {
     }
     for (Reply each : first) {
       Request again = Request.of(offset, each.request().number(), retry.packet());
-      seat.repeat(new Reply(again, each.datagram(), each.tos(), each.payload(), each.mayDiffer()));
+      seat.add(new Reply(again, each.datagram(), each.tos(), each.payload(), each.mayDiffer()));
     }
   }
 

@@ -236,7 +236,7 @@ final class StepVotes {
           && sent.client() == Request.address(again.socket())
           && (sent.address() != sent.client() || sent.port() == Request.port(again.socket()))) {
         Request original = Request.of(offset, each.request().number(), retry.packet());
-        seat.repeat(new Reply(original, index++, each.tos(), each.payload(), each.mayDiffer()));
+        seat.add(new Reply(original, index++, each.tos(), each.payload(), each.mayDiffer()));
       }
     }
     if (index == 0) {

@@ -151,19 +151,20 @@ public final class DigestFetch {
 
   private Witness witness(int host, View view, long offset, long number, int own) {
     HostReport report = reportIn(view, host, number);
-    boolean isLost = report != null && number <= report.lostUpTo();
+    boolean isLost = report == null || number <= report.lostUpTo();
     boolean isDone = host == own || (report != null && report.done() > offset);
     return new Witness(
         digests.of(number, host), isDone ? isLost ? Standing.LOST : Standing.DONE : Standing.OPEN);
   }
 
-  /** If the view's host cannot say what it has answered, a host that has agreed with it can. */
+  /** If the view's host cannot say what it has answered, a host that has seen the same can. */
   private Witness alone(View view, long offset, long number, int own) {
     Witness witness = witness(view.host(), view, offset, number, own);
     for (int host = 0; witness.standing() != Standing.DONE && host < sources.length; host++) {
       HostReport report = reportIn(view, host, number);
-      if (report != null && report.audited() > offset) {
-        ReplyDigest reply = witness.reply().hasReply() ? witness.reply() : digests.of(number, host);
+      ReplyDigest reply = witness.reply().hasReply() ? witness.reply() : digests.of(number, host);
+      boolean mayBeMissed = !reply.hasReply() && digests.of(number, own).hasReply();
+      if (report != null && report.audited() > offset && !mayBeMissed) {
         return new Witness(reply, Standing.DONE);
       }
     }

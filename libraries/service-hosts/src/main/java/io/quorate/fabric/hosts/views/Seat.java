@@ -19,7 +19,6 @@ import io.quorate.fabric.hosts.votes.LocalVotes;
 import io.quorate.fabric.hosts.votes.Reply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * One host's place in the log's views. A reply votes only after its digest is stored, and only in a
@@ -133,20 +132,6 @@ public final class Seat {
     }
   }
 
-  /** Votes on a retry. One vote is enough if most hosts have recorded the same first reply. */
-  public void repeat(Reply reply) {
-    add(reply);
-    long number = reply.request().number();
-    ReplyDigest own = digests.of(number, host);
-    long equal =
-        IntStream.range(0, site.hosts.size())
-            .filter(each -> digests.of(number, each).isSameReply(own))
-            .count();
-    if (own.hasReply() && 2 * equal > site.hosts.size() && mayVote(reply.request().offset())) {
-      votes.send(reply, List.of(voter()), 1);
-    }
-  }
-
   /** The datagrams of the reply to the request at this offset; none if it is not known. */
   public List<Reply> replyTo(long offset) {
     return recent.to(offset);
@@ -226,7 +211,7 @@ public final class Seat {
   public void mayHaveLost(long number) {
     if (number > audit.marks.lostUpTo) {
       audit.marks.lostUpTo = number;
-      audit.marks.audited = Math.min(audit.marks.audited, audit.marks.next);
+      audit.marks.audited = 0;
       audit.marks.store(audit.unshown());
     }
   }

@@ -29,12 +29,8 @@ public final class Tally {
       return standing == Standing.OPEN && (!reply.hasReply() || reply.isDraft());
     }
 
-    private boolean isLost() {
-      return standing == Standing.LOST && !reply.hasReply();
-    }
-
     private boolean mayHaveSent(ReplyDigest other) {
-      return beginsWith(reply, other) || isLost() || (mayAdd() && beginsWith(other, reply));
+      return beginsWith(reply, other) || (mayAdd() && beginsWith(other, reply));
     }
   }
 
@@ -67,17 +63,23 @@ public final class Tally {
     }
     // Lost records alone hold up nobody. No later answer could bring them back.
     int open = count(Witness::mayAdd);
-    this.mayBeUnrecorded = open > 0 && open + count(Witness::isLost) >= quorum;
+    this.mayBeUnrecorded = open > 0 && open + count(this::isLost) >= quorum;
   }
 
   private void consider(ReplyDigest reply, int quorum) {
-    if (!reply.hasReply() || count(each -> each.mayHaveSent(reply)) < quorum) {
-      return;
+    if (reply.hasReply() && count(each -> each.mayHaveSent(reply) || isLost(each)) >= quorum) {
+      possible.add(reply);
+      chosen = isOfMost(reply) ? better(chosen, reply) : chosen;
     }
-    possible.add(reply);
-    if (2 * count(each -> beginsWith(each.reply, reply)) > witnesses.size()) {
-      chosen = better(chosen, reply);
-    }
+  }
+
+  /** A replay may have filled the place of a lost record, so that record needs a majority. */
+  private boolean isLost(Witness host) {
+    return host.standing == Standing.LOST && !(host.reply.hasReply() && isOfMost(host.reply));
+  }
+
+  private boolean isOfMost(ReplyDigest reply) {
+    return 2 * count(each -> beginsWith(each.reply, reply)) > witnesses.size();
   }
 
   private int count(Predicate<Witness> which) {
