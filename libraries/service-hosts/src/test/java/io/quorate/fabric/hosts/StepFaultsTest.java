@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.hosts.supervision.HostStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +52,35 @@ final class StepFaultsTest {
     slow.run(15_000);
 
     assertThat(slow.status("h1").state()).isEqualTo(HostStatus.State.KEPT_OUT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void neitherAStepThatFailsItsProofNorOneBehindItVotes(boolean fails) {
+    Server h1 = rack.started().server("h1");
+    rack.ask("add");
+    List<Note.Vote> votes = new ArrayList<>();
+    rack.losesNote =
+        note -> {
+          if (note instanceof Note.Vote vote && vote.voters().getFirst().host() == 0) {
+            votes.add(vote);
+          }
+          return false;
+        };
+    h1.onStart = server -> server.count = fails ? 100 : 0;
+    h1.delayNs = 5 * Rack.MS;
+    h1.restart();
+    rack.runUntil(() -> rack.status("h1").state() == CATCHING_UP && h1.steps.nowNs() != 0);
+    h1.stall(true);
+    add(1);
+    rack.run(50);
+    rack.lookDelayNs = 200 * Rack.MS;
+
+    h1.stall(false);
+    rack.run(100);
+
+    assertThat(h1.clockwork.count % 100).as("the requests that the server has run").isEqualTo(2);
+    assertThat(votes).hasSize(fails ? 0 : 1);
   }
 
   @Test
