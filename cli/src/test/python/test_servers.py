@@ -1,4 +1,4 @@
-"""A replicated server is treated as a service manager would treat it. ServerCareIT runs each test on its own machine."""
+"""A server is treated as a service manager would treat it. ServerCareIT runs each test on a machine of its own."""
 
 import os
 import struct
