@@ -4,6 +4,7 @@
  * is ended.
  */
 #include <sys/resource.h>
+#include <sys/uio.h>
 
 #include "paths.h"
 
@@ -98,9 +99,22 @@ static long finish_write(const struct call *call, long done) {
   return done;
 }
 
+/* The mark of progress.c must be as durable as what the server has written. */
+static void note_sync(const struct call *call) {
+  const long *with = call->arguments;
+  long number = call->number;
+  long flags = number == SYS_open ? with[1] : number == SYS_openat ? with[2] : 0;
+  server->writes_through |= (flags & O_DSYNC) != 0;
+  bool may_write_through = server->writes_through && is_write(number);
+  server->has_synced |= is_sync(number) || number == SYS_sync ||
+                        (number == SYS_pwritev2 && with[5] & (RWF_DSYNC | RWF_SYNC)) ||
+                        (may_write_through && KERNEL(fcntl, with[0], F_GETFL) & O_DSYNC);
+}
+
 long dispatch_on_sound_disk(struct call *call) {
   long given[COUNT(call->arguments)], result;
   memcpy(given, call->arguments, sizeof given);
+  note_sync(call);
   do {
     result = dispatch_with_paths(call);
     if (result > 0 && is_write(call->number)) result = finish_write(call, result);

@@ -95,6 +95,7 @@ void stand_still(void) {
   read_text(last_id, sizeof last_id, LAST_ID);
   close_all_loans();
   write_list();
+  close_mark();
   for (int fd = STEPS_FD; fd <= LOCKS_FD; fd++) KERNEL(close, fd);
   server->selector = SYSCALL_DISPATCH_FILTER_ALLOW;
   format_text(facts, sizeof facts, "%lu %s", be64toh(server->step.number), last_id);
@@ -102,6 +103,8 @@ void stand_still(void) {
   while (is_held()) real_poll(NULL, 0, MS);
   server->selector = SYSCALL_DISPATCH_FILTER_BLOCK;
   take_descriptors_from_warden();
+  open_mark();
+  write_mark();
   write_text(LAST_ID, last_id);
   if (KERNEL(unlink, RESTORED) == 0) {
     server->restores++;

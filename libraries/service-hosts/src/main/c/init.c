@@ -357,6 +357,7 @@ void run_init(void) {
   }
   /* The start is still in the socket. */
   if (!server->is_piped) KERNEL(recvfrom, STEPS_FD, NULL, 0, MSG_DONTWAIT);
+  open_mark();
   begin_step();
   run_server();
   while (true) {

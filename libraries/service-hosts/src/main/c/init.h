@@ -61,6 +61,18 @@ void report_datagram(struct report addresses, const struct iovec *parts, int cou
 void report_outbox(void);
 void report_rest(ns timer);
 
+/* --------------------------------------------------------------------------------- progress.c */
+
+/* For the warden. A folder without a mark gets none. */
+void hold_mark(const char *folder);
+
+void open_mark(void);
+void close_mark(void);
+void note_finished_step(void);
+
+/* Call before a report leaves. */
+void write_mark(void);
+
 /* --------------------------------------------------------------------------------- checksum.c */
 
 uint32_t checksum_of(const uint8_t *bytes, size_t count);

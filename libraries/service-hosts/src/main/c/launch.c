@@ -275,7 +275,9 @@ static bool is_init(void) {
 static _Noreturn void become_warden(void) {
   must(KERNEL(prctl, PR_SET_PDEATHSIG, SIGKILL), "tie the server to its first process");
   must(KERNEL(prctl, PR_SET_NAME, "quorate-warden"), "name a process");
-  build_world(program.library, variable(program.environment, "SERVER_DIR"));
+  const char *folder = variable(program.environment, "SERVER_DIR");
+  if (folder) hold_mark(folder);
+  build_world(program.library, folder);
   const char *copies = variable(program.environment, OUTSIDE_VARIABLE);
   const char *list = variable(program.environment, WRITTEN_VARIABLE);
   if (list) mount_list_of_written_files(list);

@@ -272,6 +272,8 @@ struct server {
    * process prints the error, so the rest of the server then ends without a further message.
    */
   bool has_failed;
+  bool has_synced;     /* it has waited for its disk in this step */
+  bool writes_through; /* it has opened a file with O_SYNC or O_DSYNC */
 
   ns now, started;
   ns cycles;             /* the latest value of RDTSC */

@@ -71,6 +71,7 @@ void take_port(uint16_t port, uint32_t service) {
 
 /* The switch repeats a step whose report is lost. */
 static void send_back(const void *datagram, size_t bytes) {
+  write_mark();
   KERNEL(sendto, STEPS_FD, datagram, bytes, 0, &incoming.sender, sizeof incoming.sender);
 }
 
@@ -82,6 +83,10 @@ static void send_bundle(void) {
 static void add_to_bundle(const void *part, size_t bytes) {
   memcpy(bundle + bundle_bytes, part, bytes);
   bundle_bytes += bytes;
+}
+
+static bool is_start(const struct step *step) {
+  return (ntohl(step->kind) & START_MASK) == START;
 }
 
 static bool is_joined(void) {
@@ -158,14 +163,11 @@ void report_outbox(void) {
 void report_rest(ns timer) {
   latest.report.signs |= server->signs;
   server->signs = 0;
+  if (!is_start(&server->step)) note_finished_step();
   send_report(AT_REST, timer);
 }
 
 /* -------------------------------------------------------------------------------------- steps */
-
-static bool is_start(const struct step *step) {
-  return (ntohl(step->kind) & START_MASK) == START;
-}
 
 /*
  * Verifies the checksum of an input from the switch. A damaged input is dropped, and the switch
