@@ -235,6 +235,21 @@ public final class Replica {
     parts.trim();
   }
 
+  /**
+   * From now on keeps only the newest delivered values below the watermark: between one and two
+   * times this many bytes, instead of a whole window. Checkpoints shrink alike. A member that lacks
+   * the discarded values gets a snapshot. So without a state machine, the host must have a log of
+   * its own, from which that member gets the skipped values.
+   *
+   * @throws IllegalArgumentException unless {@code bytes} is positive
+   */
+  public void limitKeptValues(long bytes) {
+    if (bytes <= 0) {
+      throw new IllegalArgumentException("the limit must be positive, not " + bytes);
+    }
+    parts.limitKeptValues(bytes);
+  }
+
   /** Wraps a message of this replica for the wire. */
   public Envelope envelope(Message message) {
     return new Envelope(config().group(), clusterId(), config().self(), incarnation(), message);

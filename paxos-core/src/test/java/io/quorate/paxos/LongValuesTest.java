@@ -127,6 +127,22 @@ class LongValuesTest {
   }
 
   @Test
+  void aHostWithALogOfItsOwnCanLimitTheValuesThatStay() {
+    Replica alone = new Replica(ReplicaConfig.durable(1, 1), null, new SplittableRandom(1));
+    alone.limitKeptValues(10_000);
+    Peers group = new Peers(List.of(alone));
+    group.go(5);
+    for (int sequence = 1; sequence <= 100; sequence++) {
+      group.step(alone, new Event.Proposed(Value.of(7, sequence, new byte[1_000])));
+      group.go(1);
+    }
+
+    assertThat(alone.nextSlot()).isEqualTo(100);
+    assertThat(IntStream.range(0, 100).filter(slot -> alone.chosen(slot) != null).count())
+        .isBetween(10L, 20L);
+  }
+
+  @Test
   void aMemberThatLacksTrimmedValuesGetsASnapshot() {
     peers.stop(3);
     peers.ask(7, 1, COMMAND);

@@ -215,8 +215,12 @@ public final class SwitchInstance {
     }
     Recovered found = journal.read(Bootstrap.existingGroup(setup.replicas().config(name)));
     if (found != null) {
-      programs.startAgainFromDisk(
-          setup.replicas().start(name, incarnation.applyAsInt(found), found));
+      Replica replica = setup.replicas().start(name, incarnation.applyAsInt(found), found);
+      HostSetup hosts = setup.hosts();
+      if (hosts != null && hosts.upkeep().isOnDisk()) {
+        hosts.keeper().keptValueBytes().ifPresent(replica::limitKeptValues);
+      }
+      programs.startAgainFromDisk(replica);
       paxos.repeatSuperseded(records -> setup.replicas().reader(name, records));
     }
     return found;

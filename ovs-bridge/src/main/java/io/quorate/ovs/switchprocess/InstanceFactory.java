@@ -63,7 +63,7 @@ record InstanceFactory(
     String mayDiffer = wanted.mayDiffer();
     DiskHostFiles disk =
         new DiskHostFiles(files.hosts(serviceIndex), wanted.upkeep().isOnDisk(), loop, failed);
-    LiveKeeper keeper = new LiveKeeper(files.runDirectory(), wanted, sockets, disk, loop);
+    LiveKeeper keeper = new LiveKeeper(files.runDirectory(), options, sockets, disk, loop);
     return new LiveInstance.Hosts(
         new HostSetup(
             wanted.logBytes(),

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -26,9 +27,11 @@ import org.jspecify.annotations.Nullable;
 final class LiveKeeper implements HostKeeper, AutoCloseable {
 
   private static final long RETRY_MS = 5_000;
+  private static final long KEPT_VALUE_BYTES = 4 << 20;
 
   private final Path runDirectory;
   private final HostOptions options;
+  private final boolean isRecorded;
   private final Map<String, PortSockets> sockets;
   private final DiskHostFiles files;
   private final Executor loop;
@@ -39,12 +42,13 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
   /** {@code sockets} are by the name of their host. */
   LiveKeeper(
       Path runDirectory,
-      HostOptions options,
+      LaunchOptions launch,
       Map<String, PortSockets> sockets,
       DiskHostFiles files,
       Executor loop) {
     this.runDirectory = runDirectory;
-    this.options = options;
+    this.options = launch.hosts();
+    this.isRecorded = launch.record();
     this.sockets = sockets;
     this.files = files;
     this.loop = loop;
@@ -134,6 +138,12 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
             }
           });
     }
+  }
+
+  /** The replay of a recording has no hosts, so its replica would keep more than this one. */
+  @Override
+  public OptionalLong keptValueBytes() {
+    return isRecorded ? OptionalLong.empty() : OptionalLong.of(KEPT_VALUE_BYTES);
   }
 
   @Override

@@ -10,7 +10,7 @@ import io.quorate.paxos.state.AppliedState;
 /**
  * Decides which delivered values leave memory before the window displaces them. They serve only
  * lagging members, which otherwise get a snapshot. A group without a state machine keeps them all,
- * because its snapshots cannot replace them.
+ * because its snapshots cannot replace them, unless its host sets a limit.
  */
 public final class LogRetention {
 
@@ -30,7 +30,10 @@ public final class LogRetention {
   private final Window window;
   private final StateCopies copies;
   private final boolean hasMachine;
-  private final boolean hasLongValues;
+
+  /** Between one and two segments of this many bytes stay; 0 if the whole window stays. */
+  private long segmentBytesMax;
+
   private long segmentSlot;
   private long segmentBytes;
 
@@ -39,14 +42,20 @@ public final class LogRetention {
     this.window = member.window();
     this.copies = copies;
     this.hasMachine = appliedState.hasMachine();
-    this.hasLongValues = member.config().limits().messageBytesMax() > Limits.MESSAGE_BYTES_MOST;
+    boolean hasLongValues = member.config().limits().messageBytesMax() > Limits.MESSAGE_BYTES_MOST;
+    this.segmentBytesMax = hasLongValues && hasMachine ? SEGMENT_BYTES : 0;
+  }
+
+  /** From now on keeps between one and two times this many bytes. */
+  public void limit(long bytes) {
+    segmentBytesMax = bytes;
   }
 
   /** Counts a delivered value. A whole window of long values would take gigabytes. */
   public void delivered(Value value) {
-    if (hasLongValues && hasMachine) {
+    if (segmentBytesMax > 0) {
       segmentBytes += value.length();
-      if (segmentBytes >= SEGMENT_BYTES) {
+      if (segmentBytes >= segmentBytesMax) {
         window.discardBelow(segmentSlot);
         segmentSlot = learner.nextSlot();
         segmentBytes = 0;

@@ -147,4 +147,8 @@ public final class Components {
     reads.trim();
     catchUp.server().trim();
   }
+
+  public void limitKeptValues(long bytes) {
+    delivery.limitKeptValues(bytes);
+  }
 }

@@ -187,4 +187,8 @@ final class Delivery implements CatchUp.Receiver {
   void trim() {
     retention.trim();
   }
+
+  void limitKeptValues(long bytes) {
+    retention.limit(bytes);
+  }
 }

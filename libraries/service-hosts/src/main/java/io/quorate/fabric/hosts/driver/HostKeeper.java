@@ -1,6 +1,7 @@
 package io.quorate.fabric.hosts.driver;
 
 import io.quorate.fabric.Host;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -119,6 +120,14 @@ public interface HostKeeper {
    */
   default long imageTripNs(long bytes) {
     return 3_000_000_000L + 60 * bytes;
+  }
+
+  /**
+   * The bytes of delivered values that a replica keeps if the packet log is on a disk. A whole
+   * window would take hundreds of megabytes in the Paxos log, which no restart frees.
+   */
+  default OptionalLong keptValueBytes() {
+    return OptionalLong.empty();
   }
 
   /** The log between two images of a small server. So much is replayed in a few seconds. */
