@@ -19,16 +19,14 @@ final class DiskRoom {
   private static final long LOOK_NS = 10_000_000;
 
   private final File directory;
-  private final long reserveBytes;
+  private final boolean keepsReserve;
+  private long reserveBytes;
   private long freeBytes;
   private long lookedNs = System.nanoTime() - LOOK_NS;
 
   DiskRoom(Path directory, boolean keepsReserve) {
     this.directory = directory.toFile();
-    this.reserveBytes =
-        keepsReserve
-            ? Math.min(RESERVE_BYTES_MAX, this.directory.getTotalSpace() / RESERVED_PART)
-            : 0;
+    this.keepsReserve = keepsReserve;
   }
 
   /**
@@ -36,13 +34,15 @@ final class DiskRoom {
    * the reserve.
    */
   boolean take(int bytes) {
-    if (reserveBytes == 0) {
+    if (!keepsReserve) {
       return true;
     }
     long nowNs = System.nanoTime();
     if (bytes == 0 || nowNs - lookedNs >= LOOK_NS) {
       lookedNs = nowNs;
       freeBytes = directory.getUsableSpace();
+      // A disk may be resized while it is in use.
+      reserveBytes = Math.min(RESERVE_BYTES_MAX, directory.getTotalSpace() / RESERVED_PART);
     }
     boolean fits = freeBytes - bytes >= (bytes == 0 ? NAME_BYTES : reserveBytes);
     freeBytes -= fits ? bytes : 0;
