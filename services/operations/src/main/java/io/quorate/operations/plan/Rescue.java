@@ -1,0 +1,79 @@
+package io.quorate.operations.plan;
+
+import io.quorate.fabric.hosts.stepfeed.StepFeed;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the files for a restart when no host is in step, and says what may be lost.
+ *
+ * <p>A client has got a reply only after a server had finished that step, and had noted this in its
+ * {@link FolderMark}. So the folder with the highest step has every acknowledged request.
+ *
+ * @param folders the best folder of each host that answers and has one, in the fabric's order
+ * @param silentHosts the other hosts, which do not answer or have lost their files
+ * @param orderedSteps the number of requests and ticks in the longest log
+ */
+public record Rescue(List<Folder> folders, List<String> silentHosts, long orderedSteps) {
+  /** A server that differs gets at most so many further steps before its switch stops it. */
+  static final int OVERSHOOT = StepFeed.REPLAY_WINDOW;
+
+  /**
+   * A host's best folder.
+   *
+   * @param hasServer true if the folder's server still runs
+   */
+  public record Folder(String host, FolderMark mark, boolean hasServer) {
+    private long sureStep() {
+      return mark.isDoubted() ? mark.step() - OVERSHOOT : mark.step();
+    }
+  }
+
+  /** The first of equally good folders; empty if no host has one. */
+  public Optional<Folder> choice() {
+    return folders.stream()
+        .max(
+            Comparator.comparingLong((Folder each) -> each.mark().point())
+                .thenComparingLong(Folder::sureStep)
+                .thenComparing(each -> each.mark().isSaved())
+                .thenComparing(Folder::hasServer));
+  }
+
+  /** One line for each thing that clients may have seen, and that the chosen files may lack. */
+  public List<String> risks() {
+    Folder chosen = choice().orElseThrow();
+    FolderMark mark = chosen.mark();
+    List<String> lines = new ArrayList<>();
+    if (!mark.isSaved()) {
+      lines.add(
+          "the server of %s could not save its data, so what it had only in memory is lost, as after a crash"
+              .formatted(chosen.host()));
+    }
+    List<String> further =
+        Stream.concat(
+                folders.stream()
+                    .filter(each -> each.mark().step() > mark.step() || isUncounted(each))
+                    .map(Folder::host),
+                silentHosts.stream())
+            .toList();
+    if (mark.isDoubted()) {
+      lines.add(
+          "the last replies of %s are not proved, so its last writes may differ"
+              .formatted(chosen.host()));
+    }
+    if (mark.step() < orderedSteps && !further.isEmpty()) {
+      lines.add(
+          "the writes of steps %d to %d may be lost, because %s may have come further"
+              .formatted(mark.step() + 1, orderedSteps, String.join(", ", further)));
+    }
+    return lines;
+  }
+
+  /** An earlier release, or revision 1, does not count a folder's steps. */
+  private static boolean isUncounted(Folder folder) {
+    return folder.mark().step() == 0;
+  }
+}
