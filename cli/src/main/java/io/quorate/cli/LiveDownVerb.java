@@ -3,23 +3,22 @@ package io.quorate.cli;
 import io.quorate.base.unit.SizeUnits;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.operations.agent.LastingFabric;
+import io.quorate.operations.data.DataFiles;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.machine.JoinedFabric;
+import io.quorate.operations.plan.Holdings;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.UpOptions;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 @Command(
     name = "down",
@@ -29,7 +28,7 @@ import picocli.CommandLine.Option;
           + " leftovers of a killed run. A fabric that this machine has joined is removed from"
           + " all its machines, with its data. An unknown name is an error.",
       "The command first prints which data will be deleted. On a terminal, it asks"
-          + " before deleting a folder of --data."
+          + " before deleting a folder of --data, or a fabric on several machines."
     },
     footer = {
       "  sudo ./quorate live down",
@@ -41,8 +40,7 @@ final class LiveDownVerb implements Callable<Integer> {
 
   @Mixin private ChosenFabrics fabrics = new ChosenFabrics();
 
-  @Option(names = "--yes", description = "Do not ask on a terminal.")
-  private boolean isConfirmed;
+  @Mixin private Confirmation confirmation = new Confirmation();
 
   LiveDownVerb(Console console) {
     this.console = console;
@@ -83,10 +81,10 @@ final class LiveDownVerb implements Callable<Integer> {
   }
 
   private void removeEverywhere(String name, JoinedFabric joined) {
-    console.complain(
-        "deleting "
-            + describe(AgentFiles.root().resolve(name))
-            + ", and the same on the other machines");
+    announce(
+        name,
+        describe(AgentFiles.root().resolve(name)) + ", and the same on the other machines",
+        "ending `live join` stops a machine and keeps its data");
     List<String> left = joined.down();
     if (!left.isEmpty()) {
       throw BadFile.whole(
@@ -100,34 +98,26 @@ final class LiveDownVerb implements Callable<Integer> {
 
   private void delete(DataFolder folder) {
     try (LiveFabric.RunLock _ = folder.lock()) {
-      String what = describe(folder.path());
-      Optional<java.io.Console> terminal =
-          Optional.ofNullable(System.console())
-              .filter(each -> !isConfirmed && console.rewrites() && each.isTerminal());
-      if (terminal.isPresent()
-          && !String.valueOf(terminal.get().readLine("Delete %s? [y/N] ", what))
-              .matches("(?i)y(es)?")) {
-        throw BadFile.whole(
-            folder.path().toString(),
-            "was not deleted",
-            "`live stop` ends a fabric and keeps its data");
-      }
-      console.complain("deleting " + what);
+      announce(
+          folder.path().toString(),
+          describe(folder.path()),
+          "`live stop` ends a fabric and keeps its data");
       new LastingFabric(folder).abandon();
       folder.delete();
     }
   }
 
-  private static String describe(Path folder) {
-    return "all data of the service in %s (%s)"
-        .formatted(folder, SizeUnits.format(bytes(folder.toFile())));
+  /** Throws if the user declines. */
+  private void announce(String subject, String what, String otherWay) {
+    if (!confirmation.allows(console, "Delete " + what)) {
+      throw BadFile.whole(subject, "was not deleted", otherWay);
+    }
+    console.complain("deleting " + what);
   }
 
-  /** Files may vanish meanwhile, which {@link Files#walk} would not allow. */
-  private static long bytes(File file) {
-    File[] entries = Files.isSymbolicLink(file.toPath()) ? new File[0] : file.listFiles();
-    return entries == null
-        ? file.length()
-        : Stream.of(entries).mapToLong(LiveDownVerb::bytes).sum();
+  private static String describe(Path folder) {
+    long ballast = new DataFiles(folder).path(Holdings.BALLAST).toFile().length();
+    return "all data of the service in %s (%s)"
+        .formatted(folder, SizeUnits.format(Math.max(0, DataFiles.bytes(folder) - ballast)));
   }
 }

@@ -1,13 +1,17 @@
 package io.quorate.cli;
 
+import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.driver.RestartOrder;
+import io.quorate.operations.server.OutsideFiles;
 import io.quorate.operations.service.ReplayWait;
 import io.quorate.operations.service.RunningService;
+import io.quorate.operations.service.ServiceRescue;
 import io.quorate.operations.service.ServiceRestart;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -18,7 +22,9 @@ import picocli.CommandLine.Parameters;
       "The members store the files of one server in place of the log. All servers then start from"
           + " those files, with today's programs, settings and certificates. Connections break. If the"
           + " new server does not start, the former servers go on. Needs --data-in-files"
-          + " (docs/run/operate.md)."
+          + " (docs/run/operate.md).",
+      "If no server works, the command takes the files of the host that has come furthest. It"
+          + " says what may be lost, and asks first on a terminal."
     },
     footer = {"  sudo ./quorate live restart"})
 final class LiveRestartVerb implements Callable<Integer> {
@@ -36,6 +42,8 @@ final class LiveRestartVerb implements Callable<Integer> {
           "Give up a restart whose servers do not start, and go on with the former servers and their log.")
   private boolean cancels;
 
+  @Mixin private Confirmation confirmation = new Confirmation();
+
   LiveRestartVerb(Console console) {
     this.console = console;
   }
@@ -52,18 +60,43 @@ final class LiveRestartVerb implements Callable<Integer> {
     if (cancels) {
       return restart.cancel() ? "the restart is cancelled" : "no restart is under way";
     }
+    restart.requireDataInFiles();
+    ServiceRescue rescue = new ServiceRescue(service, console::complain);
+    Runnable end =
+        () -> {
+          rescue.giveUp();
+          restart.setRoomFree(false);
+        };
+    try (ShutdownWork _ = new ShutdownWork(end)) {
+      restart.setRoomFree(true);
+      String outcome = rescue.isNeeded() ? rescue(rescue) : renew(service, restart);
+      ReplayWait.await(
+          service.switches(), service.options().hosts(), () -> true, console::complain);
+      return service.live().fabric().name() + " has restarted from " + outcome;
+    } finally {
+      end.run();
+    }
+  }
+
+  private String renew(RunningService service, ServiceRestart restart) {
+    boolean isUpgrade = !new OutsideFiles(service.live().runDirectory()).changed().isEmpty();
     long begunNs = System.nanoTime();
     restart.order(RestartOrder.NOW);
     double seconds = (System.nanoTime() - begunNs) / 1e9;
-    ReplayWait.await(
-        service.switches(),
-        service.options().hosts().start().timeout(),
-        () -> true,
-        console::complain);
-    return String.format(
-        Locale.ROOT,
-        "%s has restarted from its files, and took no requests for %.1f s",
-        service.live().fabric().name(),
-        seconds);
+    if (isUpgrade) {
+      console.complain(
+          "check that the new servers have the data: the former files are not kept, so only a backup leads back (docs/run/operate.md#upgrades)");
+    }
+    return String.format(Locale.ROOT, "its files, and took no requests for %.1f s", seconds);
+  }
+
+  private String rescue(ServiceRescue rescue) {
+    Runnable confirm =
+        () -> {
+          if (!confirmation.allows(console, "Restart from these files, and give up the log")) {
+            throw BadFile.whole("live restart", "was not confirmed", "all files and the log stay");
+          }
+        };
+    return "the files of " + rescue.run(confirm);
   }
 }

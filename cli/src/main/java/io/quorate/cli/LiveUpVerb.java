@@ -6,6 +6,7 @@ import io.quorate.fabric.machines.Part;
 import io.quorate.operations.agent.LastingFabric;
 import io.quorate.operations.agent.Watchdog;
 import io.quorate.operations.data.DataFolder;
+import io.quorate.operations.plan.DataPlan;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.operations.service.ReplayWait;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -133,10 +134,10 @@ final class LiveUpVerb implements Callable<Integer> {
     LastingFabric lasting = new LastingFabric(folder);
     LiveFabric live;
     try (LiveFabric.RunLock _ = folder.lock()) {
-      lasting.makeWay(fabric, building.options(), launch);
+      DataPlan.Start plan = lasting.makeWay(fabric, building.options(), launch);
       Watchdog.requireFree(metrics.address());
       ListenOption.check(launch, console);
-      live = start(lasting, fabric, launch);
+      live = start(lasting, plan, fabric, launch);
     }
     if (staysInForeground) {
       onSignal = () -> stop(lasting);
@@ -145,7 +146,7 @@ final class LiveUpVerb implements Callable<Integer> {
     // stops the fabric. Without --foreground, Ctrl-C ends only the wait.
     ReplayWait.await(
         new FabricProcesses(live, launch),
-        launch.hosts().start().timeout(),
+        launch.hosts(),
         () -> folder.runDirectory().isPresent(),
         console::complain);
     return live;
@@ -159,9 +160,10 @@ final class LiveUpVerb implements Callable<Integer> {
     }
   }
 
-  private LiveFabric start(LastingFabric lasting, Fabric fabric, LaunchOptions launch) {
+  private LiveFabric start(
+      LastingFabric lasting, DataPlan.Start plan, Fabric fabric, LaunchOptions launch) {
     UpOptions options = building.standingOptions(fabric);
-    boolean isNew = !lasting.data().hasData();
+    boolean isNew = plan.origin() == DataPlan.Origin.NEW;
     if (!isNew && launch.hosts().files() != null) {
       console.complain(
           "warning: --files is not read, because "
@@ -173,7 +175,9 @@ final class LiveUpVerb implements Callable<Integer> {
     try {
       LiveFabric live =
           interruption.notDuring(
-              () -> lasting.start(fabric, Path.of(fabricName), options, launch, console::complain));
+              () ->
+                  lasting.start(
+                      plan, fabric, Path.of(fabricName), options, launch, console::complain));
       if (isNew) {
         new FabricProcesses(live, launch).awaitFirstStart();
       }

@@ -115,7 +115,7 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
    * The first error message, if all new servers have failed to start from the saved files;
    * otherwise empty.
    */
-  private Optional<String> failedStart() {
+  public Optional<String> failedStart() {
     List<String> failures =
         members.values().stream()
             .filter(each -> !each.lacksLog() && !each.hosts().isEmpty())
@@ -191,7 +191,7 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
                 lines.add(
                     "no new server starts: "
                         + each
-                        + ". The data is safe. Remove the cause, and stop and start the fabric; a server of an earlier release may need --revision 2 or 3. Or go back with `quorate live restart --cancel`"));
+                        + ". The data is safe. Remove the cause, and run `quorate live restart`; a server of an earlier release may need --revision 2 or 3. Or go back with `quorate live restart --cancel`"));
     halt().ifPresent(each -> lines.add("halted: " + each));
     return lines;
   }

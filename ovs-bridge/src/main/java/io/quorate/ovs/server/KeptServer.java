@@ -145,7 +145,11 @@ public final class KeptServer {
     }
   }
 
-  synchronized void setFaults(boolean crash, boolean pause) {
+  public synchronized boolean isAlive() {
+    return server.isAlive();
+  }
+
+  public synchronized void setFaults(boolean crash, boolean pause) {
     boolean returns = crashed && !crash;
     boolean stalls = paused != pause;
     crashed = crash;

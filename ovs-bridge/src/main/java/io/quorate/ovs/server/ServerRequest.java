@@ -74,6 +74,26 @@ public sealed interface ServerRequest {
    */
   record CaughtUp(String host, long socket, boolean isProved) implements OfState {}
 
+  /**
+   * The operator's request before or after a restart. The answer describes the host's best files.
+   *
+   * @param base the log offset of the last restart that has succeeded, or 0
+   */
+  record ForRestart(String host, Step step, long base) implements OfState {
+    public enum Step {
+      /** Frees the room that the machine has set aside. */
+      FREE_ROOM,
+      KEEP_ROOM,
+      /** Stops the host's servers, until one starts from the files of a later restart. */
+      HOLD,
+      RELEASE,
+      /** Has a held server save its data and end. Its folder is then the host's best one. */
+      FINISH,
+      /** The member's next restart from chosen files takes this host's best folder. */
+      CHOOSE
+    }
+  }
+
   /** Brings the host's {@link DatagramLog} up to date on disk. */
   record Flush(String host) implements ServerRequest {}
 

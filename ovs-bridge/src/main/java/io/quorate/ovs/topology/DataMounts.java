@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
  * reach their files in a private folder, and no path changes when the folder is moved.
  */
 public final class DataMounts {
-  /** The files by which a folder is known as Quorate's; see {@code DataFolder}. */
-  public static final String MANIFEST = "quorate-data.json";
+  /** The files by which a folder is known as Quorate's; see {@code Holdings}. */
+  private static final String MANIFEST = "quorate-data.json";
 
-  public static final String UNFINISHED = "quorate-unfinished";
+  private static final String UNFINISHED = "quorate-unfinished";
 
-  public static final List<RunFile> ENTRIES =
+  private static final List<RunFile> ENTRIES =
       List.of(
           RunFile.SWITCHES,
           RunFile.KEPT,
@@ -28,8 +28,9 @@ public final class DataMounts {
           RunFile.SERVERS,
           RunFile.HOSTS);
 
-  /** The entries of {@code servers/} that hold data; see {@code ServerFolder}. */
-  private static final Pattern LASTING = Pattern.compile(".*\\.(files|unproved|last(-\\d+)?)");
+  /** The entries of {@code servers/} that hold data; see {@code Holdings}. */
+  private static final Pattern LASTING =
+      Pattern.compile(".*\\.((files|last)(\\.mark)?|unproved|last-\\d+)");
 
   private DataMounts() {}
 

@@ -382,9 +382,9 @@ final class MemberHosts {
         ClockReadings.warning(site, log.clock()));
   }
 
-  private static @Nullable Request haltedAt(HostSupervisor host) {
+  private @Nullable Request haltedAt(HostSupervisor host) {
     Request ended = host.fatalSearch.fatal();
-    return ended == null ? host.hangsAt() : ended;
+    return ended == null || ended.offset() < packets.log.base() ? host.hangsAt() : ended;
   }
 
   private String halt(HostSupervisor host, Request step) {

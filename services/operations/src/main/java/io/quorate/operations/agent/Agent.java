@@ -10,7 +10,9 @@ import io.quorate.net.socket.ControlSocket;
 import io.quorate.operations.data.StoredKeys;
 import io.quorate.operations.machine.AgentRequest;
 import io.quorate.operations.machine.MachineRequest;
+import io.quorate.operations.server.HeldServers;
 import io.quorate.ovs.openflow.OpenFlowException;
+import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.switchprocess.HostNotes;
 import io.quorate.ovs.switchprocess.PeerRequest;
 import io.quorate.ovs.switchprocess.ProcessStatus;
@@ -43,8 +45,6 @@ import org.jspecify.annotations.Nullable;
 public final class Agent {
   /** Between two reports, unless something changes. */
   private static final long TICK_MS = 500;
-
-  private static final long KEEP_MS = 1_000;
 
   /**
    * Machines start at different times, so a problem is logged only when it has lasted this long.
@@ -208,7 +208,8 @@ public final class Agent {
       }
       var _ =
           Wait.atMost(
-              Duration.ofMillis(kept.founding() == null ? TICK_MS : KEEP_MS), () -> stopping);
+              Duration.ofMillis(kept.founding() == null ? TICK_MS : Keeper.ROUND_MS),
+              () -> stopping);
     }
   }
 
@@ -398,6 +399,8 @@ public final class Agent {
           case MachineRequest.Ping(long run) -> ping(run);
           case MachineRequest.Ask(String switchName, String text) ->
               ask(switchName, ControlSocket.request(SwitchRequest.class, text));
+          case MachineRequest.AskServers(ServerRequest.ForRestart step) ->
+              HeldServers.ask(files.runDirectory(), step);
           case MachineRequest.Environment() -> new SharedEnvironment(options, peers).offer();
           case MachineRequest.Origin() -> kept.origin();
           case MachineRequest.CanSucceed(Founding founding) -> canSucceed(founding);

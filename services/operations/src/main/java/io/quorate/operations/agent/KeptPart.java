@@ -2,10 +2,13 @@ package io.quorate.operations.agent;
 
 import io.quorate.fabric.machines.Founding;
 import io.quorate.net.socket.ControlSocket;
+import io.quorate.operations.data.DataFiles;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.operations.machinerun.PartRun;
+import io.quorate.operations.plan.DataPlan;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.switchprocess.MachineSwitches;
 import io.quorate.ovs.switchprocess.PowerFailure;
 import io.quorate.ovs.topology.AgentFiles;
@@ -15,6 +18,7 @@ import io.quorate.ovs.topology.RunUser;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,8 +48,7 @@ final class KeptPart {
   private volatile long runId;
   private long endedRunId;
   private volatile long heardNs;
-  private String obstacle = "";
-  private long repairedNs = System.nanoTime();
+  private final Keeper keeper;
 
   /** See {@link OuterEnds#indexes}; as they were when the part was built. */
   private Map<String, Integer> interfaces = Map.of();
@@ -57,6 +60,7 @@ final class KeptPart {
     this.state = state;
     this.portsChanged = portsChanged;
     this.logger = logger;
+    this.keeper = new Keeper(new OwnPart(), logger);
   }
 
   @Nullable Built built() {
@@ -89,7 +93,7 @@ final class KeptPart {
       return;
     }
     LiveFabric live = up();
-    new FabricProcesses(live, options.launch(order.requestId())).erase();
+    prepareFiles(new FabricProcesses(live, options.launch(order.requestId())), false);
     order.succession().write(live, order.founding().clusterId());
     sync();
     state = state.founded(order.founding(), order.requestId()).withLogs().store(files);
@@ -98,52 +102,58 @@ final class KeptPart {
 
   /** Call it once a second after the founding. Processes that a run has killed stay dead. */
   synchronized void keep() throws IOException {
-    Built now = built;
     if (stopped) {
-      return;
-    }
-    if (now == null) {
-      build();
       return;
     }
     if (run != null && System.nanoTime() - heardNs > HOLD_NS) {
       logger.accept("the live run has been silent for a minute; its faults end");
       endRun();
     }
-    if (run == null && System.nanoTime() - repairedNs > Repair.PAUSE_MS * 1_000_000) {
-      try {
-        repair(now);
-        obstacle = "";
-      } catch (Repair.Postponed e) {
-        String line = "cannot repair the part: " + e.getMessage();
-        if (!line.equals(obstacle)) {
-          logger.accept(line);
-        }
-        obstacle = line;
+    keeper.round();
+  }
+
+  private final class OwnPart implements Keeper.Kept {
+    @Override
+    public @Nullable LiveFabric live() {
+      Built now = built;
+      return now == null ? null : now.live();
+    }
+
+    @Override
+    public FabricProcesses processes() {
+      return requireBuilt().processes();
+    }
+
+    @Override
+    public SwitchProcesses allMachines() {
+      return new JoinedFabric(files.runDirectory());
+    }
+
+    @Override
+    public Path disk() {
+      return files.runDirectory();
+    }
+
+    @Override
+    public String staleness() {
+      Map<String, Integer> present = options.outerEnds().indexes();
+      return present.size() == interfaces.size() && !present.equals(interfaces)
+          ? "one of " + present.keySet() + " was replaced"
+          : "";
+    }
+
+    @Override
+    public LiveFabric.@Nullable RunLock takeTurn() {
+      return run == null ? () -> {} : null;
+    }
+
+    @Override
+    public void rebuild() throws IOException {
+      if (built != null) {
+        tearDown();
       }
+      start(up());
     }
-    PowerFailure.prepare(now.live());
-    ProcessLogs.trim(files.runDirectory());
-  }
-
-  private void repair(Built now) throws IOException, Repair.Postponed {
-    repairedNs = System.nanoTime();
-    Repair repair =
-        new Repair(now.live(), now.processes(), () -> new JoinedFabric(files.runDirectory()));
-    Map<String, Integer> present = options.outerEnds().indexes();
-    if (present.size() == interfaces.size() && !present.equals(interfaces)) {
-      repair.requireOtherCopy();
-      logger.accept(
-          "building the part again, because one of " + present.keySet() + " was replaced");
-    } else if (repair.restartEnded(files.runDirectory(), logger)) {
-      return;
-    }
-    tearDown();
-    build();
-  }
-
-  private void build() throws IOException {
-    start(up());
   }
 
   private LiveFabric up() {
@@ -171,17 +181,31 @@ final class KeptPart {
 
   private FabricProcesses startProcesses(LiveFabric live) throws IOException {
     FabricProcesses processes = new FabricProcesses(live, options.launch(state.requestId()));
+    prepareFiles(processes, state.hasLogs());
     if (state.hasLogs()) {
       PowerFailure.recover(live);
       state = state.restarted(PartRun.files(RunFile.INPUTS.in(files.runDirectory()))).store(files);
     } else {
-      processes.erase();
       processes.writeLogs(Objects.requireNonNull(state.founding()).clusterId());
       sync();
       state = state.withLogs().store(files);
     }
     processes.startPart();
     return processes;
+  }
+
+  private void prepareFiles(FabricProcesses processes, boolean hasLogs) throws IOException {
+    DataFiles data = new DataFiles(files.runDirectory());
+    DataPlan.Means means = DataFiles.meansOf(options.launch().hosts());
+    if (!hasLogs) {
+      processes.killAll();
+    }
+    DataPlan.Start start = data.accept(DataPlan.startPart(data.read(), means, hasLogs));
+    Keeper.warnOf(start, logger);
+    data.apply(start.steps());
+    if (start.origin() == DataPlan.Origin.NEW) {
+      processes.erase(); // The recordings and the faults of the former group.
+    }
   }
 
   private void sync() {

@@ -5,8 +5,10 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.driver.RestartOrder;
+import io.quorate.operations.data.DataFiles;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.data.WatchdogProcess;
+import io.quorate.operations.plan.DataPlan;
 import io.quorate.operations.server.FirstFiles;
 import io.quorate.operations.server.PreparedRestart;
 import io.quorate.operations.service.LiveFabrics;
@@ -35,8 +37,11 @@ import java.util.function.Consumer;
  */
 public record LastingFabric(DataFolder data) {
 
-  /** Throws unless the fabric may start from this folder. Removes what a killed fabric has left. */
-  public void makeWay(Fabric fabric, UpOptions up, LaunchOptions launch) {
+  /**
+   * Decides how the fabric starts from this folder, or throws. Removes what a killed fabric has
+   * left.
+   */
+  public DataPlan.Start makeWay(Fabric fabric, UpOptions up, LaunchOptions launch) {
     if (!fabric.hasPaxos()
         || fabric.services().stream()
             .anyMatch(each -> each.group().durability() != Durability.DURABLE)) {
@@ -58,15 +63,15 @@ public record LastingFabric(DataFolder data) {
           "overlaps the run directories in " + root,
           "choose another folder");
     }
-    data.restoreLostFiles();
-    data.requireFit(fabric, replayOptions(launch));
-    var _ = new FirstFiles(data.path(), launch.hosts().files()).digest();
     Optional<Path> former = data.runDirectory();
     if (former.filter(each -> new WatchdogProcess(each).isRunning()).isPresent()) {
       throw new TopologyException(
           "%s is in use by the fabric in %s; `quorate live stop --data %s` stops that fabric"
               .formatted(data.path(), former.orElseThrow(), data.path()));
     }
+    DataPlan.Start start =
+        data.plan(fabric, replayOptions(launch), DataFiles.meansOf(launch.hosts()));
+    var _ = new FirstFiles(data.path(), launch.hosts().files()).digest();
     former.ifPresent(each -> end(each, LastingFabric::requireReplay));
     if (LiveFabric.isOne(directory)) {
       throw new TopologyException(
@@ -74,6 +79,7 @@ public record LastingFabric(DataFolder data) {
               + fabric.name()
               + "; `quorate live status` shows that fabric");
     }
+    return start;
   }
 
   /** The options that decide what a log means, and what a server makes of the log. */
@@ -97,10 +103,16 @@ public record LastingFabric(DataFolder data) {
 
   /** Builds the fabric and starts its processes. After a failure, call {@link #abandon}. */
   public LiveFabric start(
-      Fabric fabric, Path file, UpOptions up, LaunchOptions launch, Consumer<String> logger) {
-    if (!data.hasData()) {
-      data.begin(fabric, replayOptions(launch));
+      DataPlan.Start start,
+      Fabric fabric,
+      Path file,
+      UpOptions up,
+      LaunchOptions launch,
+      Consumer<String> logger) {
+    if (start.origin() == DataPlan.Origin.NEW) {
+      data.begin(start, fabric, replayOptions(launch));
     }
+    Keeper.warnOf(start, logger);
     data.attach(up.runDirectory(fabric.name()));
     data.update(fabric, replayOptions(launch), launch.hosts().ownFiles().holdData());
     LiveFabric live = LiveFabric.up(fabric, file, up);
@@ -145,15 +157,17 @@ public record LastingFabric(DataFolder data) {
     if (!launch.hosts().ownFiles().holdData()) {
       return false;
     }
+    ServiceRestart restart = new ServiceRestart(new RunningService(live, processes, launch));
     try {
-      new ServiceRestart(new RunningService(live, processes, launch))
-          .order(RestartOrder.AT_NEXT_START);
+      restart.setRoomFree(true);
+      restart.order(RestartOrder.AT_NEXT_START);
       UncheckedIo.run(
           () -> PreparedRestart.mark(live.runDirectory(), String.valueOf(launch.server())));
       return true;
     } catch (TopologyException e) {
       logger.accept(
           "warning: the next start replays the log, and applies no upgrade: " + e.getMessage());
+      restart.setRoomFree(false);
       return false;
     }
   }

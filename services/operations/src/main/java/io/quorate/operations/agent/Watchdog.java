@@ -8,10 +8,10 @@ import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.data.WatchdogProcess;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.process.JavaCommand;
 import io.quorate.ovs.process.LogLine;
 import io.quorate.ovs.switchprocess.LaunchOptions;
-import io.quorate.ovs.switchprocess.PowerFailure;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -30,19 +30,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks after a fabric of one machine, as an {@link Agent} looks after its part. It serves the
- * metrics. For a fabric on disk it also syncs the registers, and starts again what has ended.
+ * metrics. For a fabric on disk it also runs a {@link Keeper}.
  */
 public final class Watchdog {
-  private static final long ROUND_MS = 1_000;
-
   private record Orders(
       UpOptions up, LaunchOptions launch, @Nullable String metricsHost, int metricsPort) {}
 
   private final Path directory;
   private final Orders orders;
   private volatile LiveFabric live;
-  private boolean isHalfBuilt;
-  private String lastFailure = "";
 
   private Watchdog(Path directory, Orders orders) {
     this.directory = directory;
@@ -85,7 +81,7 @@ public final class Watchdog {
    */
   public static void keepRunning(
       DataFolder data, UpOptions up, @Nullable InetSocketAddress metrics, Consumer<String> logger) {
-    for (; data.runDirectory().isPresent(); Wait.sleep(Repair.PAUSE_MS)) {
+    for (; data.runDirectory().isPresent(); Wait.sleep(Keeper.PAUSE_MS)) {
       if (unwatched(data).isPresent()) {
         // A command that stops the fabric holds this lock while it ends the watchdog process.
         // Taking the lock prevents restarting the watchdog in the middle of a stop.
@@ -112,9 +108,14 @@ public final class Watchdog {
         host == null ? null : new InetSocketAddress(host, orders.metricsPort());
     try (AgentPages _ = AgentPages.serve(metrics, this::health, Watchdog::log)) {
       new WatchdogProcess(directory).announce();
-      while (Files.exists(directory)) {
-        DataFolder.of(directory).ifPresent(this::keep);
-        Wait.sleep(ROUND_MS);
+      Keeper keeper =
+          DataFolder.of(directory)
+              .map(data -> new Keeper(new Whole(data), Watchdog::log))
+              .orElse(null);
+      for (; Files.exists(directory); Wait.sleep(Keeper.ROUND_MS)) {
+        if (keeper != null) {
+          keep(keeper);
+        }
       }
     }
   }
@@ -127,56 +128,62 @@ public final class Watchdog {
     return FabricProcesses.sharing(live, orders.launch(), FaultSchedule.NONE);
   }
 
-  private void keep(DataFolder data) {
+  private static void keep(Keeper keeper) {
     try {
+      keeper.round();
+    } catch (IOException | UncheckedIOException | TopologyException | BadFile e) {
+      keeper.report(e);
+    }
+  }
+
+  private final class Whole implements Keeper.Kept {
+    private final DataFolder data;
+    private boolean isHalfBuilt;
+
+    Whole(DataFolder data) {
+      this.data = data;
+    }
+
+    @Override
+    public @Nullable LiveFabric live() {
+      if (isHalfBuilt) {
+        return null;
+      }
+      live = LiveFabric.open(directory); // Other commands change the processes and the groups.
+      return live;
+    }
+
+    @Override
+    public FabricProcesses processes() {
+      return Watchdog.this.processes();
+    }
+
+    @Override
+    public SwitchProcesses allMachines() {
+      return processes();
+    }
+
+    @Override
+    public Path disk() {
+      return data.path();
+    }
+
+    @Override
+    public LiveFabric.@Nullable RunLock takeTurn() {
+      return LiveFabric.tryToTake(directory).orElse(null);
+    }
+
+    @Override
+    public void rebuild() {
       if (!isHalfBuilt) {
-        live = LiveFabric.open(directory); // Other commands change the processes and the groups.
-        PowerFailure.prepare(live);
-        ProcessLogs.trim(directory);
+        processes().endSwitches();
       }
-      if (isHalfBuilt || !live.ended().isEmpty()) {
-        repairInTurn(data);
-      }
-      lastFailure = "";
-    } catch (IOException
-        | UncheckedIOException
-        | TopologyException
-        | BadFile
-        | Repair.Postponed e) {
-      String failure = "cannot keep the fabric: " + e.getMessage();
-      if (!failure.equals(lastFailure)) {
-        log(failure);
-      }
-      lastFailure = failure;
+      isHalfBuilt = true;
+      LiveFabric.stop(directory);
+      live = LiveFabric.up(live.fabric(), RunFile.DESCRIPTION.in(data.path()), orders.up());
+      LiveFabrics.startFrom(data, live, orders.launch(), Watchdog::log);
+      isHalfBuilt = false;
     }
-  }
-
-  /** A rebuild or a reload holds the lock while it restarts processes. */
-  private void repairInTurn(DataFolder data) throws Repair.Postponed {
-    try (LiveFabric.RunLock turn = LiveFabric.tryToTake(directory).orElse(null)) {
-      if (turn != null) {
-        repair(data);
-      }
-    } finally {
-      Wait.sleep(Repair.PAUSE_MS - ROUND_MS);
-    }
-  }
-
-  private void repair(DataFolder data) throws Repair.Postponed {
-    if (isHalfBuilt) {
-      Repair.requireRoom(data.path());
-    } else {
-      live = LiveFabric.open(directory);
-      if (new Repair(live, processes(), this::processes).restartEnded(data.path(), Watchdog::log)) {
-        return;
-      }
-      processes().endSwitches();
-    }
-    isHalfBuilt = true;
-    LiveFabric.stop(directory);
-    live = LiveFabric.up(live.fabric(), RunFile.DESCRIPTION.in(data.path()), orders.up());
-    LiveFabrics.startFrom(data, live, orders.launch(), Watchdog::log);
-    isHalfBuilt = false;
   }
 
   private static void log(String line) {

@@ -9,6 +9,8 @@ import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
+import io.quorate.operations.plan.DataPlan;
+import io.quorate.operations.plan.Holdings;
 import io.quorate.ovs.topology.DataMounts;
 import io.quorate.ovs.topology.FileLocks;
 import io.quorate.ovs.topology.LiveFabric;
@@ -18,10 +20,8 @@ import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,18 +29,9 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * The {@code --data} folder, which lets a fabric on one machine survive a stop or a power cut:
- *
- * <pre>
- *   quorate-data.json    the format, and the options on which a replay depends
- *   quorate-unfinished   marks a folder that has served no client yet, or is being deleted
- *   fabric.yaml          the description
- *   running              a link to the run directory of the last start
- *   quorate-spare/       see {@link SpareFiles}
- *   switches/ and others see {@link DataMounts}
- * </pre>
- *
- * <p>Only root can enter the folder. Only {@link #delete} removes data.
+ * The {@code --data} folder, which lets a fabric on one machine survive a stop or a power cut.
+ * {@link Holdings} lists its entries, and {@link DataMounts} shows them in the run directory. Only
+ * root can enter the folder.
  */
 public record DataFolder(Path path) {
   private static final long FORMAT = 1;
@@ -51,9 +42,9 @@ public record DataFolder(Path path) {
    */
   private static final long FORMAT_WITH_RESTARTS = 2;
 
-  static final String MANIFEST = DataMounts.MANIFEST;
-  private static final String UNFINISHED = DataMounts.UNFINISHED;
-  private static final String RUNNING = "running";
+  private static final String MANIFEST = Holdings.MANIFEST;
+  private static final String UNFINISHED = Holdings.UNFINISHED;
+  private static final String RUNNING = Holdings.RUNNING;
 
   /**
    * The command-line options that the user may change when the servers restart from their saved
@@ -127,21 +118,32 @@ public record DataFolder(Path path) {
     return hasData() || Files.exists(path.resolve(UNFINISHED));
   }
 
-  /** Throws unless the folder is new, or holds this fabric with these options. Changes nothing. */
-  public void requireFit(Fabric fabric, Map<String, String> options) {
-    if (hasData()) {
-      requireSame(fabric, options);
-    } else if (Files.exists(path) && !isOurs()) {
-      String[] names = path.toFile().list((_, name) -> !name.equals("lost+found"));
-      if (names == null || names.length > 0) {
-        throw new TopologyException(
-            path
-                + " is not an empty folder, and was not created by Quorate; give --data a new or empty folder");
-      }
+  private DataFiles files() {
+    return new DataFiles(path);
+  }
+
+  /**
+   * Decides how the fabric starts, and restores lost files of a folder that has data. Throws unless
+   * the folder is new, or holds this fabric with these options.
+   */
+  public DataPlan.Start plan(Fabric fabric, Map<String, String> options, DataPlan.Means means) {
+    DataPlan.Start start = files().accept(DataPlan.start(holdings(), means));
+    if (start.origin() != DataPlan.Origin.NEW) {
+      attempt(() -> files().apply(start.steps()));
+      requireSame(fabric, options, start.origin() == DataPlan.Origin.RESTART);
+    }
+    return start;
+  }
+
+  private Holdings holdings() {
+    try {
+      return files().read();
+    } catch (IOException e) {
+      throw unusable(e);
     }
   }
 
-  private void requireSame(Fabric fabric, Map<String, String> options) {
+  private void requireSame(Fabric fabric, Map<String, String> options, boolean isRestart) {
     Map<String, String> stored = manifest().options();
     Path description = RunFile.DESCRIPTION.in(path);
     Optional<String> key = StoredKeys.firstChanged(FabricFile.read(description), fabric);
@@ -150,8 +152,7 @@ public record DataFolder(Path path) {
           "%s holds the data of another fabric file, and \"%s\" cannot change; write that key as in %s"
               .formatted(path, key.get(), description));
     }
-    boolean restarts =
-        Files.exists(restartMark(path)) && !options.getOrDefault("--server", "").isEmpty();
+    boolean restarts = isRestart && !options.getOrDefault("--server", "").isEmpty();
     options.forEach(
         (option, now) -> {
           String was = stored.getOrDefault(option, "");
@@ -201,13 +202,12 @@ public record DataFolder(Path path) {
    *
    * @param options the words that were given for each option; empty for an option that was left out
    */
-  public void begin(Fabric fabric, Map<String, String> options) {
+  public void begin(DataPlan.Start start, Fabric fabric, Map<String, String> options) {
     attempt(
         () -> {
           Files.createDirectories(path);
           makePrivate();
-          Files.write(path.resolve(UNFINISHED), new byte[0]);
-          deleteContent();
+          files().apply(start.steps());
           JsonText.write(path.resolve(MANIFEST), new Manifest(FORMAT, options));
           describe(fabric);
         });
@@ -215,7 +215,7 @@ public record DataFolder(Path path) {
 
   /**
    * Stores the changed fabric file and command-line options in the {@code --data} folder. First
-   * call {@link #requireFit}, which checks that the changes are compatible with the stored data.
+   * call {@link #plan}, which checks that the changes are compatible with the stored data.
    */
   public void update(Fabric fabric, Map<String, String> options, boolean mayRestart) {
     Manifest stored = manifest();
@@ -239,7 +239,7 @@ public record DataFolder(Path path) {
    * the fabric saves the servers' data, and is deleted when a new server has caught up.
    */
   public static Path restartMark(Path folder) {
-    return RunFile.KEPT.in(folder).resolve("restarting");
+    return new DataFiles(folder).path(Holdings.RESTARTING);
   }
 
   /**
@@ -247,16 +247,15 @@ public record DataFolder(Path path) {
    * as the fabric file. Call after each start of the fabric.
    */
   public void keepSpareFiles() {
-    attempt(() -> new SpareFiles(path).keep());
+    attempt(() -> files().apply(DataPlan.keepSpares(holdings(), this::differsFromSpare)));
   }
 
-  /**
-   * Restores missing files that all members need, such as the fabric file, from their backup copies
-   * in the {@code --data} folder. Call before each start of the fabric.
-   */
-  public void restoreLostFiles() {
-    if (!Files.exists(path.resolve(UNFINISHED))) {
-      attempt(() -> new SpareFiles(path).restore());
+  private boolean differsFromSpare(String name) {
+    Path spare = path.resolve(Holdings.SPARES).resolve(name);
+    try {
+      return Files.mismatch(spare, path.resolve(name)) >= 0;
+    } catch (IOException e) {
+      throw unusable(e);
     }
   }
 
@@ -305,38 +304,22 @@ public record DataFolder(Path path) {
   public void delete() {
     attempt(
         () -> {
-          if (hasData()) {
-            AtomicFile.renameDurably(path.resolve(MANIFEST), path.resolve(UNFINISHED));
-          }
-          deleteContent();
-          Files.delete(path.resolve(UNFINISHED));
+          files().apply(DataPlan.erase(holdings()));
           var _ = path.toFile().delete();
         });
-  }
-
-  private void deleteContent() throws IOException {
-    List<Path> all =
-        new ArrayList<>(
-            List.of(
-                path.resolve(MANIFEST),
-                path.resolve(RUNNING),
-                new SpareFiles(path).folder(),
-                RunFile.DESCRIPTION.in(path)));
-    DataMounts.ENTRIES.forEach(each -> all.add(each.in(path)));
-    for (Path each : all) {
-      if (Files.exists(each, LinkOption.NOFOLLOW_LINKS)) {
-        FileTrees.delete(each);
-      }
-    }
   }
 
   private void attempt(Work work) {
     try {
       work.run();
     } catch (IOException e) {
-      throw new TopologyException(
-          "cannot use %s: %s; check the path and its disk".formatted(path, FileErrors.of(path, e)),
-          e);
+      throw unusable(e);
     }
+  }
+
+  private TopologyException unusable(IOException e) {
+    return new TopologyException(
+        "cannot use %s: %s; check the path and its disk".formatted(path, FileErrors.of(path, e)),
+        e);
   }
 }

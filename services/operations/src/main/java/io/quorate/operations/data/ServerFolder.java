@@ -1,58 +1,46 @@
 package io.quorate.operations.data;
 
 import io.quorate.base.disk.FileTrees;
-import io.quorate.ovs.topology.RunFile;
-import io.quorate.ovs.topology.Shell;
+import io.quorate.operations.plan.DataPlan;
+import io.quorate.operations.plan.FileStep;
+import io.quorate.operations.plan.FolderMark;
+import io.quorate.operations.plan.Holdings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
-/**
- * The data folder of one host's server. The previous server's files are kept until the new server
- * has caught up, in case the new server's replay fails:
- *
- * <pre>
- *   servers/h1.files       $SERVER_DIR
- *   servers/h1.unproved    exists until the present server has caught up
- *   servers/h1.last        meanwhile, the files of the last server that had caught up
- *   servers/h1.last-TIME   such files after the operator has waived the proof; Quorate leaves them
- * </pre>
- */
+/** The folders of one host's servers, which {@link DataPlan} keeps or deletes. */
 public record ServerFolder(Path runDirectory, String host) {
   /** The mode 1777. */
   private static final int LIKE_TMP = 0b1_111_111_111;
 
-  private Path entry(String ending) {
-    return RunFile.SERVERS.in(runDirectory).resolve(host + ending).toAbsolutePath();
+  private DataFiles files() {
+    return new DataFiles(runDirectory);
   }
 
+  /** The present server's $SERVER_DIR. */
   public Path path() {
-    return entry(".files");
+    return files().path(Holdings.present(host));
   }
 
   public Path last() {
-    return entry(".last");
+    return files().path(Holdings.last(host));
   }
 
   /**
-   * Creates a fresh data folder for a host's next server, writable by any user.
+   * Creates a fresh folder for the host's next server, writable by any user.
    *
-   * @param keepsLast whether to keep the files of the last server that had caught up; false for a
-   *     fabric whose files are in memory
+   * @param point the log offset of the files that {@code filler} puts into the folder
+   * @param keepsLast false for a fabric whose files are in memory
    */
-  public void renew(boolean keepsLast, Consumer<Path> filler) throws IOException {
-    if (keepsLast && !Files.exists(entry(".unproved"))) {
-      if (Files.exists(path())) {
-        delete(last());
-        Files.move(path(), last());
-      }
-      Files.createFile(entry(".unproved"));
-      FileTrees.sync(RunFile.SERVERS.in(runDirectory));
-    }
-    delete(path());
+  public void renew(long point, boolean keepsLast, Consumer<Path> filler) throws IOException {
+    files().apply(DataPlan.newServer(files().read(), host, point, keepsLast));
     filler.accept(
         Files.createDirectory(
             path(),
@@ -60,28 +48,48 @@ public record ServerFolder(Path runDirectory, String host) {
     Files.setAttribute(path(), "unix:uid", 0);
     Files.setAttribute(path(), "unix:gid", 0);
     Files.setAttribute(path(), "unix:mode", LIKE_TMP);
+    if (keepsLast) {
+      syncFilled();
+    }
   }
 
-  /**
-   * Syncs the current server's files, and deletes the previous server's. Call once the current
-   * server has caught up. If its replay was not verified ({@code isProved} is false), the previous
-   * files are renamed and kept instead.
-   */
-  public void replaceLast(boolean isProved) throws IOException {
-    if (Files.exists(last()) && isProved) {
-      new Shell(runDirectory).run("sync", "--file-system", path().toString());
-    } else if (Files.exists(last())) {
-      Files.move(last(), entry(".last-" + Instant.now().getEpochSecond()));
+  /** A server takes the files that it finds for durable, and syncs only what it writes itself. */
+  public void syncFilled() throws IOException {
+    if (FileTrees.list(path()).isEmpty()) {
+      FileTrees.sync(path().resolveSibling("."));
+    } else {
+      files().apply(List.of(new FileStep.Sync(Holdings.present(host))));
     }
-    if (Files.deleteIfExists(entry(".unproved"))) {
-      FileTrees.sync(RunFile.SERVERS.in(runDirectory));
-    }
-    delete(last());
   }
 
-  private static void delete(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      FileTrees.delete(folder);
+  /** See {@link DataPlan#caughtUp}. */
+  public void caughtUp(long point, boolean isProved) throws IOException {
+    long now = Instant.now().getEpochSecond();
+    files().apply(DataPlan.caughtUp(files().read(), host, point, isProved, now));
+  }
+
+  /** Changes the present folder's mark, if it has one. Its server must take no step meanwhile. */
+  public void mark(UnaryOperator<FolderMark> change) throws IOException {
+    FolderMark mark = mark();
+    if (mark.isKnown()) {
+      files().apply(List.of(new FileStep.Mark(Holdings.present(host), change.apply(mark))));
     }
+  }
+
+  public FolderMark mark() throws IOException {
+    return files().read().markOf(Holdings.present(host));
+  }
+
+  /** See {@link DataPlan#prefer}. */
+  public void prefer() throws IOException {
+    files().apply(DataPlan.prefer(files().read(), host));
+  }
+
+  public Path bestPath() throws IOException {
+    return files().path(best().orElseThrow(() -> new IOException(host + " has no files")).folder());
+  }
+
+  public Optional<Holdings.Best> best() throws IOException {
+    return files().read().best(host);
   }
 }

@@ -6,6 +6,7 @@ import io.quorate.fabric.plan.Participants;
 import io.quorate.fabric.tally.FlowsFile;
 import io.quorate.operations.data.Succession;
 import io.quorate.ovs.host.ClientStatus;
+import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.LinkMode;
 import java.util.List;
@@ -36,6 +37,9 @@ public sealed interface MachineRequest {
 
   /** Passes the text of a {@link SwitchRequest} to a switch's process, and returns its answer. */
   record Ask(String switchName, String request) implements MachineRequest {}
+
+  /** Passes a request to the process of the servers, and returns its answer. */
+  record AskServers(ServerRequest.ForRestart request) implements MachineRequest {}
 
   /** Asks how the machine came to take part. */
   record Origin() implements MachineRequest {

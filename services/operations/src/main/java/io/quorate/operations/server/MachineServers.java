@@ -2,7 +2,12 @@ package io.quorate.operations.server;
 
 import io.quorate.fabric.hosts.driver.FilesKeeper;
 import io.quorate.net.socket.ControlSocket;
+import io.quorate.operations.data.DataFiles;
+import io.quorate.operations.data.ServerFolder;
+import io.quorate.operations.plan.DataPlan;
+import io.quorate.operations.plan.FolderMark;
 import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.KeptServer;
 import io.quorate.ovs.server.ServedHost;
 import io.quorate.ovs.server.Server;
 import io.quorate.ovs.server.ServerRequest;
@@ -16,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -54,6 +60,7 @@ public final class MachineServers implements UserServers {
   private final SwitchFileAccess files;
   private final StateCommands states;
   private final PackedFiles packed;
+  private final HeldServers held;
   private final Map<String, ServerImages> images = new LinkedHashMap<>();
   private final Map<String, UserServer> users = new LinkedHashMap<>();
 
@@ -76,9 +83,13 @@ public final class MachineServers implements UserServers {
       if (options.isDeterministic() && live.part().isWhole()) {
         new FirstEnvironment(live.runDirectory()).keep(command);
       }
-      new OutsideFiles(live.runDirectory()).dropUnproved();
+      DataFiles folder = new DataFiles(live.runDirectory());
+      folder.apply(
+          folder.accept(DataPlan.beforeServers(folder.read(), packed.sharedKey() != null)).steps());
       prepareImages(packed.sharedKey());
     }
+    boolean mayRestart = options.ownFiles().holdData() && options.upkeep().isOnDisk();
+    this.held = new HeldServers(mayRestart ? Ballast.start(live) : null);
   }
 
   private void prepareImages(@Nullable Path sharedKey) throws IOException {
@@ -87,7 +98,6 @@ public final class MachineServers implements UserServers {
       var _ = ServerImages.sealOf(live.runDirectory(), sharedKey);
     }
     if (criu == null) {
-      ServerImages.requireNone(live.runDirectory());
       return;
     }
     ImageSeal seal = ServerImages.sealOf(live.runDirectory(), sharedKey);
@@ -121,12 +131,17 @@ public final class MachineServers implements UserServers {
           Objects.requireNonNull(image, "the fabric has no images").finish(file);
       case ServerRequest.Load(String _, Path file) -> host.inTurn(() -> load(host, image, file));
       case ServerRequest.Backup backup -> host.inTurn(() -> backUp(host, backup));
+      case ServerRequest.SaveFiles save when save.socket() == FilesKeeper.CHOSEN_FILES ->
+          saveChosen(save);
       case ServerRequest.SaveFiles save -> host.inTurn(() -> saveFiles(host, save));
       case ServerRequest.CheckFiles(String _, long point, Path file) -> packed.check(point, file);
       case ServerRequest.CaughtUp(String _, long socket, boolean isProved) -> {
         if (users.containsKey(request.host())) {
           host.inTurn(() -> host.kept().withServer(socket, () -> user(request).caughtUp(isProved)));
         }
+      }
+      case ServerRequest.ForRestart step -> {
+        return held.execute(step, host, user(step));
       }
       case ServerRequest.RestartFrom from -> {
         return restartFrom(host, from);
@@ -136,11 +151,25 @@ public final class MachineServers implements UserServers {
   }
 
   private void saveFiles(ServedHost host, ServerRequest.SaveFiles save) throws IOException {
-    if (!host.kept()
-        .withServer(
-            save.socket(), () -> packed.pack(user(save).finish(), save.point(), save.file()))) {
+    KeptServer.Work saving =
+        () -> {
+          Path folder = user(save).finish();
+          user(save).folder().mark(FolderMark::saved);
+          packed.pack(folder, save.point(), save.file());
+        };
+    if (!host.kept().withServer(save.socket(), saving)) {
       throw new TopologyException("its server has ended or restarted");
     }
+  }
+
+  private void saveChosen(ServerRequest.SaveFiles save) throws IOException {
+    Optional<String> elsewhere = new OutsideFiles(live.runDirectory()).describeWritten();
+    if (elsewhere.isPresent()) {
+      throw new TopologyException(elsewhere.orElseThrow());
+    }
+    ServedHost host = held.chosen();
+    ServerFolder folder = new ServerFolder(live.runDirectory(), host.port().host().name());
+    host.inTurn(() -> packed.pack(folder.bestPath(), save.point(), save.file()));
   }
 
   private void backUp(ServedHost host, ServerRequest.Backup backup) throws IOException {
@@ -161,6 +190,7 @@ public final class MachineServers implements UserServers {
                     from.point(), folder -> packed.unpack(from.point(), from.file(), folder));
     AtomicLong socket = new AtomicLong();
     host.inTurn(() -> socket.set(host.kept().restartWith(next)));
+    held.started(host, from.point());
     return new FilesKeeper.Started(socket.get(), "");
   }
 
@@ -184,7 +214,11 @@ public final class MachineServers implements UserServers {
     if (image == null) {
       states.load(host.port(), file);
     } else {
+      ServerFolder folder = new ServerFolder(live.runDirectory(), host.port().host().name());
+      // The library in an image of release 0.7.0 marks no steps.
+      folder.mark(mark -> FolderMark.fresh(mark.point()));
       image.load(host.kept().pid(), file);
+      folder.syncFilled();
     }
     host.loaded().run();
   }

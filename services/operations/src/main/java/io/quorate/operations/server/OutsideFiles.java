@@ -1,8 +1,8 @@
 package io.quorate.operations.server;
 
-import io.quorate.base.disk.FileTrees;
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.report.Line;
+import io.quorate.operations.plan.Holdings;
 import io.quorate.ovs.topology.RunFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,12 +27,6 @@ public record OutsideFiles(Path runDirectory) {
   private static final String PREFIX = "outside1-";
   private static final String LINK_ENDING = ".path";
 
-  /**
-   * The name of a marker file in a folder of saved copies of external files that servers read. The
-   * marker shows that a server has completed a replay with those copies, so they must be kept.
-   */
-  private static final String PROVED = "proved";
-
   /** The paths that {@code written.c} has listed, each with a zero behind it. */
   private static final String WRITTEN = "written";
 
@@ -53,7 +47,7 @@ public record OutsideFiles(Path runDirectory) {
   }
 
   private boolean isProved(long point) {
-    return Files.exists(folder(point).resolve(PROVED));
+    return Files.exists(Path.of(folder(point) + Holdings.PROVED));
   }
 
   /**
@@ -116,34 +110,6 @@ public record OutsideFiles(Path runDirectory) {
                         files.size() == 1
                             ? ""
                             : " and " + Line.counted(files.size() - 1, "other file")));
-  }
-
-  /**
-   * Deletes the saved copies of external files that servers have read, unless a server has
-   * completed a replay with them. The user may have fixed the originals after a failed start. Call
-   * while no server runs.
-   */
-  void dropUnproved() throws IOException {
-    for (long point : points()) {
-      if (!isProved(point)) {
-        PrivateFolders.remove(folder(point));
-      }
-    }
-  }
-
-  /**
-   * Records that a server started at this log offset has completed its replay, so its copies of the
-   * external files it read must be kept. Deletes the copies made for earlier offsets.
-   */
-  void prove(long point) throws IOException {
-    if (Files.exists(folder(point)) && !isProved(point)) {
-      Files.createFile(folder(point).resolve(PROVED));
-      FileTrees.sync(folder(point));
-      FileTrees.sync(RunFile.KEPT.in(runDirectory));
-    }
-    for (long earlier : points().stream().filter(each -> each < point).toList()) {
-      PrivateFolders.remove(folder(earlier));
-    }
   }
 
   /**

@@ -41,6 +41,7 @@ public final class ServerFileNotes {
     new OutsideFiles(live.runDirectory())
         .describeWritten()
         .ifPresent(each -> lines.add("no restart or backup: " + each));
+    Ballast.warning(live).ifPresent(lines::add);
     Path home =
         DataFolder.of(live.runDirectory()).map(DataFolder::path).orElse(live.runDirectory());
     for (ServicePort each : ServicePort.here(live)) {

@@ -1,7 +1,6 @@
 package io.quorate.operations.server;
 
 import io.quorate.base.disk.AtomicFile;
-import io.quorate.operations.data.DataFolder;
 import io.quorate.ovs.auth.GroupKey;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Shell;
@@ -16,7 +15,6 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,9 +55,6 @@ final class ServerImages {
       throws IOException {
     Path file = PrivateFolders.make(RunFile.KEPT.in(runDirectory)).resolve("image1.key");
     if (!Files.exists(file)) {
-      if (sharedKey == null && hasFile(runDirectory, "(image|files)1-.*")) {
-        throw new TopologyException(file + " is lost; restore it, since no image loads without it");
-      }
       byte[] secret =
           sharedKey == null ? ImageSeal.randomBytes() : GroupKey.read(sharedKey).derive("images");
       AtomicFile.replaceDurably(file, HexFormat.of().formatHex(secret));
@@ -70,20 +65,6 @@ final class ServerImages {
           file + " is damaged; restore it, since no image loads without it");
     }
     return new ImageSeal(HexFormat.of().parseHex(digits));
-  }
-
-  /** For a start without CRIU. The log no longer has the requests that are in an image. */
-  static void requireNone(Path runDirectory) throws IOException {
-    if (hasFile(runDirectory, "image1-.*") && !Files.exists(DataFolder.restartMark(runDirectory))) {
-      throw new TopologyException(
-          "the servers' data is in images, which need CRIU; name a working one with --criu");
-    }
-  }
-
-  private static boolean hasFile(Path runDirectory, String pattern) throws IOException {
-    try (Stream<Path> all = Files.walk(RunFile.SWITCHES.in(runDirectory))) {
-      return all.anyMatch(each -> String.valueOf(each.getFileName()).matches(pattern));
-    }
   }
 
   /** Returns as soon as the server goes on. */

@@ -3,7 +3,6 @@ package io.quorate.operations.server;
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fabric.process.ServerFailure;
-import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.data.ServerFolder;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.Server;
@@ -79,6 +78,7 @@ final class UserServer {
     point = filesPoint;
     try {
       folder.renew(
+          filesPoint,
           options.upkeep().isOnDisk() || options.ownFiles().holdData() || !live.part().isWhole(),
           filler);
       startedAt = Instant.now();
@@ -91,6 +91,10 @@ final class UserServer {
     } catch (ServerFailure e) {
       throw new TopologyException(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  ServerFolder folder() {
+    return folder;
   }
 
   private Map<String, String> preloading() throws IOException {
@@ -111,13 +115,7 @@ final class UserServer {
    * operator has waived the check of the replay ({@code isProved} is false).
    */
   void caughtUp(boolean isProved) throws IOException {
-    // The lock is global because all hosts of a machine update the same folder, which keeps copies
-    // of the external files that their servers have read.
-    synchronized (UserServer.class) {
-      Files.deleteIfExists(DataFolder.restartMark(live.runDirectory()));
-      outside.prove(point);
-    }
-    folder.replaceLast(isProved);
+    folder.caughtUp(point, isProved);
   }
 
   /**

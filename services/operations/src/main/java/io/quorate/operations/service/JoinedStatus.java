@@ -32,7 +32,9 @@ public record JoinedStatus(JoinedFabric joined) {
       }
       lines.addAll(joined.describe());
       if (Files.exists(RunFile.LAUNCH_OPTIONS.in(joined.runDirectory()))) {
-        lines.addAll(ServerFileNotes.of(LiveFabric.open(joined.runDirectory())));
+        LiveFabric own = LiveFabric.open(joined.runDirectory());
+        lines.addAll(ServerFileNotes.of(own));
+        lines.addAll(ServiceRescue.advice(joined, own));
       }
     } catch (TopologyException e) {
       lines.add(String.valueOf(e.getMessage()));

@@ -372,6 +372,7 @@ public final class LiveFabrics {
     if (live.fabric().hasPaxos()) {
       lines.addAll(processes(live).describe());
       lines.addAll(ServerFileNotes.of(live));
+      lines.addAll(ServiceRescue.advice(processes(live), live));
     }
     if (live.fabric().hasNetwork()) {
       lines.addAll(new LiveNetwork(live, _ -> {}).describeHosts());

@@ -4,6 +4,7 @@ import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.report.Line;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
+import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.time.Duration;
@@ -30,10 +31,10 @@ public final class ReplayWait {
    */
   public static void await(
       SwitchProcesses processes,
-      Duration startTimeout,
+      HostOptions options,
       BooleanSupplier isUp,
       Consumer<String> logger) {
-    if (!awaitHosts(processes, startTimeout, isUp, logger)) {
+    if (!awaitHosts(processes, options.start().timeout(), isUp, logger)) {
       logger.accept("warning: the fabric still lacks a leader, or a host is not in step");
       processes.describe().forEach(logger);
     }
@@ -41,7 +42,11 @@ public final class ReplayWait {
     services.forEach(each -> each.lostMembers().forEach(line -> logger.accept("warning: " + line)));
     if (!services.stream().allMatch(each -> each.hasLeader() && each.canAnswer())) {
       throw new TopologyException(
-          "no host can answer; the fabric stays up with all its files, and `quorate live status` names the cause (docs/run/operate.md#when-no-host-comes-back)");
+          "no host can answer; the fabric stays up with all its files, and `quorate live status` names the cause"
+              + (options.ownFiles().holdData()
+                  ? ". `quorate live restart` starts the service from the best host's files"
+                  : "")
+              + " (docs/run/operate.md#when-no-host-comes-back)");
     }
   }
 

@@ -1,9 +1,14 @@
 package io.quorate.operations.service;
 
 import io.quorate.operations.machine.JoinedFabric;
+import io.quorate.operations.machine.MachineRequest;
+import io.quorate.operations.server.HeldServers;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.mininet.Deployments;
+import io.quorate.ovs.server.ServerRequest;
+import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.Deployment;
@@ -52,5 +57,35 @@ public record RunningService(Deployment live, SwitchProcesses switches, LaunchOp
     }
     return new RunningService(
         live, joined.isPresent() ? joined.get() : new FabricProcesses(live, options), options);
+  }
+
+  PacketLogs logs() {
+    return PacketLogs.ofAllServices(switches).getFirst();
+  }
+
+  List<String> hosts() {
+    return ServicePort.of(live.fabric()).stream().map(each -> each.host().name()).toList();
+  }
+
+  /** Asks the process of a host's servers, on whichever machine. Throws if that fails. */
+  HeldServers.Answer ask(ServerRequest.ForRestart request) {
+    if (switches instanceof JoinedFabric joined) {
+      String machine = joined.machines().running(request.host()).orElseThrow().name();
+      return joined
+          .request(machine, new MachineRequest.AskServers(request), HeldServers.Answer.class)
+          .answer();
+    }
+    return HeldServers.ask(live.runDirectory(), request);
+  }
+
+  /** Tells all hosts that answer. */
+  void tellAll(ServerRequest.ForRestart.Step step) {
+    for (String host : hosts()) {
+      try {
+        var _ = ask(new ServerRequest.ForRestart(host, step, 0));
+      } catch (TopologyException silent) {
+        // The machine is down, or runs an earlier release. A restart needs only a majority.
+      }
+    }
   }
 }

@@ -8,7 +8,7 @@ import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.supervision.RestartStatus;
 import io.quorate.fabric.hosts.supervision.RestartStatus.Stage;
 import io.quorate.operations.server.PreparedRestart;
-import io.quorate.ovs.launch.PacketLogs;
+import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.TopologyException;
@@ -26,26 +26,37 @@ public record ServiceRestart(RunningService service) {
   private static final long POLL_MS = 50;
 
   /** How long a restart waits for a leader to be elected, or for a host to catch up. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /**
-   * Requests a restart of all servers from one host's files, and waits until the new servers take
-   * requests. If the restart is for the fabric's next start, waits only until the files are stored.
-   */
-  public void order(RestartOrder order) {
+  /** Throws unless the user has declared that the files hold the data. */
+  public void requireDataInFiles() {
     if (!service.options().hosts().ownFiles().holdData()) {
       throw new TopologyException(
           "a restart would lose data that the server has only in memory; if $SERVER_DIR has all data, start the fabric with --data-in-files (docs/run/operate.md)");
     }
-    String source = restarting().orElseGet(this::awaitSource);
+  }
+
+  /** Frees the room that the machines have set aside for a restart, or sets it aside again. */
+  public void setRoomFree(boolean isFree) {
+    service.tellAll(
+        isFree ? ServerRequest.ForRestart.Step.FREE_ROOM : ServerRequest.ForRestart.Step.KEEP_ROOM);
+  }
+
+  /**
+   * Requests a restart of all servers from the files of a host that is in step, and waits until the
+   * new servers take requests. If the restart is for the fabric's next start, waits only until the
+   * files are stored.
+   */
+  public void order(RestartOrder order) {
+    requireDataInFiles();
+    order(restarting().orElseGet(this::awaitSource), order);
+  }
+
+  void order(String source, RestartOrder order) {
     RestartStatus before = statusOf(source);
     boolean wasUnderWay = before.stage() != Stage.NONE;
-    if (wasUnderWay && order == RestartOrder.NOW) {
+    if (wasUnderWay && order != RestartOrder.AT_NEXT_START) {
       throw new TopologyException("a restart is under way; see `quorate live status`");
-    }
-    if (order == RestartOrder.NOW && isLastCopy()) {
-      throw new TopologyException(
-          "the only host in step has the only copy of the data, and a failed restart would end it; use `quorate live backup`");
     }
     if (!wasUnderWay) {
       service.switches().tell(source, new SwitchRequest.RestartServers(order));
@@ -53,18 +64,14 @@ public record ServiceRestart(RunningService service) {
     RestartStatus after = follow(source, order);
     if (after.stage() == Stage.NONE && after.base() == before.base()) {
       throw new TopologyException(
-          "the restart has failed, and the former servers go on: "
+          (order == RestartOrder.FROM_CHOSEN_FILES
+                  ? "the restart has failed, and all files and the log stay: "
+                  : "the restart has failed, and the former servers go on: ")
               + (after.failure().isEmpty() ? "another member has cancelled it" : after.failure())
               + (after.failure().contains("does not start")
                   ? service.options().hosts().start().adviceOnRevision()
                   : ""));
     }
-  }
-
-  private boolean isLastCopy() {
-    PacketLogs logs = PacketLogs.ofAllServices(service.switches()).getFirst();
-    return logs.areServersTheOnlyCopy()
-        && logs.hosts().filter(each -> each.state() == HostStatus.State.IN_STEP).count() < 2;
   }
 
   private RestartStatus follow(String source, RestartOrder order) {
@@ -73,7 +80,7 @@ public record ServiceRestart(RunningService service) {
     long storingNs = ledNs;
     for (RestartStatus now = statusOf(source); ; now = statusOf(source)) {
       if (now.stage() == Stage.NONE
-          || (now.stage() == Stage.STARTING && order != RestartOrder.NOW)) {
+          || (now.stage() == Stage.STARTING && order == RestartOrder.AT_NEXT_START)) {
         return now;
       }
       long nowNs = System.nanoTime();
@@ -101,11 +108,16 @@ public record ServiceRestart(RunningService service) {
     if (member == null) {
       return false;
     }
-    long base = statusOf(member).base();
     UncheckedIo.run(
         () ->
             PreparedRestart.undo(
                 service.live().runDirectory(), String.valueOf(service.options().server())));
+    return cancelAt(member);
+  }
+
+  /** As {@link #cancel}, but later servers keep today's command and environment. */
+  boolean cancelAt(String member) {
+    long base = statusOf(member).base();
     service.switches().tell(member, new SwitchRequest.RestartServers(RestartOrder.CANCEL));
     Wait.until(
         "the group does not cancel the restart; a majority must be up",
@@ -114,14 +126,14 @@ public record ServiceRestart(RunningService service) {
   }
 
   private Map<String, InstanceStatus> members() {
-    return PacketLogs.ofAllServices(service.switches()).getFirst().members();
+    return service.logs().members();
   }
 
   private Optional<String> restarting() {
-    return PacketLogs.ofAllServices(service.switches()).getFirst().restarting();
+    return service.logs().restarting();
   }
 
-  private Optional<String> memberWithHost(HostStatus.State state) {
+  Optional<String> memberWithHost(HostStatus.State state) {
     return members().entrySet().stream()
         .filter(
             each ->
@@ -139,6 +151,15 @@ public record ServiceRestart(RunningService service) {
             () ->
                 memberWithHost(HostStatus.State.IN_STEP).isPresent()
                     || memberWithHost(HostStatus.State.CATCHING_UP).isEmpty());
+    requireKnownToAll();
+    return memberWithHost(HostStatus.State.IN_STEP)
+        .orElseThrow(
+            () ->
+                new TopologyException(
+                    "a restart needs a leader, and a host that is in step; see `quorate live status`"));
+  }
+
+  void requireKnownToAll() {
     Map<String, InstanceStatus> members = members();
     // Throws if a member runs a Quorate release that is too old to restart servers from files.
     members.keySet().forEach(this::statusOf);
@@ -158,14 +179,9 @@ public record ServiceRestart(RunningService service) {
       throw new TopologyException(
           "a member that does not answer may run an earlier release, which knows no restarts; bring all members up");
     }
-    return memberWithHost(HostStatus.State.IN_STEP)
-        .orElseThrow(
-            () ->
-                new TopologyException(
-                    "a restart needs a leader, and a host that is in step; see `quorate live status`"));
   }
 
-  private RestartStatus statusOf(String member) {
+  RestartStatus statusOf(String member) {
     LogStatus log = service.switches().status(member).instance(0).packetLog();
     RestartStatus status = log == null ? null : log.restart();
     if (status == null) {

@@ -9,6 +9,9 @@ import java.util.function.Consumer;
  * which the archive was made, and {@code file} names the archive among the switch's files.
  */
 public interface FilesKeeper {
+  /** In place of a socket: the files that the operator has chosen, whose server has ended. */
+  long CHOSEN_FILES = -1;
+
   /** The result of starting a server: the id of its socket, or else why the start has failed. */
   record Started(long socket, String failure) {}
 

@@ -9,6 +9,12 @@ public enum RestartOrder {
    * fabric next starts.
    */
   AT_NEXT_START,
+  /**
+   * Restart all servers now, from the files that the operator has chosen at this member's keeper.
+   * No server needs to work.
+   */
+  FROM_CHOSEN_FILES,
+
   /** Cancels the restart of the servers that is under way. */
   CANCEL
 }

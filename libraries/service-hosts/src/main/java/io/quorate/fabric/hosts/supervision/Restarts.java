@@ -15,6 +15,7 @@ import io.quorate.fabric.hosts.states.Shelf;
 import io.quorate.paxos.Configuration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The member that receives the operator's command is the <em>source</em>. The source
  *       announces the restart in the log, which then accepts no further request or clock tick.
  *   <li>The source saves the files of a host that has handled the whole log. Only the process that
- *       received the command does so, and only once, so there is one version of the files.
+ *       received the command does so, and only once, so there is one version of the files. If no
+ *       server works, the operator has chosen the files, and has stopped all servers.
  *   <li>The other members copy the files. Meanwhile the source starts a server from the files, and
  *       the other servers stay as they are.
  *   <li>When enough members have the files and that server has started, the log accepts requests
@@ -66,6 +68,7 @@ public final class Restarts {
    */
   private @Nullable HostSupervisor source;
 
+  private boolean areFilesChosen;
   private boolean hasBegunSave;
   private boolean isCancelled;
   private long savedNs;
@@ -107,6 +110,7 @@ public final class Restarts {
     } else if (packets.log.restart() == null && order == null) {
       Configuration group = site.fabric.group().initial();
       failure = "";
+      areFilesChosen = wanted == RestartOrder.FROM_CHOSEN_FILES;
       order =
           new Plan(
               site.node,
@@ -156,7 +160,11 @@ public final class Restarts {
   private void enter(Restart restart) {
     boolean isOwn = restart.plan().equals(order);
     point = restart.point();
-    source = isOwn ? local.stream().filter(HostSupervisor::isFit).findFirst().orElse(null) : null;
+    source =
+        local.stream()
+            .filter(each -> isOwn && (areFilesChosen || each.isFit()))
+            .findFirst()
+            .orElse(null);
     order = null;
     hasBegunSave = false;
     isCancelled = false;
@@ -199,11 +207,15 @@ public final class Restarts {
 
   private void save(HostSupervisor host) {
     long saved = point;
-    if (!host.isFit()) {
-      cancel(host.host.name() + " has fallen out of step");
+    FilesKeeper keeper = Objects.requireNonNull(site.setup.keeper().filesKeeper());
+    Consumer<String> done = why -> saved(host, saved, why);
+    if (areFilesChosen) {
+      hasBegunSave = true;
+      keeper.saveFiles(host.host, FilesKeeper.CHOSEN_FILES, saved, draft(saved), done);
+    } else if (host.isFit()) {
+      hasBegunSave = host.tryToSaveFiles(keeper, draft(saved), done);
     } else {
-      FilesKeeper keeper = Objects.requireNonNull(site.setup.keeper().filesKeeper());
-      hasBegunSave = host.tryToSaveFiles(keeper, draft(saved), why -> saved(host, saved, why));
+      cancel(host.host.name() + " has fallen out of step");
     }
   }
 
@@ -216,7 +228,7 @@ public final class Restarts {
   }
 
   private void saved(HostSupervisor host, long saved, String why) {
-    if (saved == point && why.isEmpty() && host.isFed()) {
+    if (saved == point && why.isEmpty() && (areFilesChosen || host.isFed())) {
       savedNs = site.nowNs();
       packets.sync.then(() -> shelf.files().adopt(draft(saved), saved));
       return;

@@ -1,0 +1,123 @@
+package io.quorate.operations.server;
+
+import io.quorate.operations.data.DataFiles;
+import io.quorate.operations.data.ServerFolder;
+import io.quorate.operations.plan.Holdings;
+import io.quorate.operations.plan.RestartRoom;
+import io.quorate.ovs.process.LogLine;
+import io.quorate.ovs.server.ServicePort;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Keeps the file that sets room aside for a restart, as {@link RestartRoom} says. Thread-safe. */
+final class Ballast {
+  /** After a restart, the ballast must be back before the log has taken its room. */
+  private static final long PAUSE_MS = 500;
+
+  /** Measuring the servers' folders takes at most one in so many parts of the time. */
+  private static final int MEASURING_PARTS = 100;
+
+  /** Each growth starts a process. */
+  private static final long GROWTH_BYTES_MIN = 1 << 20;
+
+  /** The command that has freed the room may have been killed. */
+  private static final Duration FREE_MAX = Duration.ofHours(1);
+
+  private final Deployment live;
+  private final Path file;
+  private long freeUntilNs = System.nanoTime();
+  private String failure = "";
+
+  private Ballast(Deployment live) {
+    this.live = live;
+    this.file = new DataFiles(live.runDirectory()).path(Holdings.BALLAST);
+  }
+
+  static Ballast start(Deployment live) {
+    Ballast ballast = new Ballast(live);
+    Thread.ofPlatform().daemon().name("ballast").start(ballast::keep);
+    return ballast;
+  }
+
+  /** Empty until the servers' process has looked at the disk, and while a restart has the room. */
+  static Optional<String> warning(Deployment live) {
+    File file = new DataFiles(live.runDirectory()).path(Holdings.BALLAST).toFile();
+    return Optional.of(
+            "warning: no room is set aside for a restart, which needs a copy of the files for each member and host; enlarge the disk")
+        .filter(_ -> file.exists() && file.length() == 0);
+  }
+
+  synchronized void setFree(boolean isFree) throws IOException {
+    freeUntilNs = System.nanoTime() + (isFree ? FREE_MAX.toNanos() : 0);
+    if (isFree) {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  private void keep() {
+    long filesBytes = 0;
+    for (long dueNs = System.nanoTime(); ; Wait.sleep(PAUSE_MS)) {
+      long begunNs = System.nanoTime();
+      if (begunNs - dueNs >= 0) {
+        filesBytes = largestFolderBytes();
+        dueNs = begunNs + MEASURING_PARTS * (System.nanoTime() - begunNs);
+      }
+      try {
+        adjust(DataFiles.bytes(RunFile.SWITCHES.in(live.runDirectory())), filesBytes);
+        failure = "";
+      } catch (IOException | TopologyException e) {
+        if (!failure.equals(e.getMessage())) {
+          System.err.println(LogLine.of("cannot set room aside for a restart: " + e.getMessage()));
+        }
+        failure = String.valueOf(e.getMessage());
+      }
+    }
+  }
+
+  private long largestFolderBytes() {
+    return ServicePort.here(live).stream()
+        .map(each -> new ServerFolder(live.runDirectory(), each.host().name()))
+        .flatMap(each -> Stream.of(each.path(), each.last()))
+        .mapToLong(DataFiles::bytes)
+        .max()
+        .orElse(0);
+  }
+
+  private synchronized void adjust(long logBytes, long filesBytes) throws IOException {
+    if (System.nanoTime() - freeUntilNs < 0) {
+      return;
+    }
+    File disk = RunFile.SERVERS.in(live.runDirectory()).toFile();
+    long members = live.fabric().group().members().stream().filter(live.part()::has).count();
+    long held = file.toFile().length();
+    long wanted =
+        new RestartRoom(
+                filesBytes,
+                (int) members,
+                ServicePort.here(live).size(),
+                logBytes,
+                held,
+                disk.getUsableSpace(),
+                disk.getTotalSpace())
+            .ballastBytes();
+    try (FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      channel.truncate(wanted);
+    }
+    if (wanted - held >= GROWTH_BYTES_MIN) {
+      new Shell(live.runDirectory()).run("fallocate", "-l", Long.toString(wanted), file.toString());
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.quorate.operations.server;
+
+import io.quorate.operations.data.ServerFolder;
+import io.quorate.operations.plan.FolderMark;
+import io.quorate.operations.plan.Holdings;
+import io.quorate.operations.plan.Rescue;
+import io.quorate.ovs.server.ServedHost;
+import io.quorate.ovs.server.ServerRequest;
+import io.quorate.ovs.topology.TopologyException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One machine's part in a restart without a working server. While the operator's command compares
+ * the hosts' files, no server may finish a step that the chosen files would lack. Thread-safe.
+ */
+public final class HeldServers {
+  /** The answer to a {@link ServerRequest.ForRestart}; null if the host has no files. */
+  public record Answer(Rescue.@Nullable Folder best) {}
+
+  /** For each held host, the log offset of the last restart before the hold. */
+  private final Map<String, Long> bases = new ConcurrentHashMap<>();
+
+  private final @Nullable Ballast ballast;
+  private volatile @Nullable ServedHost chosen;
+
+  HeldServers(@Nullable Ballast ballast) {
+    this.ballast = ballast;
+  }
+
+  /** Sends a request to this machine's process of the servers. Throws if that fails. */
+  public static Answer ask(Path runDirectory, ServerRequest.ForRestart request) {
+    return request.exchange(
+        runDirectory,
+        Answer.class,
+        answer -> answer,
+        why -> {
+          throw new TopologyException(why);
+        });
+  }
+
+  Answer execute(ServerRequest.ForRestart request, ServedHost host, UserServer user)
+      throws IOException {
+    switch (request.step()) {
+      case FREE_ROOM, KEEP_ROOM -> {
+        if (ballast != null) {
+          ballast.setFree(request.step() == ServerRequest.ForRestart.Step.FREE_ROOM);
+        }
+        return new Answer(null);
+      }
+      case HOLD -> {
+        bases.put(request.host(), request.base());
+        host.kept().setFaults(false, true);
+      }
+      case RELEASE -> started(host, Long.MAX_VALUE);
+      case FINISH -> host.inTurn(() -> finish(host, user));
+      case CHOOSE -> chosen = host;
+    }
+    AtomicReference<Answer> answer = new AtomicReference<>();
+    host.inTurn(() -> answer.set(describe(host, user.folder())));
+    return Objects.requireNonNull(answer.get());
+  }
+
+  private static Answer describe(ServedHost host, ServerFolder folder) throws IOException {
+    boolean isAlive = host.kept().isAlive();
+    return new Answer(
+        folder
+            .best()
+            .map(
+                best ->
+                    new Rescue.Folder(
+                        folder.host(),
+                        best.mark(),
+                        isAlive && best.folder().equals(Holdings.present(folder.host()))))
+            .orElse(null));
+  }
+
+  /** A new server, which has finished no step yet, may have replaced the one that was meant. */
+  private static void finish(ServedHost host, UserServer user) throws IOException {
+    long bestStep = user.folder().best().map(each -> each.mark().step()).orElse(0L);
+    if (!host.kept().isAlive() || user.folder().mark().step() < bestStep) {
+      throw new TopologyException("its server has ended");
+    }
+    host.kept().setFaults(false, false);
+    try {
+      var _ = user.finish();
+    } finally {
+      host.kept().setFaults(false, true);
+    }
+    user.folder().mark(FolderMark::saved);
+    user.folder().prefer();
+  }
+
+  /** Call when a host's server has started from the files of this log offset. */
+  void started(ServedHost host, long point) {
+    String name = host.port().host().name();
+    if (point > bases.getOrDefault(name, Long.MAX_VALUE)) {
+      bases.remove(name);
+      host.kept().setFaults(false, false);
+    }
+  }
+
+  ServedHost chosen() {
+    ServedHost host = chosen;
+    if (host == null) {
+      throw new TopologyException("no files are chosen");
+    }
+    return host;
+  }
+}

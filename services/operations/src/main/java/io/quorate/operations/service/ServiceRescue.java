@@ -1,0 +1,251 @@
+package io.quorate.operations.service;
+
+import io.quorate.fabric.hosts.driver.RestartOrder;
+import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.hosts.supervision.RestartStatus;
+import io.quorate.operations.plan.Rescue;
+import io.quorate.operations.server.HeldServers;
+import io.quorate.ovs.launch.PacketLogs;
+import io.quorate.ovs.launch.SwitchProcesses;
+import io.quorate.ovs.server.ServerRequest.ForRestart;
+import io.quorate.ovs.switchprocess.InstanceStatus;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.topology.Deployment;
+import io.quorate.ovs.topology.TopologyException;
+import io.quorate.ovs.topology.Wait;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Restarts a service none of whose servers works, from the files that {@link Rescue} chooses. The
+ * log and all files stay until a new server has started.
+ */
+public final class ServiceRescue {
+  private static final long POLL_MS = 200;
+
+  private final RunningService service;
+  private final ServiceRestart restart;
+  private final Consumer<String> logger;
+  private volatile boolean mustRelease;
+
+  public ServiceRescue(RunningService service, Consumer<String> logger) {
+    this.service = service;
+    this.restart = new ServiceRestart(service);
+    this.logger = logger;
+  }
+
+  /** The lines for {@code live status}, if only the operator can bring the service back. */
+  static List<String> advice(SwitchProcesses switches, Deployment own) {
+    if (!LaunchOptions.of(own).hosts().ownFiles().holdData()) {
+      return List.of();
+    }
+    PacketLogs logs = PacketLogs.ofAllServices(switches).getFirst();
+    if (isDiskFull(logs)) {
+      return List.of("remedy: `quorate live restart` shortens the log, and has room for that");
+    }
+    return !logs.canAnswer() && isHopeless(logs)
+        ? List.of("remedy: `quorate live restart` starts the service from the best host's files")
+        : List.of();
+  }
+
+  private static boolean isDiskFull(PacketLogs logs) {
+    return logs.members().values().stream().anyMatch(InstanceStatus::lacksRoom);
+  }
+
+  private static boolean isHopeless(PacketLogs logs) {
+    return logs.failedStart().isPresent()
+        || logs.halt().isPresent()
+        || logs.hostsOfSoundMembers().noneMatch(ServiceRescue::mayComeBack);
+  }
+
+  private static boolean mayComeBack(HostStatus host) {
+    return switch (host.state()) {
+      case IN_STEP, CATCHING_UP, SILENT, DOWN, OUT_OF_STEP -> true;
+      case KEPT_OUT, GIVEN_UP, NOT_SERVED -> false;
+    };
+  }
+
+  /**
+   * False as soon as a host is in step. A replay also brings back what a server had only in memory,
+   * so this waits while a replay advances.
+   */
+  public boolean isNeeded() {
+    long startNs = service.options().hosts().start().timeout().toNanos();
+    long patienceNs = ServiceRestart.PATIENCE.toNanos();
+    long advancedNs = System.nanoTime();
+    Map<String, Long> furthest = new HashMap<>();
+    for (boolean hasTold = false; ; Wait.sleep(POLL_MS)) {
+      PacketLogs logs = service.logs();
+      long waitedNs = System.nanoTime() - advancedNs;
+      if (logs.failedStart().isPresent()) {
+        return true;
+      }
+      if (!logs.hasLeader() || isDiskFull(logs)) {
+        if (waitedNs > patienceNs) {
+          return isBeyondHelp(logs);
+        }
+      } else if (logs.isRestarting() || isInStep()) {
+        return false;
+      } else if (logs.halt().isPresent()
+          ? logs.hosts().anyMatch(HostStatus::halted) || waitedNs > patienceNs
+          : isHopeless(logs) || waitedNs > Math.max(patienceNs, startNs)) {
+        return true;
+      } else if (!hasTold) {
+        hasTold = true;
+        logger.accept("no host is in step; waiting while a replay advances");
+      }
+      for (HostStatus each : logs.hosts().toList()) {
+        if (each.packets() > furthest.getOrDefault(each.name(), 0L)) {
+          furthest.put(each.name(), each.packets());
+          advancedNs = System.nanoTime();
+        }
+      }
+    }
+  }
+
+  private boolean isInStep() {
+    return restart.memberWithHost(HostStatus.State.IN_STEP).isPresent();
+  }
+
+  /** The full disk of a minority does not keep the others from a restart. */
+  private boolean isBeyondHelp(PacketLogs logs) {
+    long withRoom = logs.members().values().stream().filter(each -> !each.lacksRoom()).count();
+    if (isDiskFull(logs) && 2 * withRoom <= service.live().fabric().group().members().size()) {
+      throw new TopologyException(
+          "the disk is still full, but no data is lost; make room, and run the same command again");
+    }
+    if (!logs.hasLeader()) {
+      throw new TopologyException(
+          "a restart needs a majority of the members; if their logs are lost, see docs/run/operate.md#when-no-host-comes-back");
+    }
+    return !isInStep();
+  }
+
+  /**
+   * Stops all servers, chooses the files, and waits until the new servers take requests.
+   *
+   * @param confirm is called if something may be lost, and throws to give up
+   * @return the host whose files the servers have started from
+   */
+  public String run(Runnable confirm) {
+    restart.requireKnownToAll();
+    mustRelease = true;
+    try {
+      Rescue rescue = saveBestServer(survey());
+      Rescue.Folder chosen =
+          rescue
+              .choice()
+              .orElseThrow(() -> new TopologyException("no host that answers has files"));
+      Optional<String> failed = service.logs().restarting();
+      if (failed.isPresent() && !chosen.mark().isSaved()) {
+        throw new TopologyException(
+            "only the files of the stop have all data; remove the cause, and stop and start the fabric, or use `quorate live restart --cancel`");
+      }
+      rescue.risks().forEach(each -> logger.accept("warning: " + each));
+      if (!rescue.risks().isEmpty()) {
+        confirm.run();
+      }
+      if (failed.isPresent() && !restart.cancelAt(failed.get())) {
+        throw new TopologyException("a server has started meanwhile; see `quorate live status`");
+      }
+      var _ = ask(chosen.host(), ForRestart.Step.CHOOSE);
+      order(service.live().fabric().host(chosen.host()).attachedTo());
+      return chosen.host();
+    } finally {
+      giveUp();
+    }
+  }
+
+  /** The former servers must stay stopped for as long as the restart can succeed. */
+  private void order(String source) {
+    long base = restart.statusOf(source).base();
+    mustRelease = false;
+    try {
+      restart.order(source, RestartOrder.FROM_CHOSEN_FILES);
+    } catch (TopologyException e) {
+      RestartStatus after = restart.statusOf(source);
+      mustRelease = after.stage() == RestartStatus.Stage.NONE && after.base() == base;
+      throw e;
+    }
+  }
+
+  /** Lets the servers go on, unless the restart is ordered. Any thread may call. */
+  public void giveUp() {
+    if (mustRelease) {
+      mustRelease = false;
+      service.tellAll(ForRestart.Step.RELEASE);
+    }
+  }
+
+  private HeldServers.Answer ask(String host, ForRestart.Step step) {
+    long base =
+        service.logs().members().keySet().stream()
+            .mapToLong(each -> restart.statusOf(each).base())
+            .max()
+            .orElse(0);
+    return service.ask(new ForRestart(host, step, base));
+  }
+
+  private Rescue survey() {
+    List<HostStatus> statuses = service.logs().hosts().toList();
+    List<Rescue.Folder> folders = new ArrayList<>();
+    List<String> silent = new ArrayList<>();
+    for (String host : service.hosts()) {
+      Rescue.Folder best = null;
+      try {
+        best = ask(host, ForRestart.Step.HOLD).best();
+      } catch (TopologyException e) {
+        logger.accept(
+            "warning: the files of %s are out of reach: %s".formatted(host, e.getMessage()));
+      }
+      if (best == null) {
+        silent.add(host);
+      } else if (best.hasServer() && isKeptOut(host, statuses)) {
+        folders.add(new Rescue.Folder(host, best.mark().doubted(), true));
+      } else {
+        folders.add(best);
+      }
+    }
+    long ordered =
+        service.logs().hosts().mapToLong(each -> each.packets() + each.behind()).max().orElse(0);
+    return new Rescue(folders, silent, ordered);
+  }
+
+  private static boolean isKeptOut(String host, List<HostStatus> statuses) {
+    return statuses.stream()
+        .anyMatch(each -> each.name().equals(host) && each.state() == HostStatus.State.KEPT_OUT);
+  }
+
+  /**
+   * Has a server save its data, if that server has had as much as the best folder. It may wait
+   * before a fatal request, or be kept out.
+   */
+  private Rescue saveBestServer(Rescue rescue) {
+    Rescue.Folder best = rescue.choice().filter(each -> !each.mark().isSaved()).orElse(null);
+    if (best == null) {
+      return rescue;
+    }
+    Optional<String> host =
+        best.hasServer()
+            ? Optional.of(best.host())
+            : service
+                .logs()
+                .hosts()
+                .filter(each -> each.halted() && each.packets() >= best.mark().step())
+                .map(HostStatus::name)
+                .findFirst();
+    if (host.isEmpty()) {
+      return rescue;
+    }
+    try {
+      var _ = ask(host.get(), ForRestart.Step.FINISH);
+    } catch (TopologyException e) {
+      logger.accept("warning: %s cannot save its data: %s".formatted(host.get(), e.getMessage()));
+    }
+    return survey();
+  }
+}
