@@ -30,7 +30,7 @@ class Disk:
 
     def __init__(self, path: Path, megabytes: int) -> None:
         self.path = path
-        self.pool = Path("pool").absolute()
+        self.pool = Path(f"pool-of-{path.name}").absolute()
         self.volume = self.pool / "volume"
         path.mkdir()
         self.pool.mkdir()
@@ -40,11 +40,15 @@ class Disk:
         run("mount", "-o", "loop", self.volume, path)
         run("fstrim", path)
 
-    def cut_power(self) -> None:
-        """Ends all processes of the fabric, and loses what they have not synced."""
+    def shut_down(self) -> None:
+        """From now on nothing reaches the device."""
         folder = os.open(self.path, os.O_RDONLY)
         fcntl.ioctl(folder, EXT4_IOC_SHUTDOWN, struct.pack("I", WITHOUT_FLUSH))
         os.close(folder)
+
+    def cut_power(self) -> None:
+        """Ends all processes of the fabric, and loses what they have not synced."""
+        self.shut_down()
         for each in Path("/proc").glob("[0-9]*"):
             with contextlib.suppress(OSError):
                 is_of_fabric = b"QUORATE_LIVE=" in (each / "environ").read_bytes()

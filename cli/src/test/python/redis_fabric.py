@@ -31,11 +31,13 @@ def live(*words: object) -> str:
     return run(os.environ.get("QUORATE", ROOT / "quorate"), "live", *words)
 
 
-def until(condition: Callable[[], object]) -> None:
+def until(
+    condition: Callable[[], object], describe: Callable[[], str] = lambda: live("status"), pause: float = 0.1
+) -> None:
     deadline = time.monotonic() + PATIENCE_SECONDS
     while not condition():
-        assert time.monotonic() < deadline, "waited in vain\n" + live("status")
-        time.sleep(0.1)
+        assert time.monotonic() < deadline, "waited in vain\n" + describe()
+        time.sleep(pause)
 
 
 def empty_run_folder() -> None:
