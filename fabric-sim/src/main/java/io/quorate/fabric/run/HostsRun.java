@@ -315,7 +315,7 @@ final class HostsRun {
         (mayBeGivenUp() || served().anyMatch(this::isKeptOutInDoubt))
             && (awaited().count() < Math.max(1, serviceFabric.service().agree())
                 || (2 * awaited().count() <= served().count()
-                    && awaited().allMatch(this::awaitsTrust)));
+                    && awaited().allMatch(each -> awaitsTrust(each.host().name()))));
     // A fabric on disks must never lose its data.
     boolean areAllGone =
         served().allMatch(each -> isGivenUp(each) && !habits.contains(ServerHabit.ON_DISK));
@@ -323,10 +323,10 @@ final class HostsRun {
   }
 
   /** True if the host cannot show what clients have got, and its status names the remedy. */
-  private boolean awaitsTrust(ServedPort server) {
-    LogStatus log = memberOf(server).logStatus();
+  boolean awaitsTrust(String host) {
+    LogStatus log = memberOf(serverOf(host)).logStatus();
     ViewStatus view = log == null ? null : log.view();
-    String remedy = "`quorate live trust " + server.host().name() + "`";
+    String remedy = "`quorate live trust " + host + "`";
     return view != null && view.warnings().stream().anyMatch(each -> each.contains(remedy));
   }
 

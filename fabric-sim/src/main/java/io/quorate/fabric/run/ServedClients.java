@@ -112,7 +112,11 @@ final class ServedClients {
     HealthyQuorum quorum = new HealthyQuorum(fabric, now.conditions());
     List<Host> servers =
         now.hosts().stream().filter(host -> quorum.canAnswer(host, client)).toList();
-    if (!quorum.serves(client) || servers.size() < hostsNeeded()) {
+    boolean mustWait =
+        2 * servers.size() <= RefusedWrites.voters(fabric).size()
+            && !servers.isEmpty()
+            && servers.stream().allMatch(host -> service.hosts.awaitsTrust(host.name()));
+    if (!quorum.serves(client) || servers.size() < hostsNeeded() || mustWait) {
       return;
     }
     long nowNs = context.simulator.nowNs();
