@@ -112,9 +112,13 @@ public final class Demands {
     return againNs;
   }
 
-  /** The reply that a replay must give, with what all hosts have recorded about its timing. */
+  /**
+   * The reply that a replay must give, with what all hosts have recorded about its timing. While it
+   * is unknown, the host's own record is demanded, because the audit will judge the server by that.
+   */
   public ReplyDigest of(Request request) {
-    ReplyDigest reply = tally(request).demanded();
+    Tally tally = tally(request);
+    ReplyDigest reply = tally.isUnknown() ? digests.of(request.number(), host) : tally.demanded();
     return site.isStepped || !reply.hasReply()
         ? reply
         : reply.timedAs(reply.merged(digests.merged(request.number())));
@@ -122,7 +126,8 @@ public final class Demands {
 
   /** True if no client may have got the demanded reply after all, as an absent host could show. */
   public boolean isOpen(Request request) {
-    return tally(request).isOpen();
+    Tally tally = tally(request);
+    return tally.isOpen() || tally.isUnknown();
   }
 
   private Tally tally(Request request) {

@@ -145,6 +145,11 @@ public final class Tally {
     return possible.stream().reduce(chosen, Tally::better);
   }
 
+  /** True if clients may have got a reply, although no known record shows one. */
+  public boolean isUnknown() {
+    return mayBeUnrecorded && possible.isEmpty();
+  }
+
   /** True if clients may have got either of two replies. */
   public boolean isDisputed() {
     ReplyDigest longest = longest();
