@@ -13,6 +13,7 @@ import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.views.ViewStatus;
 import io.quorate.fabric.invariant.RightAnswers;
@@ -289,14 +290,17 @@ final class HostsRun {
   }
 
   /**
-   * Returns the extra time that the run allows for repeating a log replay to a restarted host,
-   * after the host's replies could not be verified. Returns 0 if no repetition is expected.
+   * Returns the extra time that the run allows for a host to come back. A host whose replies could
+   * not be verified repeats its replay. After a change of the view, a host waits for a lost reply
+   * until that can no longer be late.
    */
   long doubtNs() {
+    long patienceNs = ServiceHosts.patienceNs(serviceFabric.group());
     long failures = count(HostEvent.Kind.UNPROVEN) + count(HostEvent.Kind.IN_DOUBT);
-    return (mayLeaveDoubt() || ofHosts.replays.hasSpoiled()) && failures > 0
-        ? DOUBT_PATIENCES * ServiceHosts.patienceNs(serviceFabric.group())
-        : 0;
+    if ((mayLeaveDoubt() || ofHosts.replays.hasSpoiled()) && failures > 0) {
+      return DOUBT_PATIENCES * patienceNs;
+    }
+    return count(HostEvent.Kind.VIEW) > 0 ? Site.LATE_PATIENCES * patienceNs : 0;
   }
 
   private boolean isKeptOutInDoubt(ServedPort server) {

@@ -112,11 +112,7 @@ final class ServedClients {
     HealthyQuorum quorum = new HealthyQuorum(fabric, now.conditions());
     List<Host> servers =
         now.hosts().stream().filter(host -> quorum.canAnswer(host, client)).toList();
-    boolean mustWait =
-        2 * servers.size() <= RefusedWrites.voters(fabric).size()
-            && !servers.isEmpty()
-            && servers.stream().allMatch(host -> service.hosts.awaitsTrust(host.name()));
-    if (!quorum.serves(client) || servers.size() < hostsNeeded() || mustWait) {
+    if (!quorum.serves(client) || !suffice(servers)) {
       return;
     }
     long nowNs = context.simulator.nowNs();
@@ -128,9 +124,9 @@ final class ServedClients {
     for (Map.Entry<String, Term> each : terms.entrySet()) {
       String leader = each.getKey();
       Term term = each.getValue();
-      long hearing =
-          servers.stream().filter(host -> quorum.talk(leader, host.attachedTo())).count();
-      if (!quorum.isInReach(client, leader) || hearing < hostsNeeded()) {
+      List<Host> hearing =
+          servers.stream().filter(host -> quorum.talk(leader, host.attachedTo())).toList();
+      if (!quorum.isInReach(client, leader) || !suffice(hearing)) {
         sinceNs = Math.max(sinceNs, term.toNs());
       } else if (term.toNs() == nowNs && quorum.isInQuorum(leader)) {
         ledSinceNs = Math.min(ledSinceNs, term.fromNs());
@@ -192,6 +188,14 @@ final class ServedClients {
                     log != null
                         && log.restart() != null
                         && log.restart().stage() != RestartStatus.Stage.NONE);
+  }
+
+  /** A minority of the hosts cannot answer if each says that it cannot vote alone. */
+  private boolean suffice(List<Host> hosts) {
+    return hosts.size() >= hostsNeeded()
+        && (hosts.isEmpty()
+            || 2 * hosts.size() > RefusedWrites.voters(fabric).size()
+            || !hosts.stream().allMatch(each -> service.hosts.awaitsTrust(each.name())));
   }
 
   /** Once a server has differed, one host may be unable to show that it agrees with the clients. */

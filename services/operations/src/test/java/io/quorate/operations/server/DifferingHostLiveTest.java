@@ -75,7 +75,10 @@ final class DifferingHostLiveTest {
   @TempDir(factory = OutsideTmp.class)
   private Path folder;
 
+  @SuppressWarnings("NullAway.Init") // Set by start.
   private TestFabric fabric;
+
+  @SuppressWarnings("NullAway.Init") // Set by start.
   private DatagramSocket client;
 
   /** By the request's id. */

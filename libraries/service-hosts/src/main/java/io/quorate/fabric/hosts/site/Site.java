@@ -33,7 +33,7 @@ public final class Site {
   /** The minimum reply timeout. Two regular inspections of a host fit into this time. */
   private static final long PATIENCE_MIN_NS = 100 * MS;
 
-  private static final int LATE_PATIENCES = 30;
+  public static final int LATE_PATIENCES = 30;
   private static final int JOINED_BYTES_MAX = 1 << 13;
 
   public final Fabric fabric;

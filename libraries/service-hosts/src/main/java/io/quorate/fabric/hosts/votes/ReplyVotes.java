@@ -262,7 +262,7 @@ public final class ReplyVotes {
     if (round.options.size() < 2) {
       return false;
     }
-    long awaited = poll.viewSize - round.voted.cardinality();
+    long awaited = (long) poll.viewSize - round.voted.cardinality();
     if (poll.isExempt) {
       long active =
           IntStream.range(0, latest.length)
