@@ -6,6 +6,7 @@ import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.supervision.HostStatus.State;
 import io.quorate.fabric.hosts.views.ViewStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -163,6 +164,26 @@ class VotingAloneTest {
     rack.run(500);
 
     assertThat(addedTo()).isEqualTo("5");
+  }
+
+  @Test
+  void aReplayIsCheckedWhileTheSwitchOfTheHostThatVotedAloneIsSilent() {
+    List<String> reply = new ArrayList<>(List.of("stored"));
+    rack = new Rack("majority", _ -> _ -> List.copyOf(reply));
+    rack.started().run(1_000);
+    rack.isCut = (from, to) -> from.equals("S1") && to.equals("S2");
+    rack.stall("h2", "h3");
+    assertThat(rack.ask("put")).containsExactly("stored");
+    resume("h2");
+    rack.run(200);
+
+    reply.clear();
+    rack.server("h2").restart();
+    rack.run(1_000);
+    rack.isCut = (_, _) -> false;
+    rack.run(60_000);
+
+    assertThat(rack.status("h2").state()).isEqualTo(State.KEPT_OUT);
   }
 
   @Test
