@@ -72,6 +72,8 @@ final class HostsRun {
   private final List<ServedPort> servers = new ArrayList<>();
   private final List<HostEvent> events = new ArrayList<>();
 
+  private boolean hasTrusted;
+
   /** {@code isLearner} tells by a switch's name whether the newest configuration has it learn. */
   HostsRun(
       RunContext context,
@@ -332,6 +334,24 @@ final class HostsRun {
     ViewStatus view = log == null ? null : log.view();
     String remedy = "`quorate live trust " + host + "`";
     return view != null && view.warnings().stream().anyMatch(each -> each.contains(remedy));
+  }
+
+  /**
+   * Follows the status's advice once in a run, as an operator would while the service waits. False
+   * if no status asks for trust, or a server may really differ.
+   */
+  boolean trustAHost() {
+    if (hasTrusted || breaksConditions()) {
+      return false;
+    }
+    for (ServedPort each : served().toList()) {
+      if (status(each).state() == HostStatus.State.IN_STEP && awaitsTrust(each.host().name())) {
+        memberOf(each).trust(each.host().name());
+        hasTrusted = true;
+        break;
+      }
+    }
+    return hasTrusted;
   }
 
   /** True if every awaited host has handled all requests, and counts. */

@@ -106,8 +106,11 @@ final class PaxosRun implements Simulation {
         sinceNs = context.progressNs();
         limitFrames();
       }
-      if (context.simulator.nowNs() >= context.setbacks.after(sinceNs) + patienceNs
-          || isStorming()) {
+      boolean isOverdue = context.simulator.nowNs() >= context.setbacks.after(sinceNs) + patienceNs;
+      if (isOverdue && context.serviceRuns.stream().anyMatch(each -> each.hosts.trustAHost())) {
+        sinceNs = context.simulator.nowNs();
+        limitFrames();
+      } else if (isOverdue || isStorming()) {
         context.realServers().forEach(RealCopies::requireService);
         context.violated(unanswered());
       } else {
