@@ -32,6 +32,7 @@ final class Catalogue {
               MemoryBugs.ALL,
               SwitchBugs.ALL,
               HostBugs.ALL,
+              ViewBugs.ALL,
               ReadBugs.ALL,
               SessionBugs.ALL,
               LeadBugs.ALL,

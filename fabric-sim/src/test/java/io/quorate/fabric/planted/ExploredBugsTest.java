@@ -3,6 +3,7 @@ package io.quorate.fabric.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.explore.ViewTrial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -48,6 +50,14 @@ final class ExploredBugsTest {
   @MethodSource("rows")
   void isFound(String bug, String options, String invariant) {
     assertThat(withBug(bug).apply(options, MINUTES_MAX)).startsWith(invariant);
+  }
+
+  @ParameterizedTest
+  @FieldSource("io.quorate.fabric.planted.ViewBugs#ALL")
+  void aBugOfViewsGivesClientsTwoHistories(PlantedBug bug) {
+    List<String> run = Mutant.of(bug).make(ViewTrial.class).apply("write seal alone all read", 0L);
+
+    assertThat(run).last().asString().startsWith("clients get");
   }
 
   @Test

@@ -159,6 +159,9 @@ final class PlantedBugsTest {
     if (bug.name().equals("all-unanswered-sent-again")) {
       return Hunt.QUIET;
     }
+    if (ViewBugs.ALL.contains(bug)) {
+      return Hunt.REFUSING;
+    }
     return StreamBugs.ALL.contains(bug)
         ? Hunt.REDIS
         : LastingBugs.ALL.contains(bug) ? Hunt.LASTING : "";
