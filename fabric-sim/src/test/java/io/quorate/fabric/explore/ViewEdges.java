@@ -81,7 +81,7 @@ final class ViewEdges {
     boolean isUnsure = ballot.datagrams().size() > 1;
     List<Note.Voter> voters = List.of(new Note.Voter(ballot.host(), 0));
     return new Note.Vote(
-        0, datagram, isUnsure, ballot.isAlone(), false, 0, payload.length, 0, voters, payload);
+        0, datagram, isUnsure, ballot.viewSize(), false, 0, payload.length, 0, voters, payload);
   }
 
   /** True if one server could have sent both: they agree on each write that both show. */

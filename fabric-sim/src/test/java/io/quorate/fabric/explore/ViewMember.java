@@ -65,7 +65,7 @@ final class ViewMember {
   }
 
   /** A host's votes on the entry with this index. */
-  record Ballot(int host, int entry, boolean isAlone, List<String> datagrams) {}
+  record Ballot(int host, int entry, int viewSize, List<String> datagrams) {}
 
   private final class Local {
     final int host;
@@ -360,7 +360,7 @@ final class ViewMember {
     for (Note.Vote vote : node.votes) {
       int host = vote.voters().getFirst().host();
       int entry = log.index(vote.request());
-      ballots.add(new Ballot(host, entry, vote.isAlone(), local(host).replies.get(entry)));
+      ballots.add(new Ballot(host, entry, vote.viewSize(), local(host).replies.get(entry)));
     }
     return ballots.stream().distinct().toList();
   }

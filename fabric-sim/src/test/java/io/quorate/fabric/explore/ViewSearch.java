@@ -257,7 +257,7 @@ final class ViewSearch {
   private void noteSituations(ViewLog log, int entry, List<Ballot> ballots, String datagram) {
     long offset = log.offset(entry);
     View view = log.packets.views.at(offset);
-    if (view.isAlone() && ballots.stream().anyMatch(Ballot::isAlone)) {
+    if (view.isAlone() && ballots.stream().anyMatch(each -> each.viewSize() == 1)) {
       reached.add(offset < view.since() ? Situation.TAKEN_OVER : Situation.PASSED_ALONE);
     }
     if (view.isAll() && log.packets.views.endOfAlone(offset) > 0) {

@@ -14,8 +14,8 @@ final class ViewBugs {
                   "After a reply timeout, the client gets the reply of a host that has answered.")
               .in(
                   "fabric/hosts/votes/ReplyVotes",
-                  "each.isAlone || each.hosts.cardinality() >= site.quorum",
-                  "each.isAlone || each.hosts.cardinality() >= site.quorum || isOverdue(poll)"),
+                  "each.hosts.cardinality() >= site.quorumOf(poll.viewSize)",
+                  "each.hosts.cardinality() >= site.quorumOf(poll.viewSize) || isOverdue(poll)"),
           named("host-outside-the-view-votes", "Every host votes in the view of one host.")
               .in(
                   "fabric/hosts/log/Views",
