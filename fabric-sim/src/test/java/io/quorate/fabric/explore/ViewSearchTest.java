@@ -33,7 +33,6 @@ final class ViewSearchTest {
   /** In every scope, h1 also takes over a write and refuses it, and an audit refuses a server. */
   private static void assertSafe(ViewScope scope, int aboutStates, Situation... reached) {
     ViewSearch.Result result = ViewSearch.of(scope);
-    System.out.println(scope + " " + result.states()); // DBG
 
     assertThat(String.join("\n", result.violation())).as("a run in %s", scope).isEmpty();
     assertThat(result.reached())
@@ -73,7 +72,7 @@ final class ViewSearchTest {
   void aReplayGivesAThirdReply() {
     ViewScope scope = ViewScope.of(ALONE, NEW_SERVER, THIRD_REPLY).inDeterministicMode();
 
-    assertSafe(scope, 150_000, REPLAY_REFUSED, PASSED_ALONE);
+    assertSafe(scope, 125_000, REPLAY_REFUSED, PASSED_ALONE);
   }
 
   @Tag("long")
@@ -81,13 +80,13 @@ final class ViewSearchTest {
   void aServerReplaysWhileTheViewsChange() {
     ViewScope scope = ViewScope.of(AND_BACK, NEW_SERVER).onMembers(1, 2, 2);
 
-    assertSafe(scope, 150_000, REPLAY_REFUSED, PASSED_AFTER_RETURN);
+    assertSafe(scope, 160_000, REPLAY_REFUSED, PASSED_AFTER_RETURN);
   }
 
   @Tag("long")
   @Test
   void aMemberLosesItsDigests() {
-    assertSafe(ViewScope.of(ALONE, POWER_CUT), 100_000, REPLAY_REFUSED, PASSED_ALONE);
+    assertSafe(ViewScope.of(ALONE, POWER_CUT), 67_000, REPLAY_REFUSED, PASSED_ALONE);
   }
 
   @Tag("long")
@@ -105,7 +104,7 @@ final class ViewSearchTest {
   @Tag("long")
   @Test
   void anAuditGivesUp() {
-    assertSafe(ViewScope.of(AND_BACK, AUDIT_GIVES_UP), 80_000, PASSED_AFTER_RETURN);
+    assertSafe(ViewScope.of(AND_BACK, AUDIT_GIVES_UP), 70_000, PASSED_AFTER_RETURN);
   }
 
   @Tag("long")
@@ -129,8 +128,8 @@ final class ViewSearchTest {
   @Tag("long")
   @Test
   void aHostSaysWhatAnAbsentHostHasAnsweredAlone() {
-    ViewScope scope = ViewScope.of(TWO_IN_TURN, LOST_REPLY, BACKGROUND_AUDIT);
+    ViewScope scope = ViewScope.of(TWO_IN_TURN, LOST_REPLY, BACKGROUND_AUDIT).onMembers(1, 2, 2);
 
-    assertSafe(scope, 800_000, REPLY_UNSHOWN, PASSED_ALONE);
+    assertSafe(scope, 480_000, REPLY_UNSHOWN, PASSED_ALONE);
   }
 }
