@@ -109,9 +109,11 @@ public final class RefusalFaults {
       case WITNESSES_END -> writeNs + momentNs();
       case LOST_VOTE -> loseVote(justBeforeNs, writeNs, writer);
       case WITNESSES_LATE -> {
-        long overNs = writeNs + timeouts(1, 4);
+        // A host that replays the write needs longer to vote alone, and does not take it over.
+        boolean replays = random.nextBoolean();
+        long overNs = writeNs + (replays ? timeouts(4, 6) : timeouts(1, 4));
         stall(witnesses, justBeforeNs, overNs);
-        if (random.nextInt(3) == 0) {
+        if (replays) {
           add(justBeforeNs, writeNs + momentNs(), new Fault.HostCrash(refuser.name()));
         }
         yield overNs + timeouts(0, 1);
