@@ -1,4 +1,4 @@
-"""One `live restart` starts a service from its files, whatever has failed. FloorIT runs each test on a machine of its own."""
+"""One `live restart` starts a service from its files. FloorIT runs each test on a machine of its own."""
 
 import contextlib
 import os
@@ -134,7 +134,8 @@ class PowerCut(unittest.TestCase):
         ZONE.symlink_to("AAA0")  # No copy is kept of the text of a link.
 
     def serve(self, kind: type[Server], where: type[OneMachine] | type[ThreeMachines]) -> Server:
-        server = kind(where(f"export TZ=$(readlink {ZONE}); [ $TZ = AAA0 ] || /bin/true; exec {RECIPES}/{kind.command}"))
+        command = f"export TZ=$(readlink {ZONE}); [ $TZ = AAA0 ] || /bin/true; exec {RECIPES}/{kind.command}"
+        server = kind(where(command))
         server.site.await_hosts()
         server.await_ready()
         server.ask("\n".join([kind.probe, *map(server.create, range(WRITERS))]))
@@ -259,7 +260,8 @@ class Floor(unittest.TestCase):
         exchange(site, "incrby stock 75")
         disk = os.statvfs(DATA)
         run("fallocate", "-l", disk.f_bavail * disk.f_frsize - (250 << 20), DATA / "filler")
-        writer = subprocess.Popen(f"redis-cli -p {site.port} -r -1 set page {'x' * 30_000}".split(), stdout=subprocess.DEVNULL)
+        words = [*Redis(site).client(), "-r", "-1", "set", "page", "x" * 30_000]
+        writer = subprocess.Popen(words, stdout=subprocess.DEVNULL)
         site.await_status("live restart` shortens the log")
         writer.kill()
 
