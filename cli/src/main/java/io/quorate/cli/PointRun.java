@@ -38,7 +38,7 @@ record PointRun(Console console, PlannedRun planned) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err =
         new ByteArrayOutputStream() {
-          /** After Ctrl-C no sample is made, so the run itself must say how its cleanup went. */
+          // After Ctrl-C no sample is made, so the run itself must say how its cleanup went.
           @Override
           public synchronized void write(byte[] bytes, int from, int length) {
             super.write(bytes, from, length);

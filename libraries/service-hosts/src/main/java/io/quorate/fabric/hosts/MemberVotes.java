@@ -171,11 +171,10 @@ final class MemberVotes {
   private boolean outvoted(Note.Outvoted verdict) {
     HostSupervisor host = local(verdict.voter().host());
     LogEntry entry = packets.log.peek(verdict.request());
-    boolean isKnown = entry != null && (entry.isStep() || entry.kind() == LogEntry.Kind.RETRY);
     if (host != null) {
       host.outvoted(
           verdict,
-          isKnown
+          entry != null && (entry.isStep() || entry.kind() == LogEntry.Kind.RETRY)
               ? Request.of(verdict.request(), entry).describe()
               : "a request that has left the log");
     }

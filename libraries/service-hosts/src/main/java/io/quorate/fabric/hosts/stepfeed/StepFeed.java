@@ -236,8 +236,9 @@ public final class StepFeed extends Feed {
       }
       assert entry.number() == read() + open.size() + 1 : "steps are sent without a gap";
       Request replayed = counts(next) ? null : Request.of(next, given);
-      boolean isChecked = replayed != null && demands.checks(replayed);
-      open.add(new Sent(next, given, isChecked ? demands.of(replayed) : ReplyDigest.NONE));
+      ReplyDigest demanded =
+          replayed != null && demands.checks(replayed) ? demands.of(replayed) : ReplyDigest.NONE;
+      open.add(new Sent(next, given, demanded));
       openBytes += given.length();
       steps.add(given.step(host.ipv4()), Objects.requireNonNull(given.clock()).revision());
     }
