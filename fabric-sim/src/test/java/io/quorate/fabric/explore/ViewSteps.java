@@ -79,19 +79,25 @@ final class ViewSteps {
 
   List<Ballot> ballots(int state) {
     Known of = known.get(state);
-    return of.ballots = of.ballots == null ? start(state).vote() : of.ballots;
+    if (of.ballots == null) {
+      of.ballots = start(state).vote();
+    }
+    return of.ballots;
   }
 
   String answer(int state, int host) {
-    String answer = known.get(state).answers[host];
-    return known.get(state).answers[host] = answer == null ? start(state).answer(host) : answer;
+    String stored = known.get(state).answers[host];
+    String answer = stored == null ? start(state).answer(host) : stored;
+    known.get(state).answers[host] = answer;
+    return answer;
   }
 
   /** True if the host's replay or audit has a question for the members. */
   boolean asks(int state, int host) {
-    Boolean asks = known.get(state).asks[host];
-    return known.get(state).asks[host] =
-        asks == null ? replays(state, host) || start(state).hasAudit(host) : asks;
+    Boolean stored = known.get(state).asks[host];
+    boolean asks = stored == null ? replays(state, host) || start(state).hasAudit(host) : stored;
+    known.get(state).asks[host] = asks;
+    return asks;
   }
 
   private boolean replays(int state, int host) {
