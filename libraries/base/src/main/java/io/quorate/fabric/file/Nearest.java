@@ -29,7 +29,8 @@ public final class Nearest {
 
   /**
    * Returns the unique closest word within an edit distance of a third of the word's length (at
-   * least 1). A tie gives no result: {@code S9} is as close to S1 as to S2.
+   * least 1). A letter that was left out is likelier than a wrong one. Any other tie gives no
+   * result: {@code S9} is as close to S1 as to S2.
    */
   public static Optional<String> of(String word, Collection<String> known) {
     if (word.length() > WORD_CHARS_MAX) {
@@ -37,13 +38,18 @@ public final class Nearest {
     }
     String lower = word.toLowerCase(Locale.ROOT);
     @Nullable String best = null;
-    int bestEdits = Math.max(1, word.length() / 3) + 1;
+    int editsMax = Math.max(1, word.length() / 3);
+    int bestCost = Integer.MAX_VALUE;
     for (String candidate : known) {
       int edits = edits(lower, candidate.toLowerCase(Locale.ROOT));
-      if (edits < bestEdits) {
+      if (edits > editsMax) {
+        continue;
+      }
+      int cost = 2 * edits - (edits == candidate.length() - word.length() ? 1 : 0);
+      if (cost < bestCost) {
         best = candidate;
-        bestEdits = edits;
-      } else if (edits == bestEdits) {
+        bestCost = cost;
+      } else if (cost == bestCost) {
         best = null;
       }
     }
