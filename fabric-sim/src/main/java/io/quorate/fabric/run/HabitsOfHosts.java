@@ -178,6 +178,9 @@ final class HabitsOfHosts implements Observer {
 
     private boolean isFirst = true;
 
+    /** How many requests the server is fed again. The later ones are new to this host. */
+    private int replayed;
+
     /** The hashes of the requests whose replies were put off once. */
     private final Set<Integer> putOff = new TreeSet<>();
 
@@ -216,6 +219,7 @@ final class HabitsOfHosts implements Observer {
     @Override
     public void restarted() {
       isFirst = false;
+      replayed = ordered.getAsInt();
       hasDeviated |= keepsState();
       showsFiles |= Spared.STATE_THAT_NOTHING_SHOWS.when(keepsState() && latest < TELLING_REQUESTS);
       putOff.clear();
@@ -254,7 +258,10 @@ final class HabitsOfHosts implements Observer {
       if (isFirst) {
         arrived.set(at);
         waited.set(at, isBusy || waited.get(at));
-      } else if (habits.contains(ServerHabit.BATCHES) && arrived.get(at) && !waited.get(at)) {
+      } else if (habits.contains(ServerHabit.BATCHES)
+          && at < replayed
+          && arrived.get(at)
+          && !waited.get(at)) {
         apart++;
         overlaps += isBusy ? 1 : 0;
         if (overlaps > OVERLAPS_MAX && 10 * overlaps > 9 * apart) {
