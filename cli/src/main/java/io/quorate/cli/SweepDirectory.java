@@ -91,8 +91,10 @@ final class SweepDirectory implements AutoCloseable {
     }
   }
 
-  /** For a sweep that has no run. */
-  void remove() {
-    UncheckedIo.run(() -> FileTrees.delete(place));
+  /** For a sweep whose first run has failed. If that run has left logs, they stay. */
+  void removeIfEmpty() {
+    if (!Files.exists(runDirectory(1))) {
+      UncheckedIo.run(() -> FileTrees.delete(place));
+    }
   }
 }

@@ -95,7 +95,7 @@ final class SweepVerb implements Callable<Integer> {
     try (directory) {
       samples = runs.execute(directory, jobs);
     } catch (SweepRuns.NoRun e) {
-      directory.remove();
+      directory.removeIfEmpty();
       throw e;
     }
     Results results = new Results(experiment.grid(), experiment.driver(), samples, fabric);
