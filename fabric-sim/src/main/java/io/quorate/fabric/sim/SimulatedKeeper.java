@@ -296,10 +296,18 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
   }
 
   @Override
-  public void caughtUp(Host host, long socket, boolean isProved) {
+  public void caughtUp(Host host, long socket, boolean isProved, Consumer<String> done) {
     ServedPort port = servers.apply(host);
-    if (port == null || port.socket() != socket || !habits.contains(ServerHabit.ON_DISK)) {
-      return;
+    if (port == null || !habits.contains(ServerHabit.ON_DISK)) {
+      done.accept("");
+    } else {
+      inTurn(host, COMMAND_NS, done, () -> preferPresentFiles(host, port, socket));
+    }
+  }
+
+  private static String preferPresentFiles(Host host, ServedPort port, long socket) {
+    if (port.socket() != socket) {
+      return STOPPED;
     }
     if (port.receivedCount() < port.lastFiles) {
       throw new BrokenRule(
@@ -310,6 +318,7 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
               .at(host.name()));
     }
     port.caughtUpSocket = socket;
+    return "";
   }
 
   @Override

@@ -69,8 +69,9 @@ public sealed interface ServerRequest {
   }
 
   /**
-   * Reports that a host's new server has caught up, so the former server's files can go. Those
-   * files stay if the operator has waived the check of the replay ({@code isProved} is false).
+   * Reports that a host's new server has caught up, so its files become the host's best ones. The
+   * former files stay if the operator has waived the check of the replay ({@code isProved} is
+   * false).
    */
   record CaughtUp(String host, long socket, boolean isProved) implements OfState {}
 

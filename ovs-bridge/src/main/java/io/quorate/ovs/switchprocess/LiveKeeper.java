@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveKeeper implements HostKeeper, AutoCloseable {
 
-  private static final long RETRY_MS = 5_000;
+  private static final long RETRY_MS = 1_000;
   private static final long KEPT_VALUE_BYTES = 4 << 20;
 
   private final Path runDirectory;
@@ -118,26 +118,21 @@ final class LiveKeeper implements HostKeeper, AutoCloseable {
     return canRestart() ? new LiveFilesKeeper(this, runDirectory, files, sockets.keySet()) : null;
   }
 
-  /**
-   * Tells the process that manages the servers that a server has finished its replay. Retries after
-   * a failure, because the next start would otherwise use an earlier server's files.
-   */
+  /** A failure is told late, because the caller repeats the call at once. */
   @Override
-  public void caughtUp(Host host, long socket, boolean isProved) {
-    if (canRestart()) {
-      send(
-          new ServerRequest.CaughtUp(host.name(), socket, isProved),
-          failure -> {
-            if (!failure.isEmpty()) {
-              beside(
-                  () -> {
-                    Wait.sleep(RETRY_MS);
-                    return failure;
-                  },
-                  _ -> caughtUp(host, socket, isProved));
-            }
-          });
+  public void caughtUp(Host host, long socket, boolean isProved, Consumer<String> done) {
+    if (!canRestart()) {
+      done.accept("");
+      return;
     }
+    beside(
+        () -> {
+          String failure =
+              new ServerRequest.CaughtUp(host.name(), socket, isProved).send(runDirectory);
+          Wait.sleep(failure.isEmpty() ? 0 : RETRY_MS);
+          return failure;
+        },
+        done);
   }
 
   /** The replay of a recording has no hosts, so its replica would keep more than this one. */

@@ -112,6 +112,10 @@ final class Rack {
   boolean canRestart = true;
   boolean canSave;
   String saveFailure = "";
+
+  /** Why a new server's files cannot become its host's best ones. */
+  String keeperFailure = "";
+
   boolean hasImages;
 
   /** How long a save pauses its server. */
@@ -591,6 +595,15 @@ final class Rack {
     @Override
     public boolean canRestart() {
       return canRestart;
+    }
+
+    @Override
+    public void caughtUp(Host host, long socket, boolean isProved, Consumer<String> done) {
+      if (keeperFailure.isEmpty()) {
+        done.accept("");
+      } else {
+        after(10 * MS, () -> act(_ -> done.accept(keeperFailure)));
+      }
     }
 
     @Override

@@ -36,6 +36,21 @@ final class StepFaultsTest {
   }
 
   @Test
+  void newServersAnswerOnlyOnceTheirFilesWouldOutlastAPowerCut() {
+    assertThat(rack.started().ask("add")).hasSize(1);
+    rack.keeperFailure = "the disk is full";
+    HOSTS.forEach(each -> rack.server(each).restart());
+    rack.run(3_000);
+
+    assertThat(rack.ask("add")).isEmpty();
+    assertThat(rack.server("h1").clockwork.count).isEqualTo(2);
+
+    rack.keeperFailure = "";
+    rack.run(3_000);
+    assertThat(rack.replies).singleElement().asString().startsWith("2 ");
+  }
+
+  @Test
   void aSwitchThatRestartsBeforeItsNextLookRemembersAFailedProof() {
     Rack slow = Rack.stepped().started();
     Server h1 = slow.server("h1");

@@ -68,6 +68,11 @@ public record ServerFolder(Path runDirectory, String host) {
     files().apply(DataPlan.caughtUp(files().read(), host, point, isProved, now));
   }
 
+  /** See {@link DataPlan#dropLast}. */
+  public void dropLast(long point) throws IOException {
+    files().apply(DataPlan.dropLast(files().read(), host, point));
+  }
+
   /** Changes the present folder's mark, if it has one. Its server must take no step meanwhile. */
   public void mark(UnaryOperator<FolderMark> change) throws IOException {
     FolderMark mark = mark();

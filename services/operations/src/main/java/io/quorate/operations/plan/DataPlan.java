@@ -221,8 +221,8 @@ public final class DataPlan {
   }
 
   /**
-   * A host's server has had every request that the host's earlier servers had. Clients may get its
-   * replies from now on, so the quick step that makes its folder the best one comes first.
+   * A host's server has had every request that the host's earlier servers had. Its folder becomes
+   * the best one, and only then may clients get its replies.
    *
    * @param point the log offset of the files that the server has started from
    * @param isProved false if the operator has waived the proof. The last files then stay
@@ -238,7 +238,13 @@ public final class DataPlan {
     }
     plan.delete(unproved(host));
     plan.delete(RESTARTING);
-    if (isProved && held.has(last(host))) {
+    return plan.steps;
+  }
+
+  /** After {@link #caughtUp}, deletes what only the host's earlier servers needed. */
+  public static List<FileStep> dropLast(Holdings held, String host, long point) {
+    DataPlan plan = new DataPlan(held);
+    if (held.has(last(host))) {
       plan.steps.add(new FileStep.Sync(present(host)));
       plan.delete(last(host));
     }

@@ -1,5 +1,6 @@
 package io.quorate.operations.server;
 
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.hosts.driver.FilesKeeper;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.operations.data.DataFiles;
@@ -133,11 +134,12 @@ public final class MachineServers implements UserServers {
       case ServerRequest.Backup backup -> host.inTurn(() -> backUp(host, backup));
       case ServerRequest.SaveFiles save when save.socket() == FilesKeeper.CHOSEN_FILES ->
           saveChosen(save);
-      case ServerRequest.SaveFiles save -> host.inTurn(() -> saveFiles(host, save));
+      case ServerRequest.SaveFiles save -> withServer(host, save.socket(), () -> saveFiles(save));
       case ServerRequest.CheckFiles(String _, long point, Path file) -> packed.check(point, file);
       case ServerRequest.CaughtUp(String _, long socket, boolean isProved) -> {
         if (users.containsKey(request.host())) {
-          host.inTurn(() -> host.kept().withServer(socket, () -> user(request).caughtUp(isProved)));
+          withServer(host, socket, () -> user(request).caughtUp(isProved));
+          Thread.ofPlatform().daemon().start(() -> dropLastFiles(host, socket, user(request)));
         }
       }
       case ServerRequest.ForRestart step -> {
@@ -150,16 +152,25 @@ public final class MachineServers implements UserServers {
     return new ControlSocket.Done();
   }
 
-  private void saveFiles(ServedHost host, ServerRequest.SaveFiles save) throws IOException {
-    KeptServer.Work saving =
+  private static void withServer(ServedHost host, long socket, KeptServer.Work work)
+      throws IOException {
+    host.inTurn(
         () -> {
-          Path folder = user(save).finish();
-          user(save).folder().mark(FolderMark::saved);
-          packed.pack(folder, save.point(), save.file());
-        };
-    if (!host.kept().withServer(save.socket(), saving)) {
-      throw new TopologyException("its server has ended or restarted");
-    }
+          if (!host.kept().withServer(socket, work)) {
+            throw new TopologyException("its server has ended or restarted");
+          }
+        });
+  }
+
+  /** This takes time in proportion to the data, so the host's votes do not wait for it. */
+  private static void dropLastFiles(ServedHost host, long socket, UserServer user) {
+    UncheckedIo.run(() -> host.inTurn(() -> host.kept().withServer(socket, user::dropLastFiles)));
+  }
+
+  private void saveFiles(ServerRequest.SaveFiles save) throws IOException {
+    Path folder = user(save).finish();
+    user(save).folder().mark(FolderMark::saved);
+    packed.pack(folder, save.point(), save.file());
   }
 
   private void saveChosen(ServerRequest.SaveFiles save) throws IOException {

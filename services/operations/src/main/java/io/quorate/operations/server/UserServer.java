@@ -110,12 +110,12 @@ final class UserServer {
     return variables;
   }
 
-  /**
-   * Drops the former server's files, because the new server has caught up. Those files stay if the
-   * operator has waived the check of the replay ({@code isProved} is false).
-   */
   void caughtUp(boolean isProved) throws IOException {
     folder.caughtUp(point, isProved);
+  }
+
+  void dropLastFiles() throws IOException {
+    folder.dropLast(point);
   }
 
   /**

@@ -180,8 +180,11 @@ final class DataPlanTest {
             .with(former + Holdings.PROVED, Content.NOTHING)
             .with(present, Content.FILE);
 
-    for (SimulatedFolder each :
-        folder.through(DataPlan.caughtUp(folder.holdings(), "h1", 5, true, 0))) {
+    List<FileStep> steps = new ArrayList<>(DataPlan.caughtUp(folder.holdings(), "h1", 5, true, 0));
+    steps.addAll(DataPlan.dropLast(folder.after(steps).holdings(), "h1", 5));
+
+    assertThat(hasAny(folder.after(steps), former)).isFalse();
+    for (SimulatedFolder each : folder.through(steps)) {
       SimulatedFolder next =
           each.after(((Start) DataPlan.beforeServers(each.holdings(), true)).steps());
       assertThat(next.get(each.equals(folder) ? former : present)).isEqualTo(Content.FILE);

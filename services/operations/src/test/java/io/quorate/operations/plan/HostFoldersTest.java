@@ -160,8 +160,11 @@ final class HostFoldersTest {
       List<SimulatedFolder> states =
           world.folder.through(DataPlan.caughtUp(held, HOST, world.base, true, 0));
       states.forEach(each -> next.add(world.with(each, Server.ENDED)));
-      assertThat(states.getLast().entries()).doesNotContainKey(LAST);
-      next.add(world.with(states.getLast(), Server.ANSWERS));
+      SimulatedFolder best = states.getLast();
+      List<SimulatedFolder> dropping =
+          best.through(DataPlan.dropLast(best.holdings(), HOST, world.base));
+      assertThat(dropping.getLast().entries()).doesNotContainKey(LAST);
+      dropping.forEach(each -> next.add(world.with(each, Server.ANSWERS)));
       world
           .folder
           .through(DataPlan.prefer(held, HOST))

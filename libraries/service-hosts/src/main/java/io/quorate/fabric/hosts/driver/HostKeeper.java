@@ -102,12 +102,15 @@ public interface HostKeeper {
 
   /**
    * Reports that a host's new server has received every request that the host's earlier servers
-   * received. Until this call, the data files of the last up-to-date server are kept as a backup.
+   * received. Until this call has succeeded, the files of the last up-to-date server count as the
+   * host's best files. So in deterministic mode the new server does not vote before that.
    *
    * @param isProved false if the operator has turned off the check of the replayed replies. The
-   *     backup may then hold data that the new server lacks
+   *     former files may then hold data that the new server lacks
    */
-  default void caughtUp(Host host, long socket, boolean isProved) {}
+  default void caughtUp(Host host, long socket, boolean isProved, Consumer<String> done) {
+    done.accept("");
+  }
 
   /** The file to which the host's server prints; empty if it is not known. */
   default String outputOf(Host host) {

@@ -58,6 +58,9 @@ public final class HostSupervisor {
 
   private long trustedSocket;
 
+  /** The server of which the keeper has been told that it has caught up. */
+  private long toldSocket;
+
   /** The step whose hang was reported last. */
   private long namedHang;
 
@@ -139,6 +142,7 @@ public final class HostSupervisor {
     boolean isSafe = feed.detectsRestarts() || looks.isFresh(site.nowNs());
     long dueNs = life.phase() == Phase.FED && isSafe ? feed(maySave, local) : Long.MAX_VALUE;
     dueNs = Math.min(dueNs, audit());
+    feed.seat.hold(site.isStepped && caughtUpSocket != registers.get(SOCKET));
     pace.follow(feed.read(), isWorking() && !feed.isIdle(), site.nowNs());
     if (!calls.isBusy() && site.nowNs() >= lookNs()) {
       Asked asked = new Asked(site.nowNs(), feed.read(), feed.datagrams());
@@ -221,11 +225,26 @@ public final class HostSupervisor {
     if (life.follow()) {
       calls.forgetFailure();
     }
-    if (!hasCaughtUp() && feed.hasCaughtUp() && hasLeftItsFiles()) {
-      caughtUpSocket = registers.get(SOCKET);
-      keeper.caughtUp(host, caughtUpSocket, caughtUpSocket != trustedSocket);
+    if (toldSocket != registers.get(SOCKET) && feed.hasCaughtUp() && hasLeftItsFiles()) {
+      tellKeeper(registers.get(SOCKET));
     }
     return dueNs;
+  }
+
+  private void tellKeeper(long socket) {
+    toldSocket = socket;
+    keeper.caughtUp(
+        host,
+        socket,
+        socket != trustedSocket,
+        calls.answerBeside(
+            failure -> {
+              if (toldSocket == socket && failure.isEmpty()) {
+                caughtUpSocket = socket;
+              } else if (toldSocket == socket) {
+                toldSocket = 0;
+              }
+            }));
   }
 
   /**

@@ -32,6 +32,8 @@ public final class Seat {
   /** How far back in the log a vote can be repeated, unless retries need more. */
   private static final long REACH_BYTES = 1 << 19;
 
+  private static final int HELD_MAX = 1 << 10;
+
   public final Audit audit;
 
   /** The index of the host among the service's hosts. */
@@ -52,6 +54,7 @@ public final class Seat {
   private long heldNs = Long.MAX_VALUE;
 
   private long heldAt;
+  private boolean holdsVotes;
 
   public Seat(
       Site site,
@@ -144,8 +147,17 @@ public final class Seat {
     }
   }
 
+  /** While this is on, the votes wait. */
+  public void hold(boolean on) {
+    holdsVotes = on;
+  }
+
   /** Sends the votes. Call after their digests have been written. */
   public void release() {
+    if (holdsVotes) {
+      withhold(unsent.subList(0, Math.max(0, unsent.size() - HELD_MAX)));
+      return;
+    }
     View view = views.latest();
     if (view.since() != entered.since() && hasEntered(view.from())) {
       entered = view;
@@ -182,7 +194,7 @@ public final class Seat {
 
   /** Repeats the votes on an entry for the edge of this socket. Call after {@link #release}. */
   public void again(long offset, long socket) {
-    if (offset >= registers.get(COUNTS_FROM) && mayVote(offset)) {
+    if (!holdsVotes && offset >= registers.get(COUNTS_FROM) && mayVote(offset)) {
       recent
           .to(offset)
           .forEach(each -> votes.send(each.to(socket), List.of(voter()), viewSize(offset)));
@@ -201,10 +213,14 @@ public final class Seat {
 
   /** Drops the replies of a server that has ended, or is wrong. */
   public void forget() {
-    unsent.forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
-    unsent.clear();
+    withhold(unsent);
     recent.clear();
     heldNs = Long.MAX_VALUE;
+  }
+
+  private void withhold(List<Reply> replies) {
+    replies.forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
+    replies.clear();
   }
 
   /** The digests of the requests up to this number may be lost. */
