@@ -48,6 +48,29 @@ class ShiftedRepliesTest {
     assertH1CatchesUp();
   }
 
+  @Test
+  void aSwitchThatHasForgottenALateReplyDoesNotBlameItsHost() {
+    Rack other = new Rack("majority", Programs::counter).started();
+    Server h1 = other.server("h1");
+    other.ask("add");
+    h1.holdsBack = true;
+    other.ask("add");
+    for (int restart = 0; restart < 2; restart++) {
+      other.node("S1").start();
+      other.run(700);
+    }
+
+    h1.loses = text -> text.startsWith("=");
+    other.ask("add");
+    h1.holdsBack = false;
+    h1.flush();
+    h1.loses = _ -> false;
+    other.run(15_000);
+
+    assertThat(other.events(Kind.IN_DOUBT)).isEmpty();
+    assertThat(h1.starts).isOne();
+  }
+
   private void eachClientAdds() {
     for (int client = 0; client < CLIENTS; client++) {
       rack.send(4_000 + client, "add");

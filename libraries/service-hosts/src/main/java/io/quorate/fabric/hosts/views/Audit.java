@@ -260,9 +260,9 @@ public final class Audit {
         !site.isStepped
             && outcome == Outcome.DIFFERS
             && digests.merged(number).datagrams() > own.datagrams();
-    if (outcome == Outcome.DIFFERS
-        && !mayBePart
-        && (isSure || !shifts.mayExplain(request.socket()))) {
+    // A restart of the switch forgets which socket is owed a reply, but not that one is.
+    boolean mayBeShifted = !isSure && (marks.unshown > 0 || shifts.mayExplain(request.socket()));
+    if (outcome == Outcome.DIFFERS && !mayBePart && !mayBeShifted) {
       found = verdictOn(request, chosen, isSure);
       stuckNs = wasFound ? stuckNs : site.nowNs();
       return false;
