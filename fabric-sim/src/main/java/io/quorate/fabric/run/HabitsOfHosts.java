@@ -179,7 +179,7 @@ final class HabitsOfHosts implements Observer {
     private boolean isFirst = true;
 
     /** How many requests the server is fed again. The later ones are new to this host. */
-    private int replayed;
+    private long replayed;
 
     /** The hashes of the requests whose replies were put off once. */
     private final Set<Integer> putOff = new TreeSet<>();
@@ -219,7 +219,7 @@ final class HabitsOfHosts implements Observer {
     @Override
     public void restarted() {
       isFirst = false;
-      replayed = ordered.getAsInt();
+      replayed = latest + 1;
       hasDeviated |= keepsState();
       showsFiles |= Spared.STATE_THAT_NOTHING_SHOWS.when(keepsState() && latest < TELLING_REQUESTS);
       putOff.clear();
