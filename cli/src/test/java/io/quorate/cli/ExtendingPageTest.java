@@ -20,6 +20,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,18 +46,29 @@ final class ExtendingPageTest {
   @MethodSource("changes")
   @Tag("long")
   void theChangeFitsAndCompiles(String change) throws IOException {
+    assertThat(complaints(sourcesWith(files(change)))).isEmpty();
+  }
+
+  @Test
+  @Tag("long")
+  void everyDriverMustPlayOrRefuseANewKindOfFault() throws IOException {
+    Map<String, List<String>> files = files(changes().findFirst().orElseThrow());
+    files.keySet().removeIf(each -> !each.endsWith("/Fault.java"));
+
+    assertThat(complaints(sourcesWith(files)).toString())
+        .contains("FaultTable", "FaultInjection", "NodeScenarios", "SwitchFaultState");
+  }
+
+  private List<Path> sourcesWith(Map<String, List<String>> files) throws IOException {
     List<Path> sources = new ArrayList<>();
-    Map<String, List<String>> files = files(change);
     for (Map.Entry<String, List<String>> file : files.entrySet()) {
       Path source = directory.resolve(file.getKey());
       Files.createDirectories(source.getParent());
       Files.writeString(source, changed(file.getKey(), file.getValue()));
       sources.add(source);
     }
-
     sources.addAll(dependants(files.keySet()));
-
-    assertThat(complaints(sources)).isEmpty();
+    return sources;
   }
 
   /**

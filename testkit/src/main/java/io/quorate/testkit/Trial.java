@@ -11,6 +11,7 @@ import io.quorate.fabric.campaign.Knobs;
 import io.quorate.fabric.campaign.SoakReport;
 import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
@@ -316,9 +317,7 @@ public final class Trial extends TrialSettings<Trial> {
       case Fault.Reconfigure _ -> faults && (protocol == null || hasChanges);
       case Fault.Disturb _ -> true;
       case Fault.HandOver _ -> faults && protocol == null;
-      case Fault.DiskLost _, Fault.DiskSetBack _, Fault.DiskForeign _, Fault.LogLost _ ->
-          faults && protocol == null;
-      default -> faults;
+      default -> faults && (protocol == null || !FaultEffect.HARMS_DISK.isOf(timed.fault()));
     };
   }
 

@@ -5,6 +5,7 @@ import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Tenant;
 import io.quorate.fabric.fault.Change;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Durability;
@@ -48,7 +49,7 @@ public final class DiskTolerance {
   private static Stream<String> struck(List<TimedFault> faults) {
     return faults.stream()
         .map(TimedFault::fault)
-        .filter(each -> each instanceof Fault.DiskLost || each instanceof Fault.DiskSetBack)
+        .filter(FaultEffect.LOSES_VOTES::isOf)
         .map(Fault::target);
   }
 

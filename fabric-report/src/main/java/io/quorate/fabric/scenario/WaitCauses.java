@@ -5,6 +5,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.paxos.Configuration;
 import java.util.ArrayList;
@@ -131,7 +132,9 @@ public final class WaitCauses {
     Configuration configuration = period.configuration();
     List<String> voters = fabric.group().names(configuration.acceptors());
     List<TimedFault> stops =
-        those(period.active(), fault -> stopsAMember(fault) && voters.contains(fault.target()));
+        those(
+            period.active(),
+            fault -> FaultEffect.STOPS_REPLICA.isOf(fault) && voters.contains(fault.target()));
     long up = voters.size() - stops.stream().map(each -> each.fault().target()).distinct().count();
     int needed = Math.max(configuration.quorums().phase1(), configuration.quorums().phase2());
     return up >= needed
@@ -148,7 +151,7 @@ public final class WaitCauses {
         those(
             period.active(),
             fault ->
-                (fault instanceof Fault.Crash || fault instanceof Fault.Pause)
+                FaultEffect.STOPS_FORWARDING.isOf(fault)
                     && clients.stream().anyMatch(host -> host.attachedTo().equals(fault.target())));
     return stops.isEmpty()
         ? Optional.empty()
@@ -256,7 +259,7 @@ public final class WaitCauses {
         continue;
       }
       onPaths.add(fault);
-      boolean takesCarrier = fault instanceof Fault.LinkDown || fault instanceof Fault.Crash;
+      boolean takesCarrier = FaultEffect.DROPS_CARRIER.isOf(fault);
       fabric.switchLinks().stream()
           .filter(link -> stops(fault, link) && (takesCarrier || noticed.test(timed, link)))
           .forEach(link -> down.add(link.name()));
@@ -274,12 +277,14 @@ public final class WaitCauses {
   }
 
   private boolean sparesTheBridge(Fault fault) {
-    return (fault instanceof Fault.Pause && hasRealProcesses())
-        || (fault instanceof Fault.Crash && setting == Setting.ATTACHED);
+    return FaultEffect.STOPS_FORWARDING.isOf(fault)
+        && (FaultEffect.DROPS_CARRIER.isOf(fault)
+            ? setting == Setting.ATTACHED
+            : hasRealProcesses());
   }
 
   private static boolean stops(Fault fault, Link link) {
-    return (fault instanceof Fault.Crash || fault instanceof Fault.Pause)
+    return FaultEffect.STOPS_FORWARDING.isOf(fault)
         ? List.of(link.a(), link.b()).contains(fault.target())
         : HealthyQuorum.harms(fault, link);
   }
@@ -301,27 +306,9 @@ public final class WaitCauses {
         .allMatch(member -> !quorum.isInQuorum(member) || quorum.isInReach(client, member));
   }
 
-  private static boolean stopsAMember(Fault fault) {
-    return switch (fault) {
-      case Fault.Crash _,
-          Fault.Pause _,
-          Fault.DiskFull _,
-          Fault.LogLost _,
-          Fault.DiskLost _,
-          Fault.DiskForeign _ ->
-          true;
-      default -> false;
-    };
-  }
-
   /** True if the fault stops its target, and does not just slow the target down. */
   private static boolean isTotal(Fault fault) {
-    return switch (fault) {
-      case Fault.Partition _, Fault.LinkDown _, Fault.OfHost _, Fault.DataPlaneDown _ -> true;
-      case Fault.Loss loss -> loss.probability() == 1;
-      case Fault.Messages messages -> messages.count() == Fault.Messages.EVERY;
-      default -> stopsAMember(fault);
-    };
+    return FaultEffect.BLOCKS.isOf(fault) || FaultEffect.STOPS_REPLICA.isOf(fault);
   }
 
   private static List<TimedFault> those(List<TimedFault> faults, Predicate<Fault> test) {

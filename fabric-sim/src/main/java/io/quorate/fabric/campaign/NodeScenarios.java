@@ -8,6 +8,7 @@ import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Change;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
@@ -171,9 +172,7 @@ public final class NodeScenarios {
                 .map(TimedFault::fault)
                 .noneMatch(
                     each ->
-                        each instanceof Fault.DiskLost
-                            || each instanceof Fault.DiskSetBack
-                            || each instanceof Fault.Reconfigure);
+                        FaultEffect.LOSES_VOTES.isOf(each) || each instanceof Fault.Reconfigure);
     if (Spared.DISKS_OF_A_QUORUM.when(!canSpareOne) || random.nextInt(EMPTY_FOUNDER_ONE_IN) > 0) {
       return Stream.empty();
     }

@@ -5,6 +5,7 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.fault.Change;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.FrameHarm;
 import io.quorate.fabric.fault.TimedFault;
@@ -265,8 +266,7 @@ final class PaxosTactics {
   }
 
   private static boolean exchangesADisk(TimedFault timed) {
-    return timed.fault() instanceof Fault.DiskLost
-        || timed.fault() instanceof Fault.DiskSetBack
+    return FaultEffect.LOSES_VOTES.isOf(timed.fault())
         || timed.fault() instanceof Fault.DiskForeign;
   }
 

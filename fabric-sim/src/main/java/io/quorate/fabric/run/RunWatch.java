@@ -1,6 +1,7 @@
 package io.quorate.fabric.run;
 
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.observe.Observer;
@@ -440,7 +441,7 @@ final class RunWatch implements SwitchWatcher, FaultWatcher {
   /** Crashes and pauses are logged when the switch's condition changes. */
   private void note(Fault fault, String before) {
     switch (fault) {
-      case Fault.Crash _, Fault.Pause _ -> {}
+      case Fault.OfSwitch _ when FaultEffect.STOPS_FORWARDING.isOf(fault) -> {}
       case Fault.Reconfigure _ ->
           note("", TraceEvent.Kind.CONFIGURATION, "wanted: " + fault.target());
       case Fault.HandOver _ -> note("", TraceEvent.Kind.FAULT, "requested: " + fault.describe());

@@ -4,6 +4,7 @@ import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.RoleChoices;
 import io.quorate.fabric.fault.TimedFault;
@@ -286,18 +287,10 @@ public final class FabricProcesses implements SwitchProcesses {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /** A process plays a full disk itself. */
   private static boolean strikesProcess(Fault fault) {
-    return switch (fault) {
-      case Fault.Crash _,
-          Fault.Pause _,
-          Fault.Reboot _,
-          Fault.LogTorn _,
-          Fault.LogLost _,
-          Fault.DiskLost _,
-          Fault.DiskSetBack _ ->
-          true;
-      default -> false;
-    };
+    return (FaultEffect.STOPS_REPLICA.isOf(fault) || FaultEffect.LOSES_MEMORY.isOf(fault))
+        && !(fault instanceof Fault.DiskFull);
   }
 
   public static String processName(String switchName) {

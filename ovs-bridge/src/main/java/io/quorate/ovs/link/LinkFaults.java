@@ -104,7 +104,15 @@ final class LinkFaults {
       case Fault.Frames frames -> impair(frames.link(), new Impairment.Chosen(frames), on);
       case Fault.Corruption(String link, double p) ->
           impair(link, new Impairment.Corruption(p), on);
-      default ->
+      case Fault.OfSwitch _,
+          Fault.OfHost _,
+          Fault.DataPlaneDown _,
+          Fault.HandOver _,
+          Fault.Messages _,
+          Fault.Reconfigure _,
+          Fault.Servers _,
+          Fault.Disturb _,
+          Fault.Reload _ ->
           throw new LinkException(
               "%s is not a link fault; only the process that runs the switches can inject it"
                   .formatted(fault.describe()));

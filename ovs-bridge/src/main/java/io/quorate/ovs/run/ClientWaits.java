@@ -6,6 +6,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.scenario.HealthyQuorum;
@@ -96,8 +97,8 @@ final class ClientWaits {
     } else if (fault != null && !fault.isInstant()) {
       active.add(fault);
     }
-    if (fault instanceof Fault.DiskLost || fault instanceof Fault.DiskSetBack) {
-      sick.add(((Fault.OfSwitch) fault).node());
+    if (fault != null && FaultEffect.LOSES_VOTES.isOf(fault)) {
+      sick.add(fault.target());
     }
     isReconfigured |= fault instanceof Fault.Reconfigure;
     steadySinceNs = nowNs;

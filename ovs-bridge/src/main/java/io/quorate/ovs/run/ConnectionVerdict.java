@@ -4,6 +4,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.client.BrokenConnection;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.plan.Routes;
 import io.quorate.fabric.stream.ServerStreams;
@@ -60,7 +61,9 @@ record ConnectionVerdict(
       }
       // A client may notice the loss late, but one that has connected meanwhile has a live edge.
       boolean isHit = openedNs <= timed.atNs() || brokenNs <= timed.endNs() + MARGIN_NS;
-      if (isHit && restarts(timed.fault()) && timed.fault().target().equals(edge)) {
+      if (isHit
+          && FaultEffect.LOSES_MEMORY.isOf(timed.fault())
+          && timed.fault().target().equals(edge)) {
         return broken.hadWrongBytes();
       }
       if (Math.min(sinceNs, timed.durationNs()) >= CUT_OFF_NS) {
@@ -68,21 +71,6 @@ record ConnectionVerdict(
       }
     }
     return broken.hadWrongBytes() || !mayCutOff(lasting, edge);
-  }
-
-  /** True if the fault ends the process of its target. */
-  static boolean restarts(Fault fault) {
-    return switch (fault) {
-      case Fault.Crash _,
-          Fault.Reboot _,
-          Fault.DiskFull _,
-          Fault.LogTorn _,
-          Fault.LogLost _,
-          Fault.DiskLost _,
-          Fault.DiskSetBack _ ->
-          true;
-      default -> false;
-    };
   }
 
   /** True if the faults may keep the edge from a member that runs. */
@@ -98,19 +86,14 @@ record ConnectionVerdict(
   }
 
   private static boolean takesDown(Fault fault, Link link) {
-    return switch (fault) {
-      case Fault.Crash _ -> List.of(link.a(), link.b()).contains(fault.target());
-      case Fault.LinkDown down -> down.link().equals(link.name());
-      default -> false;
-    };
+    return FaultEffect.DROPS_CARRIER.isOf(fault)
+        && List.of(link.a(), link.b(), link.name()).contains(fault.target());
   }
 
   /** Flows do not avoid these faults. */
   private static boolean blocks(Fault fault, String edge, String member, Routes routes) {
-    return switch (fault) {
-      case Fault.Pause _ -> routes.passes(edge, fault.target(), member);
-      case Fault.Partition _, Fault.DataPlaneDown _ -> true;
-      default -> false;
-    };
+    return FaultEffect.STOPS_FORWARDING.isOf(fault)
+        ? !FaultEffect.DROPS_CARRIER.isOf(fault) && routes.passes(edge, fault.target(), member)
+        : fault instanceof Fault.Partition || fault instanceof Fault.DataPlaneDown;
   }
 }

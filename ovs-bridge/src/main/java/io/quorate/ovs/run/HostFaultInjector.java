@@ -21,15 +21,17 @@ public final class HostFaultInjector {
 
   public void apply(Fault.OfHost fault, boolean on) {
     String host = fault.host();
-    ServerRequest request = new ServerRequest.Reboot(host);
-    if (!fault.isInstant()) {
-      var _ = on ? active.add(fault) : active.remove(fault);
-      request =
-          new ServerRequest.Faults(
-              host,
-              active.contains(new Fault.HostCrash(host)),
-              active.contains(new Fault.HostPause(host)));
-    }
+    ServerRequest request =
+        switch (fault) {
+          case Fault.HostReboot _ -> new ServerRequest.Reboot(host);
+          case Fault.HostCrash _, Fault.HostPause _ -> {
+            var _ = on ? active.add(fault) : active.remove(fault);
+            yield new ServerRequest.Faults(
+                host,
+                active.contains(new Fault.HostCrash(host)),
+                active.contains(new Fault.HostPause(host)));
+          }
+        };
     // A server that fails to start again is its switch's to find, and the verdict's to report.
     String failure = request.send(runDirectory);
     if (!failure.isEmpty()) {

@@ -7,6 +7,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.client.BrokenConnection;
 import io.quorate.fabric.client.ClientCounts;
+import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.Line;
@@ -202,7 +203,7 @@ public final class LiveLoad {
         !fabric.baseline().isReplicated()
             && player.begun().stream()
                 .map(TimedFault::fault)
-                .filter(ConnectionVerdict::restarts)
+                .filter(FaultEffect.LOSES_MEMORY::isOf)
                 .anyMatch(
                     fault ->
                         fabric.services().stream()

@@ -3,6 +3,8 @@ package io.quorate.ovs.run;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultEffect;
+import io.quorate.fabric.fault.LivePlayer;
 import io.quorate.ovs.launch.ControllerProcess;
 import io.quorate.ovs.topology.LiveFabric;
 import java.util.ArrayList;
@@ -27,9 +29,7 @@ final class NetworkFaultInjector implements AutoCloseable {
   }
 
   static boolean needsEmulatedLinks(Fault fault) {
-    return !SwitchFaultInjector.isOne(fault)
-        || fault instanceof Fault.Crash
-        || fault instanceof Fault.Pause;
+    return LivePlayer.of(fault) == LivePlayer.LINKS || FaultEffect.STOPS_FORWARDING.isOf(fault);
   }
 
   void inject(Fault fault, boolean begins) {

@@ -4,6 +4,7 @@ import io.quorate.fabric.Link;
 import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.LivePlayer;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.ovs.mininet.AttachedFabric;
@@ -85,12 +86,10 @@ public final class PlayableFaults {
       return refused(
           "is not supported in a live run",
           "use `live up` and `live reload`, or run the file in the simulator");
-    } else if (fault instanceof Fault.Messages
-        || fault instanceof Fault.DiskForeign
-        || fault instanceof Fault.Servers) {
+    } else if (LivePlayer.of(fault) == LivePlayer.NOBODY) {
       return refused(
           "is not supported on live fabrics", "remove it, or run the file in the simulator");
-    } else if (fault instanceof Fault.OfHost && ownServers) {
+    } else if (LivePlayer.of(fault) == LivePlayer.SERVERS && ownServers) {
       return refused("is not supported with --own-servers", "stop or restart your server yourself");
     } else if (!timed.isTimed() || timed.until() != null) {
       // No single process observes a whole live fabric.

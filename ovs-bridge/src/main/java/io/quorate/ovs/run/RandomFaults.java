@@ -5,6 +5,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.plan.Routes;
@@ -146,7 +147,7 @@ public final class RandomFaults {
   }
 
   private boolean erasesMemory(Fault fault) {
-    return ConnectionVerdict.restarts(fault)
+    return FaultEffect.LOSES_MEMORY.isOf(fault)
         && members(Durability.VOLATILE).contains(fault.target());
   }
 

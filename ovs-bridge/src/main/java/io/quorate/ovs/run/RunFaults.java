@@ -1,6 +1,7 @@
 package io.quorate.ovs.run;
 
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.LivePlayer;
 import io.quorate.fabric.fault.RoleResolver;
 import io.quorate.ovs.launch.ControllerProcess;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -43,15 +44,15 @@ public final class RunFaults {
   }
 
   public void inject(Fault fault, boolean begins) {
-    if (fault instanceof Fault.Reconfigure change) {
-      operators.want(change);
-    } else if (fault instanceof Fault.OfHost struck) {
-      hosts.apply(struck, begins);
-    } else if (SwitchFaultInjector.isOne(fault)) {
-      controller.inject(fault, begins);
-      switches.apply(fault, begins);
-    } else {
-      links.accept(fault, begins);
+    switch (LivePlayer.of(fault)) {
+      case OPERATOR -> operators.want((Fault.Reconfigure) fault);
+      case SERVERS -> hosts.apply((Fault.OfHost) fault, begins);
+      case SWITCHES -> {
+        controller.inject(fault, begins);
+        switches.apply(fault, begins);
+      }
+      case LINKS -> links.accept(fault, begins);
+      case NOBODY -> throw new IllegalArgumentException("nobody plays " + fault.describe());
     }
   }
 

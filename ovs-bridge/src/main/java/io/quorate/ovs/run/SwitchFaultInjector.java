@@ -3,6 +3,7 @@ package io.quorate.ovs.run;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.LivePlayer;
 import io.quorate.fabric.plan.Participants;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.switchprocess.CacheLease;
@@ -48,13 +49,7 @@ public final class SwitchFaultInjector implements LiveOperators.Switches {
   }
 
   static boolean isOfLinks(Fault fault) {
-    return !isOne(fault) && !(fault instanceof Fault.Reconfigure || fault instanceof Fault.OfHost);
-  }
-
-  static boolean isOne(Fault fault) {
-    return fault instanceof Fault.OfSwitch
-        || fault instanceof Fault.HandOver
-        || fault instanceof Fault.DataPlaneDown;
+    return LivePlayer.of(fault) == LivePlayer.LINKS;
   }
 
   void apply(Fault fault, boolean on) {
@@ -63,10 +58,16 @@ public final class SwitchFaultInjector implements LiveOperators.Switches {
       case Fault.FlowWipe(String node) -> wipe(node);
       case Fault.HandOver(String to) ->
           switches.values().forEach(each -> each.tell(new SwitchRequest.HandOver(to)));
-      case Fault.ClockJump(String node, int ticks) ->
-          at(node).tell(new SwitchRequest.ClockJump(ticks));
-      case Fault.OfSwitch struck -> at(struck.node()).apply(fault, on);
-      default -> throw new IllegalArgumentException("not a switch fault: " + fault);
+      case Fault.OfSwitch struck -> at(struck.node()).apply(struck, on);
+      case Fault.OfLink _,
+          Fault.OfHost _,
+          Fault.Partition _,
+          Fault.Messages _,
+          Fault.Reconfigure _,
+          Fault.Servers _,
+          Fault.Disturb _,
+          Fault.Reload _ ->
+          throw new IllegalArgumentException("not a switch fault: " + fault);
     }
     switches.values().forEach(each -> each.settle(planeFaults == 0));
   }

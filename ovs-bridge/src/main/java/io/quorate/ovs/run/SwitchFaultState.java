@@ -1,6 +1,7 @@
 package io.quorate.ovs.run;
 
 import io.quorate.fabric.fault.Fault;
+import io.quorate.fabric.fault.FaultEffect;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.node.log.LogDamage;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -56,7 +57,7 @@ final class SwitchFaultState {
 
   /** True if the process can answer requests. */
   private boolean isUp() {
-    return !acts(Fault.Crash.class) && !acts(Fault.Pause.class) && !killed;
+    return !killed && active.stream().noneMatch(FaultEffect.STOPS_FORWARDING::isOf);
   }
 
   private <T extends Fault> Stream<T> active(Class<T> kind) {
@@ -68,7 +69,7 @@ final class SwitchFaultState {
   }
 
   /** A fault begins or ends; several of one kind are over when the last has ended. */
-  void apply(Fault fault, boolean on) {
+  void apply(Fault.OfSwitch fault, boolean on) {
     boolean first = on && !acts(fault.getClass());
     if (on && !fault.isInstant()) {
       active.add(fault);
@@ -92,7 +93,18 @@ final class SwitchFaultState {
           damage((serviceIndex, log) -> log.keep(files.logImage(serviceIndex)));
       case Fault.DiskSetBack _ when last ->
           damage((serviceIndex, log) -> log.putBack(files.logImage(serviceIndex)));
-      default -> tellProcess();
+      // These end, overlap their own kind, or find no process.
+      case Fault.Crash _,
+          Fault.Reboot _,
+          Fault.LogTorn _,
+          Fault.LogLost _,
+          Fault.DiskSetBack _ -> {}
+      case Fault.DiskFull _, Fault.SlowDisk _, Fault.ClockRate _, Fault.ControllerCut _ ->
+          tellProcess();
+      case Fault.ClockJump(String _, int ticks) -> tell(new SwitchRequest.ClockJump(ticks));
+      case Fault.ControllerDelay _ -> {} // The controller's process plays it.
+      case Fault.FlowWipe _, Fault.DiskForeign _ ->
+          throw new IllegalArgumentException("no process can play " + fault.describe());
     }
   }
 
@@ -178,8 +190,8 @@ final class SwitchFaultState {
 
   /** Brings bridge and process in line with the faults; {@code dataPlane} is whether OVS runs. */
   void settle(boolean dataPlane) {
-    boolean crashed = acts(Fault.Crash.class);
-    boolean paused = acts(Fault.Pause.class);
+    boolean crashed = active.stream().anyMatch(FaultEffect.DROPS_CARRIER::isOf);
+    boolean paused = !crashed && active.stream().anyMatch(FaultEffect.STOPS_FORWARDING::isOf);
     // A bridge that is shared with others stays when its switch crashes.
     if (live instanceof LiveFabric own && dataPlane && bridge == crashed) {
       if (bridge) {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * docs/files/fault-file.md}.
  *
  * <p>A kind of fault is a record here, with its syntax in a fault file; a line in {@link
- * FaultKinds}, with its word; and what it does, to the simulator and to real switches.
+ * FaultKinds}, with its word; and a row of {@link FaultTable}, which says what it does.
  */
 public sealed interface Fault {
 

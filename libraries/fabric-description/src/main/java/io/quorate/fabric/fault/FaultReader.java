@@ -233,7 +233,7 @@ final class FaultReader {
           "write leader, follower or a member's name");
     }
     Fault badDisk = new Fault.Servers(ServerHabit.BAD_DISK);
-    if ((fault instanceof Fault.DiskLost || fault instanceof Fault.DiskSetBack)
+    if (FaultEffect.LOSES_VOTES.isOf(fault)
         && faults.stream().anyMatch(each -> each.fault().equals(badDisk))) {
       throw entry.bad(
           "the habit bad-disk must know before the run which disks are lost",
