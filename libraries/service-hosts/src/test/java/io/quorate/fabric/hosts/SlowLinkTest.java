@@ -41,6 +41,20 @@ class SlowLinkTest {
     assertThat(server.starts).isOne();
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {200, 350, 700, 1_500})
+  void theProbesForALostRequestDoNotProveTheLossOfItsCopy(long delayMs) {
+    server.loses = "add"::equals;
+    rack.send("add");
+    rack.run(10);
+    server.loses = _ -> false;
+    server.delayNs = delayMs * Rack.MS;
+    rack.run(12_000);
+
+    assertThat(server.handled).containsExactly("add");
+    assertThat(server.starts).isOne();
+  }
+
   @Test
   void theProbesOfASwitchsFormerProcessDoNotProveALoss() {
     server.delayNs = 700 * Rack.MS;

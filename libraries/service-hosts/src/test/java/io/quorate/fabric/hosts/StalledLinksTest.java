@@ -22,10 +22,9 @@ class StalledLinksTest {
   private final List<Server> all = Stream.of("h1", "h2", "h3").map(rack::server).toList();
 
   static IntStream seeds() {
-
     return IntStream.concat(
         IntStream.range(0, Integer.getInteger("seeds", 20)),
-        IntStream.of(164, 198, 451, 701, 1_150, 2_043));
+        IntStream.of(164, 198, 451, 480, 701, 1_150, 2_043));
   }
 
   @ParameterizedTest
@@ -38,7 +37,7 @@ class StalledLinksTest {
 
   /** In these runs, the switches cannot tell from a host's first replies that the host is sound. */
   @ParameterizedTest
-  @ValueSource(ints = {134, 480, 633, 1_136})
+  @ValueSource(ints = {134, 633, 1_136})
   void aHostInDoubtComesBackByAReplay(int seed) {
     play(seed);
 

@@ -14,8 +14,11 @@ import io.quorate.fabric.packet.Icmp;
  */
 final class Probes {
 
-  /** More probes than these are not under way at once. */
-  private static final int UNDER_WAY_MAX = 64;
+  /** One look sends at most so many probes. */
+  private static final int BURST_MAX = 64;
+
+  /** A count that lacks more probes than these has begun anew. */
+  private static final int UNDER_WAY_MAX = 64 * BURST_MAX;
 
   private final Site site;
   private final Host host;
@@ -27,10 +30,26 @@ final class Probes {
   /** True if an earlier inspection has shown that a ping sent after the requests has arrived. */
   private boolean wasSeen;
 
+  /** The last request that was sent before the latest probe. */
+  private long probedAt;
+
   Probes(Site site, Host host, HostRegisters registers) {
     this.site = site;
     this.host = host;
     this.registers = registers;
+    mayBeUnderWay();
+  }
+
+  /** Probes may have followed the requests that were sent so far. */
+  void mayBeUnderWay() {
+    probedAt = registers.get(HostRegisters.Field.SENT_NUMBER);
+  }
+
+  /** The server had read this request before a look. The probes before it have come or are lost. */
+  void passedBy(long request) {
+    if (request > probedAt) {
+      writeOff();
+    }
   }
 
   /** Only the probes that are sent from now on are new. */
@@ -45,12 +64,9 @@ final class Probes {
    */
   boolean confirmLoss(HostKeeper.Look look) {
     boolean hasArrived = haveArrived(look);
-    if (hasArrived && wasSeen) {
-      writeOff();
-      return true;
-    }
+    boolean isSecond = hasArrived && wasSeen;
     wasSeen |= hasArrived;
-    return false;
+    return isSecond;
   }
 
   /** True if the look shows a new probe. Otherwise sends further probes. */
@@ -62,7 +78,8 @@ final class Probes {
     long expected = Math.clamp(registers.expectedProbes(), count, count + UNDER_WAY_MAX);
     before = before < 0 ? expected : Math.min(before, expected);
     // Earlier probes may be late or lost, so the new ones must outnumber them.
-    long needed = before - count + 1;
+    long needed = Math.min(before - count + 1, BURST_MAX);
+    mayBeUnderWay();
     registers.setExpectedProbes(expected + needed);
     for (long sent = 0; sent < needed; sent++) {
       send();

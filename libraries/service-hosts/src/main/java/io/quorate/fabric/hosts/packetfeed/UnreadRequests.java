@@ -82,6 +82,7 @@ final class UnreadRequests {
   void begin(HostKeeper.Look look) {
     ignoreTrafficSoFar(look);
     isUnordered |= look.isConnected();
+    probes.mayBeUnderWay();
     progress();
   }
 
@@ -161,6 +162,7 @@ final class UnreadRequests {
    */
   Fate looked(HostKeeper.Look look, Feed.Asked asked, long quietNs, boolean isAnyAnswered) {
     isUnordered |= look.isConnected();
+    probes.passedBy(asked.read());
     long count = look.received() - registers.get(SURPLUS);
     long surplus = count - registers.get(SENT_NUMBER);
     // A count below the replies means that one of them was taken for that of a lost request.
