@@ -95,6 +95,7 @@ public final class PreloadedServer implements PreloadedEdge.Stepped, AutoCloseab
     this.ownsNetwork = ownsNetwork;
     this.seed = new Step.Seed(seed, 0);
     files = Files.createTempDirectory(output.toAbsolutePath().getParent(), "files");
+    Files.createFile(Path.of(files + ".mark")); // As in a fabric on disk.
     Files.setAttribute(files, "unix:mode", 0b1_111_111_111);
     String script = (caller.isEmpty() ? "exec" : caller) + " env LD_PRELOAD=$0 sh -c \"$1\"";
     ProcessBuilder builder =
