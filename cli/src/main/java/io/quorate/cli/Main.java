@@ -8,6 +8,7 @@ import io.quorate.fabric.run.OtherVersionsRun;
 import io.quorate.fabric.server.ModelFailure;
 import io.quorate.ovs.process.HeapKeeper;
 import io.quorate.ovs.process.JavaCommand;
+import io.quorate.ovs.topology.SlowWait;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
@@ -60,7 +61,7 @@ public final class Main {
   }
 
   static int run(Console console, String... args) {
-    int code = execute(console, args);
+    int code = SlowWait.telling(console::complain, () -> execute(console, args));
     console.out().print("");
     String complaint = console.out().complaint();
     if (complaint != null) {

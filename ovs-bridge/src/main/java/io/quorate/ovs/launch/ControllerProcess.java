@@ -61,7 +61,7 @@ public final class ControllerProcess {
       List<String> command = new ArrayList<>(Privileges.before(false, false));
       command.addAll(ProcessCommands.daemon(1024, LiveMain.CONTROLLER, live.runDirectory()));
       live.startBesideSwitches(NAME, command);
-      Wait.until(TIMEOUT, "the controller failed to start", this::answers);
+      Wait.until(TIMEOUT, "the controller does not answer", this::answers);
     }
     live.fabric().switches().forEach(each -> impair(each.name()));
   }

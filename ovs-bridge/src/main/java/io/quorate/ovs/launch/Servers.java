@@ -144,7 +144,7 @@ final class Servers {
           return waiting.isEmpty();
         };
     StartOptions start = options.hosts().start();
-    if (!Wait.atMost(start.timeout().plus(REFUSAL_TIME), haveStarted)) {
+    if (!Wait.atMost(start.timeout().plus(REFUSAL_TIME), "the servers to start", haveStarted)) {
       throw new TopologyException(
           ("the server on %s %s; see its log in the run"
                   + " directory, and docs/run/deterministic.md#what-it-does-not-cover")

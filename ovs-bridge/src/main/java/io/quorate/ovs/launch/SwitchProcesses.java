@@ -99,7 +99,7 @@ public interface SwitchProcesses {
 
   /** Waits until {@link #isLed}, or throws with the state of each switch. */
   default void awaitLeaders() {
-    if (!Wait.atMost(Duration.ofSeconds(30), this::isLed)) {
+    if (!Wait.atMost(Duration.ofSeconds(30), "a leader", this::isLed)) {
       Map<String, ProcessStatus> statuses = answering();
       List<String> states = new ArrayList<>(describeSwitches(statuses));
       statuses.forEach(

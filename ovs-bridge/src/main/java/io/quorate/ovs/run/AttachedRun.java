@@ -160,7 +160,10 @@ public final class AttachedRun {
   private static void start(Attachment attachment, AttachPlan plan) {
     boolean needed = plan.ownServers() && plan.workload() != null;
     if (needed
-        && !Wait.atMost(Duration.ofSeconds(10), () -> attachment.serviceHosts(false).isEmpty())) {
+        && !Wait.atMost(
+            Duration.ofSeconds(10),
+            "your servers to listen",
+            () -> attachment.serviceHosts(false).isEmpty())) {
       throw new TopologyException(
           "no server listens on UDP port %d of %s; start yours first, or leave out --own-servers"
               .formatted(
@@ -245,6 +248,7 @@ public final class AttachedRun {
     String obstacle = outside.obstacle();
     if (!Wait.atMost(
         obstacle.isEmpty() ? CATCH_UP_TIMEOUT : OBSTRUCTED_TIMEOUT,
+        "the members to catch up",
         () -> progress.haveReached(slot))) {
       unchecked.add(
           "whether all members catch up: "

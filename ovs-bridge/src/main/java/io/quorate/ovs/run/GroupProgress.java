@@ -13,6 +13,7 @@ import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.switchprocess.FastPathStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;
+import io.quorate.ovs.topology.SlowWait;
 import io.quorate.ovs.topology.Wait;
 import java.time.Duration;
 import java.util.Collection;
@@ -166,6 +167,12 @@ public final class GroupProgress {
    * some host makes progress. Returns a message about each host that is still behind.
    */
   List<String> awaitHosts(Duration patience) {
+    try (var _ = SlowWait.of("the service hosts to catch up")) {
+      return followHosts(patience);
+    }
+  }
+
+  private List<String> followHosts(Duration patience) {
     HostCatchUp catchUp = new HostCatchUp(allHosts().toList());
     long progressNs = System.nanoTime();
     while (true) {

@@ -14,6 +14,7 @@ import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.LostFrames;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.ovs.host.ClientStatus;
+import io.quorate.ovs.topology.SlowWait;
 import io.quorate.ovs.topology.Wait;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -105,11 +106,15 @@ public final class LiveLoad {
       healedNs = cancelled.getAsBoolean() ? System.nanoTime() : originNs + scenario.durationNs();
       var _ = clients.all("drain");
       recovery.run();
-      drainedNs = drain(clients);
+      try (var _ = SlowWait.of("the answers to the open requests")) {
+        drainedNs = drain(clients);
+      }
       endedNs = System.nanoTime();
       answers = clients.all("finish");
     }
-    awaitCaughtUp();
+    try (var _ = SlowWait.of("the members to catch up")) {
+      awaitCaughtUp();
+    }
     awaitHosts();
   }
 

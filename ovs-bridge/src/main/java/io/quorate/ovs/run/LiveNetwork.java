@@ -61,7 +61,7 @@ public final class LiveNetwork {
     controller.start();
     controller.awaitSynced();
     DhcpClients.start(live);
-    if (!Wait.atMost(LEASE_TIMEOUT, () -> hostsWithoutLease().isEmpty())) {
+    if (!Wait.atMost(LEASE_TIMEOUT, "DHCP leases", () -> hostsWithoutLease().isEmpty())) {
       logger.accept("warning: no DHCP lease yet for " + String.join(", ", hostsWithoutLease()));
     }
   }

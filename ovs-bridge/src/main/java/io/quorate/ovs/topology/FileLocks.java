@@ -110,7 +110,10 @@ public final class FileLocks {
   /** Takes a lock, and waits for it up to a minute. */
   static Held await(String name) {
     List<Held> held = new ArrayList<>();
-    if (!Wait.atMost(Duration.ofMinutes(1), () -> attempt(name).map(held::add).isPresent())) {
+    if (!Wait.atMost(
+        Duration.ofMinutes(1),
+        "another command to release " + name,
+        () -> attempt(name).map(held::add).isPresent())) {
       throw new TopologyException(
           file(name)
               + " has been locked for a minute; find the process that holds it with lslocks");

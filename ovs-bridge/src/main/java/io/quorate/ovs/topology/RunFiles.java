@@ -75,7 +75,10 @@ public final class RunFiles {
   /** Waits until the link process answers; it starts while the switches do. */
   void awaitLinks(RunningProcess links, Shell shell) {
     var _ =
-        Wait.atMost(Duration.ofSeconds(30), () -> Files.exists(linkSocket()) || !links.isAlive());
+        Wait.atMost(
+            Duration.ofSeconds(30),
+            "the link emulator",
+            () -> Files.exists(linkSocket()) || !links.isAlive());
     if (!Files.exists(linkSocket())) {
       String said = shell.firstLogLine(links.name());
       throw new TopologyException(

@@ -25,15 +25,27 @@ public final class Wait {
     return true;
   }
 
-  /** Waits up to 30 seconds, then throws a {@link TopologyException} with the given message. */
+  /** The same, but a user is told of a {@link SlowWait}. */
+  public static boolean atMost(Duration timeout, String what, BooleanSupplier condition) {
+    try (var _ = SlowWait.of(what)) {
+      return atMost(timeout, condition);
+    }
+  }
+
+  /**
+   * Waits up to 30 seconds, then throws a {@link TopologyException} with the given message. The
+   * message's first clause also explains a {@link SlowWait}.
+   */
   public static void until(String failure, BooleanSupplier condition) {
     until(TIMEOUT, failure, condition);
   }
 
   /** The same with another timeout. */
   public static void until(Duration timeout, String failure, BooleanSupplier condition) {
-    if (!atMost(timeout, condition)) {
-      throw new TopologyException(failure + "; see the logs in the run directory");
+    try (var _ = SlowWait.because(failure.replaceFirst(";.*", ""))) {
+      if (!atMost(timeout, condition)) {
+        throw new TopologyException(failure + "; see the logs in the run directory");
+      }
     }
   }
 

@@ -127,7 +127,10 @@ public final class MachineRun implements AutoCloseable {
           fabric.name(), "has only clients outside the fabric", "add one without an interface");
     }
     String requestId = Objects.toString(RetryIds.of(scenario.application()), "");
-    if (!Wait.atMost(LINK_TIMEOUT, () -> joined.survey().linksDown().isEmpty())) {
+    if (!Wait.atMost(
+        LINK_TIMEOUT,
+        "the links between the machines",
+        () -> joined.survey().linksDown().isEmpty())) {
       throw new TopologyException(
           "nothing was run or erased, because these links are down: %s; `quorate doctor` may say why"
               .formatted(String.join(", ", joined.survey().linksDown())));

@@ -135,6 +135,7 @@ final class MemberReturn {
     boolean isSettled =
         Wait.atMost(
             TIMEOUT,
+            "the change of the group",
             () -> {
               operators.goOn();
               Wait.sleep(POLL_MS);

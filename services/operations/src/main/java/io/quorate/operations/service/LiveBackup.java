@@ -13,6 +13,7 @@ import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.Shell;
+import io.quorate.ovs.topology.SlowWait;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
@@ -72,7 +73,10 @@ public final class LiveBackup {
       try {
         Files.deleteIfExists(link);
         Files.createSymbolicLink(link, draft);
-        String failure = request.send(live.runDirectory());
+        String failure;
+        try (var _ = SlowWait.of("the copy of the files of " + source.name())) {
+          failure = request.send(live.runDirectory());
+        }
         replaceFlushed(source);
         if (!failure.isEmpty()) {
           throw new TopologyException(

@@ -11,6 +11,7 @@ import io.quorate.operations.server.PreparedRestart;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
+import io.quorate.ovs.topology.SlowWait;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.time.Duration;
@@ -61,7 +62,10 @@ public record ServiceRestart(RunningService service) {
     if (!wasUnderWay) {
       service.switches().tell(source, new SwitchRequest.RestartServers(order));
     }
-    RestartStatus after = follow(source, order);
+    RestartStatus after;
+    try (var _ = SlowWait.of("the servers' files to be saved, copied and used")) {
+      after = follow(source, order);
+    }
     if (after.stage() == Stage.NONE && after.base() == before.base()) {
       throw new TopologyException(
           (order == RestartOrder.FROM_CHOSEN_FILES
@@ -148,6 +152,7 @@ public record ServiceRestart(RunningService service) {
     var _ =
         Wait.atMost(
             PATIENCE,
+            "a host that is in step",
             () ->
                 memberWithHost(HostStatus.State.IN_STEP).isPresent()
                     || memberWithHost(HostStatus.State.CATCHING_UP).isEmpty());
