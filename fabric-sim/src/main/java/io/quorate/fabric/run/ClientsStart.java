@@ -86,6 +86,7 @@ final class ClientsStart {
   private static boolean letsGroupsStart(Fault fault) {
     return fault instanceof Fault.Servers
         || fault instanceof Fault.Delay
+        || fault instanceof Fault.OneWayDelay
         || fault instanceof Fault.SlowDisk
         || (fault instanceof Fault.OfFrames frames && frames.probability() < 1);
   }

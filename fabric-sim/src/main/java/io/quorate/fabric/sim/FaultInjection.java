@@ -424,6 +424,8 @@ public final class FaultInjection implements EventTarget {
           impair(link, new Impairment.Reordering(p, holdNs), on);
       case Fault.Delay(String link, long extraNs) ->
           impair(link, new Impairment.Delay(extraNs), on);
+      case Fault.OneWayDelay(String link, String sender, String _, long extraNs) ->
+          impair(laneFrom(sender, cable(link)), new Impairment.Delay(extraNs), on);
       case Fault.Frames frames -> impair(frames.link(), new Impairment.Chosen(frames), on);
       case Fault.Messages messages ->
           members(messages).forEach(member -> condition(member).harmMessages(messages, on));
@@ -465,6 +467,10 @@ public final class FaultInjection implements EventTarget {
   private void impair(String link, Impairment impairment, boolean on) {
     impair(cable(link).forth(), impairment, on);
     impair(cable(link).back(), impairment, on);
+  }
+
+  private static Lane laneFrom(String sender, Cable cable) {
+    return cable.forth().from().name().equals(sender) ? cable.forth() : cable.back();
   }
 
   private static void impair(Lane lane, Impairment impairment, boolean on) {

@@ -10,8 +10,10 @@ import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.Baseline;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.TextFile;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.measure.Measurement;
@@ -62,6 +64,14 @@ final class RightAnswersByHandTest {
   void paxosInSwitchesAddsOneRoundTripBetweenMembers(int members) {
     assertThat(p50Ns(StarNetwork.of(members, VOLATILE, STATE_MACHINE)))
         .isEqualTo((420 + 2 * 200) * US);
+  }
+
+  @Test
+  void aOneWayDelayCountsOnceInARoundTrip() {
+    Fault slower = new Fault.OneWayDelay("E-C", "C", "E", 300 * US);
+    FaultSchedule always = new FaultSchedule(List.of(new TimedFault(0, 20 * MS, slower)));
+
+    assertThat(measure(THREE, 1, 20 * MS, always).latencyNs(50)).isEqualTo((820 + 300) * US);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
+import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultKinds;
 import io.quorate.fabric.random.SeededRandom;
 import java.util.List;
@@ -30,6 +31,7 @@ final class FaultPairsTest {
         pairs(
             FaultKinds.ALL.stream()
                 .filter(each -> !ELSEWHERE.contains(each.word()))
+                .filter(each -> each.type() != Fault.OneWayDelay.class)
                 .map(each -> each.type().getSimpleName()));
 
     for (int seed = 0; seed < SEEDS_MAX && !missing.isEmpty(); seed++) {

@@ -359,6 +359,7 @@ class SwarmProperties {
       case Fault.Duplication(String link, double _) -> List.of(link);
       case Fault.Reordering(String link, double _, long _) -> List.of(link);
       case Fault.Delay(String link, long _) -> List.of(link);
+      case Fault.OneWayDelay delay -> List.of(delay.link());
       case Fault.Corruption(String link, double _) -> List.of(link);
       case Fault.Messages messages -> messages.between().from();
       case Fault.Frames frames -> List.of(frames.link());

@@ -101,6 +101,10 @@ final class LinkFaults {
           impair(link, new Impairment.Reordering(p, holdNs), on);
       case Fault.Delay(String link, long extraNs) ->
           impair(link, new Impairment.Delay(extraNs), on);
+      case Fault.OneWayDelay(String link, String sender, String _, long extraNs) -> {
+        place(link);
+        await(() -> relay.impair(link, sender, new Impairment.Delay(extraNs), on));
+      }
       case Fault.Frames frames -> impair(frames.link(), new Impairment.Chosen(frames), on);
       case Fault.Corruption(String link, double p) ->
           impair(link, new Impairment.Corruption(p), on);

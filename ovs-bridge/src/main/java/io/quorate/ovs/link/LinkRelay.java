@@ -210,6 +210,13 @@ public final class LinkRelay implements Runnable, AutoCloseable {
     lanesOf(link).forEach(each -> impair(each, impairment, on));
   }
 
+  /** On the relay's thread: the same for one direction of a link. */
+  void impair(String link, String sender, Impairment impairment, boolean on) {
+    lanesOf(link).stream()
+        .filter(each -> each.from().equals(sender))
+        .forEach(each -> impair(each, impairment, on));
+  }
+
   /** On the relay's thread: the same for every direction that a rule picks by its two nodes. */
   void impair(BiPredicate<String, String> fromTo, Impairment impairment, boolean on) {
     lanes.stream()

@@ -159,6 +159,16 @@ final class LinkRelayTest {
   }
 
   @Test
+  void aOneWayDelaySparesTheOtherDirection() {
+    try (CableBench cable = new CableBench(SHORT)) {
+      cable.faults.begin(new Fault.OneWayDelay("A-B", "B", "A", 3 * MS));
+
+      assertThat(CableBench.times(cable.forth(100, 500))).containsOnly(SHORT_NS);
+      assertThat(CableBench.times(cable.back(100, 500))).containsOnly(3 * MS + SHORT_NS);
+    }
+  }
+
+  @Test
   void delaysAddUp() {
     try (CableBench cable = new CableBench(SHORT)) {
       cable.faults.begin(new Fault.Delay("A-B", 3 * MS));

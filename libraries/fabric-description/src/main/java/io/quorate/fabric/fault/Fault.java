@@ -264,6 +264,26 @@ public sealed interface Fault {
     }
   }
 
+  /** Every frame that one end of the link sends takes {@code extraNs} longer. */
+  record OneWayDelay(String link, String sender, String receiver, long extraNs) implements OfLink {
+    public OneWayDelay {
+      if (extraNs < 1) {
+        throw new IllegalArgumentException("delay below 1 ns: " + extraNs);
+      }
+    }
+
+    @Override
+    public String settings() {
+      return "{link: %s-%s, extra: %s, one-way: yes}"
+          .formatted(sender, receiver, Units.time(extraNs));
+    }
+
+    @Override
+    public String target() {
+      return sender + " -> " + receiver + " +" + Units.time(extraNs);
+    }
+  }
+
   /** Every frame on the link takes {@code extraNs} longer. */
   record Delay(String link, long extraNs) implements OfLink {
     public Delay {
@@ -273,8 +293,15 @@ public sealed interface Fault {
     }
 
     static Fault read(FaultNames names, Entry entry) {
-      Fields fields = entry.fields("delay", List.of("link", "extra"));
-      return new Delay(names.link(fields), FaultNames.timeNs(fields.need("extra", "extra: 5ms")));
+      Fields fields = entry.fields("delay", List.of("link", "extra", "one-way"));
+      String link = names.link(fields);
+      long extraNs = FaultNames.timeNs(fields.need("extra", "extra: 5ms"));
+      Entry oneWay = fields.get("one-way");
+      if (oneWay == null || !oneWay.yesOrNo()) {
+        return new Delay(link, extraNs);
+      }
+      List<String> ends = names.endsAsWritten(fields);
+      return new OneWayDelay(link, ends.getFirst(), ends.getLast(), extraNs);
     }
 
     @Override

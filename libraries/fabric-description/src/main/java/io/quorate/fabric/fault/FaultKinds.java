@@ -16,10 +16,7 @@ public final class FaultKinds {
   public record Kind(
       String word, Class<? extends Fault> type, BiFunction<FaultNames, Entry, Fault> read) {}
 
-  /**
-   * In the order in which messages name them. Of two words for a type the first is written; of two
-   * types for a word the second is for hosts.
-   */
+  /** In the order in which messages name them. Of two words for a type the first is written. */
   public static final List<Kind> ALL =
       List.of(
           ofSwitch("crash", Fault.Crash.class, Fault.Crash::new),
@@ -31,6 +28,7 @@ public final class FaultKinds {
           new Kind("duplication", Fault.Duplication.class, Fault.Duplication::read),
           new Kind("reordering", Fault.Reordering.class, Fault.Reordering::read),
           new Kind("delay", Fault.Delay.class, Fault.Delay::read),
+          new Kind("delay", Fault.OneWayDelay.class, Fault.Delay::read),
           new Kind("corruption", Fault.Corruption.class, Fault.Corruption::read),
           ofSwitch("flow-wipe", Fault.FlowWipe.class, Fault.FlowWipe::new),
           new Kind("hand-over", Fault.HandOver.class, Fault.HandOver::read),
@@ -101,7 +99,8 @@ public final class FaultKinds {
   /** Switches and hosts share some words, so the target decides between their kinds. */
   static Fault read(String word, FaultNames names, Entry entry) {
     List<Kind> kinds = ALL.stream().filter(each -> each.word().equals(word)).toList();
-    Kind kind = kinds.size() > 1 && names.isHost(entry) ? kinds.getLast() : kinds.getFirst();
+    boolean fitsHosts = Fault.OfHost.class.isAssignableFrom(kinds.getLast().type());
+    Kind kind = fitsHosts && names.isHost(entry) ? kinds.getLast() : kinds.getFirst();
     return kind.read().apply(names, entry);
   }
 

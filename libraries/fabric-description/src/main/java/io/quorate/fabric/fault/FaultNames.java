@@ -136,6 +136,13 @@ final class FaultNames {
     return linkName(fields.need("link", "link: " + linkNames.getFirst()));
   }
 
+  /** The ends of the link, in the order in which the file names them. */
+  List<String> endsAsWritten(Fields fields) {
+    List<String> ends = ends(link(fields));
+    String written = fields.need("link", "link: S1-S2").text("the name of a link");
+    return written.equals(String.join("-", ends.reversed())) ? ends.reversed() : ends;
+  }
+
   static double probability(Fields fields) {
     return Units.probability(fields.need("probability", "probability: 10%"));
   }

@@ -48,7 +48,8 @@ final class FaultReader {
    *   <dd>{@code {link: S1-S2, probability: 10%, hold: 2ms}} holds frames back, so that others
    *       overtake them.
    *   <dt>{@code delay}
-   *   <dd>{@code {link: S1-S2, extra: 5ms}} makes every frame take longer.
+   *   <dd>{@code {link: S1-S2, extra: 5ms}} makes every frame take longer. With {@code one-way:
+   *       yes}, only the frames from S1 to S2.
    *   <dt>{@code frames}
    *   <dd>{@code {link: S1-S2, drop: [S1/3, S2/1]}} loses only the third frame that S1 sends from
    *       then on, and the first of S2. Instead of {@code drop}: {@code duplicate}, or {@code

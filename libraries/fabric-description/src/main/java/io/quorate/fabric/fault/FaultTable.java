@@ -43,7 +43,7 @@ final class FaultTable {
       case Fault.Partition _ -> by(LINKS, BLOCKS);
       case Fault.Loss loss -> loss.probability() == 1 ? by(LINKS, BLOCKS) : by(LINKS);
       case Fault.Duplication _, Fault.Reordering _, Fault.Corruption _ -> by(LINKS);
-      case Fault.Delay _, Fault.Frames _ -> by(LINKS);
+      case Fault.Delay _, Fault.OneWayDelay _, Fault.Frames _ -> by(LINKS);
       case Fault.Messages messages ->
           messages.count() == Fault.Messages.EVERY ? by(NOBODY, BLOCKS) : by(NOBODY);
       case Fault.HostCrash _, Fault.HostPause _, Fault.HostReboot _ -> by(SERVERS, BLOCKS);

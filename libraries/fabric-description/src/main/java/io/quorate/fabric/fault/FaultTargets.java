@@ -151,6 +151,8 @@ final class FaultTargets {
 
       case Fault.Reordering each -> new Fault.Reordering(link, each.probability(), each.holdNs());
       case Fault.Delay each -> new Fault.Delay(link, each.extraNs());
+      case Fault.OneWayDelay each ->
+          new Fault.OneWayDelay(link, ends.getFirst(), ends.getLast(), each.extraNs());
       case Fault.Frames each -> {
         List<String> written = of(each);
         List<NthFrame> frames =

@@ -50,6 +50,8 @@ class FaultFileTest {
     assertThat(only("crash: S1")).isEqualTo(new Fault.Crash("S1"));
     assertThat(only("pause: WAN0")).isEqualTo(new Fault.Pause("WAN0"));
     assertThat(only("crash: h1")).isEqualTo(new Fault.HostCrash("h1"));
+    assertThat(only("delay: {link: S2-S1, extra: 5ns, one-way: yes}"))
+        .isEqualTo(new Fault.OneWayDelay("S1-S2", "S2", "S1", 5));
     assertThat(only("pause: h4")).isEqualTo(new Fault.HostPause("h4"));
     assertThat(only("reboot: h9")).isEqualTo(new Fault.HostReboot("h9"));
     assertThat(only("servers: slow-looks")).isEqualTo(new Fault.Servers(ServerHabit.SLOW_LOOKS));
