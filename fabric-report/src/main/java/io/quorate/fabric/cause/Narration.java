@@ -83,6 +83,11 @@ final class Narration {
     String lastFate = "";
     for (List<Occurrence> action : actions) {
       String clause = clause(action);
+      if (action.getFirst().kind() == Kind.NOTE
+          && !clauses.isEmpty()
+          && clause.equals(clauses.getLast())) {
+        continue; // Only the ballot has changed.
+      }
       if (step.has(Kind.FAULT) && action.getFirst().kind() == Kind.STATE) {
         clause = clause.replaceFirst("^stays ", "is ");
       }
