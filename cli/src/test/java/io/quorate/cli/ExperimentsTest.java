@@ -22,15 +22,19 @@ final class ExperimentsTest {
 
   /** Runs the sweep of a script, and returns the rows of one of its tables. */
   private List<Map<String, String>> run(String name, String table) throws IOException {
-    String script = Files.readString(Invocation.ROOT.resolve("examples/experiments/" + name));
-    String line = script.replaceFirst("(?s).*\n\\./quorate (.*) \"\\$@\"\n", "$1");
-    List<String> words = new ArrayList<>(List.of(line.split("[\\s\\\\]+")));
+    List<String> words = new ArrayList<>(wordsOf(name));
     words.addAll(List.of("--out", temp.resolve(name).toString()));
 
     Invocation call = Invocation.of(words.toArray());
 
     assertThat(call.exitCode()).as(call.out() + call.err()).isZero();
     return SweepTables.read(temp.resolve(name).resolve(table));
+  }
+
+  private static List<String> wordsOf(String name) throws IOException {
+    String script = Files.readString(Invocation.ROOT.resolve("examples/experiments/" + name));
+    String line = script.replaceFirst("(?s).*\n\\./quorate (.*) \"\\$@\"\n", "$1");
+    return List.of(line.split("[\\s\\\\]+"));
   }
 
   private static List<Double> curve(
@@ -64,6 +68,10 @@ final class ExperimentsTest {
         33_333,
         33_333,
         100_000);
+    assertThat(Invocation.ROOT.resolve("README.md"))
+        .content()
+        .contains("./quorate " + String.join(" ", wordsOf("latency-throughput")) + "\n")
+        .contains("0.85 ms in the switches, 1.15 ms on hosts, and 0.53 ms without replication");
     Recorded.file(
         Invocation.ROOT.resolve("docs/pictures/latency-throughput.svg"),
         Files.readString(temp.resolve("latency-throughput/latency-throughput.svg")));

@@ -75,6 +75,7 @@ final class HelpTest {
     List<String> jobs =
         Files.readAllLines(Invocation.ROOT.resolve("README.md")).stream()
             .filter(line -> line.startsWith("## "))
+            .dropWhile(line -> !line.contains("tests"))
             .map(line -> line.substring("## ".length()))
             .toList();
 
