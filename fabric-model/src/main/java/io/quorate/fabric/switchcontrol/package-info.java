@@ -4,6 +4,9 @@
  * a member starts, stops and restarts ({@code SwitchInstance}), and which ticks it gets ({@code
  * TickClock}).
  *
+ * <p>{@code InstanceEffects} passes a member's messages to the port, whose {@code Coalescer} joins
+ * several of them into one frame.
+ *
  * <p>These classes take events and the time, and do no I/O. The simulator and the live switch
  * process drive the same code.
  *

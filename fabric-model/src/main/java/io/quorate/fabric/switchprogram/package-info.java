@@ -3,6 +3,9 @@
  * them ({@code PaxosProcess}), and hand them and the hosts' replies to {@code fabric.hosts} ({@code
  * LoggedHostSide}).
  *
+ * <p>{@code SwitchPrograms} picks the program for a frame. A durable member's effects wait in its
+ * {@code Journal} for the disk, and {@code DeliveryProgress} passes ordered packets on.
+ *
  * <p>A program sees a frame and its switch's state. It may rewrite the frame, emit others and stop
  * the flow's remaining actions. It does no I/O, so the simulator and the bridge run the same code.
  *

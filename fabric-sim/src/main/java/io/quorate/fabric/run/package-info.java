@@ -2,6 +2,10 @@
  * One run of a scenario in the simulator: builds the fabric, lets faults and workload loose, heals,
  * waits for what is pending, judges, and leaves a directory from which the run can be repeated.
  *
+ * <p>{@code RunLoop} drives a {@code Simulation} of switches, nodes ({@code NodeRun}) or a plain
+ * network. A nemesis watches a {@code Rehearsal}, which then continues as the seed's run. With
+ * costs, {@code Saturation} suspends the liveness bounds while a queue stays busy.
+ *
  * <p>In a run of Paxos with faults, the seed turns on features of live fabrics. Even seeds put
  * several messages into one frame. Seeds 6 and 7, modulo 8, authenticate frames. With seeds 3 and
  * 4, modulo 8, some members lack the fast path.

@@ -2,6 +2,8 @@
  * Sweeps: which runs an experiment has, and the tables and plots of their figures. Start at {@link
  * io.quorate.sweep.Grid}, and then read {@link io.quorate.sweep.Results}.
  *
+ * <p>{@code PointCommands} turns each point into a command line.
+ *
  * <p>This package runs nothing. It knows a run only by the JSON that every driver prints.
  *
  * <p>Internal: may change in any version.

@@ -2,6 +2,9 @@
  * A live run: drives the clients, injects faults, collects what the processes recorded, and checks
  * it. Also for a network without Paxos, and beside Mininet.
  *
+ * <p>Start in {@code LiveRun}. {@code RunFaults} hands each fault to its player, such as {@code
+ * SwitchFaultState} or {@code LinkFaultInjector}. Every run ends in {@code RunEnding}.
+ *
  * <p><b>Faults.</b> A {@code reboot} kills the switch's process, and a {@code crash} also deletes
  * the bridge. A {@code pause} is SIGSTOP. {@code data-plane-down} kills {@code ovs-vswitchd}, and
  * {@code controller-cut} disconnects the process from its switch. Faults of a log's files kill the

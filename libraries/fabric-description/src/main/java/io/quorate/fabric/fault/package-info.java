@@ -3,6 +3,8 @@
  * drawn from a seed ({@code io.quorate.fabric.swarm}). Nothing here injects anything; the simulator
  * (and the live bridge) carry a schedule out.
  *
+ * <p>{@code FaultKinds} has each kind's word, and {@code FaultTable} says what the kind does.
+ *
  * <p>A role is a word in place of a name, so a fault with roles is a record of its usual kind.
  * {@code RoleResolver} replaces the words when the fault is due, and {@code PlayedFaults} gives the
  * schedule that a run saves.

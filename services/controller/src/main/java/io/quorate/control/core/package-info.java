@@ -2,6 +2,10 @@
  * One controller, without thread, clock or socket: it mirrors the store, commits transactions, owns
  * switches and keeps their tables right. Start with {@link io.quorate.control.core.ControlCore}.
  *
+ * <p>A request is a transaction on the {@code Mirror} of the store. {@code Committer} commits it,
+ * unless another controller has committed first. {@code Lineage} detects that the store was
+ * restored from a backup. A {@code SwitchSession} sends one switch its changes.
+ *
  * <p>The store holds a JSON object for each resource, switch and interface, such as {@code
  * /quorate/ports/ID}, and one revision number. {@code counters/format} has the number of this
  * format, 2; a controller stops at a later one. Each controller keeps a copy of everything, current

@@ -3,6 +3,8 @@
  * checks what can be checked without the state, {@code Transaction} and {@code RangeQuery} execute,
  * and {@code Leases} expires by logged time.
  *
+ * <p>{@code CompactedHistory} counts the older keyspaces that unread answers keep alive.
+ *
  * <p>Internal: no clock, thread or socket may enter.
  */
 @NullMarked

@@ -5,6 +5,10 @@
  * UnreadRequests} infers what the server has read, and {@code ReplyMatcher} infers which request a
  * datagram answers. {@code Proof} compares a replay with the replies that clients have got.
  *
+ * <p>{@code HeldReplies} keeps a reply until the server is known to be still the same. {@code
+ * LinkDrain} delays a replay until old requests have left the link, and {@code ReplayEnd} holds new
+ * requests back until the proof has found every reply.
+ *
  * <p>A match is <em>unsure</em> if the datagram could be the late reply to an earlier request. The
  * proof demands an unsure reply too, but accepts it from any recent request of the same socket
  * ({@code SentDatagrams}). If the switch cannot tell a healthy host from a wrong one, the proof
