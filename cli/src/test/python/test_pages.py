@@ -21,7 +21,7 @@ def blocks(page):
 
 def block(page, words):
     """The page's only block of commands with these words."""
-    [found] = [each for each in blocks(page) if words in each]
+    [found] = {each for each in blocks(page) if words in each}
     return found
 
 
