@@ -25,7 +25,6 @@ class VotingAloneTest {
 
   /** The count that a client gets for an addition, or nothing. */
   private String addedTo() {
-
     return String.join(
         ",", rack.ask("add").stream().map(each -> each.replaceAll("^=| .*", "")).toList());
   }
@@ -58,6 +57,20 @@ class VotingAloneTest {
 
     rack.assertAllInStep();
     assertThat(rack.events(Kind.VIEW)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSlowMemberKeepsTheAlarmUntilItHasHeardOfItsOwnHost(boolean isStepped) {
+    start(isStepped);
+    rack.noteDelayNs = () -> 20 * Rack.MS;
+    rack.stall("h2", "h3");
+
+    rack.replies.clear();
+    rack.send("add");
+    rack.run(2_000);
+
+    assertThat(rack.replies).hasSize(1);
   }
 
   @ParameterizedTest

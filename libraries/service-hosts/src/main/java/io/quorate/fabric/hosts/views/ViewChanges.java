@@ -155,10 +155,17 @@ public final class ViewChanges {
         alarm.isRepeated()
             && seats.stream().anyMatch(each -> !each.replyTo(alarm.request()).isEmpty());
     boolean doMostKeepUp = doMostKeepUp();
-    if (!proposeSeal(mayHelp || !doMostKeepUp) && (doMostKeepUp || working().findAny().isEmpty())) {
+    if (!proposeSeal(mayHelp || !doMostKeepUp) && (doMostKeepUp || isNoneWorking())) {
       alarmNs = Long.MAX_VALUE;
     }
     return alarmNs == Long.MAX_VALUE;
+  }
+
+  /** False while a local host's report is late, because the edge does not repeat its alarm. */
+  private boolean isNoneWorking() {
+    return seats.stream()
+        .map(each -> roll.of(each.host))
+        .allMatch(report -> report != null && !report.isWorking());
   }
 
   /** True if a server waits for requests that the host which voted alone does not finish. */
