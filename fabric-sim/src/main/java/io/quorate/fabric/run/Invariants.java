@@ -29,6 +29,7 @@ import io.quorate.fabric.observe.Agreement;
 import io.quorate.fabric.observe.DeliveryOrder;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
+import io.quorate.fabric.sim.Excuse;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.Lease;

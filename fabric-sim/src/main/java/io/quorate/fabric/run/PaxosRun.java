@@ -7,6 +7,7 @@ import io.quorate.fabric.client.ClientProcesses;
 import io.quorate.fabric.real.RealCopies;
 import io.quorate.fabric.sim.ProtocolReaders;
 import io.quorate.fabric.sim.Simulator;
+import io.quorate.fabric.simhosts.ClockedHosts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -41,6 +41,7 @@ import io.quorate.fabric.sim.SimulatedFabric;
 import io.quorate.fabric.sim.SimulatedSampling;
 import io.quorate.fabric.sim.Simulator;
 import io.quorate.fabric.sim.WallClocks;
+import io.quorate.fabric.simhosts.Setbacks;
 import io.quorate.fabric.switchprogram.Classifier;
 import io.quorate.fabric.trace.PcapngWriter;
 import io.quorate.fabric.trace.TraceDigest;

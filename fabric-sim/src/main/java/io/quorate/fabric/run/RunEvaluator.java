@@ -163,7 +163,7 @@ final class RunEvaluator {
     figures.put(Figure.NOOPS, context.counted(each -> each.tally().noops()));
     figures.put(Figure.REPEATED, context.counted(each -> each.tally().repeated()));
     figures.put(Figure.BATCHED, context.counted(each -> each.tally().batched()));
-    context.serviceRuns.forEach(each -> each.hosts.addFigures(figures));
+    context.serviceRuns.forEach(each -> new HostFigures(figures).add(each.hosts, context.habits()));
     RealServerRuns.addFigures(context, verdicts, figures);
     figures.put(Figure.EVENTS, context.simulator.eventCount());
     figures.put(Figure.END_NS, context.simulator.nowNs());
@@ -179,7 +179,7 @@ final class RunEvaluator {
 
   private static void ofPackets(ServiceRun serviceRun, Map<Figure, Long> figures) {
     if (serviceRun.streams != null) {
-      serviceRun.streams.addFigures(figures, serviceRun.clients);
+      new HostFigures(figures).add(serviceRun.streams, serviceRun.clients);
       return; // A request is no packet.
     }
     long lost = Math.max(0, serviceRun.counts().datagrams() - serviceRun.hosts.ordered());

@@ -20,6 +20,7 @@ import io.quorate.fabric.scenario.ServiceBound;
 import io.quorate.fabric.sim.Aftereffects;
 import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.SimulatedKeeper;
+import io.quorate.fabric.simhosts.RefusedWrites;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Replica;

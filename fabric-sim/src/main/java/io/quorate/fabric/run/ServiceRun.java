@@ -13,8 +13,12 @@ import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.invariant.Conversation;
 import io.quorate.fabric.invariant.LogOrder;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.sim.Excuse;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.SimulatedInstance;
+import io.quorate.fabric.simhosts.ClockedHosts;
+import io.quorate.fabric.simhosts.HostsRun;
+import io.quorate.fabric.simhosts.StreamsRun;
 import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Configuration;
@@ -61,7 +65,12 @@ final class ServiceRun {
     this.serviceFabric = serviceFabric;
     this.serviceIndex = serviceIndex;
     this.hosts =
-        new HostsRun(context, serviceFabric, serviceIndex, this::isLearner, this::violated);
+        new HostsRun(
+            new RunSurroundings(context),
+            serviceFabric,
+            serviceIndex,
+            this::isLearner,
+            this::violated);
     this.streams = hosts.clocked == null ? null : hosts.clocked.streams;
     boolean alone = context.scenario.fabric().others().isEmpty();
     this.suffix = alone ? "" : " (group " + serviceFabric.group().id() + ")";
@@ -74,7 +83,7 @@ final class ServiceRun {
             context.scenario.application()::request,
             this::chosen,
             logOrder,
-            faults -> new Excuse(context, faults),
+            faults -> new Excuse(() -> context.faults, faults),
             context.scenario.application().protocol() == null);
     ChangeWatch changes =
         new ChangeWatch(

@@ -1,4 +1,4 @@
-package io.quorate.fabric.run;
+package io.quorate.fabric.simhosts;
 
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport.Datagram;

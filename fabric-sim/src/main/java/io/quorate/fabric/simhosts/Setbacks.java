@@ -1,25 +1,25 @@
-package io.quorate.fabric.run;
+package io.quorate.fabric.simhosts;
 
 /**
  * Tracks disruptions that are not in the fault schedule: requests that crash a server, restarts of
  * the servers, and failed disk syncs. A disruption may come after the last scheduled fault, so it
  * extends the time that the service is given to recover.
  */
-final class Setbacks {
+public final class Setbacks {
 
   private long overNs;
 
   /** A setback may hold the service up until this time. */
-  void add(long untilNs) {
+  public void add(long untilNs) {
     overNs = Math.max(overNs, untilNs);
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return overNs == 0;
   }
 
   /** The start of a liveness bound that would begin at this time without setbacks. */
-  long after(long sinceNs) {
+  public long after(long sinceNs) {
     return Math.max(sinceNs, overNs);
   }
 }

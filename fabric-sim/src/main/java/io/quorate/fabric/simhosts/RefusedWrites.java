@@ -1,4 +1,4 @@
-package io.quorate.fabric.run;
+package io.quorate.fabric.simhosts;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
@@ -49,9 +49,9 @@ public final class RefusedWrites {
 
   private boolean hasRefused;
 
-  RefusedWrites(RunContext context, Fabric service) {
-    long seed = context.scenario.seed();
-    this.application = context.scenario.application();
+  RefusedWrites(Surroundings context, Fabric service) {
+    long seed = context.seed();
+    this.application = context.application();
     this.random = new SeededRandom(seed).split("refusals");
     this.refuser =
         context.habits().contains(ServerHabit.REFUSED_WRITES) && suits(service, application)
@@ -97,7 +97,7 @@ public final class RefusedWrites {
   }
 
   /** True if this host's state may differ from that of the others. */
-  boolean mayDiffer(String host) {
+  public boolean mayDiffer(String host) {
     return hasRefused && isRefuser(host);
   }
 

@@ -1,4 +1,4 @@
-package io.quorate.fabric.run;
+package io.quorate.fabric.simhosts;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
@@ -45,15 +45,15 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The servers of one service that run under the log's clock, and the checks of their timers. */
-final class ClockedHosts {
+public final class ClockedHosts {
 
   /** Timers get their ticks for so long after the healing. */
   private static final long LAST_TIMER_NS = 1_000_000_000;
 
   /** An idle fabric is watched for so long, and may add so many ticks. */
-  static final long IDLE_NS = 1_000_000_000;
+  public static final long IDLE_NS = 1_000_000_000;
 
-  static final int IDLE_TICKS_MAX = 2;
+  public static final int IDLE_TICKS_MAX = 2;
   private static final int STRAY_ONE_IN = 64;
 
   /**
@@ -63,15 +63,15 @@ final class ClockedHosts {
   private static final int RECOVERY_PATIENCES = 10;
 
   final RightAnswers answers;
-  final SameSteps steps;
+  public final SameSteps steps;
 
   /** Null unless clients use TCP. */
-  final @Nullable StreamsRun streams;
+  public final @Nullable StreamsRun streams;
 
   /** Null unless the server is a real one. */
-  final @Nullable RealCopies real;
+  public final @Nullable RealCopies real;
 
-  private final RunContext context;
+  private final Surroundings context;
   private final Application application;
   private final Fabric fabric;
   private final Set<ServerHabit> habits;
@@ -97,18 +97,18 @@ final class ClockedHosts {
   private long steppedNs;
 
   ClockedHosts(
-      RunContext context,
+      Surroundings context,
       Fabric fabric,
       int serviceIndex,
       RefusedWrites refusals,
       ViolationSink report) {
     this.refusals = refusals;
     this.context = context;
-    this.application = context.scenario.application();
+    this.application = context.application();
     this.fabric = fabric;
     this.habits = context.habits();
     this.report = report;
-    this.random = new SeededRandom(context.scenario.seed()).split("stray");
+    this.random = new SeededRandom(context.seed()).split("stray");
     this.answers =
         new RightAnswers(fabric.service(), this::mayStrayVoteAlone, refusals::hasRefused, report);
     this.streams =
@@ -117,10 +117,11 @@ final class ClockedHosts {
             : null;
     this.real =
         application instanceof RealServer server
-            ? new RealCopies(server, fabric, context.requests::of)
+            ? new RealCopies(server, fabric, context::requestIn)
             : null;
     this.steps =
-        new SameSteps(real == null ? javaCopy() : realCopy(real), answers, context.clocks, report);
+        new SameSteps(
+            real == null ? javaCopy() : realCopy(real), answers, context.clocks(), report);
     this.serviceIndex = serviceIndex;
     this.fatal =
         habits.contains(ServerHabit.FATAL_REQUESTS)
@@ -168,7 +169,7 @@ final class ClockedHosts {
 
   private void noteDatagram(StepReport of) {
     StepReport.Datagram sent = of.datagram();
-    for (HostNode each : context.fabric.hosts().values()) {
+    for (HostNode each : context.fabric().hosts().values()) {
       if (sent != null && each.ipv4() == sent.address()) {
         noteAnswer(each.requestAt(sent.port()));
       }
@@ -180,7 +181,7 @@ final class ClockedHosts {
    */
   private void noteAnswer(String request) {
     if (application instanceof RealServer server && server.decoder() != null) {
-      context.serviceRuns.get(serviceIndex).logOrder.answering(request);
+      context.answering(serviceIndex, request);
     }
   }
 
@@ -203,7 +204,7 @@ final class ClockedHosts {
                   && random.nextInt(STRAY_ONE_IN) == 0
                   && areInStep.getAsBoolean();
           hasStrayed |= does;
-          strayedNs = does ? context.simulator.nowNs() : strayedNs;
+          strayedNs = does ? context.simulator().nowNs() : strayedNs;
           return does;
         };
     return new ClockedServer(
@@ -236,7 +237,7 @@ final class ClockedHosts {
   private List<StepReport> runUnchecked(
       String host, Step step, long before, List<StepReport> reports) {
     if (unchecked.isEmpty()) {
-      context.fabric.members(serviceIndex).forEach(each -> each.reportStepsTo(this::accepted));
+      context.fabric().members(serviceIndex).forEach(each -> each.reportStepsTo(this::accepted));
     }
     unchecked
         .computeIfAbsent(host, _ -> new TreeMap<>())
@@ -274,7 +275,7 @@ final class ClockedHosts {
         streams.checks.next(step);
       }
       List<StepReport> expected = steps.check(host, step, before);
-      steppedNs = steps.count() > known ? context.simulator.nowNs() : steppedNs;
+      steppedNs = steps.count() > known ? context.simulator().nowNs() : steppedNs;
       List<StepReport> reports = runner.get();
       // A server with kept files is meant to differ. Its clients' bytes are still checked.
       boolean mayDiffer =
@@ -297,8 +298,8 @@ final class ClockedHosts {
   private boolean mayStrayVoteAlone() {
     long sinceNs = strayedNs - RECOVERY_PATIENCES * ServiceHosts.patienceNs(fabric.group());
     return context.losesFramesWithoutFaults()
-        || context.scenario.faults().faults().stream()
-            .filter(each -> each.atNs() <= context.simulator.nowNs())
+        || context.schedule().faults().stream()
+            .filter(each -> each.atNs() <= context.simulator().nowNs())
             .filter(each -> each.endNs() >= sinceNs || each.fault() instanceof Fault.Reconfigure)
             .map(TimedFault::fault)
             .anyMatch(
@@ -310,18 +311,18 @@ final class ClockedHosts {
   }
 
   /** True if the service has a timer for which it is to get a tick. */
-  boolean hasTimer() {
+  public boolean hasTimer() {
     return getsTick(steps.timerNs());
   }
 
   private boolean getsTick(long timerNs) {
-    boolean gets = timerNs <= lastTimerNs(context.clientsStart.loadEndNs());
+    boolean gets = timerNs <= lastTimerNs(context.loadEndNs());
     latestTimerNs = Math.max(latestTimerNs, gets ? timerNs : 0);
     return gets;
   }
 
   /** True if the timers so far would have got their ticks in a run of this shorter duration too. */
-  boolean fitsInto(long durationNs) {
+  public boolean fitsInto(long durationNs) {
     return latestTimerNs <= lastTimerNs(durationNs);
   }
 
@@ -333,8 +334,8 @@ final class ClockedHosts {
    * A timer that is due by all clocks must fire within a reply timeout until the first fault, and
    * within the liveness bound after the healing.
    */
-  void checkTimer(boolean isHealed) {
-    long nowNs = context.simulator.nowNs();
+  public void checkTimer(boolean isHealed) {
+    long nowNs = context.simulator().nowNs();
     boolean isCalm = context.isUndisturbed() && !habits.contains(ServerHabit.SLOW_LOOKS);
     if (!hasTimer() || !(isCalm || isHealed)) {
       return;
@@ -343,9 +344,9 @@ final class ClockedHosts {
         nowNs
             - (isCalm
                 ? steppedNs
-                : Math.max(steppedNs, context.setbacks.after(context.drainingSinceNs())));
-    long lateNs = Math.min(quietNs, context.clocks.earliestNs() - steps.timerNs());
-    long boundNs = isCalm ? ServiceHosts.patienceNs(fabric.group()) : context.scenario.patienceNs();
+                : Math.max(steppedNs, context.setbacks().after(context.drainingSinceNs())));
+    long lateNs = Math.min(quietNs, context.clocks().earliestNs() - steps.timerNs());
+    long boundNs = isCalm ? ServiceHosts.patienceNs(fabric.group()) : context.patienceNs();
     if (lateNs > boundNs) {
       report.violation(
           Invariant.TIMERS_FIRE.broken(
@@ -359,7 +360,7 @@ final class ClockedHosts {
    * of ticks (log entries that only advance the time) in the idle period that fired no server
    * timer.
    */
-  void checkIdle(long added) {
+  public void checkIdle(long added) {
     if (added > IDLE_TICKS_MAX) {
       report.violation(
           Invariant.IDLE_LOG.broken(

@@ -1,4 +1,4 @@
-package io.quorate.fabric.run;
+package io.quorate.fabric.simhosts;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Link;
@@ -21,6 +21,7 @@ import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.random.SeededRandom;
+import io.quorate.fabric.sim.Excuse;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.PlainServer;
 import io.quorate.fabric.sim.ServedPort;
@@ -29,7 +30,6 @@ import io.quorate.fabric.sim.SimulatedKeeper;
 import io.quorate.fabric.sim.SimulatedServer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The service hosts of one service in a run: their servers, their checks and their figures. */
-final class HostsRun {
+public final class HostsRun {
 
   /** Further findings are only counted. */
   private static final int FINDINGS_MAX = 10;
@@ -52,7 +52,7 @@ final class HostsRun {
    */
   private static final int DOUBT_PATIENCES = 600;
 
-  private final RunContext context;
+  private final Surroundings context;
   private final Set<ServerHabit> habits;
   private final HabitsOfHosts ofHosts;
   private final Fabric serviceFabric;
@@ -63,10 +63,10 @@ final class HostsRun {
   private final HostAgreement agreement;
 
   /** Null unless the servers run under the log's clock. */
-  final @Nullable ClockedHosts clocked;
+  public final @Nullable ClockedHosts clocked;
 
-  final SaveWatch saves;
-  final RefusedWrites refusals;
+  public final SaveWatch saves;
+  public final RefusedWrites refusals;
 
   private final List<Observer> observers = new ArrayList<>();
   private final List<ServedPort> servers = new ArrayList<>();
@@ -75,8 +75,8 @@ final class HostsRun {
   private boolean hasTrusted;
 
   /** {@code isLearner} tells by a switch's name whether the newest configuration has it learn. */
-  HostsRun(
-      RunContext context,
+  public HostsRun(
+      Surroundings context,
       Fabric serviceFabric,
       int serviceIndex,
       Predicate<String> isLearner,
@@ -94,22 +94,20 @@ final class HostsRun {
     boolean hasHosts = service.delivery() == Service.Delivery.PACKETS;
     HostAgreement.Listener listener = HostAgreement.Listener.NONE;
     this.clocked =
-        hasHosts && context.isDeterministic()
+        hasHosts && habits.contains(ServerHabit.DETERMINISTIC)
             ? new ClockedHosts(context, serviceFabric, serviceIndex, refusals, report)
             : null;
     if (clocked != null) {
       observers.add(clocked.answers);
       listener = clocked.steps;
-    } else if (hasHosts && context.scenario.application() instanceof Protocol shipped) {
+    } else if (hasHosts && context.application() instanceof Protocol shipped) {
       RightAnswers answers = new RightAnswers(service, () -> false, refusals::hasRefused, report);
       observers.add(answers);
       listener = answers.expecting(withHabits(shipped.service()));
     }
-    this.agreement =
-        new HostAgreement(RetryIds.of(context.scenario.application()), listener, report);
+    this.agreement = new HostAgreement(RetryIds.of(context.application()), listener, report);
     this.ofHosts =
-        new HabitsOfHosts(
-            context.simulator, habits, context.scenario.seed(), agreement::expected, report);
+        new HabitsOfHosts(context.simulator(), habits, context.seed(), agreement::expected, report);
     if (hasHosts) {
       observers.add(agreement);
       observers.add(ofHosts);
@@ -117,20 +115,20 @@ final class HostsRun {
     }
   }
 
-  List<Observer> observers() {
+  public List<Observer> observers() {
     return observers;
   }
 
   /** Starts the service on one of its hosts. */
-  void serve(HostNode host) {
+  public void serve(HostNode host) {
     ServedPort server = host.serve(serviceFabric.service().udpPort(), () -> start(host.name()));
     server.behave(ofHosts.of(host.name()));
     if (clocked == null) {
       watchWhileSpared(host.name(), server);
     }
     if (habits.contains(ServerHabit.SLOW) || habits.contains(ServerHabit.BATCHES)) {
-      SeededRandom random = new SeededRandom(context.scenario.seed()).split(host.name() + "/pace");
-      server.slowDown(context.simulator, DATAGRAM_NS + random.nextLong(2 * DATAGRAM_NS));
+      SeededRandom random = new SeededRandom(context.seed()).split(host.name() + "/pace");
+      server.slowDown(context.simulator(), DATAGRAM_NS + random.nextLong(2 * DATAGRAM_NS));
     }
     if (habits.contains(ServerHabit.OWN)) {
       attend(server);
@@ -164,19 +162,21 @@ final class HostsRun {
 
   /** Plays the user, who now and then reads the status, and restarts a server if it says so. */
   private void attend(ServedPort server) {
-    context.simulator.after(
-        3 * ServiceHosts.patienceNs(serviceFabric.group()),
-        () -> {
-          if (status(server).state() == HostStatus.State.OUT_OF_STEP) {
-            server.restart();
-          }
-          attend(server);
-        });
+    context
+        .simulator()
+        .after(
+            3 * ServiceHosts.patienceNs(serviceFabric.group()),
+            () -> {
+              if (status(server).state() == HostStatus.State.OUT_OF_STEP) {
+                server.restart();
+              }
+              attend(server);
+            });
   }
 
   /** A user's service may be nondeterministic, so the answers of its copies are compared. */
   private UdpService copy(String host) {
-    Application application = context.scenario.application();
+    Application application = context.application();
     return application instanceof Protocol
         ? application.service()
         : equalAnswers.compared(host, application.service());
@@ -189,7 +189,7 @@ final class HostsRun {
             .filter(e -> e.a().equals(host) || e.b().equals(host))
             .toList();
     if (links.stream().allMatch(link -> link.loss() == 0)) {
-      Excuse harmed = new Excuse(context, fault -> harms(fault, host, links));
+      Excuse harmed = new Excuse(context::faults, fault -> harms(fault, host, links));
       server.watch(
           (port, _, _, payload) -> {
             if (!harmed.holds()) {
@@ -213,7 +213,7 @@ final class HostsRun {
     };
   }
 
-  void noted(HostEvent event) {
+  public void noted(HostEvent event) {
     events.add(event);
     if (event.kind() == HostEvent.Kind.BACK) {
       ofHosts.replays.cameBack(event.host(), status(serverOf(event.host())).packets());
@@ -222,7 +222,9 @@ final class HostsRun {
 
   private SimulatedInstance memberOf(ServedPort server) {
     String at = server.host().host().attachedTo();
-    return Objects.requireNonNull(context.fabric.switches().get(at)).instances().get(serviceIndex);
+    return Objects.requireNonNull(context.fabric().switches().get(at))
+        .instances()
+        .get(serviceIndex);
   }
 
   private HostStatus status(ServedPort server) {
@@ -238,7 +240,7 @@ final class HostsRun {
   }
 
   /** True if a request has made the host's present server end or hang. */
-  boolean hasMetFatalRequest(String host) {
+  public boolean hasMetFatalRequest(String host) {
     return habits.contains(ServerHabit.FATAL_REQUESTS)
         && servers.stream()
             .anyMatch(
@@ -257,7 +259,6 @@ final class HostsRun {
    * nondeterministic, or the host's replies to replayed requests cannot be verified.
    */
   private Stream<ServedPort> awaited() {
-
     return served()
         .filter(each -> !(mayBeGivenUp() && isGivenUp(each)))
         .filter(each -> !(breaksConditions() && isKeptOut(each)) && !isKeptOutInDoubt(each));
@@ -269,7 +270,7 @@ final class HostsRun {
   }
 
   /** True once some server may have given another reply than the others. */
-  boolean breaksConditions() {
+  public boolean breaksConditions() {
     return ofHosts.hasDeviated()
         || refusals.hasRefused()
         || (clocked != null && clocked.hasStrayed());
@@ -281,7 +282,7 @@ final class HostsRun {
    */
   private boolean mayLeaveDoubt() {
     return clocked == null
-        && context.scenario.application() == Protocol.KEY_VALUE
+        && context.application() == Protocol.KEY_VALUE
         && Stream.of(
                 ServerHabit.QUIET,
                 ServerHabit.LATE,
@@ -296,7 +297,7 @@ final class HostsRun {
    * not be verified repeats its replay. After a change of the view, a host waits for a lost reply
    * until that can no longer be late.
    */
-  long doubtNs() {
+  public long doubtNs() {
     long patienceNs = ServiceHosts.patienceNs(serviceFabric.group());
     long failures = count(HostEvent.Kind.UNPROVEN) + count(HostEvent.Kind.IN_DOUBT);
     if ((mayLeaveDoubt() || ofHosts.replays.hasSpoiled()) && failures > 0) {
@@ -316,7 +317,7 @@ final class HostsRun {
   }
 
   /** True if the hosts cannot answer any more: too few have the state, at switches that learn. */
-  boolean areLost() {
+  public boolean areLost() {
     boolean areTooFew =
         (mayBeGivenUp() || served().anyMatch(this::isKeptOutInDoubt))
             && (awaited().count() < Math.max(1, serviceFabric.service().agree())
@@ -329,7 +330,7 @@ final class HostsRun {
   }
 
   /** True if the host cannot show what clients have got, and its status names the remedy. */
-  boolean awaitsTrust(String host) {
+  public boolean awaitsTrust(String host) {
     LogStatus log = memberOf(serverOf(host)).logStatus();
     ViewStatus view = log == null ? null : log.view();
     String remedy = "`quorate live trust " + host + "`";
@@ -340,7 +341,7 @@ final class HostsRun {
    * Follows the status's advice once in a run, as an operator would while the service waits. False
    * if no status asks for trust, or a server may really differ.
    */
-  boolean trustAHost() {
+  public boolean trustAHost() {
     if (hasTrusted || breaksConditions()) {
       return false;
     }
@@ -355,7 +356,7 @@ final class HostsRun {
   }
 
   /** True if every awaited host has handled all requests, and counts. */
-  boolean haveAll() {
+  public boolean haveAll() {
     return areLost()
         || (awaited().allMatch(this::hasAll) && !hasTimer() && !agreement.isRestarting());
   }
@@ -374,7 +375,7 @@ final class HostsRun {
   }
 
   /** Hosts that their switches take to be in step must have had the same packets. */
-  void demandEqualHosts() {
+  public void demandEqualHosts() {
     if (clocked != null) {
       return; // Each step was compared when a server got it.
     }
@@ -409,12 +410,12 @@ final class HostsRun {
   }
 
   /** Client datagrams that were ordered whole. */
-  long ordered() {
+  public long ordered() {
     return agreement.ordered();
   }
 
   /** The progress of each host, each followed by a comma. */
-  String positions() {
+  public String positions() {
     StringBuilder text = new StringBuilder();
     for (ServedPort server : servers) {
       HostStatus status = status(server);
@@ -425,7 +426,7 @@ final class HostsRun {
   }
 
   /** The replies that differed, and the hosts that cannot come back. */
-  Stream<String> findings() {
+  public Stream<String> findings() {
     Stream<String> differences =
         events.stream()
             .filter(
@@ -446,45 +447,29 @@ final class HostsRun {
         served().filter(this::isGivenUp).map(this::status).map(e -> e.name() + ": " + e.reason()));
   }
 
-  void addFigures(Map<Figure, Long> figures) {
-    long most = servers.stream().mapToLong(ServedPort::receivedCount).max().orElse(0);
-    figures.merge(Figure.HOST_PACKETS, most, Math::max);
-    figures.merge(Figure.HOSTS_GIVEN_UP, served().filter(this::isGivenUp).count(), Long::sum);
-    long keptOut = served().filter(this::isKeptOut).count();
-    if (keptOut > 0) {
-      figures.merge(
-          breaksConditions() ? Figure.HOSTS_KEPT_OUT : Figure.HEALTHY_HOSTS_KEPT_OUT,
-          keptOut,
-          Long::sum);
-    }
-    figures.merge(Figure.HOSTS_NOT_SERVED, servers.size() - served().count(), Long::sum);
-    figures.merge(Figure.HOSTS_OUTVOTED, count(HostEvent.Kind.CONTRADICTED), Long::sum);
-    figures.merge(Figure.HOSTS_RESTARTED, count(HostEvent.Kind.RESTARTED), Long::sum);
-    figures.merge(Figure.HOSTS_MISSED, count(HostEvent.Kind.MISSED), Long::sum);
-    figures.merge(Figure.HOSTS_SILENT, count(HostEvent.Kind.SILENT), Long::sum);
-    figures.merge(Figure.HOSTS_BACK, count(HostEvent.Kind.BACK), Long::sum);
-    figures.merge(Figure.HOSTS_SAVED, count(HostEvent.Kind.SAVED), Long::sum);
-    if (agreement.proposedViews() > 0) {
-      figures.merge(Figure.PROPOSED_VIEWS, agreement.proposedViews(), Long::sum);
-    }
-    if (clocked != null) {
-      figures.merge(Figure.JOINED_STEPS, clocked.steps.joinedSteps(), Long::sum);
-    }
-    if (clocked != null && habits.contains(ServerHabit.RESTARTS)) {
-      figures.merge(Figure.RESTARTS_FROM_FILES, clocked.steps.restarts(), Long::sum);
-    }
-    if (clocked != null && habits.contains(ServerHabit.FATAL_REQUESTS)) {
-      figures.merge(Figure.REQUESTS_SKIPPED, clocked.steps.skipped(), Long::sum);
-    }
-    if (habits.contains(ServerHabit.DAMAGED_IMAGES) || habits.contains(ServerHabit.BAD_DISK)) {
-      figures.merge(
-          Figure.IMAGES_REFUSED,
-          events.stream().filter(each -> each.text().endsWith(SimulatedKeeper.DAMAGED)).count(),
-          Long::sum);
-    }
+  /** The most packets that a server has had. */
+  public long packets() {
+    return servers.stream().mapToLong(ServedPort::receivedCount).max().orElse(0);
   }
 
-  private long count(HostEvent.Kind kind) {
+  /** The hosts at switches that learn, in this state. */
+  public long count(HostStatus.State state) {
+    return served().filter(each -> status(each).state() == state).count();
+  }
+
+  public long notServed() {
+    return servers.size() - served().count();
+  }
+
+  public long proposedViews() {
+    return agreement.proposedViews();
+  }
+
+  public long refusedImages() {
+    return events.stream().filter(each -> each.text().endsWith(SimulatedKeeper.DAMAGED)).count();
+  }
+
+  public long count(HostEvent.Kind kind) {
     return events.stream().filter(each -> each.kind() == kind).count();
   }
 }

@@ -1,4 +1,4 @@
-package io.quorate.fabric.run;
+package io.quorate.fabric.simhosts;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Service;
@@ -21,13 +21,12 @@ import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.spi.StreamService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The TCP connections of one service in a run: their two ends, and their checks. */
-final class StreamsRun {
+public final class StreamsRun {
   private static final int FIRST_PORT = 1_024;
   private static final int PORTS = 64_000;
 
@@ -36,9 +35,9 @@ final class StreamsRun {
 
   private static final int BUFFER_SCALES = 8;
 
-  final RightStreams checks;
+  public final RightStreams checks;
 
-  private final RunContext context;
+  private final Surroundings context;
   private final Service service;
   private final int serviceIndex;
   private final ViolationSink report;
@@ -48,7 +47,7 @@ final class StreamsRun {
   private int connections;
 
   StreamsRun(
-      RunContext context,
+      Surroundings context,
       Fabric fabric,
       int serviceIndex,
       BooleanSupplier hasRefused,
@@ -60,13 +59,13 @@ final class StreamsRun {
     this.checks = new RightStreams(fabric, () -> !context.isUndisturbed(), hasRefused, report);
     this.hasOddOnes =
         context.habits().contains(ServerHabit.ODD_STREAMS)
-            && context.scenario.application() instanceof Protocol;
-    this.random = new SeededRandom(context.scenario.seed()).split("streams/" + serviceIndex);
+            && context.application() instanceof Protocol;
+    this.random = new SeededRandom(context.seed()).split("streams/" + serviceIndex);
   }
 
   /** A new copy of the service. {@code ofHost} adds the habits of its host. */
   StreamService server(UnaryOperator<UdpService> ofHost, BooleanSupplier strays) {
-    if (context.scenario.application() instanceof OwnService own) {
+    if (context.application() instanceof OwnService own) {
       return (StreamService) own.copies().get();
     }
     RedisServer redis = new RedisServer(ofHost.apply(Protocol.REDIS.service()));
@@ -82,40 +81,44 @@ final class StreamsRun {
   }
 
   /** Lets a client host connect to the service. */
-  void addClient(HostNode host) {
+  public void addClient(HostNode host) {
     host.route(service.ipv4(), service.udpPort(), handler -> dial(host, handler, 0).connection());
     if (hasOddOnes) {
       SeededRandom own = random.split("odd/" + host.name());
-      odd.add(new OddClients(context.simulator, own, host, service, to -> dial(host, to, 1)));
+      odd.add(new OddClients(context.simulator(), own, host, service, to -> dial(host, to, 1)));
     }
   }
 
   private OddClients.Dialled dial(HostNode host, ClientStream.Handler handler, int parity) {
     int port = FIRST_PORT + 2 * connections++ % PORTS + parity;
     SeededRandom own = random.split("connection/" + connections);
-    int scale = context.hasDisturbances ? own.nextInt(BUFFER_SCALES) : BUFFER_SCALES - 1;
-    int bufferBytes = (BUFFER_BYTES_MIN << scale) + context.scenario.workload().valueBytes();
+    int scale = context.hasDisturbances() ? own.nextInt(BUFFER_SCALES) : BUFFER_SCALES - 1;
+    int bufferBytes = (BUFFER_BYTES_MIN << scale) + context.workload().valueBytes();
     Conversation conversation = checks.watch(host.host(), port, handler::requestName);
-    context.requests.connected(SessionId.ofPacket(host.ipv4(), port), handler::requestName);
+    context.connected(SessionId.ofPacket(host.ipv4(), port), handler::requestName);
     return new OddClients.Dialled(
         new SimulatedConnection(
-            context.fabric, own, serviceIndex, host, port, bufferBytes, handler, conversation),
+            context.fabric(), own, serviceIndex, host, port, bufferBytes, handler, conversation),
         conversation);
   }
 
-  void drain() {
+  public long connections() {
+    return connections;
+  }
+
+  public void drain() {
     odd.forEach(OddClients::drain);
   }
 
   /** The connections of odd clients that have not ended. */
-  Stream<Conversation> pending() {
+  public Stream<Conversation> pending() {
     return odd.stream().flatMap(OddClients::pending);
   }
 
   /**
    * The bytes were the single copy's, so it is the service that has sent what no client expects.
    */
-  void checkAnswers(List<ClientProcesses> clients) {
+  public void checkAnswers(List<ClientProcesses> clients) {
     clients.stream()
         .flatMap(each -> each.breaks().stream())
         .filter(BrokenConnection::hadWrongBytes)
@@ -124,13 +127,5 @@ final class StreamsRun {
             each ->
                 report.violation(
                     Invariant.ANSWERED_ONCE.broken(each.process() + " got an " + each.reason())));
-  }
-
-  void addFigures(Map<Figure, Long> figures, List<ClientProcesses> clients) {
-    figures.merge(Figure.CONNECTIONS, (long) connections, Long::sum);
-    long broken = clients.stream().mapToLong(each -> each.breaks().size()).sum();
-    figures.merge(Figure.CONNECTIONS_BROKEN, broken, Long::sum);
-    figures.merge(Figure.CUTS, checks.cuts(), Long::sum);
-    figures.merge(Figure.JOINED_STEPS, checks.joinedSteps(), Long::sum);
   }
 }

@@ -1,4 +1,4 @@
-package io.quorate.fabric.run;
+package io.quorate.fabric.simhosts;
 
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.hosts.LogStatus;
@@ -6,6 +6,7 @@ import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.scenario.Spared;
+import io.quorate.fabric.sim.Excuse;
 import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.SimulatedServer.Fate;
 import io.quorate.fabric.stream.Segment;
@@ -58,7 +59,7 @@ final class FatalRequests {
     }
   }
 
-  private final RunContext context;
+  private final Surroundings context;
   private final int serviceIndex;
   private final SeededRandom random;
   private final Excuse otherFaults;
@@ -75,15 +76,16 @@ final class FatalRequests {
   /** The parts that have made a joined step fatal, and are fatal again when they come alone. */
   private final List<Predicate<Step>> culprits = new ArrayList<>();
 
-  FatalRequests(RunContext context, int serviceIndex) {
+  FatalRequests(Surroundings context, int serviceIndex) {
     this.context = context;
     this.serviceIndex = serviceIndex;
     this.otherFaults =
         new Excuse(
-            context, each -> !(each instanceof Fault.Servers || each instanceof Fault.Crash));
-    this.random = new SeededRandom(context.scenario.seed()).split("fatal/" + serviceIndex);
-    this.dueNs = random.nextLong(context.scenario.durationNs());
-    context.simulator.after(OPERATOR_NS, this::attend);
+            context::faults,
+            each -> !(each instanceof Fault.Servers || each instanceof Fault.Crash));
+    this.random = new SeededRandom(context.seed()).split("fatal/" + serviceIndex);
+    this.dueNs = random.nextLong(context.durationNs());
+    context.simulator().after(OPERATOR_NS, this::attend);
   }
 
   /** What this step makes of a host's server. */
@@ -99,7 +101,7 @@ final class FatalRequests {
       if (kind == Kind.ALWAYS) {
         chooseCulprit(step);
       }
-      dueNs += random.nextBoolean() ? 0 : random.nextLong(2 * context.scenario.durationNs());
+      dueNs += random.nextBoolean() ? 0 : random.nextLong(2 * context.durationNs());
     }
     latest = Math.max(latest, step.number());
     Fatal fatal = bySteps.get(step.number());
@@ -108,10 +110,10 @@ final class FatalRequests {
         || !fatal.strikes(host)) {
       return Fate.RUNS;
     }
-    long nowNs = context.simulator.nowNs();
-    if (nowNs < context.scenario.durationNs()
+    long nowNs = context.simulator().nowNs();
+    if (nowNs < context.durationNs()
         || lateStrikes.merge(host + " " + step.number(), 1, Integer::sum) <= STRIKES_NEEDED) {
-      context.setbacks.add(nowNs + STRIKE_NS);
+      context.setbacks().add(nowNs + STRIKE_NS);
     }
     return fatal.fate();
   }
@@ -144,7 +146,7 @@ final class FatalRequests {
   private boolean isDue(Step step) {
     Segment segment = step.segment();
     return bySteps.size() < REQUESTS_MAX
-        && context.simulator.nowNs() >= dueNs
+        && context.simulator().nowNs() >= dueNs
         && step.kind() == Step.Kind.REQUEST
         && (segment == null || segment.bytes().length > 0);
   }
@@ -154,11 +156,13 @@ final class FatalRequests {
    */
   private void attend() {
     List<SimulatedInstance> running =
-        context.fabric.members(serviceIndex).stream().filter(SimulatedInstance::isRunning).toList();
+        context.fabric().members(serviceIndex).stream()
+            .filter(SimulatedInstance::isRunning)
+            .toList();
     if (running.stream().anyMatch(this::asksForSkip)) {
       running.forEach(SimulatedInstance::skip);
     }
-    context.simulator.after(OPERATOR_NS, this::attend);
+    context.simulator().after(OPERATOR_NS, this::attend);
   }
 
   private boolean asksForSkip(SimulatedInstance member) {

@@ -1,27 +1,28 @@
-package io.quorate.fabric.run;
+package io.quorate.fabric.sim;
 
 import io.quorate.fabric.fault.Fault;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The faults after which a check no longer applies. It applies until the first of them begins, for
  * a rehearsal cannot know what will follow.
  */
-final class Excuse {
-  private final RunContext context;
+public final class Excuse {
+  private final Supplier<FaultInjection> faults;
   private final Predicate<Fault> excuses;
   private int seen;
   private boolean holds;
 
-  Excuse(RunContext context, Predicate<Fault> excuses) {
-    this.context = context;
+  public Excuse(Supplier<FaultInjection> faults, Predicate<Fault> excuses) {
+    this.faults = faults;
     this.excuses = excuses;
   }
 
   /** True once such a fault has begun. */
-  boolean holds() {
-    while (!holds && seen < context.faults.begunCount()) {
-      holds = excuses.test(context.faults.begun(seen++));
+  public boolean holds() {
+    while (!holds && seen < faults.get().begunCount()) {
+      holds = excuses.test(faults.get().begun(seen++));
     }
     return holds;
   }

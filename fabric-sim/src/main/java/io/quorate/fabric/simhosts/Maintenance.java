@@ -1,4 +1,4 @@
-package io.quorate.fabric.run;
+package io.quorate.fabric.simhosts;
 
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.Protocol;
@@ -34,7 +34,7 @@ final class Maintenance {
    */
   private static final int ABANDONED_PATIENCES = 30;
 
-  private final RunContext context;
+  private final Surroundings context;
   private final int serviceIndex;
   private final long abandonedNs;
   private final SeededRandom random;
@@ -47,19 +47,19 @@ final class Maintenance {
 
   private boolean wasAnyHeld;
 
-  private Maintenance(RunContext context, Fabric fabric, int serviceIndex) {
+  private Maintenance(Surroundings context, Fabric fabric, int serviceIndex) {
     this.context = context;
     this.serviceIndex = serviceIndex;
     this.abandonedNs = ABANDONED_PATIENCES * ServiceHosts.patienceNs(fabric.group());
-    this.random = new SeededRandom(context.scenario.seed()).split("maintenance/" + serviceIndex);
+    this.random = new SeededRandom(context.seed()).split("maintenance/" + serviceIndex);
   }
 
-  static void plan(RunContext context, Fabric fabric, int serviceIndex) {
+  static void plan(Surroundings context, Fabric fabric, int serviceIndex) {
     Maintenance events = new Maintenance(context, fabric, serviceIndex);
     if (context.habits().contains(ServerHabit.RESTARTS)
-        && context.scenario.application() instanceof Protocol) {
+        && context.application() instanceof Protocol) {
       events.draw(events::restart);
-      context.simulator.after(OPERATOR_NS, events::attend);
+      context.simulator().after(OPERATOR_NS, events::attend);
     }
     if (context.habits().contains(ServerHabit.FAILED_SYNCS)) {
       events.draw(events::failSyncs);
@@ -72,20 +72,20 @@ final class Maintenance {
    */
   private void draw(Runnable event) {
     List<TimedFault> faults =
-        context.scenario.faults().faults().stream()
-            .filter(each -> each.atNs() > 0 && each.atNs() < context.scenario.durationNs())
+        context.schedule().faults().stream()
+            .filter(each -> each.atNs() > 0 && each.atNs() < context.durationNs())
             .toList();
     for (int left = 1 + random.nextInt(EVENTS_MAX); left > 0; left--) {
       long atNs =
           faults.isEmpty() || random.nextBoolean()
-              ? random.nextLong(context.scenario.durationNs())
+              ? random.nextLong(context.durationNs())
               : faults.get(random.nextInt(faults.size())).atNs() - random.nextLong(RESTART_NS);
-      context.simulator.after(Math.max(1, atNs), event);
+      context.simulator().after(Math.max(1, atNs), event);
     }
   }
 
   private List<SimulatedInstance> running() {
-    return context.fabric.members(serviceIndex).stream()
+    return context.fabric().members(serviceIndex).stream()
         .filter(SimulatedInstance::isRunning)
         .toList();
   }
@@ -93,7 +93,8 @@ final class Maintenance {
   /** Makes the next disk sync fail on every running switch, as if the switches shared one disk. */
   private void failSyncs() {
     running()
-        .forEach(each -> each.failNextSync(() -> context.setbacks.add(context.simulator.nowNs())));
+        .forEach(
+            each -> each.failNextSync(() -> context.setbacks().add(context.simulator().nowNs())));
   }
 
   private void restart() {
@@ -101,7 +102,7 @@ final class Maintenance {
     wasAnyHeld |= isHeld;
     order(isHeld ? RestartOrder.AT_NEXT_START : RestartOrder.NOW);
     if (random.nextInt(CANCELLED_ONE_IN) == 0) {
-      context.simulator.after(1 + random.nextLong(RESTART_NS), () -> order(RestartOrder.CANCEL));
+      context.simulator().after(1 + random.nextLong(RESTART_NS), () -> order(RestartOrder.CANCEL));
     }
   }
 
@@ -117,7 +118,7 @@ final class Maintenance {
       fit.get(random.nextInt(fit.size())).restartServers(order);
       // Give the service more time to recover before the run counts as stuck. Faults may delay the
       // command to restart the servers, and then the command and a duplicate may each time out.
-      context.setbacks.add(context.scenario.durationNs() + 2 * abandonedNs);
+      context.setbacks().add(context.durationNs() + 2 * abandonedNs);
     }
   }
 
@@ -135,6 +136,6 @@ final class Maintenance {
         var _ = each.restartProcess();
       }
     }
-    context.simulator.after(OPERATOR_NS, this::attend);
+    context.simulator().after(OPERATOR_NS, this::attend);
   }
 }

@@ -1,4 +1,4 @@
-package io.quorate.fabric.run;
+package io.quorate.fabric.simhosts;
 
 import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.breach.Invariant;

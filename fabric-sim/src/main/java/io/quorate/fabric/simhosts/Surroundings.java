@@ -1,0 +1,63 @@
+package io.quorate.fabric.simhosts;
+
+import io.quorate.fabric.app.Application;
+import io.quorate.fabric.app.Workload;
+import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.fault.ServerHabit;
+import io.quorate.fabric.hosts.step.Step;
+import io.quorate.fabric.sim.FaultInjection;
+import io.quorate.fabric.sim.SimulatedFabric;
+import io.quorate.fabric.sim.Simulator;
+import io.quorate.fabric.sim.WallClocks;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** What the service hosts need of their run. */
+public interface Surroundings {
+  long seed();
+
+  Application application();
+
+  Workload workload();
+
+  FaultSchedule schedule();
+
+  Set<ServerHabit> habits();
+
+  long durationNs();
+
+  long patienceNs();
+
+  /** True if the schedule asks for delays that no file names. */
+  boolean hasDisturbances();
+
+  Simulator simulator();
+
+  WallClocks clocks();
+
+  Setbacks setbacks();
+
+  /** This and the faults exist only after the hosts' classes were constructed. */
+  SimulatedFabric fabric();
+
+  FaultInjection faults();
+
+  /** True if nothing can have lost a frame or harmed a server yet. */
+  boolean isUndisturbed();
+
+  /** True if a lossy link, a full queue or a setback may have lost frames. */
+  boolean losesFramesWithoutFaults();
+
+  long loadEndNs();
+
+  /** When the liveness bound begins. */
+  long drainingSinceNs();
+
+  /** The name of the request that a real server gets in a step; empty for none. */
+  String requestIn(Step step);
+
+  void connected(long session, Supplier<String> requestName);
+
+  /** A real server is about to answer this request. */
+  void answering(int serviceIndex, String request);
+}
