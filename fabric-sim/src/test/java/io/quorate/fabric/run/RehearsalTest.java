@@ -12,6 +12,7 @@ import io.quorate.fabric.campaign.SeedRun;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.sim.Excuse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -117,13 +118,13 @@ final class RehearsalTest {
   void anExcuseHoldsFromItsFaultOn() {
     Scenario scenario = rehearsed(FEW, new TimedFault(10 * MS, MS, PAUSE)).result();
     RunContext run = new RunContext(scenario, Outputs.NONE);
-    Excuse paused = new Excuse(run, PAUSE::equals);
+    Excuse paused = new Excuse(() -> run.faults, PAUSE::equals);
     run.start();
 
     run.simulator.runUntil(10 * MS - 1);
     assertThat(paused.holds()).isFalse();
     run.simulator.runUntil(20 * MS);
     assertThat(paused.holds()).isTrue();
-    assertThat(new Excuse(run, Fault.Crash.class::isInstance).holds()).isFalse();
+    assertThat(new Excuse(() -> run.faults, Fault.Crash.class::isInstance).holds()).isFalse();
   }
 }
