@@ -130,6 +130,11 @@ public final class Counters {
     return counts.changeVotesFound;
   }
 
+  /** Batches that this replica proposed behind two or more slots, because they were full. */
+  public long fullBatches() {
+    return counts.fullBatches;
+  }
+
   /**
    * Times that a lease granted to another leader kept this member from starting or supporting a
    * pre-vote, or from promising.

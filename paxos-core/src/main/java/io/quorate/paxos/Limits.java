@@ -13,7 +13,8 @@ import io.quorate.paxos.message.MessageSizes;
  * @param snapshotBytesMax largest snapshot that is fetched from another member
  * @param inFlightSlots slots that a leader has proposed and not delivered at once, at least 1;
  *     further requests wait. If it is at least the window, none waits
- * @param batchValues values that wait and then share a slot, 1 to {@value #BATCH_VALUES_MOST}
+ * @param batchValues values that wait and then share a slot, 1 to {@value #BATCH_VALUES_MOST}.
+ *     While two slots are in flight, a batch that is not full waits, until the next tick at most
  * @param stepBytes bytes of state that one step writes for a checkpoint or a snapshot, at least 1;
  *     a machine that is not a {@link io.quorate.paxos.machine.PiecewiseStateMachine} writes all at
  *     once. Members may differ in this

@@ -220,12 +220,13 @@ public record ReplicaConfig(
   }
 
   /**
-   * A copy for many concurrent commands on a local network. It has lean votes and two slots in
-   * flight, and commands that wait share a slot. A lone command does not wait. All members need the
-   * same choice. Call it after {@link #withLimits}.
+   * A copy for many concurrent commands. It has lean votes, and commands share slots as {@link
+   * Limits#batchValues} says. Neither a lone command nor a full batch waits, until half of the
+   * window is in flight. All members need the same choice. Call it after {@link #withLimits}.
    */
   public ReplicaConfig withBatches() {
-    return withLimits(limits.withPipeline(2, Limits.BATCH_VALUES_MOST)).withLeanVotes(true);
+    int slots = Math.max(2, limits.windowSlots() / 2);
+    return withLimits(limits.withPipeline(slots, Limits.BATCH_VALUES_MOST)).withLeanVotes(true);
   }
 
   /** A copy with or without lean votes. */

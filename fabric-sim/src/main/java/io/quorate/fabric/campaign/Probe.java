@@ -21,6 +21,7 @@ public enum Probe {
   REPAIR("a learner requested a value that it had missed"),
   SNAPSHOT("a replica installed a snapshot"),
   BATCH("several values shared a slot"),
+  FULL_BATCH("a full batch did not wait"),
   SESSION_EXPIRED("a session was evicted and its client told"),
   READ("a leader answered a read without a slot"),
   READ_SHARED("several reads shared a round"),
@@ -87,6 +88,7 @@ public enum Probe {
       case REPAIR -> run.figure(Figure.REPAIRS);
       case SNAPSHOT -> run.figure(Figure.SNAPSHOTS);
       case BATCH -> run.figure(Figure.BATCHED);
+      case FULL_BATCH -> run.figure(Figure.FULL_BATCHES);
       case SESSION_EXPIRED -> run.figure(Figure.EXPIRED) + dropped(run, Reason.SESSION_EXPIRED);
       case READ -> run.figure(Figure.READS);
       case READ_SHARED ->

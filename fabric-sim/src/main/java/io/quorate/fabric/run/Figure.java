@@ -86,6 +86,8 @@ public enum Figure {
   REPEATED("slots with a repeated request"),
   /** Values that shared a slot with others. */
   BATCHED("values in slots of several"),
+  /** Batches that went behind two or more slots in flight, because they were full. */
+  FULL_BATCHES("full batches that did not wait"),
   /** Packets that each service host was handed. */
   HOST_PACKETS("packets to each service host"),
   /** Service hosts for which neither the packet log nor a saved state reaches back far enough. */

@@ -163,6 +163,7 @@ final class RunEvaluator {
     figures.put(Figure.NOOPS, context.counted(each -> each.tally().noops()));
     figures.put(Figure.REPEATED, context.counted(each -> each.tally().repeated()));
     figures.put(Figure.BATCHED, context.counted(each -> each.tally().batched()));
+    figures.put(Figure.FULL_BATCHES, counted(Counters::fullBatches));
     context.serviceRuns.forEach(each -> new HostFigures(figures).add(each.hosts, context.habits()));
     RealServerRuns.addFigures(context, verdicts, figures);
     figures.put(Figure.EVENTS, context.simulator.eventCount());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.TestFabrics;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,5 +35,18 @@ final class BatchesTest {
 
     assertThat(result.count(Figure.BATCHED)).isGreaterThan(100);
     assertThat(result.count(Figure.SLOTS)).isLessThan(result.count(Figure.ANSWERED));
+  }
+
+  @Test
+  void fullBatchesPassThroughTheCrashOfTheirLeader() {
+    RunResult result =
+        scenario(batching("wan-three-kv", 8, 2))
+            .asking("clients=12,keys=12")
+            .lasting("1s")
+            .at("100ms", "loss: {link: S1-S2, probability: 5%}", "for: 300ms")
+            .at("200ms", "crash: S1", "for: 200ms")
+            .isFine();
+
+    assertThat(result.count(Figure.FULL_BATCHES)).isPositive();
   }
 }

@@ -59,7 +59,8 @@ final class PaxosReader {
    *   <dd>The slots that the leader has open at once. Default: as many as the window allows, or 64
    *       with {@code batch}.
    *   <dt>{@code batch}
-   *   <dd>How many waiting values may share a slot, up to 1024. Default: 1.
+   *   <dd>How many waiting values may share a slot, up to 1024. While two slots are open, a batch
+   *       that is not full waits, until the next tick at most. Default: 1.
    *   <dt>{@code reads}
    *   <dd>How a state machine answers reads: {@code log}, with a slot; {@code index}, after a round
    *       of heartbeats; or {@code lease}, at once while a lease holds. Default: {@code log}.

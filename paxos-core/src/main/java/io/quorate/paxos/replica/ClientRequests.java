@@ -15,6 +15,7 @@ import io.quorate.paxos.membership.WaitingChange;
 import io.quorate.paxos.message.Message.Refusal.Reason;
 import io.quorate.paxos.state.AppliedState;
 import io.quorate.paxos.state.ClientReplies;
+import io.quorate.paxos.state.Counts;
 import io.quorate.paxos.state.EffectSink;
 
 /**
@@ -34,6 +35,7 @@ final class ClientRequests {
   private final ClientReplies replies;
   private final RequestQueue requestQueue;
   private final WaitingChange waitingChange;
+  private final Counts counts;
   private final int inFlightSlots;
 
   ClientRequests(
@@ -55,6 +57,7 @@ final class ClientRequests {
     this.replies = replies;
     this.requestQueue = new RequestQueue(member.config().limits());
     this.waitingChange = new WaitingChange(member, leadership, replies);
+    this.counts = member.counts();
     this.inFlightSlots = member.config().limits().inFlightSlots();
   }
 
@@ -87,7 +90,10 @@ final class ClientRequests {
     proposeChange(leader, out);
     if (value.isChange()) {
       takeInChange(leader, value, out);
-    } else if (!leader.isPaused() && requestQueue.isEmpty() && hasRoom(leader, out)) {
+    } else if (!leader.isPaused()
+        && requestQueue.isEmpty()
+        && !gathers(leader)
+        && hasRoom(leader, out)) {
       leader.pendingRequests().add(value);
       proposer.proposeNext(leader, value, out);
     } else if (leader.isPaused() || requestQueue.isFull()) {
@@ -95,6 +101,7 @@ final class ClientRequests {
     } else {
       leader.pendingRequests().add(value);
       requestQueue.add(leader, value);
+      proposeFullBatches(leader, out);
     }
   }
 
@@ -128,9 +135,31 @@ final class ClientRequests {
   /** Proposes queued requests while slots are free. */
   private void proposeWaiting(Leader leader, EffectSink out) {
     proposeChange(leader, out);
-    while (!requestQueue.isEmpty() && !leader.isPaused() && hasRoom(leader, out)) {
+    while (!gathers(leader) && mayProposeQueued(leader, out)) {
       proposer.proposeNext(leader, requestQueue.next(), out);
     }
+    proposeFullBatches(leader, out);
+  }
+
+  /** A full batch gains nothing by waiting. */
+  private void proposeFullBatches(Leader leader, EffectSink out) {
+    while (requestQueue.hasFullBatch() && gathers(leader) && mayProposeQueued(leader, out)) {
+      counts.fullBatches++;
+      proposer.proposeNext(leader, requestQueue.next(), out);
+    }
+  }
+
+  private boolean mayProposeQueued(Leader leader, EffectSink out) {
+    return !requestQueue.isEmpty() && !leader.isPaused() && hasRoom(leader, out);
+  }
+
+  /** True while requests wait for others to share their slot. */
+  private boolean gathers(Leader leader) {
+    return requestQueue.gathersBehind(inFlight(leader));
+  }
+
+  private long inFlight(Leader leader) {
+    return leader.nextSlot() - learner.nextSlot();
   }
 
   /** True while no request waits for a slot. */
@@ -165,14 +194,17 @@ final class ClientRequests {
 
   /** True if the leader may propose another slot. */
   private boolean hasRoom(Leader leader, EffectSink out) {
-    return leader.nextSlot() - learner.nextSlot() < inFlightSlots
+    return inFlight(leader) < inFlightSlots
         && transition.mayGiveOut(leader)
         && proposer.opensNextSlot(leader, out);
   }
 
-  /** One tick of the leader. */
+  /** One tick of the leader. It ends the wait of a batch that is not full. */
   void tick(Leader leader, EffectSink out) {
     proposeWaiting(leader, out);
+    if (mayProposeQueued(leader, out)) {
+      proposer.proposeNext(leader, requestQueue.next(), out);
+    }
     waitingChange.tick(leader, out);
   }
 

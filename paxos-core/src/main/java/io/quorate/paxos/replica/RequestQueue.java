@@ -13,18 +13,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests that wait while the limit of slots in flight is reached. A free slot takes as many of
- * them as fit, so batches grow with the load and a lone request never waits (Nagle's algorithm, RFC
- * 896, for slots).
+ * Requests that wait for a slot. A slot takes as many of them as fit.
+ *
+ * <p>Batches follow Nagle's algorithm (RFC 896). While two slots are in flight, requests gather
+ * until they fill a batch, or until the next tick. So batches grow with the load, and neither a
+ * lone request nor a full batch waits. Any request waits while the limit of slots in flight is
+ * reached.
  *
  * <p>When their leader steps down they are refused, and their clients retry.
  */
 final class RequestQueue {
 
+  /** With one slot, a request would wait whenever it overlaps another. */
+  private static final int GATHERING_SLOTS = 2;
+
   private final int batchValues;
   private final int batchBytesMax;
   private final int waitingMax;
   private ArrayDeque<Value> waiting = new ArrayDeque<>(0);
+
+  /** What the requests would take in a batch. */
+  private long waitingBytes;
 
   /** The leader that queued them. */
   private @Nullable Leader taker;
@@ -51,11 +60,22 @@ final class RequestQueue {
     return waiting.size() >= waitingMax;
   }
 
+  /** True if a batch that is not full should wait behind this many slots in flight. */
+  boolean gathersBehind(long slots) {
+    return batchValues > 1 && waitingMax > 0 && slots >= GATHERING_SLOTS;
+  }
+
+  /** True if no further request could join the next batch. */
+  boolean hasFullBatch() {
+    return waiting.size() >= batchValues || waitingBytes + BatchFormat.ENTRY > batchBytesMax;
+  }
+
   void add(Leader leader, Value value) {
     assert isEmpty() || taker == leader
         : "a new leader finds " + waiting.size() + " requests waiting from an earlier term";
     taker = leader;
     waiting.add(value);
+    waitingBytes += BatchFormat.ENTRY + value.length();
   }
 
   /** Removes and returns the requests, unless the given leader is the one that queued them. */
@@ -65,6 +85,7 @@ final class RequestQueue {
     }
     List<Value> left = List.copyOf(waiting);
     waiting.clear();
+    waitingBytes = 0;
     return left;
   }
 
@@ -86,6 +107,7 @@ final class RequestQueue {
     Value first = waiting.remove();
     int bytes = BatchFormat.ENTRY + first.length();
     if (batchValues == 1 || !fits(bytes)) {
+      waitingBytes -= bytes;
       return first;
     }
     List<Value> batch = new ArrayList<>(Math.min(batchValues, 1 + waiting.size()));
@@ -94,6 +116,7 @@ final class RequestQueue {
       bytes += BatchFormat.ENTRY + waiting.element().length();
       batch.add(waiting.remove());
     }
+    waitingBytes -= bytes;
     return batch.size() == 1 ? first : Value.batch(batch);
   }
 

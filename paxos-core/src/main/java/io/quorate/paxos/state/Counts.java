@@ -25,6 +25,7 @@ public final class Counts {
   public long readsAbandoned;
   public long heldByLease;
   public long changeVotesFound;
+  public long fullBatches;
   public long snapshotsTooLarge;
   public long configuredOtherwise;
 }

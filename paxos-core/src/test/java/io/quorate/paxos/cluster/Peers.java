@@ -85,10 +85,21 @@ public final class Peers {
     for (int tick = 0; tick < ticks; tick++) {
       replicas.values().forEach(each -> step(each, new Event.Ticked()));
       while (!inFlight.isEmpty()) {
-        Sent next = inFlight.remove();
-        step(replica(next.to()), new Event.Received(next.envelope()));
+        deliverNext();
       }
     }
+  }
+
+  /** Delivers the messages that are in flight now, but not those that they cause. */
+  public void hop() {
+    for (int left = inFlight.size(); left > 0; left--) {
+      deliverNext();
+    }
+  }
+
+  private void deliverNext() {
+    Sent next = inFlight.remove();
+    step(replica(next.to()), new Event.Received(next.envelope()));
   }
 
   /** The member joins those who run, or takes the place of an earlier self. */
