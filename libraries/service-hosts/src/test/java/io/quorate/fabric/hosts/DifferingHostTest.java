@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.supervision.HostStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +121,25 @@ class DifferingHostTest {
       send("get");
       rack.run(1_000);
     }
+  }
+
+  @Test
+  void aLostReplyDoesNotExcuseAHostThatDiffersFromTheOneThatVotedAlone() {
+    rack =
+        new Rack(
+                "majority",
+                host -> store(host).andThen(withIds -> List.of(withIds.getFirst().substring(3))))
+            .started();
+    rack.server("h1").loses = "=none"::equals;
+    rack.ask("01 get");
+    fullDisks.add("h2");
+    pause("h1", "h3");
+    assertThat(rack.ask("02 put blue")).containsExactly("refused");
+
+    resume("h1");
+    rack.run(10_000);
+
+    assertThat(rack.status("h1").state()).isEqualTo(HostStatus.State.KEPT_OUT);
   }
 
   private void whileAlone(String host, Runnable action) {

@@ -5,7 +5,9 @@ import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import java.nio.ByteBuffer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * those of its own hosts, and keeps copies of those that other members have sent.
  */
 public final class ReplyDigests {
+  private static final int LATE_REQUESTS_MAX = 1 << 10;
+
   private final Site site;
   private final DigestFiles files;
   private final PacketLog log;
@@ -39,6 +43,21 @@ public final class ReplyDigests {
     return IntStream.range(0, site.hosts.size())
         .mapToObj(host -> of(number, host))
         .reduce(ReplyDigest.NONE, ReplyDigest::merged);
+  }
+
+  /**
+   * True if other hosts gave this host's reply to an earlier request, for which the host lacks it.
+   */
+  public boolean mayBeLate(long number, int host) {
+    ReplyDigest reply = of(number, host);
+    Predicate<ReplyDigest> isSame = each -> each.hasReply() && each.first() == reply.first();
+    return !reply.isBinding()
+        && LongStream.range(Math.max(oldest, Math.max(1, number - LATE_REQUESTS_MAX)), number)
+            .filter(earlier -> !isSame.test(of(earlier, host)))
+            .anyMatch(
+                earlier ->
+                    IntStream.range(0, site.hosts.size())
+                        .anyMatch(other -> isSame.test(of(earlier, other))));
   }
 
   /** Replaces a host's digest, unless the request is far from the log. */

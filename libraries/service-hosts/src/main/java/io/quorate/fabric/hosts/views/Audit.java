@@ -13,6 +13,7 @@ import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.views.Tally.Outcome;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -260,9 +261,7 @@ public final class Audit {
         !site.isStepped
             && outcome == Outcome.DIFFERS
             && digests.merged(number).datagrams() > own.datagrams();
-    // A restart of the switch forgets which socket is owed a reply, but not that one is.
-    boolean mayBeShifted = !isSure && (marks.unshown > 0 || shifts.mayExplain(request.socket()));
-    if (outcome == Outcome.DIFFERS && !mayBePart && !mayBeShifted) {
+    if (outcome == Outcome.DIFFERS && !mayBePart && (isSure || !mayBeShifted(request, chosen))) {
       found = verdictOn(request, chosen, isSure);
       stuckNs = wasFound ? stuckNs : site.nowNs();
       return false;
@@ -276,6 +275,20 @@ public final class Audit {
             && follow(request, own, chosen, isOwed);
     cannotShow(isOwed && !isFollowed ? number : 0);
     return true;
+  }
+
+  /**
+   * True if a late reply may explain why the server's reply is not the chosen one. After a host has
+   * voted alone, agreement lets the server vote again, so there the digests must also show which
+   * reply was late.
+   */
+  private boolean mayBeShifted(Request request, ReplyDigest chosen) {
+    // A restart of the switch forgets which socket is owed a reply, but not that one is.
+    return (marks.unshown > 0 || shifts.mayExplain(request.socket()))
+        && (views.at(request.offset()).isAll()
+            || IntStream.range(0, site.hosts.size())
+                .filter(each -> each == host || digests.of(number, each).isSameReply(chosen))
+                .anyMatch(each -> digests.mayBeLate(number, each)));
   }
 
   /** False if there is no room to follow a reply that may be shifted. */
