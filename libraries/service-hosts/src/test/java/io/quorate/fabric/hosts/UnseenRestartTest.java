@@ -2,6 +2,7 @@ package io.quorate.fabric.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,19 @@ final class UnseenRestartTest {
     List.of("h1", "h2", "h3").forEach(host -> rack.server(host).restart());
 
     assertLateButRight(rack);
+  }
+
+  @Test
+  void aReplayEndsOnlyOnceALookHasSeenTheSameServer() {
+    Rack rack = withOneAddition("majority", false);
+    Server h1 = rack.server("h1");
+    rack.lookDelayNs = 50 * Rack.MS;
+    h1.restart();
+    rack.runUntil(() -> !rack.events(Kind.RESTARTED).isEmpty() && !h1.handled.isEmpty());
+    h1.restart();
+    rack.run(40);
+
+    assertThat(rack.events(Kind.BACK)).isEmpty();
   }
 
   @Test

@@ -85,8 +85,8 @@ public final class PacketFeed extends Feed {
     this.matcher = new ReplyMatcher(site, registers);
     this.unread = new UnreadRequests(site, host, registers);
     this.drain = new LinkDrain(site, new Probes(site, host, registers), port);
-    this.replayEnd = new ReplayEnd(this, unread, proof, matcher, losses);
     this.held = new HeldReplies(this, losses);
+    this.replayEnd = new ReplayEnd(this, unread, held, proof, matcher, losses);
     this.answeredAt = registers.get(READ);
     this.answered = registers.get(READ_NUMBER);
   }
@@ -291,7 +291,6 @@ public final class PacketFeed extends Feed {
       LogEntry entry = waiting != null && waitingAt == offset ? waiting : log.writtenAt(offset);
       isBlocked = false;
       if (entry == null) {
-
         return Long.MAX_VALUE;
       }
       if (counts(offset) && !seat.mayGet(offset)) {

@@ -10,7 +10,12 @@ import io.quorate.fabric.hosts.feed.Feed;
  * reply is due.
  */
 record ReplayEnd(
-    Feed feed, UnreadRequests unread, Proof proof, ReplyMatcher matcher, LostDatagrams losses) {
+    Feed feed,
+    UnreadRequests unread,
+    HeldReplies held,
+    Proof proof,
+    ReplyMatcher matcher,
+    LostDatagrams losses) {
 
   /**
    * Ends the host's replay if the log entry at this offset is the first new request, and no
@@ -27,10 +32,10 @@ record ReplayEnd(
 
   /**
    * When the host's replay can end; {@code Long.MAX_VALUE} while the server has yet to read a
-   * replayed request, or a reply has yet to be checked.
+   * replayed request, a reply has yet to be checked, or another server may have sent the replies.
    */
   long dueNs() {
-    if (!unread.isEmpty() || proof.isOpen()) {
+    if (!unread.isEmpty() || proof.isOpen() || held.hasUnverified()) {
       return Long.MAX_VALUE;
     }
     return feed.site.setup.requestId() == null && matcher.hasMoreSilences(losses.recent())
