@@ -181,7 +181,8 @@ final class Disputes {
               + poll.describe()
               + " alike: "
               + replies
-              + (round.passed == null && site.isByMajority() ? WAITS : ""));
+              + (round.passed == null && site.isByMajority() ? WAITS : "")
+              + (isVaried ? "; " + site.adviceOnDiffering() : ""));
     }
     if (!hasWarned && polls >= POLLS_MIN && 2 * Long.bitCount(undecided) >= polls) {
       hasWarned = true;
