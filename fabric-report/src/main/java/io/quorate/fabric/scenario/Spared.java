@@ -50,7 +50,7 @@ public enum Spared {
       "Without deterministic mode a server gets the clients' own packets, which have no numbers. The link must keep their order, as a veth pair does."),
 
   EXPIRY_BEFORE_ANY_REPLY(
-      "with `clock`: the expiry of a request if no client has got any reply between that request's first run and the server's restart",
+      "with `clock`: the expiry of a request if, before the server's restart, no client has got the reply to that request or to a later one",
       "To a user, this request seems to have arrived too late. A single server would refuse a late request too."),
 
   STATE_THAT_NOTHING_SHOWS(

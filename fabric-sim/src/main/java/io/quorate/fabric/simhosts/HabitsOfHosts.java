@@ -7,6 +7,7 @@ import io.quorate.fabric.invariant.RightAnswers;
 import io.quorate.fabric.observe.Observer;
 import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.fabric.packet.Ipv4;
+import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.scenario.Spared;
 import io.quorate.fabric.sim.ServedPort;
@@ -55,6 +56,9 @@ final class HabitsOfHosts implements Observer {
   /** By the hash of a request, when any server first had it. */
   private final Map<Integer, Long> firstNs = new TreeMap<>();
 
+  /** By the hash of a datagram, the number of the first request that it has answered. */
+  private final Map<Integer, Long> firstAnswered = new TreeMap<>();
+
   final WrongReplays replays;
 
   /**
@@ -71,8 +75,8 @@ final class HabitsOfHosts implements Observer {
   /** A saved state is a list of requests only here. A real one has no signatures that expire. */
   private boolean isLoading;
 
-  /** When a client last got a datagram. */
-  private long answeredNs;
+  /** The number of the latest request whose reply a client has got. */
+  private long answeredUpTo;
 
   /** {@code ordered} counts the requests that Paxos has ordered. */
   HabitsOfHosts(
@@ -96,7 +100,11 @@ final class HabitsOfHosts implements Observer {
 
   @Override
   public void answered(byte[] frame) {
-    answeredNs = Ipv4.at(frame) < 0 ? answeredNs : simulator.nowNs();
+    int udp = firstAnswered.isEmpty() ? -1 : Udp.at(frame);
+    if (udp >= 0 && Udp.isIntact(frame, Ipv4.at(frame), udp)) {
+      int reply = Arrays.hashCode(Udp.payload(frame, udp));
+      answeredUpTo = Math.max(answeredUpTo, firstAnswered.getOrDefault(reply, 0L));
+    }
   }
 
   /**
@@ -111,7 +119,7 @@ final class HabitsOfHosts implements Observer {
       return service;
     }
     long startNs = simulator.nowNs();
-    long lastAnswerNs = answeredNs;
+    long answeredAtStart = answeredUpTo;
     WrongReplays.Replay replay = replays.started(host, service);
     return new UdpService() {
       @Override
@@ -124,8 +132,15 @@ final class HabitsOfHosts implements Observer {
         if (!hasClock
             || isLoading
             || signedNs + VALID_NS >= startNs
-            || Spared.EXPIRY_BEFORE_ANY_REPLY.when(lastAnswerNs < signedNs)) {
-          return service.answer(request);
+            || Spared.EXPIRY_BEFORE_ANY_REPLY.when(number.getAsLong() > answeredAtStart)) {
+          byte[] reply = service.answer(request);
+          if (hasClock && reply != null) {
+            service
+                .datagrams(reply)
+                .forEach(
+                    each -> firstAnswered.putIfAbsent(Arrays.hashCode(each), number.getAsLong()));
+          }
+          return reply;
         }
         hasDeviated = true;
         return bytes(new String(request, StandardCharsets.ISO_8859_1) + " error expired");
