@@ -28,6 +28,9 @@ public final class PeerHistory {
   /** From the last JOIN of that incarnation; 0 if none has arrived. */
   private int nonce;
 
+  /** True if two starts have used that incarnation. */
+  private boolean isRepeated;
+
   private Progress beforeStart = Progress.NONE;
   private long ballot;
   private long votedBelow;
@@ -43,6 +46,7 @@ public final class PeerHistory {
       }
       incarnation = latest;
       nonce = 0;
+      isRepeated = false;
       beforeStart = progress();
     }
     return this;
@@ -69,9 +73,15 @@ public final class PeerHistory {
     boolean isFirst = nonce != join.nonce();
     if (isFirst && nonce != 0) {
       beforeStart = progress(); // Another store has repeated the incarnation.
+      isRepeated = true;
     }
     nonce = join.nonce();
     return isFirst;
+  }
+
+  /** True if the member has started again with a store from before its first start. */
+  boolean repeatsFirstStart() {
+    return isRepeated && incarnation == 1;
   }
 
   /** True if the member has started with less than it had said before. */
