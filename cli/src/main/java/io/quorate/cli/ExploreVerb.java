@@ -3,7 +3,6 @@ package io.quorate.cli;
 import io.quorate.check.verdict.Budget;
 import io.quorate.fabric.explore.Explored;
 import io.quorate.fabric.explore.Explorer;
-import io.quorate.fabric.explore.SearchScope;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
@@ -11,9 +10,8 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** {@code quorate explore}: every run of a small scope. */
 @Command(
@@ -28,66 +26,19 @@ import picocli.CommandLine.TypeConversionException;
     },
     footer = {
       "  ./quorate explore --members 3 --values 2 --losses 1 --crashes 1",
-      "  ./quorate explore --values 1 --timeouts 2",
+      "  ./quorate explore --scope snapshot",
+      "  ./quorate explore --volatile --crashes 1 --reads 1",
       "  ./quorate explore --values 1 --reorderings any --duplicates 1"
     })
 final class ExploreVerb implements Callable<Integer> {
-  private static final String COUNT = "N|any";
-
   private final Console console;
 
-  @Option(names = "--members", paramLabel = "N", description = "Size of the group. Default: 3.")
-  private int members = 3;
-
-  @Option(names = "--values", paramLabel = "N", description = "Requests of clients. Default: 1.")
-  private int values = 1;
-
-  @Option(
-      names = "--losses",
-      paramLabel = COUNT,
-      converter = CountConverter.class,
-      description = "Lost messages. Default: 0.")
-  private int losses;
-
-  @Option(
-      names = "--duplicates",
-      paramLabel = COUNT,
-      converter = CountConverter.class,
-      description = "Messages that arrive twice. Default: 0.")
-  private int duplicates;
-
-  @Option(
-      names = "--reorderings",
-      paramLabel = COUNT,
-      converter = CountConverter.class,
-      description = "Messages that overtake others between the same two members. Default: 0.")
-  private int reorderings;
-
-  @Option(
-      names = "--timeouts",
-      paramLabel = COUNT,
-      converter = CountConverter.class,
-      description =
-          "Timers that expire: for an election, a heartbeat or a retransmission. Default: 1.")
-  private int timeouts = 1;
-
-  @Option(
-      names = "--crashes",
-      paramLabel = COUNT,
-      converter = CountConverter.class,
-      description = "Crashes, each with a restart from the disk. Default: 0.")
-  private int crashes;
+  @Mixin private final ScopeOptions scope = new ScopeOptions();
 
   @Option(
       names = "--no-reductions",
       description = "Also visit the states that cannot change the verdict.")
   private boolean unreduced;
-
-  @Option(
-      names = "--all-votes",
-      description =
-          "Send every vote to every member, as nodes do. Default: lean votes, as in switches.")
-  private boolean allVotes;
 
   @Option(
       names = "--for",
@@ -112,7 +63,7 @@ final class ExploreVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Explorer explorer = Explorer.ofReplicas(scope(), !allVotes);
+    Explorer explorer = explorer();
     // The rest of the heap is for short-lived objects, and for errors of the estimate.
     long bytes = Runtime.getRuntime().maxMemory() / 6 * 5;
     try (ReportOnInterrupt _ = new ReportOnInterrupt()) {
@@ -134,11 +85,11 @@ final class ExploreVerb implements Callable<Integer> {
     }
   }
 
-  private SearchScope scope() {
+  private Explorer explorer() {
     try {
-      return new SearchScope(members, values, losses, duplicates, reorderings, timeouts, crashes);
+      return Explorer.ofReplicas(scope.scope());
     } catch (IllegalArgumentException e) {
-      throw BadFile.whole("explore", "--" + e.getMessage(), "choose a number in that range");
+      throw BadFile.whole("explore", "--" + e.getMessage(), "choose another number");
     }
   }
 
@@ -150,15 +101,5 @@ final class ExploreVerb implements Callable<Integer> {
         extent.depth(),
         extent.bytes() >> 20,
         extent.elapsedNs() / 1e9);
-  }
-
-  static final class CountConverter implements ITypeConverter<Integer> {
-    @Override
-    public Integer convert(String text) {
-      if (!text.matches("any|\\d{1,9}")) {
-        throw new TypeConversionException("'" + text + "' is neither a count nor any");
-      }
-      return text.equals("any") ? SearchScope.ANY : Integer.parseInt(text);
-    }
   }
 }

@@ -29,6 +29,37 @@ final class ExploreVerbTest {
   }
 
   @Test
+  void aPassSaysWhereItBeganAndWhatItHasNotReached() {
+    Invocation explore =
+        Invocation.of("explore", "--scope", "snapshot", "--values", 0, "--timeouts", 1);
+
+    assertThat(explore.exitCode()).as(explore.out() + explore.err()).isZero();
+    assertThat(explore.field("scope")).contains("values 0", "timeouts 1", "window 1");
+    assertThat(explore.field("opening")).isEqualTo("S3 has missed two writes");
+    assertThat(explore.field("not reached")).as("only the opening delivers").contains("delivery,");
+  }
+
+  @Test
+  void optionsThatDoNotFitAreOneLine() {
+    assertRefused("--scope all", "'all' is not one of [durable, ");
+    assertRefused("--scope reads --members 2", "--members must be from 3 to 9, not 2");
+    assertRefused("--change-to 1,10", "--change-to must be from 1 to 9, not 10");
+    assertRefused("--change-to S1", "'S1' is not a list of ids");
+    assertRefused("--window 0", "--window must be from 1 to ");
+    assertRefused("--volatile --rollbacks 1", "--rollbacks must be 0 with --volatile");
+    assertRefused("--leases", "--timeouts must be 0 with --leases");
+    assertRefused(
+        "--scope replacement --values 31 --losses 31 --duplicates 31 --reorderings 31 --crashes 31 --reads 31",
+        "more than 2^31 combinations");
+  }
+
+  private static void assertRefused(String options, String reason) {
+    Object[] words = ("explore " + options).split(" ", -1);
+
+    assertThat(Invocation.of(words).err()).hasLineCount(1).contains(reason);
+  }
+
+  @Test
   void whenTimeRunsOutItSaysHowFarItCame() {
     Invocation explore =
         Invocation.of("explore", "--crashes", 1, "--no-reductions", "--for", "0s", "--json");

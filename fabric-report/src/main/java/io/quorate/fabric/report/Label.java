@@ -259,7 +259,14 @@ public enum Label {
       Part.CAMPAIGNS,
       "scope",
       "The bounds within which [every order of events](../test/explore.md) was tried."),
+  OPENING(Part.CAMPAIGNS, "opening", "What one fixed run had done before the search began."),
   STATES(Part.CAMPAIGNS, "states", "The distinct states that were visited, and what that took."),
+  REACHED(
+      Part.CAMPAIGNS,
+      "reached",
+      "The [situations](../test/explore.md#what-a-pass-proves) that some run had after the opening."),
+  NOT_REACHED(
+      Part.CAMPAIGNS, "not reached", "The other situations. The verdict says nothing about them."),
   VERDICT(Part.CAMPAIGNS, "verdict", "Whether the whole scope was covered."),
   RUN(Part.CAMPAIGNS, "run", "The length of the run that leads to the violation.");
 

@@ -4,10 +4,13 @@ import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.switchprogram.BrokenRule;
 import io.quorate.fabric.trace.PaxosLabels;
 import io.quorate.paxos.Ballot;
+import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.StoreRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -17,15 +20,26 @@ import java.util.TreeMap;
 final class AcceptorRules {
   private final int node;
 
+  /** A volatile member stores nothing, so its messages show what it has promised. */
+  private final boolean isVolatile;
+
   /** What the disk holds. */
   private final Map<Long, PaxosPast.Cast> votes = new TreeMap<>();
 
   private Ballot promised = new Ballot(0, 1);
   private long deliveredBelow;
+  private boolean mustAbstain;
 
-  AcceptorRules(int node, StoreRecord bootstrap) {
+  /** For one start of a member, which has found these records. */
+  AcceptorRules(int node, boolean isVolatile, List<StoreRecord> records) {
     this.node = node;
-    stored(bootstrap, List.of());
+    this.isVolatile = isVolatile;
+    records.forEach(record -> stored(record, new ArrayList<>()));
+  }
+
+  /** The member has lost its disk, and no change of the members can give it a new vote. */
+  void hasLostItsVote() {
+    mustAbstain = true;
   }
 
   void stored(StoreRecord record, List<Past.Fact> facts) {
@@ -34,9 +48,17 @@ final class AcceptorRules {
       case StoreRecord.Promised(Ballot ballot) -> promise(ballot);
       case StoreRecord.Voted voted -> vote(voted, facts);
       case StoreRecord.Delivered delivered -> decide(delivered, facts);
-      case StoreRecord.Checkpoint checkpoint -> {
-        promised = checkpoint.promised();
-        deliveredBelow = checkpoint.nextSlot();
+      case StoreRecord.Checkpoint checkpoint -> restore(checkpoint);
+    }
+  }
+
+  /** The checkpoint that ends a recovery holds votes that no other record has. */
+  private void restore(StoreRecord.Checkpoint checkpoint) {
+    promised = checkpoint.promised();
+    deliveredBelow = checkpoint.nextSlot();
+    for (StoreRecord.Held held : checkpoint.held()) {
+      if (held.votedIn() != null && held.voted() != null) {
+        votes.put(held.slot(), new PaxosPast.Cast(node, held.votedIn(), held.slot(), held.voted()));
       }
     }
   }
@@ -48,8 +70,7 @@ final class AcceptorRules {
 
   /** A vote below the promise is a copy that a restarted member has taken from another. */
   private void vote(StoreRecord.Voted voted, List<Past.Fact> facts) {
-    PaxosPast.Cast cast =
-        new PaxosPast.Cast(node, voted.ballot(), voted.slot(), ReplicaActor.name(voted.value()));
+    PaxosPast.Cast cast = new PaxosPast.Cast(node, voted.ballot(), voted.slot(), voted.value());
     votes.put(voted.slot(), cast);
     if (voted.ballot().compareTo(promised) >= 0) {
       promised = voted.ballot();
@@ -58,29 +79,76 @@ final class AcceptorRules {
   }
 
   private void decide(StoreRecord.Delivered delivered, List<Past.Fact> facts) {
-    if (delivered.slot() != deliveredBelow) {
+    long slot = delivered.slot();
+    advance(slot);
+    PaxosPast.Cast own = votes.get(slot);
+    Value value = delivered.value() == null && own != null ? own.value() : delivered.value();
+    if (value == null) {
+      throw notStored("the decision of slot " + slot + " for its own vote", slot);
+    }
+    facts.add(new PaxosPast.Learned(node, slot, value));
+  }
+
+  private void advance(long slot) {
+    if (slot != deliveredBelow) {
       throw new BrokenRule(
           Invariant.DELIVERY_ORDER
               .broken(
                   "node %s delivered slot %s, but its next slot was %s"
-                      .formatted(node, delivered.slot(), deliveredBelow))
+                      .formatted(node, slot, deliveredBelow))
               .by(node)
-              .inSlot(delivered.slot())
+              .inSlot(slot)
               .inSlot(deliveredBelow));
     }
     deliveredBelow++;
-    PaxosPast.Cast own = votes.get(delivered.slot());
-    String voted = own == null ? "a vote that it has not stored" : own.value();
-    String value = delivered.value() == null ? voted : ReplicaActor.name(delivered.value());
-    facts.add(new PaxosPast.Learned(node, delivered.slot(), value));
   }
 
-  void delivered(long slot, String value, List<Past.Fact> facts) {
-    requireStored(slot < deliveredBelow, "the delivery of slot " + slot, slot);
-    facts.add(new PaxosPast.Learned(node, slot, value));
+  /** Checks the last value of a slot, or its only one. */
+  void delivered(long slot) {
+    if (isVolatile) {
+      advance(slot);
+    } else if (slot >= deliveredBelow) {
+      throw notStored("the delivery of slot " + slot, slot);
+    }
   }
 
-  void sent(Message message) {
+  void installed(long slot) {
+    if (isVolatile) {
+      deliveredBelow = slot;
+    } else if (slot > deliveredBelow) {
+      throw notStored("the snapshot before slot " + slot, slot);
+    }
+  }
+
+  void sent(Message message, List<Past.Fact> facts) {
+    if (mustAbstain && (message instanceof Message.Promise || message instanceof Message.Learn)) {
+      throw new BrokenRule(
+          Invariant.NO_VOTE_AFTER_A_LOST_DISK
+              .broken(
+                  "node %s has lost its disk, but sent %s"
+                      .formatted(node, PaxosLabels.describe(message)))
+              .by(node));
+    }
+    if (isVolatile) {
+      sentWithoutDisk(message);
+    } else {
+      sentWithDisk(message, facts);
+    }
+  }
+
+  private void sentWithoutDisk(Message message) {
+    switch (message) {
+      case Message.Promise promise -> promise(promise.ballot());
+      case Message.Ack ack -> promise(ack.ballot());
+      case Message.Learn learn -> {
+        requireNotBelowPromise(learn.ballot(), "voted");
+        promised = learn.ballot();
+      }
+      default -> {}
+    }
+  }
+
+  private void sentWithDisk(Message message, List<Past.Fact> facts) {
     switch (message) {
       case Message.Prepare prepare -> requirePromised(prepare.ballot(), message);
       case Message.Promise promise -> {
@@ -97,6 +165,7 @@ final class AcceptorRules {
         PaxosPast.Cast vote = votes.get(learn.slot());
         requireStored(vote != null && vote.ballot().compareTo(learn.ballot()) >= 0, message);
         requireNotBelowPromise(learn.ballot(), "voted");
+        facts.add(Objects.requireNonNull(vote)); // It is new only if a recovery has brought it.
       }
       default -> {}
     }
@@ -106,9 +175,8 @@ final class AcceptorRules {
   private void requireFirstValue(Message.Accept accept) {
     PaxosPast.Cast vote = votes.get(accept.slot());
     if (vote != null) {
-      String value = ReplicaActor.name(accept.value());
       PaxosPast.requireOneValue(
-          vote, new PaxosPast.Cast(node, accept.ballot(), accept.slot(), value));
+          vote, new PaxosPast.Cast(node, accept.ballot(), accept.slot(), accept.value()));
     }
   }
 
@@ -126,16 +194,16 @@ final class AcceptorRules {
   }
 
   private void requireStored(boolean isStored, Message message) {
-    requireStored(isStored, message, PaxosLabels.slot(message));
+    if (!isStored) {
+      throw notStored(message, PaxosLabels.slot(message));
+    }
   }
 
-  private void requireStored(boolean isStored, Object what, long slot) {
-    if (!isStored) {
-      throw new BrokenRule(
-          Invariant.STORED_FIRST
-              .broken("node " + node + " acted before storing the state for: " + what)
-              .by(node)
-              .inSlot(slot));
-    }
+  private BrokenRule notStored(Object what, long slot) {
+    return new BrokenRule(
+        Invariant.STORED_FIRST
+            .broken("node " + node + " acted before storing the state for: " + what)
+            .by(node)
+            .inSlot(slot));
   }
 }

@@ -2,7 +2,9 @@ package io.quorate.fabric.explore;
 
 import io.quorate.fabric.switchprogram.BrokenRule;
 import io.quorate.fabric.trace.TraceEvent;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A member's program, through all its starts. It is deterministic: a state is reached again by
@@ -21,8 +23,20 @@ interface Actor {
 
   record Send(int to, Object message) implements Act {}
 
-  /** The member has decided a slot. The value is named as in timelines. */
-  record Decide(long slot, String value) implements Act {}
+  /** The member has decided a slot. The value is named as in timelines, which show the text. */
+  record Decide(long slot, String value, String text) implements Act {}
+
+  /** The member has installed a snapshot, and goes on at this slot. */
+  record Install(long slot) implements Act {}
+
+  /** The member replies to a client. */
+  record Answer(String request, String text) implements Act {}
+
+  /** What the acts before it mean for the group's {@link Past}. The host has nothing to do. */
+  record Establish(Past.Fact fact) implements Act {}
+
+  /** The first record of a disk that has replaced a lost one. */
+  record Erased() {}
 
   /** How a timeline shows a message or a record. */
   record Caption(String text, long slot, String ballot) {
@@ -46,6 +60,11 @@ interface Actor {
   /** A client's request, numbered from 1. */
   List<Act> request(int number);
 
+  /** A read, an operator's request or a tick. Only the scopes of Quorate's replica have these. */
+  default List<Act> take(Stimulus stimulus) {
+    throw new UnsupportedOperationException(stimulus.toString());
+  }
+
   /** Lets time pass until the member acts; returns false if it never does. */
   boolean timeOut(List<Act> acts);
 
@@ -56,8 +75,16 @@ interface Actor {
    */
   void witness(Act act, List<Past.Fact> facts);
 
+  /** The name of the request that a stimulus brings. */
+  String nameOf(Stimulus request);
+
   /** Adds the facts that the end of a step establishes. */
   default void stepped(List<Past.Fact> facts) {}
+
+  /** The situations of the steps since the last call. */
+  default Set<Situation> takeSituations() {
+    return EnumSet.noneOf(Situation.class);
+  }
 
   /** Adds everything on which later steps and checks depend, except the disk. */
   void addTo(Fingerprint fingerprint);
@@ -68,8 +95,8 @@ interface Actor {
 
   String state();
 
-  /** A request's name in timelines and violations: its client and number. */
-  static String requestName(long number) {
-    return "c1." + (number - 1) + " 1";
+  /** A request's name in timelines and violations. */
+  static String requestName(long session, long sequence) {
+    return "c1." + (session - 1) + " " + sequence;
   }
 }

@@ -4,6 +4,7 @@ import io.quorate.fabric.explore.Actor.Act;
 import io.quorate.fabric.switchprogram.BrokenRule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +20,23 @@ final class ActorHost {
    * @param acts those that were carried out
    * @param broken what ended the step early, if anything did
    */
-  record Done(List<Act> acts, List<Past.Fact> facts, @Nullable BrokenRule broken) {}
+  record Done(
+      List<Act> acts,
+      List<Past.Fact> facts,
+      Set<Situation> situations,
+      @Nullable BrokenRule broken) {}
 
   private final Actor actor;
   private final IntFunction<Parcel> parcels;
   private final List<Object> disk = new ArrayList<>();
   private int starts;
   private boolean isUp;
+
+  /**
+   * A replica that times out on another member goes on without that member's state. After a
+   * rollback that may lose writes, as the manual says, so such a member's clock stands still here.
+   */
+  private boolean isRolledBack;
 
   ActorHost(Actor actor, IntFunction<Parcel> parcels) {
     this.actor = actor;
@@ -38,6 +49,11 @@ final class ActorHost {
 
   boolean isUp() {
     return isUp;
+  }
+
+  /** The number of records on the disk. */
+  int records() {
+    return disk.size();
   }
 
   /** Returns null for a time-out of a member that has no timer; the host is spoilt then. */
@@ -57,15 +73,15 @@ final class ActorHost {
           disk.add(record);
         }
       }
-      isUp = !isCut && stimulus.kind() != Stimulus.Kind.CRASH;
+      isUp = !isCut && !stimulus.kind().stops() && (isUp || stimulus.kind() == Stimulus.Kind.START);
       if (isUp) {
         actor.stepped(facts);
       } else {
         actor.stop();
       }
-      return new Done(acts, facts, null);
+      return new Done(acts, facts, actor.takeSituations(), null);
     } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
-      return new Done(acts, facts, BrokenRule.of(thrown));
+      return new Done(acts, facts, actor.takeSituations(), BrokenRule.of(thrown));
     }
   }
 
@@ -76,12 +92,24 @@ final class ActorHost {
         Parcel parcel = parcels.apply(stimulus.argument());
         yield actor.receive(parcel.from(), parcel.message());
       }
-      case REQUEST -> actor.request(stimulus.argument());
+      case REQUEST, RETRY -> actor.request(stimulus.argument());
+      case READ, CHANGE, HAND_OVER -> actor.take(stimulus);
+      case TICK -> isUp && !isRolledBack ? actor.take(stimulus) : List.of();
       case TIMEOUT -> {
         List<Act> acts = new ArrayList<>();
-        yield actor.timeOut(acts) ? acts : null;
+        yield !isRolledBack && actor.timeOut(acts) ? acts : null;
       }
       case CRASH -> List.of();
+      case LOST_DISK -> {
+        disk.clear();
+        disk.add(new Actor.Erased());
+        yield List.of();
+      }
+      case ROLLBACK -> {
+        disk.subList(stimulus.argument(), disk.size()).clear();
+        isRolledBack = true;
+        yield List.of();
+      }
       case LOSS -> throw new IllegalArgumentException("a lost message reaches no member");
     };
   }
@@ -89,6 +117,7 @@ final class ActorHost {
   int[] memoryFingerprint() {
     Fingerprint fingerprint = new Fingerprint();
     fingerprint.add(isUp ? starts : -starts);
+    fingerprint.add(isRolledBack ? 1 : 0);
     actor.addTo(fingerprint);
     return fingerprint.parts();
   }

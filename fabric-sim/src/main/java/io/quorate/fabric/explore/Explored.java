@@ -14,16 +14,24 @@ import io.quorate.fabric.trace.TimelineWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The result of an exploration. */
+/**
+ * The result of an exploration.
+ *
+ * @param reached the situations after the opening; null for a user's protocol, and for a search
+ *     that has found a violation or filled the heap
+ */
 public record Explored(
     SearchScope scope,
     Explorer.Extent extent,
     Ending ending,
+    @Nullable Set<Situation> reached,
     @Nullable ShortestRun counterexample) {
 
   /** Why the search ended. It is also complete if it has found a shortest violation. */
@@ -54,10 +62,31 @@ public record Explored(
     return Report.indented(
             outcome,
             RunLines.outcome(outcome),
-            Line.of(Label.SCOPE, scope.toString()).with("scope", scope.toString()),
-            states,
-            Line.field("ending", word(ending).replace(' ', '-')).with("depth", extent.depth()))
+            Line.of(Label.SCOPE, scope.toString()).with("scope", scope.toString()))
+        .plus(opening())
+        .plus(
+            List.of(
+                states,
+                Line.field("ending", word(ending).replace(' ', '-')).with("depth", extent.depth())))
+        .plus(reached == null ? List.of() : situations(reached))
         .plus(counterexample == null ? List.of(verdict()) : violation(counterexample));
+  }
+
+  private List<Line> opening() {
+    String text = scope.opening().text();
+    return text.isEmpty() ? List.of() : List.of(Line.of(Label.OPENING, text).with("opening", text));
+  }
+
+  private static List<Line> situations(Set<Situation> reached) {
+    Set<Situation> others = EnumSet.allOf(Situation.class);
+    others.removeAll(reached);
+    return List.of(situations(Label.REACHED, reached), situations(Label.NOT_REACHED, others));
+  }
+
+  private static Line situations(Label label, Set<Situation> situations) {
+    List<String> words = situations.stream().map(Situation::words).toList();
+    return Line.of(label, words.isEmpty() ? "nothing" : String.join(", ", words))
+        .with(label.word().replace(' ', '-'), words);
   }
 
   private static String word(Ending ending) {
@@ -75,6 +104,7 @@ public record Explored(
 
   private List<Line> violation(ShortestRun found) {
     Violation broken = found.violation();
+    String beginning = opening().isEmpty() ? "start" : "opening";
     String others = ending == Ending.COMPLETE ? "none is shorter" : "a shorter one may exist";
     return List.of(
         RunLines.violations(List.of(broken.invariant() + ": " + broken.what()))
@@ -88,7 +118,10 @@ public record Explored(
                         broken.timeNs(),
                         "what",
                         broken.what()))),
-        Line.of(Label.RUN, Line.counted(found.steps(), "step") + " after the start; " + others)
+        Line.of(
+                Label.RUN,
+                "%s after the %s; %s"
+                    .formatted(Line.counted(found.steps(), "step"), beginning, others))
             .with("steps", found.steps())
             .with("end-ns", broken.timeNs()));
   }

@@ -26,29 +26,33 @@ public final class Explorer {
   private final SearchScope scope;
   private final IntFunction<Actor> actors;
   private final Past past;
+  private final Spending spending;
 
-  /** True if the search begins when the messages of the first start have all arrived. */
-  private final boolean settles;
+  /** The search of replicas begins when the messages of the first start have all arrived. */
+  private final boolean isOfReplicas;
 
-  private Explorer(SearchScope scope, IntFunction<Actor> actors, Past past, boolean settles) {
+  private Explorer(SearchScope scope, IntFunction<Actor> actors, Past past, boolean isOfReplicas) {
     this.scope = scope;
     this.actors = actors;
     this.past = past;
-    this.settles = settles;
+    this.isOfReplicas = isOfReplicas;
+    this.spending = new Spending(scope);
   }
 
   /**
-   * Explores the shipped replica, in a durable group whose first member leads.
+   * Explores the shipped replica, in a group whose first member leads.
    *
-   * @param leanVotes see {@link ReplicaConfig#leanVotes}
+   * @throws IllegalArgumentException if the scope's options contradict each other
    */
-  public static Explorer ofReplicas(SearchScope scope, boolean leanVotes) {
+  public static Explorer ofReplicas(SearchScope scope) {
+    scope.requireConsistent();
+    GroupSettings settings = scope.settings();
     List<ReplicaConfig> configs =
-        IntStream.rangeClosed(1, scope.members())
-            .mapToObj(id -> ReplicaActor.config(id, scope.members()).withLeanVotes(leanVotes))
+        IntStream.rangeClosed(1, scope.nodes())
+            .mapToObj(id -> settings.config(id, scope.members()))
             .toList();
-    return new Explorer(
-        scope, id -> new ReplicaActor(configs.get(id - 1)), new PaxosPast(scope.members()), true);
+    Past past = new PaxosPast(configs.getFirst().initial(), settings.window());
+    return new Explorer(scope, id -> new ReplicaActor(scope, configs.get(id - 1)), past, true);
   }
 
   /** Explores a user's protocol from its first start. */
@@ -74,21 +78,22 @@ public final class Explorer {
       return search(reduces, budget, progress.andThen(extent -> last[0] = extent));
     } catch (OutOfMemoryError spent) {
       // The budget is held against an estimate. All that the search had is garbage here.
-      return new Explored(scope, last[0], Ending.OUT_OF_MEMORY, null);
+      return new Explored(scope, last[0], Ending.OUT_OF_MEMORY, null, null);
     }
   }
 
   private Explored search(boolean reduces, Budget budget, Consumer<Extent> progress) {
     long beganNs = budget.clockNs().getAsLong();
     LocalStates locals = new LocalStates(actors);
-    StateSpace space = new StateSpace(scope, locals, reduces);
-    List<Stimulus> run = new ArrayList<>();
-    int[] initial = space.initial(past, settles, run);
-    if (initial == null) {
-      ShortestRun atStart = ShortestRun.of(scope.members(), locals, past, run, 0);
-      return new Explored(scope, new Extent(0, locals.size(), 0, 0, 0), Ending.COMPLETE, atStart);
+    StateSpace space = new StateSpace(scope, spending, locals, reduces);
+    FirstState first = new FirstState(scope, locals, past, isOfReplicas);
+    List<Stimulus> run = new ArrayList<>(first.run());
+    if (first.isBroken()) {
+      ShortestRun atStart = ShortestRun.of(scope, locals, past, run, 0);
+      return new Explored(
+          scope, new Extent(0, locals.size(), 0, 0, 0), Ending.COMPLETE, null, atStart);
     }
-    StateSearch search = new StateSearch(space, initial);
+    StateSearch search = new StateSearch(space, space.initial(first));
     Supplier<Extent> extent =
         () ->
             new Extent(
@@ -104,11 +109,11 @@ public final class Explorer {
         isComplete ? Ending.COMPLETE : isLate ? Ending.OUT_OF_TIME : Ending.OUT_OF_MEMORY;
     List<Stimulus> steps = search.violation();
     if (steps == null) {
-      return new Explored(scope, reached, ending, null);
+      return new Explored(scope, reached, ending, isOfReplicas ? space.reached() : null, null);
     }
     run.addAll(steps);
     return new Explored(
-        scope, reached, ending, ShortestRun.of(scope.members(), locals, past, run, steps.size()));
+        scope, reached, ending, null, ShortestRun.of(scope, locals, past, run, steps.size()));
   }
 
   private static boolean goesOn(Extent extent, Budget budget, Consumer<Extent> progress) {

@@ -2,6 +2,7 @@ package io.quorate.fabric.explore;
 
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.random.TextDigest;
+import io.quorate.paxos.Value;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,6 +108,10 @@ final class Fingerprint {
       ignore(object);
       return;
     }
+    if (object instanceof Value batch && batch.isBatch()) {
+      addArray(batch.bytes()); // Its fields depend on which of its forms were asked for.
+      return;
+    }
     Integer earlier = seen.putIfAbsent(object, visited++);
     if (earlier != null) {
       add(~earlier.longValue() << 1 | 1);
@@ -153,6 +159,7 @@ final class Fingerprint {
       case BitSet bits -> addArray(bits.toLongArray());
       case Optional<?> maybe -> add(maybe.orElse(null));
       case String text -> addArray(text.getBytes(StandardCharsets.UTF_8));
+      case Checksum sum -> add(sum.getValue());
       case ByteBuffer buffer -> addBuffer(buffer);
       default -> {
         if (TEXTUAL.matcher(object.getClass().getSimpleName()).matches()) {

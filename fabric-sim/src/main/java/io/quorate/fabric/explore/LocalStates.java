@@ -4,7 +4,9 @@ import io.quorate.fabric.explore.Actor.Act;
 import io.quorate.fabric.explore.ActorHost.Done;
 import io.quorate.fabric.explore.ActorHost.Parcel;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,7 @@ final class LocalStates {
    * @param cuts the places among its acts at which a crash differs from one before or after the
    *     step
    */
-  record Result(int next, int emission, List<Integer> cuts) {}
+  record Result(int next, int emission, List<Integer> cuts, Set<Situation> situations) {}
 
   /** What a step means to the other members: numbers of messages, and facts. */
   record Emission(List<Integer> sent, List<Past.Fact> facts, boolean isSilent) {
@@ -42,10 +44,17 @@ final class LocalStates {
 
   private static final int STEP_BYTES = 40;
   private static final int NO_DISK = -1;
+  private static final Set<Situation> NO_SITUATION = EnumSet.noneOf(Situation.class);
 
   /** A state, and the last step of a way to it; {@code before} is null before the first start. */
   private record Local(
-      int member, int memory, int disk, boolean isUp, @Nullable Local before, Stimulus last) {}
+      int member,
+      int memory,
+      int disk,
+      int records,
+      boolean isUp,
+      @Nullable Local before,
+      Stimulus last) {}
 
   private final IntFunction<Actor> actors;
   private final Tuples fingerprints = new Tuples(4);
@@ -65,7 +74,7 @@ final class LocalStates {
   /** A member before its first start. */
   int unstarted(int member) {
     return number(
-        new Local(member, -1, 0, false, null, new Stimulus(member, Stimulus.Kind.CRASH, 0)));
+        new Local(member, -1, 0, 0, false, null, new Stimulus(member, Stimulus.Kind.CRASH, 0)));
   }
 
   int member(int state) {
@@ -74,6 +83,11 @@ final class LocalStates {
 
   boolean isUp(int state) {
     return states.get(state).isUp();
+  }
+
+  /** The number of records on the member's disk, as long as that disk matters. */
+  int records(int state) {
+    return states.get(state).records();
   }
 
   Emission emission(int number) {
@@ -100,7 +114,8 @@ final class LocalStates {
     return local.disk() == NO_DISK || !local.isUp()
         ? state
         : number(
-            new Local(local.member(), local.memory(), NO_DISK, true, local.before(), local.last()));
+            new Local(
+                local.member(), local.memory(), NO_DISK, 0, true, local.before(), local.last()));
   }
 
   /** Returns null if the step cannot happen. */
@@ -131,13 +146,15 @@ final class LocalStates {
       }
     }
     int emission = emissions.number(new Emission(sent, done.facts()));
+    Set<Situation> situations = done.situations().isEmpty() ? NO_SITUATION : done.situations();
     if (done.broken() != null) {
-      return new Result(BROKEN, emission, List.of());
+      return new Result(BROKEN, emission, List.of(), situations);
     }
     int memory = fingerprints.number(host.memoryFingerprint());
     int disk = from.disk() == NO_DISK ? NO_DISK : fingerprints.number(host.diskFingerprint());
-    int next = number(new Local(from.member(), memory, disk, host.isUp(), from, stimulus));
-    return new Result(next, emission, cuts(done.acts()));
+    int next =
+        number(new Local(from.member(), memory, disk, host.records(), host.isUp(), from, stimulus));
+    return new Result(next, emission, cuts(done.acts()), situations);
   }
 
   /** A crash between two acts matters if one is a save: otherwise it only loses messages. */

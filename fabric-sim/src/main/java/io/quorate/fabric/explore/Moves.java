@@ -105,10 +105,10 @@ final class Moves {
     }
   }
 
-  /** A request is never silent, because it decides which number the next one has. */
+  /** A request or a tick is never silent, because it decides which one comes next. */
   private boolean isSilent(SiteStep step) {
     return !step.isBroken()
-        && step.stimulus().kind() != Stimulus.Kind.REQUEST
+        && !step.stimulus().kind().isCounted()
         && locals.emission(step.emission()).isSilent();
   }
 

@@ -4,6 +4,8 @@ import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.Labels;
 import io.quorate.fabric.switchprogram.BrokenRule;
+import io.quorate.fabric.trace.PaxosLabels;
+import io.quorate.paxos.machine.Execution.Outcome;
 import io.quorate.spi.OrderingProtocol;
 import io.quorate.spi.ProtocolNode;
 import java.nio.ByteBuffer;
@@ -93,6 +95,11 @@ final class ProtocolActor<P extends OrderingProtocol> implements Actor, Protocol
     return receive(CLIENT, requestBytes(number));
   }
 
+  @Override
+  public String nameOf(Stimulus request) {
+    return Actor.requestName(request.argument(), 1);
+  }
+
   /** As in the simulator: a session, a sequence number and a payload. */
   private static byte[] requestBytes(long number) {
     return ByteBuffer.allocate(2 * Long.BYTES + 1)
@@ -122,7 +129,7 @@ final class ProtocolActor<P extends OrderingProtocol> implements Actor, Protocol
 
   @Override
   public void witness(Act act, List<Past.Fact> facts) {
-    if (act instanceof Decide(long slot, String value)) {
+    if (act instanceof Decide(long slot, String value, String _)) {
       facts.add(new ProtocolPast.Decided(id, slot, value));
     }
   }
@@ -219,7 +226,9 @@ final class ProtocolActor<P extends OrderingProtocol> implements Actor, Protocol
               .by(id)
               .inSlot(slot));
     }
-    add(new Decide(slot, request.length == 0 ? NO_OP : Actor.requestName(number)));
+    boolean isNoop = request.length == 0;
+    String text = PaxosLabels.delivery(isNoop ? Outcome.NOOP : Outcome.EXECUTED);
+    add(new Decide(slot, isNoop ? NO_OP : Actor.requestName(number, 1), text));
   }
 
   @Override

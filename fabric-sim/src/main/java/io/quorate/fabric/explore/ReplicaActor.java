@@ -1,5 +1,6 @@
 package io.quorate.fabric.explore;
 
+import io.quorate.fabric.explore.GroupSettings.Feature;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.fabric.trace.PaxosLabels;
@@ -7,58 +8,39 @@ import io.quorate.fabric.trace.TraceEvent;
 import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Event;
-import io.quorate.paxos.Limits;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.ReplicaConfig;
-import io.quorate.paxos.Timing;
-import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Envelope;
-import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.store.StoreRecord;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Hosts the shipped {@link Replica} as a durable member, through its public contract alone. */
+/** Hosts the shipped {@link Replica}, through its public contract alone. */
 final class ReplicaActor implements Actor {
   private static final int CLUSTER_ID = 1;
-
-  /** The shortest intervals, and no random one: the search decides whose timer expires. */
-  private static final Timing TIMING = new Timing(2, 3, 3, 2);
 
   /** More than any timer takes, with all its back-off. */
   private static final int TICKS_MAX = 100;
 
+  private final SearchScope scope;
   private final ReplicaConfig config;
-  private final StoreRecord bootstrap;
-  private final AcceptorRules rules;
+  private final boolean isVolatile;
+  private AcceptorRules rules;
   private @Nullable Replica replica;
+  private @Nullable WriteList machine;
+  private Set<Situation> situations = EnumSet.noneOf(Situation.class);
 
-  ReplicaActor(ReplicaConfig config) {
+  ReplicaActor(SearchScope scope, ReplicaConfig config) {
+    this.scope = scope;
     this.config = config;
-    this.bootstrap = Bootstrap.newGroup(config, CLUSTER_ID);
-    this.rules = new AcceptorRules(config.self(), bootstrap);
-  }
-
-  static ReplicaConfig config(int self, int members) {
-    ReplicaConfig usual = ReplicaConfig.durable(self, members);
-    Limits limits = Limits.DEFAULT.withSessionsMax(SearchScope.COUNT_MAX);
-    return new ReplicaConfig(
-        usual.group(),
-        self,
-        usual.members(),
-        usual.firstLeader(),
-        usual.quorums(),
-        TIMING,
-        limits,
-        usual.durability());
-  }
-
-  static String name(Value value) {
-    return value.isNoop() ? NO_OP : Actor.requestName(value.session());
+    this.isVolatile = scope.settings().has(Feature.VOLATILE);
+    this.rules = new AcceptorRules(config.self(), isVolatile, List.of());
   }
 
   private Replica replica() {
@@ -67,18 +49,39 @@ final class ReplicaActor implements Actor {
 
   @Override
   public List<Act> start(int start, List<Object> saved) {
-    List<StoreRecord> records = new ArrayList<>(List.of(bootstrap));
-    saved.forEach(record -> records.add((StoreRecord) record));
+    List<StoreRecord> records = isVolatile ? List.of() : records(saved);
+    Recovered recovered = new Recovered(records);
+    // A durable member's host counts starts on the disk, so it loses the count with the records.
+    int incarnation = isVolatile ? start : recovered.incarnation() + 1;
     // A constant has no state, and still gives each start its own nonce.
     long drawn = SeededRandom.mix((long) start * SearchScope.MEMBERS_MAX + config.self());
     RandomGenerator random = () -> drawn;
-    replica = new Replica(config, start, null, random, new Recovered(records));
+    rules = new AcceptorRules(config.self(), isVolatile, records);
+    if (saved.contains(new Erased()) && scope.settings().changes().isEmpty()) {
+      rules.hasLostItsVote();
+    }
+    machine = scope.settings().has(Feature.STATE_MACHINE) ? new WriteList() : null;
+    replica = new Replica(config, incarnation, machine, random, recovered);
     return step(new Event.Booted());
+  }
+
+  private List<StoreRecord> records(List<Object> saved) {
+    List<StoreRecord> records = new ArrayList<>(List.of(Bootstrap.newGroup(config, CLUSTER_ID)));
+    for (Object record : saved) {
+      if (record instanceof Erased) {
+        records.set(0, Bootstrap.existingGroup(config));
+      } else {
+        records.add((StoreRecord) record);
+      }
+    }
+    return records;
   }
 
   @Override
   public void stop() {
     replica = null;
+    machine = null;
+    rules = new AcceptorRules(config.self(), isVolatile, List.of());
   }
 
   @Override
@@ -88,7 +91,27 @@ final class ReplicaActor implements Actor {
 
   @Override
   public List<Act> request(int number) {
-    return step(new Event.Proposed(Value.of(number, 1, new byte[] {(byte) number})));
+    return step(new Event.Proposed(ClientValues.write(number)));
+  }
+
+  @Override
+  public List<Act> take(Stimulus stimulus) {
+    int argument = stimulus.argument();
+    return step(
+        switch (stimulus.kind()) {
+          case READ -> new Event.Asked(ClientValues.read(argument));
+          case CHANGE ->
+              new Event.Proposed(
+                  ClientValues.change(scope.settings().configuration(scope.members(), argument)));
+          case HAND_OVER -> new Event.HandOver(argument);
+          case TICK -> new Event.Ticked();
+          default -> throw new IllegalArgumentException("no event for " + stimulus);
+        });
+  }
+
+  @Override
+  public String nameOf(Stimulus request) {
+    return ClientValues.name(request);
   }
 
   @Override
@@ -104,35 +127,32 @@ final class ReplicaActor implements Actor {
   }
 
   private List<Act> step(Event event) {
-    List<Act> acts = new ArrayList<>();
-    for (Effect effect : replica().step(event)) {
-      switch (effect) {
-        case Effect.Store(StoreRecord record) -> acts.add(new Save(record));
-        case Effect.Send(int to, Message message) ->
-            acts.add(new Send(to, replica().envelope(message)));
-        case Effect.Broadcast(Message message) ->
-            replica().audience().forEach(to -> acts.add(new Send(to, replica().envelope(message))));
-        case Effect.Deliver delivery ->
-            acts.add(new Decide(delivery.slot(), name(delivery.value())));
-        case Effect.Redelivered(Effect.Deliver before) ->
-            acts.add(new Decide(before.slot(), name(before.value())));
-        case Effect.Answer _,
-            Effect.Installed _,
-            Effect.LeaderChanged _,
-            Effect.MemoryLost _,
-            Effect.Reconfigured _,
-            Effect.Restored _ -> {}
-      }
-    }
-    return acts;
+    Situation.Before before = new Situation.Before(replica());
+    List<Effect> effects = replica().step(event);
+    situations.addAll(Situation.of(before, effects, replica()));
+    return EffectActs.of(event, effects, replica(), machine);
+  }
+
+  @Override
+  public Set<Situation> takeSituations() {
+    Set<Situation> taken = situations;
+    situations = EnumSet.noneOf(Situation.class);
+    return taken;
   }
 
   @Override
   public void witness(Act act, List<Past.Fact> facts) {
     switch (act) {
       case Save(Object record) -> rules.stored((StoreRecord) record, facts);
-      case Send(int _, Object message) -> rules.sent(((Envelope) message).message());
-      case Decide(long slot, String value) -> rules.delivered(slot, value, facts);
+      case Send(int _, Object message) -> rules.sent(((Envelope) message).message(), facts);
+      case Install(long slot) -> rules.installed(slot);
+      case Establish(Past.Fact fact) -> {
+        if (fact instanceof PaxosPast.Delivered(int _, Effect.Deliver done) && done.last()) {
+          rules.delivered(done.slot());
+        }
+        facts.add(fact);
+      }
+      case Decide _, Answer _ -> {}
     }
   }
 
@@ -170,6 +190,6 @@ final class ReplicaActor implements Actor {
   }
 
   private PaxosLabels labels() {
-    return new PaxosLabels(this::replica, ReplicaActor::name);
+    return new PaxosLabels(this::replica, ClientValues::name);
   }
 }

@@ -1,24 +1,28 @@
 package io.quorate.fabric.explore;
 
+import io.quorate.fabric.explore.GroupSettings.Feature;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 /**
- * The bounds of an exploration: how often each thing may happen in one run, in the whole group.
- * Each count is 0 to {@value #COUNT_MAX} or, except for values, {@link #ANY}.
+ * The bounds of an exploration. A value out of range causes an {@link IllegalArgumentException},
+ * whose message begins with the name of its option.
  *
- * @param values requests of clients, each to any member
- * @param losses messages that are lost
- * @param duplicates messages that arrive again later
- * @param reorderings messages that overtake others from the same sender to the same receiver
- * @param timeouts timers that expire, including those for heartbeats and retransmissions
- * @param crashes members that stop, also within a step, and may restart from their disks
+ * @param members at the start
+ * @param limits how often each thing may happen in one run, in the whole group: 0 to {@value
+ *     #COUNT_MAX}, or for faults of the network, timeouts and crashes {@link #ANY}
+ * @param targets the only members to which a thing may happen; all, if it has no entry
+ * @param opening what happens before the search begins
  */
 public record SearchScope(
     int members,
-    int values,
-    int losses,
-    int duplicates,
-    int reorderings,
-    int timeouts,
-    int crashes) {
+    Map<Allowance, Integer> limits,
+    Map<Allowance, List<Integer>> targets,
+    GroupSettings settings,
+    Opening opening) {
 
   /** No bound. */
   public static final int ANY = Integer.MAX_VALUE;
@@ -26,73 +30,142 @@ public record SearchScope(
   public static final int MEMBERS_MAX = 9;
   public static final int COUNT_MAX = 31;
 
-  /** What a step may use up. One {@code int} holds how much of each a run has used. */
-  enum Allowance {
-    VALUE(0),
-    LOSS(5),
-    DUPLICATE(10),
-    REORDERING(15),
-    TIMEOUT(20),
-    CRASH(25);
-
-    private final int shift;
-
-    Allowance(int shift) {
-      this.shift = shift;
-    }
-
-    int in(int used) {
-      return (used >> shift) & COUNT_MAX;
-    }
-  }
-
   public SearchScope {
     require("members", members, 1, MEMBERS_MAX);
-    require("values", values, 0, COUNT_MAX);
-    requireCount("losses", losses);
-    requireCount("duplicates", duplicates);
-    requireCount("reorderings", reorderings);
-    requireCount("timeouts", timeouts);
-    requireCount("crashes", crashes);
+    limits.forEach(
+        (allowance, count) -> {
+          if (count != ANY || !allowance.mayBeUnbounded()) {
+            require(allowance.word(), count, 0, COUNT_MAX);
+          }
+        });
   }
 
-  private static void requireCount(String name, int count) {
-    if (count != ANY) {
-      require(name, count, 0, COUNT_MAX);
+  /** A scope of the things that can happen to every protocol. */
+  public SearchScope(
+      int members,
+      int values,
+      int losses,
+      int duplicates,
+      int reorderings,
+      int timeouts,
+      int crashes) {
+    this(
+        members,
+        commonLimits(values, losses, duplicates, reorderings, timeouts, crashes),
+        new EnumMap<>(Allowance.class),
+        GroupSettings.USUAL,
+        Opening.NONE);
+  }
+
+  private static Map<Allowance, Integer> commonLimits(int... counts) {
+    Map<Allowance, Integer> limits = new EnumMap<>(Allowance.class);
+    for (int i = 0; i < counts.length; i++) {
+      limits.put(Allowance.values()[i], counts[i]);
     }
+    return limits;
   }
 
-  private static void require(String name, int count, int least, int most) {
+  static void require(String name, int count, int least, int most) {
     if (count < least || count > most) {
       throw new IllegalArgumentException(
           name + " must be from " + least + " to " + most + ", not " + count);
     }
   }
 
-  boolean allows(int used, Allowance allowance) {
-    return allowance.in(used) < limit(allowance);
+  /** Throws if the options contradict each other. */
+  void requireConsistent() {
+    if (nodes() < opening.nodes()) {
+      require("members", members, opening.nodes(), MEMBERS_MAX);
+    }
+    for (Allowance ofDisks : List.of(Allowance.LOST_DISK, Allowance.ROLLBACK)) {
+      if (settings.has(Feature.VOLATILE) && limit(ofDisks) > 0) {
+        throw new IllegalArgumentException(
+            ofDisks.word() + " must be 0 with --volatile, since those members have no disks");
+      }
+    }
+    for (Allowance ofClocks : List.of(Allowance.TIMEOUT, Allowance.ROLLBACK)) {
+      if (settings.has(Feature.LEASES) && limit(ofClocks) > 0) {
+        throw new IllegalArgumentException(
+            ofClocks.word()
+                + " must be 0 with --leases, since leases need the equal clocks of --ticks");
+      }
+    }
   }
 
-  /** What has no bound is not counted, so that it does not tell states apart. */
-  int spend(int used, Allowance allowance) {
-    return limit(allowance) == ANY ? used : used + (1 << allowance.shift);
+  public SearchScope withMembers(int count) {
+    return new SearchScope(count, limits, targets, settings, opening);
   }
 
-  private int limit(Allowance allowance) {
-    return switch (allowance) {
-      case VALUE -> values;
-      case LOSS -> losses;
-      case DUPLICATE -> duplicates;
-      case REORDERING -> reorderings;
-      case TIMEOUT -> timeouts;
-      case CRASH -> crashes;
-    };
+  /** A copy with another limit. Reads bring a state machine with them. */
+  public SearchScope with(Allowance allowance, int count) {
+    Map<Allowance, Integer> changed = new EnumMap<>(limits);
+    changed.put(allowance, count);
+    SearchScope copy = new SearchScope(members, changed, targets, settings, opening);
+    return allowance == Allowance.READ && count > 0 ? copy.with(Feature.STATE_MACHINE) : copy;
+  }
+
+  public SearchScope with(Feature feature) {
+    return with(settings.with(feature));
+  }
+
+  public SearchScope withWindow(int slots) {
+    return with(new GroupSettings(settings.features(), slots, settings.changes()));
+  }
+
+  /** A copy in which the operator may request these members, one list after the other. */
+  public SearchScope withChanges(List<List<Integer>> changes) {
+    return with(new GroupSettings(settings.features(), settings.window(), changes))
+        .with(Allowance.CHANGE, Math.max(0, changes.size() - opening.count(Stimulus.Kind.CHANGE)));
+  }
+
+  private SearchScope with(GroupSettings changed) {
+    return new SearchScope(members, limits, targets, changed, opening);
+  }
+
+  SearchScope only(Allowance allowance, Integer... ids) {
+    Map<Allowance, List<Integer>> changed = new EnumMap<>(targets);
+    changed.put(allowance, List.of(ids));
+    return new SearchScope(members, limits, changed, settings, opening);
+  }
+
+  SearchScope after(Opening played) {
+    return new SearchScope(members, limits, targets, settings, played);
+  }
+
+  int limit(Allowance allowance) {
+    return limits.getOrDefault(allowance, 0);
+  }
+
+  boolean mayHappenTo(int member, Allowance allowance) {
+    List<Integer> only = targets.get(allowance);
+    return only == null || only.contains(member);
+  }
+
+  /** The number of nodes: the members, and those that a change adds. */
+  int nodes() {
+    return settings.nodes(members);
+  }
+
+  static String name(int member) {
+    return "S" + member;
+  }
+
+  static String names(List<Integer> members) {
+    return members.stream().map(SearchScope::name).collect(Collectors.joining(" "));
   }
 
   @Override
   public String toString() {
-    return "members %s, values %s, losses %s, duplicates %s, reorderings %s, timeouts %s, crashes %s"
-        .formatted(members, values, losses, duplicates, reorderings, timeouts, crashes)
-        .replace(Integer.toString(ANY), "any");
+    List<String> words = new ArrayList<>(List.of("members " + members));
+    limits.forEach(
+        (allowance, count) -> {
+          if (allowance.isCommon() || (count > 0 && allowance != Allowance.CHANGE)) {
+            List<Integer> only = targets.get(allowance);
+            String where = only == null ? "" : " at " + names(only);
+            words.add(allowance.word() + " " + (count == ANY ? "any" : count) + where);
+          }
+        });
+    words.addAll(settings.words());
+    return String.join(", ", words);
   }
 }

@@ -1,5 +1,7 @@
 package io.quorate.fabric.explore;
 
+import static io.quorate.fabric.explore.SearchScope.name;
+
 import io.quorate.fabric.breach.Breach;
 import io.quorate.fabric.explore.Actor.Act;
 import io.quorate.fabric.explore.Actor.Caption;
@@ -27,6 +29,7 @@ public final class ShortestRun {
   private static final long STEP_NS = 1_000_000;
   private static final String CLIENT = "c1";
 
+  private final SearchScope scope;
   private final LocalStates locals;
   private final int steps;
   private final List<ActorHost> hosts = new ArrayList<>();
@@ -42,16 +45,18 @@ public final class ShortestRun {
   private @Nullable Violation violation;
   private @Nullable Breach breach;
 
-  private ShortestRun(LocalStates locals, Past past, int steps) {
+  private ShortestRun(SearchScope scope, LocalStates locals, Past past, int steps) {
+    this.scope = scope;
     this.locals = locals;
     this.past = past;
     this.steps = steps;
   }
 
-  /** Of the run's steps, the last {@code steps} come after the group's start. */
-  static ShortestRun of(int members, LocalStates locals, Past past, List<Stimulus> run, int steps) {
-    ShortestRun again = new ShortestRun(locals, past, steps);
-    IntStream.rangeClosed(1, members).forEach(id -> again.hosts.add(locals.newHost(id)));
+  /** Of the run's steps, the last {@code steps} come after the group's start and the opening. */
+  static ShortestRun of(
+      SearchScope scope, LocalStates locals, Past past, List<Stimulus> run, int steps) {
+    ShortestRun again = new ShortestRun(scope, locals, past, steps);
+    IntStream.rangeClosed(1, scope.nodes()).forEach(id -> again.hosts.add(locals.newHost(id)));
     for (int i = 0; i < run.size() && again.violation == null; i++) {
       again.nowNs += STEP_NS;
       again.take(run.get(i));
@@ -96,22 +101,20 @@ public final class ShortestRun {
     }
     String members =
         IntStream.rangeClosed(1, hosts.size())
-            .mapToObj(ShortestRun::name)
+            .mapToObj(SearchScope::name)
             .collect(Collectors.joining(", "));
+    String durability =
+        scope.settings().has(GroupSettings.Feature.VOLATILE) ? "volatile" : "durable";
     return """
         fabric: explored
         service: {ip: 10.0.0.100, port: 7000, delivery: state machine}
-        paxos: {members: [%s], leader: S1, durability: durable}
+        paxos: {members: [%s], leader: S1, durability: %s}
         switches: [WAN0, %s]
         hosts:
           - {clients: [%s], on: WAN0}
         links:
         %s"""
-        .formatted(members, members, CLIENT, links);
-  }
-
-  private static String name(int member) {
-    return "S" + member;
+        .formatted(members, durability, members, CLIENT, links);
   }
 
   private void take(Stimulus stimulus) {
@@ -121,6 +124,8 @@ public final class ShortestRun {
     }
     int member = stimulus.member();
     ActorHost host = hosts.get(member - 1);
+    boolean wasUp = host.isUp();
+    int records = host.records();
     Done done = host.step(stimulus);
     if (done == null) {
       throw unrepeatable();
@@ -141,9 +146,23 @@ public final class ShortestRun {
       violation = new Violation(breach.invariant().name(), nowNs, breach.what());
       timeline.add(TraceEvent.violation(nowNs, violation.invariant(), violation.what()));
     }
-    if (!host.isUp() && violation == null) {
+    if (wasUp && !host.isUp() && violation == null) {
       states.put(member, "");
-      timeline.add(TraceEvent.at(nowNs + STEP_NS / 2, name(member), Kind.FAULT, "crashed"));
+      noteStop(stimulus, records);
+    }
+  }
+
+  private void noteStop(Stimulus stimulus, int records) {
+    long atNs = nowNs + STEP_NS / 2;
+    String member = name(stimulus.member());
+    timeline.add(TraceEvent.at(atNs, member, Kind.FAULT, "crashed"));
+    if (stimulus.kind() == Stimulus.Kind.LOST_DISK) {
+      timeline.add(TraceEvent.at(atNs, member, Kind.FAULT, "has lost its disk"));
+    } else if (stimulus.kind() == Stimulus.Kind.ROLLBACK) {
+      String text =
+          "has lost the last %d of %d records on its disk"
+              .formatted(records - stimulus.argument(), records);
+      timeline.add(TraceEvent.at(atNs, member, Kind.FAULT, text));
     }
   }
 
@@ -156,19 +175,31 @@ public final class ShortestRun {
         }
       }
       case RECEIVE, LOSS -> arrive(stimulus.argument(), stimulus.kind() == Stimulus.Kind.LOSS);
-      case REQUEST -> {
-        String request = Actor.requestName(stimulus.argument());
-        long sentNs = nowNs - STEP_NS / 4;
-        timeline.add(
-            TraceEvent.at(sentNs, CLIENT, Kind.REQUEST, request + " value " + stimulus.argument()));
-        Detail detail = new Detail(sentNs, CLIENT, member, request, "", "");
-        timeline.add(
-            new TraceEvent(
-                nowNs, member, Kind.RECEIVE, CLIENT, TraceEvent.NO_SLOT, "", "CLIENT", detail));
+      case REQUEST -> request(stimulus, Kind.REQUEST, "value " + stimulus.argument(), "CLIENT");
+      case RETRY -> request(stimulus, Kind.RETRY, "value " + stimulus.argument(), "CLIENT");
+      case READ -> request(stimulus, Kind.REQUEST, "read", "READ");
+      case CHANGE -> {
+        List<Integer> next = scope.settings().changes().get(stimulus.argument() - 1);
+        request(stimulus, Kind.REQUEST, "change to " + SearchScope.names(next), "CLIENT");
+      }
+      case HAND_OVER -> {
+        String text = "requested: hand-over from " + member + " to " + name(stimulus.argument());
+        timeline.add(TraceEvent.at(nowNs, "", Kind.FAULT, text));
       }
       case TIMEOUT -> timeline.add(TraceEvent.at(nowNs, member, Kind.TIMER, "time-out"));
-      case CRASH -> {}
+      case TICK -> timeline.add(TraceEvent.at(nowNs, member, Kind.TIMER, "counts a tick"));
+      case CRASH, LOST_DISK, ROLLBACK -> {}
     }
+  }
+
+  private void request(Stimulus stimulus, Kind kind, String text, String type) {
+    String request = hosts.get(stimulus.member() - 1).actor().nameOf(stimulus);
+    String member = name(stimulus.member());
+    long sentNs = nowNs - STEP_NS / 4;
+    timeline.add(TraceEvent.at(sentNs, CLIENT, kind, request + " " + text));
+    Detail detail = new Detail(sentNs, CLIENT, member, request, "", "");
+    timeline.add(
+        new TraceEvent(nowNs, member, Kind.RECEIVE, CLIENT, TraceEvent.NO_SLOT, "", type, detail));
   }
 
   private void arrive(int parcel, boolean isLost) {
@@ -217,11 +248,20 @@ public final class ShortestRun {
             .computeIfAbsent(locals.number(new Parcel(member, to, message)), _ -> new ArrayList<>())
             .add(timeline.getLast());
       }
-      case Actor.Decide(long slot, String value) -> {
-        boolean isNoop = value.equals(Actor.NO_OP);
-        Caption text = new Caption("delivered: " + (isNoop ? value : "executed"), slot, "");
-        add(member, Kind.DELIVERED, "", text, new Detail(-1, "", "", isNoop ? "" : value, "", ""));
+      case Actor.Decide(long slot, String value, String text) -> {
+        Detail detail = new Detail(-1, "", "", value.equals(Actor.NO_OP) ? "" : value, "", "");
+        add(member, Kind.DELIVERED, "", new Caption(text, slot, ""), detail);
       }
+      case Actor.Install(long slot) -> {
+        Caption text = new Caption("installed a snapshot; its state is replaced", slot, "");
+        add(member, Kind.DELIVERED, "", text, Detail.NONE);
+      }
+      case Actor.Answer(String request, String text) -> {
+        Caption reply = new Caption("REPLY [" + request + " sees " + text + "]");
+        Detail detail = new Detail(-1, name(member), "", request, "", "");
+        add(member, Kind.SEND, TraceEvent.A_CLIENT, reply, detail);
+      }
+      case Actor.Establish _ -> {}
     }
   }
 

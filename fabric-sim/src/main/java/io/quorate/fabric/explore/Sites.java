@@ -1,11 +1,12 @@
 package io.quorate.fabric.explore;
 
 import io.quorate.fabric.explore.LocalStates.Result;
-import io.quorate.fabric.explore.SearchScope.Allowance;
 import io.quorate.fabric.explore.Stimulus.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The network, and the steps that the scope allows. A site is a member's state followed by the
@@ -29,21 +30,37 @@ final class Sites {
   private final SearchScope scope;
   private final LocalStates locals;
   private final boolean reduces;
+  private final Spending spending;
+  private final int nodes;
+  private final boolean isUnordered;
 
-  Sites(SearchScope scope, LocalStates locals, boolean reduces) {
+  /** True if the network is the set of all messages ever sent. */
+  private final boolean isSet;
+
+  private final Set<Situation> reached = EnumSet.noneOf(Situation.class);
+
+  Sites(SearchScope scope, Spending spending, LocalStates locals, boolean reduces) {
     this.scope = scope;
     this.locals = locals;
     this.reduces = reduces;
+    this.spending = spending;
+    this.nodes = scope.nodes();
+    this.isUnordered = scope.limit(Allowance.REORDERING) == SearchScope.ANY;
+    this.isSet = isUnordered && scope.limit(Allowance.DUPLICATE) == SearchScope.ANY;
+  }
+
+  /** The situations of all steps so far. */
+  Set<Situation> reached() {
+    return reached;
   }
 
   /** The site with one more message on its way. */
   int[] with(int[] site, int parcel) {
-    boolean isUnordered = scope.reorderings() == SearchScope.ANY;
     int at = site.length;
     while (at > 1 && (isUnordered ? site[at - 1] > parcel : from(site[at - 1]) > from(parcel))) {
       at--;
     }
-    if (isUnordered && scope.duplicates() == SearchScope.ANY && at > 1 && site[at - 1] == parcel) {
+    if (isSet && at > 1 && site[at - 1] == parcel) {
       return site;
     }
     int[] longer = Arrays.copyOf(site, site.length + 1);
@@ -54,7 +71,9 @@ final class Sites {
 
   /** True if no disk will be read again, except those of the members that are down. */
   boolean forgetsDisks(int used) {
-    return reduces && !scope.allows(used, Allowance.CRASH);
+    return reduces
+        && !spending.allows(used, Allowance.CRASH)
+        && !spending.allows(used, Allowance.ROLLBACK);
   }
 
   List<SiteStep> steps(int[] site, int used) {
@@ -63,29 +82,55 @@ final class Sites {
     if (!locals.isUp(site[0])) {
       add(steps, new Stimulus(member, Kind.START, 0), site, used);
     } else {
-      int request = Allowance.VALUE.in(used) + 1;
-      addIfAllowed(steps, new Stimulus(member, Kind.REQUEST, request), site, used, Allowance.VALUE);
+      addRequests(steps, member, site, used);
       addIfAllowed(steps, new Stimulus(member, Kind.TIMEOUT, 0), site, used, Allowance.TIMEOUT);
-      addIfAllowed(steps, new Stimulus(member, Kind.CRASH, 0), site, used, Allowance.CRASH);
+      addStops(steps, member, site, used);
+    }
+    if (spending.count(used, Allowance.TICK) % nodes + 1 == member) {
+      addIfAllowed(steps, new Stimulus(member, Kind.TICK, 0), site, used, Allowance.TICK);
     }
     for (int at = 1; at < site.length; at++) {
-      boolean isFirst =
-          at == 1 || from(site[at - 1]) != from(site[at]) || scope.reorderings() == SearchScope.ANY;
-      if (locals.isUp(site[0]) && (isFirst || scope.allows(used, Allowance.REORDERING))) {
-        addArrivals(steps, site, at, isFirst ? used : scope.spend(used, Allowance.REORDERING));
+      boolean isFirst = at == 1 || from(site[at - 1]) != from(site[at]) || isUnordered;
+      if (locals.isUp(site[0]) && (isFirst || spending.allows(used, Allowance.REORDERING))) {
+        addArrivals(steps, site, at, isFirst ? used : spending.spend(used, Allowance.REORDERING));
       }
-      if (scope.allows(used, Allowance.LOSS) && (!reduces || blocksOthers(site, at))) {
+      if (spending.allows(used, Allowance.LOSS) && (!reduces || blocksOthers(site, at))) {
         Stimulus loss = new Stimulus(member, Kind.LOSS, site[at]);
-        int spent = scope.spend(used, Allowance.LOSS);
+        int spent = spending.spend(used, Allowance.LOSS);
         steps.add(new SiteStep(loss, without(site, at), spent, LocalStates.NOTHING));
       }
     }
     return steps;
   }
 
+  private void addRequests(List<SiteStep> steps, int member, int[] site, int used) {
+    int request = scope.opening().count(Kind.REQUEST) + spending.count(used, Allowance.VALUE) + 1;
+    addIfAllowed(steps, new Stimulus(member, Kind.REQUEST, request), site, used, Allowance.VALUE);
+    for (int sent = 1; sent < request; sent++) {
+      addIfAllowed(steps, new Stimulus(member, Kind.RETRY, sent), site, used, Allowance.RETRY);
+    }
+    int read = spending.count(used, Allowance.READ) + 1;
+    addIfAllowed(steps, new Stimulus(member, Kind.READ, read), site, used, Allowance.READ);
+    int change = scope.opening().count(Kind.CHANGE) + spending.count(used, Allowance.CHANGE) + 1;
+    addIfAllowed(steps, new Stimulus(member, Kind.CHANGE, change), site, used, Allowance.CHANGE);
+    for (int to = 1; to <= nodes; to++) {
+      addIfAllowed(
+          steps, new Stimulus(member, Kind.HAND_OVER, to), site, used, Allowance.HAND_OVER);
+    }
+  }
+
+  private void addStops(List<SiteStep> steps, int member, int[] site, int used) {
+    addIfAllowed(steps, new Stimulus(member, Kind.CRASH, 0), site, used, Allowance.CRASH);
+    addIfAllowed(steps, new Stimulus(member, Kind.LOST_DISK, 0), site, used, Allowance.LOST_DISK);
+    for (int kept = 0; kept < locals.records(site[0]); kept++) {
+      addIfAllowed(
+          steps, new Stimulus(member, Kind.ROLLBACK, kept), site, used, Allowance.ROLLBACK);
+    }
+  }
+
   /** Losing any other message gives no run that delaying it does not give. */
   private boolean blocksOthers(int[] site, int at) {
-    return scope.reorderings() != SearchScope.ANY
+    return !isUnordered
         && at + 1 < site.length
         && from(site[at + 1]) == from(site[at])
         && (at == 1 || from(site[at - 1]) != from(site[at]));
@@ -93,8 +138,8 @@ final class Sites {
 
   private void addArrivals(List<SiteStep> steps, int[] site, int at, int used) {
     Stimulus arrival = new Stimulus(locals.member(site[0]), Kind.RECEIVE, site[at]);
-    if (scope.reorderings() == SearchScope.ANY && scope.duplicates() == SearchScope.ANY) {
-      add(steps, arrival, site, used); // The network is the set of all messages ever sent.
+    if (isSet) {
+      add(steps, arrival, site, used);
     } else {
       add(steps, arrival, without(site, at), used);
       addIfAllowed(steps, arrival, site, used, Allowance.DUPLICATE);
@@ -103,17 +148,18 @@ final class Sites {
 
   private void addIfAllowed(
       List<SiteStep> steps, Stimulus stimulus, int[] site, int used, Allowance allowance) {
-    if (scope.allows(used, allowance)) {
-      add(steps, stimulus, site, scope.spend(used, allowance));
+    if (spending.allows(used, allowance) && scope.mayHappenTo(stimulus.member(), allowance)) {
+      add(steps, stimulus, site, spending.spend(used, allowance));
     }
   }
 
   /** Adds a step, and the same step with a crash at each place in it. */
   private void add(List<SiteStep> steps, Stimulus stimulus, int[] site, int used) {
     Result result = locals.step(site[0], stimulus);
-    if (result == null || (stimulus.kind() == Kind.REQUEST && isRefusal(site[0], result))) {
+    if (result == null || (stimulus.kind().isAsked() && isRefusal(site[0], result))) {
       return;
     }
+    reached.addAll(result.situations());
     int[] next = site.clone();
     boolean isBroken = result.next() == LocalStates.BROKEN;
     next[0] = !isBroken && forgetsDisks(used) ? locals.withoutDisk(result.next()) : result.next();
@@ -127,7 +173,7 @@ final class Sites {
 
   /** A request that leaves no trace does not count: its client tries again. */
   private boolean isRefusal(int state, Result result) {
-    return result.next() == state && locals.emission(result.emission()).sent().isEmpty();
+    return result.next() == state && result.emission() == LocalStates.NOTHING;
   }
 
   private int from(int parcel) {

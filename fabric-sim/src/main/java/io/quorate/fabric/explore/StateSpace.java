@@ -4,9 +4,8 @@ import io.quorate.fabric.explore.Moves.Move;
 import io.quorate.fabric.explore.Sites.SiteStep;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchprogram.BrokenRule;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,46 +56,19 @@ final class StateSpace {
 
   private final int[] recentSites = new int[1 << RECENT_BITS];
 
-  StateSpace(SearchScope scope, LocalStates locals, boolean reduces) {
+  StateSpace(SearchScope scope, Spending spending, LocalStates locals, boolean reduces) {
     this.scope = scope;
     this.reduces = reduces;
     this.locals = locals;
-    this.network = new Sites(scope, locals, reduces);
+    this.network = new Sites(scope, spending, locals, reduces);
     moveStarts.add(0);
   }
 
-  /**
-   * Starts all members and, if they settle, delivers messages in order until none is left.
-   *
-   * @param run gets the steps
-   * @return null if a rule breaks on the way
-   */
-  int @Nullable [] initial(Past past, boolean settles, List<Stimulus> run) {
-    int[] state = new int[scope.members() + 1];
-    int[] local = new int[state.length];
-    ArrayDeque<Stimulus> due = new ArrayDeque<>();
+  int[] initial(FirstState first) {
+    int[] state = new int[scope.nodes() + 1];
+    state[0] = shared.number(pasts.number(first.past()), 0);
     for (int member = 1; member < state.length; member++) {
-      local[member] = locals.unstarted(member);
-      due.add(new Stimulus(member, Stimulus.Kind.START, 0));
-    }
-    int known = pasts.number(past);
-    while (!due.isEmpty() && (settles || run.size() < scope.members())) {
-      Stimulus next = due.remove();
-      run.add(next);
-      LocalStates.Result result = Objects.requireNonNull(locals.step(local[next.member()], next));
-      known = after(known, result.emission());
-      if (known == BROKEN || result.next() == LocalStates.BROKEN) {
-        return null;
-      }
-      local[next.member()] = result.next();
-      for (int parcel : locals.emission(result.emission()).sent()) {
-        due.add(new Stimulus(locals.parcel(parcel).to(), Stimulus.Kind.RECEIVE, parcel));
-      }
-    }
-    state[0] = shared.number(known, 0);
-    for (int member = 1; member < state.length; member++) {
-      List<Integer> waiting = due.stream().map(Stimulus::argument).toList();
-      state[member] = withParcels(sites.number(local[member]), member, waiting);
+      state[member] = withParcels(sites.number(first.stateOf(member)), member, first.inFlight());
     }
     if (network.forgetsDisks(0)) {
       forgetDisks(state);
@@ -213,6 +185,11 @@ final class StateSpace {
       return BROKEN;
     }
     return pasts.number(next);
+  }
+
+  /** The situations of all moves so far. */
+  Set<Situation> reached() {
+    return network.reached();
   }
 
   long bytes() {

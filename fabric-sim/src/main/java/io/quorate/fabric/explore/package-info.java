@@ -19,15 +19,10 @@
  *   <li>After the last crash that the scope allows, states that differ only in their disks are one.
  * </ul>
  *
- * <p>For Quorate's own replica, member 1 leads at first, and these rules are checked:
- *
- * <ul>
- *   <li>A value is delivered only when it is chosen. No other value then gets a vote in the same or
- *       a higher ballot.
- *   <li>A leader proposes one value for a slot in its ballot.
- *   <li>A member delivers slots in order, and keeps its promises.
- *   <li>A member stores each promise, vote or delivery before it tells another member.
- * </ul>
+ * <p>For Quorate's own replica, start at {@code NamedScope}. {@code FirstState} plays a scope's
+ * {@code Opening}. {@code ReplicaActor} steps the replica, and {@code EffectActs} says what its
+ * effects establish. {@code AcceptorRules} checks each member alone. {@code PaxosPast} compares all
+ * that members deliver, hold and answer with the {@code ChosenLog}, which follows from their votes.
  *
  * <p>States are compared by 128-bit hashes. With a billion states, the chance that a collision
  * hides a state is below 1e-20. A shared object is not distinguished from an equal copy. The test

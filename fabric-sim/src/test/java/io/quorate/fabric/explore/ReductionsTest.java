@@ -146,7 +146,9 @@ final class ReductionsTest {
   @Tag("slow")
   @Test
   void theReplicaHasFewerStatesAndTheSameVerdict() {
-    Explorer explorer = Explorer.ofReplicas(new SearchScope(3, 1, 0, 0, 0, 1, 0), false);
+    Explorer explorer =
+        Explorer.ofReplicas(
+            new SearchScope(3, 1, 0, 0, 0, 1, 0).with(GroupSettings.Feature.ALL_VOTES));
 
     Explored reduced = run(explorer, true);
     Explored whole = run(explorer, false);
@@ -160,7 +162,7 @@ final class ReductionsTest {
   @Test
   void aSearchEndsWhenItsMemoryIsSpent() {
     Explored explored =
-        Explorer.ofReplicas(new SearchScope(3, 2, 1, 0, 0, 1, 1), true)
+        Explorer.ofReplicas(new SearchScope(3, 2, 1, 0, 0, 1, 1))
             .run(false, Budget.unlimitedTime().withMemoryBytes(1), _ -> {});
 
     assertThat(explored.report().text())
@@ -170,7 +172,7 @@ final class ReductionsTest {
   @Test
   void aHeapThatIsFullBeforeTheBudgetIsSpentEndsItAlike() {
     Explored explored =
-        Explorer.ofReplicas(new SearchScope(3, 1, 0, 0, 0, 1, 0), true)
+        Explorer.ofReplicas(new SearchScope(3, 1, 0, 0, 0, 1, 0))
             .run(
                 false,
                 Budget.unlimitedTime(),

@@ -1,44 +1,55 @@
 package io.quorate.fabric.planted;
 
 import io.quorate.check.verdict.Budget;
+import io.quorate.fabric.cause.CauseText;
+import io.quorate.fabric.explore.Allowance;
+import io.quorate.fabric.explore.Explored;
 import io.quorate.fabric.explore.Explorer;
+import io.quorate.fabric.explore.NamedScope;
 import io.quorate.fabric.explore.SearchScope;
 import io.quorate.fabric.explore.ShortestRun;
-import java.time.Duration;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BiFunction;
 
 /**
- * Explores the replica of a {@link Mutant} with two values, a loss, a time-out and a crash. It
- * takes options of {@code explore} that change that, and a limit in minutes. It gives the broken
- * invariant and the run's length, or nothing.
+ * Explores the replica of a {@link Mutant}. It takes {@code --scope}, {@code --out}, {@code
+ * --no-reductions} and the counts of {@code explore}, and a limit of states. It gives the broken
+ * invariant, the run's length and the run's story, or else the summary.
  */
-public final class ExploringTrial implements BiFunction<String, Long, List<String>> {
+public final class ExploringTrial implements BiFunction<List<String>, Long, List<String>> {
 
   @Override
-  public List<String> apply(String options, Long minutes) {
-    List<String> words = List.of(options.split(" "));
-    SearchScope scope =
-        new SearchScope(
-            3,
-            count(words, "--values", 2),
-            count(words, "--losses", 1),
-            count(words, "--duplicates", 0),
-            count(words, "--reorderings", 0),
-            count(words, "--timeouts", 1),
-            count(words, "--crashes", 1));
-    ShortestRun found =
-        Explorer.ofReplicas(scope, true)
-            .run(
-                !words.contains("--no-reductions"), Budget.of(Duration.ofMinutes(minutes)), _ -> {})
-            .counterexample();
-    return found == null
-        ? List.of()
-        : List.of(found.violation().invariant(), Integer.toString(found.steps()));
+  public List<String> apply(List<String> words, Long statesMax) {
+    int[] states = {0};
+    Budget budget = Budget.unlimitedTime().withCancellation(() -> states[0] > statesMax);
+    Explored explored =
+        Explorer.ofReplicas(scope(words))
+            .run(!words.contains("--no-reductions"), budget, extent -> states[0] = extent.states());
+    ShortestRun found = explored.counterexample();
+    if (found == null) {
+      return List.of(explored.report().text());
+    }
+    Path run = explored.save(Path.of(value(words, "--out")));
+    return List.of(
+        found.violation().invariant(),
+        Integer.toString(found.steps()),
+        String.join("\n", CauseText.of(run).story()));
   }
 
-  private static int count(List<String> words, String option, int usual) {
-    int at = words.indexOf(option);
-    return at < 0 ? usual : Integer.parseInt(words.get(at + 1));
+  private static SearchScope scope(List<String> words) {
+    String name = value(words, "--scope").toUpperCase(Locale.ROOT).replace('-', '_');
+    SearchScope scope = NamedScope.valueOf(name).scope();
+    for (Allowance allowance : Allowance.values()) {
+      if (words.contains("--" + allowance.word())) {
+        scope = scope.with(allowance, Integer.parseInt(value(words, "--" + allowance.word())));
+      }
+    }
+    return scope;
+  }
+
+  private static String value(List<String> words, String option) {
+    return words.get(words.indexOf(option) + 1);
   }
 }

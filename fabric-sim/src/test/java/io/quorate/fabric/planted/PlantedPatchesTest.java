@@ -12,7 +12,10 @@ import org.junit.jupiter.params.provider.FieldSource;
 final class PlantedPatchesTest {
 
   @ParameterizedTest
-  @FieldSource("io.quorate.fabric.planted.Catalogue#PLANTED")
+  @FieldSource({
+    "io.quorate.fabric.planted.Catalogue#PLANTED",
+    "io.quorate.fabric.planted.ExploredBugsTest#ONLY_EXPLORED"
+  })
   void everyPatchFitsTheSource(PlantedBug bug) {
     assertThat(bug.wrong()).endsWith(".");
     assertThat(Mutant.sources(bug)).isNotEmpty();
