@@ -181,7 +181,7 @@ public final class Setup {
     return bounded ? inFlightSlots * (1 + batchValues) : windowSlots;
   }
 
-  ReplicaConfig config(int self) {
+  public ReplicaConfig config(int self) {
     List<Integer> ids =
         IntStream.rangeClosed(1, members)
             .filter(

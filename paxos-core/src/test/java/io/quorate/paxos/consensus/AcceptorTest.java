@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Durability;
+import io.quorate.paxos.Incarnations;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message.Vote;
+import io.quorate.paxos.message.MessageSizes;
 import io.quorate.paxos.state.Records;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -68,5 +70,27 @@ final class AcceptorTest {
 
     assertThat(acceptor.outruns(4)).isTrue();
     assertThat(acceptor.outruns(5)).isFalse();
+  }
+
+  @Test
+  void aReportedVoteForAForgottenSlotIsLeftOut() {
+    acceptor.vote(LOW, 12, A);
+
+    acceptor.remember(HIGH, List.of(new Vote(4, LOW, B), new Vote(5, LOW, B)), 0);
+
+    assertThat(acceptor.votedValue(4)).isNull();
+    assertThat(acceptor.votedValue(5)).isEqualTo(B);
+  }
+
+  @Test
+  void incarnationsThatDoNotFitAFullPageComeOnAnother() {
+    int fillsPage = MessageSizes.pageBytes(1500) - 2 * MessageSizes.VOTE - A.length();
+    acceptor.vote(LOW, 0, A);
+    acceptor.vote(LOW, 1, Value.of(1, 2, new byte[fillsPage]));
+    Incarnations known = Incarnations.FIRST.with(2, 2);
+
+    assertThat(acceptor.page(0, 0, known).votes()).hasSize(2);
+    assertThat(acceptor.page(0, 0, known).last()).isFalse();
+    assertThat(acceptor.page(2, 0, known).known()).isEqualTo(known);
   }
 }

@@ -100,4 +100,11 @@ final class CandidateTest {
     assertThat(candidate.isSuccessor()).isFalse();
     assertThat(candidate.nextPrepare(0).handedOver()).isNull();
   }
+
+  @Test
+  void aVoteForADeliveredSlotOpensNoSlot() {
+    candidate.countPromise(0, promise(0, new Vote(7, LOW, A)));
+
+    assertThat(candidate.votesEnd()).isEqualTo(10);
+  }
 }

@@ -52,4 +52,18 @@ final class DecisionsTest {
     votes.put(1, 8, Value.NOOP);
     assertThat(votes.ballot(1)).isEqualTo(8);
   }
+
+  @Test
+  void votesStayWithTheirMembersWhenTheGroupOutgrowsAWord() {
+    Decisions growing = new Decisions(4, 64);
+    growing.count(0, 7, 3);
+    growing.count(1, 7, 63);
+
+    growing.grow(65);
+    growing.count(0, 7, 64);
+
+    assertThat(growing.voters(0)).isEqualTo(2);
+    assertThat(growing.voters(1)).isOne();
+    assertThat(growing.hasCounted(1, 7, 63)).isTrue();
+  }
 }

@@ -2,8 +2,12 @@ package io.quorate.paxos.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.paxos.Configuration;
+import io.quorate.paxos.FreshMember;
 import io.quorate.paxos.QuorumSystem;
 import io.quorate.paxos.Quorums;
+import io.quorate.paxos.ReplicaConfig;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Five members; the leader has index 0. */
@@ -102,5 +106,21 @@ class FollowersTest {
 
     assertThat(followers.silentTicks(3)).isEqualTo(PATIENCE);
     assertThat(followers.silentTicks(0)).as("the leader hears itself").isZero();
+  }
+
+  @Test
+  void membersWithoutAVoteMakeNoQuorum() {
+    Member member = FreshMember.of(ReplicaConfig.of(1, 5));
+    List<Integer> all = List.of(1, 2, 3, 4, 5);
+    Configuration threeVote = new Configuration(1, all.subList(0, 3), all, Quorums.majority(3));
+    QuorumSystem quorums = member.configurations().quorumsOf(threeVote);
+    for (int tick = 0; tick < PATIENCE; tick++) {
+      followers.areQuorum(quorums);
+    }
+
+    followers.heard(3, 0);
+    followers.heard(4, 0);
+
+    assertThat(followers.areQuorum(quorums)).isFalse();
   }
 }

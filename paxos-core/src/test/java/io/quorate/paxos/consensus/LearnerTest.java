@@ -1,6 +1,7 @@
 package io.quorate.paxos.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.FreshMember;
@@ -67,5 +68,24 @@ final class LearnerTest {
     assertThat(learner.learn(2, LOW, 5)).isFalse();
     learner.offer(LOW.packed(), 5, A);
     assertThat(learner.chosen(5)).isNull();
+  }
+
+  @Test
+  void theTallyOfASlotThatASnapshotHasSkippedChoosesNothing() {
+    learner.learn(0, LOW, 5);
+    learner.learn(1, LOW, 5);
+    learner.skipTo(6);
+
+    learner.offer(LOW.packed(), 5, A);
+
+    assertThat(learner.chosen(5)).isNull();
+  }
+
+  @Test
+  void aSecondValueForAChosenSlotStopsTheMember() {
+    learner.choose(5, A);
+    learner.choose(5, A);
+
+    assertThatThrownBy(() -> learner.choose(5, Value.NOOP)).isInstanceOf(AssertionError.class);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.paxos.Configuration;
+import io.quorate.paxos.ConfigurationFormat;
 import io.quorate.paxos.Durability;
 import io.quorate.paxos.FreshMember;
 import io.quorate.paxos.Limits;
@@ -171,6 +172,51 @@ final class EpochsTest {
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> fresh().read(new SnapshotReader(garbage.toBytes())))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  /** A snapshot's configurations, which begin so many slots apart. */
+  private static SnapshotReader written(long distance, Configuration... all) {
+    SnapshotWriter out = new SnapshotWriter();
+    out.writeInt(all.length);
+    for (int place = 0; place < all.length; place++) {
+      out.writeLong(place * distance);
+      out.writeBytes(ConfigurationFormat.of(all[place]));
+    }
+    return new SnapshotReader(out.toBytes());
+  }
+
+  @Test
+  void aSnapshotWhoseConfigurationsNoGroupCanHaveIsRefused() {
+    Configuration second = FIRST.adding(4);
+    Configuration third = second.removing(4);
+
+    for (SnapshotReader snapshot :
+        List.of(
+            written(0, FIRST, second),
+            written(11, FIRST, third),
+            written(11, FIRST, FIRST.adding(99)),
+            written(11, FIRST, second, third, third.adding(4)))) {
+      assertThatThrownBy(() -> fresh().read(snapshot)).isInstanceOf(IllegalArgumentException.class);
+    }
+  }
+
+  @Test
+  void ofThreeConfigurationsTheMiddleOneGovernsItsFirstSlot() {
+    configurations.change(FIRST.adding(4), 7);
+    configurations.change(FIRST.adding(4).removing(1), 18);
+
+    assertThat(configurations.epochAt(17).configuration()).isEqualTo(FIRST);
+    assertThat(configurations.epochAt(18).configuration()).isEqualTo(FIRST.adding(4));
+  }
+
+  @Test
+  void aDigestTellsMembersApart() {
+    Epochs other = fresh();
+
+    configurations.change(FIRST.adding(4), 7);
+    other.change(FIRST.adding(5), 7);
+
+    assertThat(configurations.digest()).isNotEqualTo(other.digest());
   }
 
   @Test
