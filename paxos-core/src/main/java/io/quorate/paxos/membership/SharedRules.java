@@ -108,10 +108,6 @@ public final class SharedRules {
       hasRefusedValues = true;
       return true;
     }
-    if (message instanceof Message.Recover) {
-      differingIn[index] = 0; // With an empty store it may repeat an incarnation.
-      agreeingIn[index] = 0;
-    }
     if (!(message instanceof Message.Learn)) {
       hear(index, incarnation, message);
     }

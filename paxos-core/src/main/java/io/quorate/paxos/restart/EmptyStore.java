@@ -1,6 +1,5 @@
 package io.quorate.paxos.restart;
 
-import io.quorate.paxos.Ballot;
 import io.quorate.paxos.consensus.Member;
 import java.util.BitSet;
 
@@ -10,9 +9,9 @@ import java.util.BitSet;
  * other members decide among three cases:
  *
  * <ul>
- *   <li>No other member remembers it, and a recovery quorum ({@code state.ActiveMembers.areEnough})
- *       knows of nothing ordered: the group is new. With three members this needs all, since one
- *       may have a log that the other two lost.
+ *   <li>No member is known to have taken part, and a recovery quorum ({@code
+ *       state.ActiveMembers.areEnough}) has empty stores too: the group is new. With three members
+ *       this needs all, since one may have a log that the other two lost.
  *   <li>The group is running and the member has never voted: it recovers ({@link Recovery}) and
  *       takes part.
  *   <li>The member has had a vote: it has lost its promises. It only follows the log until it is
@@ -24,17 +23,11 @@ final class EmptyStore {
   private final Member member;
   private final Identity identity;
 
-  /** Members that know of nothing ordered yet. */
-  private final BitSet idle = new BitSet();
-
   /** Members whose store was also empty when they were last heard. */
   private final BitSet asking = new BitSet();
 
   /** Members that have sent an answer or a RECOVER. */
   private final BitSet heard = new BitSet();
-
-  /** Some member knows of an ordered value. */
-  private boolean isUnderWay;
 
   /** Another member has heard from this one before. */
   private boolean isRemembered;
@@ -53,7 +46,6 @@ final class EmptyStore {
     boolean isNew = !asking.get(index);
     asking.set(index);
     heard.set(index);
-    idle.set(index);
     return isNew;
   }
 
@@ -62,18 +54,9 @@ final class EmptyStore {
     asking.clear(index);
   }
 
-  /**
-   * A member has reported what it has promised, how far it knows slots to be chosen, and whether it
-   * has voted.
-   */
-  void told(int index, Ballot promised, long chosenBelow, boolean hasVoted) {
+  /** Notes that a member has sent all pages of its answer. */
+  void answered(int index) {
     heard.set(index);
-    if (promised.round() > 0 || chosenBelow > 0 || hasVoted) {
-      isUnderWay = true;
-      idle.clear(index);
-    } else {
-      idle.set(index);
-    }
   }
 
   /** True if the member with this index has reported its state, or that it has none. */
@@ -85,9 +68,9 @@ final class EmptyStore {
     isRemembered = true;
   }
 
-  /** True if enough members know of nothing ordered to prove that the group is new. */
+  /** True if enough members have empty stores to prove that the group is new. */
   boolean isFirst() {
-    return !isUnderWay() && !isRemembered() && member.activeMembers().areEnough(idle);
+    return !isUnderWay() && member.activeMembers().areEnough(asking);
   }
 
   /** True if this member has lost what it had promised, and its vote still counts. */
@@ -105,9 +88,9 @@ final class EmptyStore {
     return isRemembered || identity.incarnationTracker().hasTakenPart();
   }
 
-  /** True if the group has begun, according to another member or to the store. */
+  /** True if some member has taken part, as any answer shows, and the store may too. */
   private boolean isUnderWay() {
-    return isUnderWay || identity.incarnationTracker().takenPart().length > 0;
+    return identity.incarnationTracker().takenPart().length > 0;
   }
 
   /**
@@ -118,9 +101,7 @@ final class EmptyStore {
   boolean isTaught(BitSet told) {
     BitSet counted = stillStarting();
     counted.or(told);
-    return (isUnderWay() || isRemembered())
-        && !hasLostPromises()
-        && member.activeMembers().areEnough(counted);
+    return !hasLostPromises() && member.activeMembers().areEnough(counted);
   }
 
   /**

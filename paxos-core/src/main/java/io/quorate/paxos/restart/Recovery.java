@@ -253,9 +253,6 @@ final class Recovery {
     boolean isAnswer =
         page.incarnation() == incarnation
             || (emptyStore != null && page.incarnation() == identity.nonce());
-    if (page.fromSlot() == Recovered.TO_JOIN) {
-      return; // It answers an earlier start, which had a store.
-    }
     if (emptyStore != null && page.known().of(members.self()) != 1) {
       emptyStore.remembered();
       renew(page.known().of(members.self()), out); // Valid even if it answers an earlier start.
@@ -270,7 +267,7 @@ final class Recovery {
       if (!answer.isComplete()) {
         out.add(new Effect.Send(sender, question(answer.nextPage())));
       } else if (emptyStore != null) {
-        emptyStore.told(index, answer.promised(), answer.chosenBelow(), !answer.votes().isEmpty());
+        emptyStore.answered(index);
       }
     }
   }
@@ -316,7 +313,9 @@ final class Recovery {
       // node returns only by a change, so the version is above the number of that disk.
       renew(IncarnationTracker.firstWithDisk(version + 1), out);
     }
-    long heldFrom = isFirst() ? 0 : chosenBelow(); // A new member has forgotten nothing.
+    long heldFrom = chosenBelow();
+    assert heldFrom <= learner.nextSlot()
+        : "slot " + learner.nextSlot() + " is neither delivered nor has its votes";
     Ballot promised = member.acceptor().promised();
     NavigableMap<Long, Vote> votes = new TreeMap<>();
     for (RecoveryAnswer answer : answers.values()) {
