@@ -51,6 +51,7 @@ final class Download {
 
   /** Adds a piece, unless it has the wrong size or alignment. */
   void take(Piece piece) {
+    assert piece.snapshot().equals(name) : piece + " is not of " + name;
     int offset = piece.offset();
     boolean whole = piece.bytes().length == Math.min(pieceBytes, name.totalBytes() - offset);
     if (offset % pieceBytes == 0 && whole) {

@@ -89,6 +89,7 @@ final class SnapshotInstallation {
 
   /** The state is that of the snapshot from now on. */
   void finish() {
+    assert checked == bytes.length() && !isBroken : name + " is installed before it has passed";
     loading.become();
   }
 }

@@ -169,6 +169,7 @@ public final class Candidate {
    * promise reported a vote, since then nothing can have been chosen in a lower ballot.
    */
   public Value valueFor(long slot) {
+    assert slot >= fromSlot : "phase 1 has not asked about slot " + slot;
     Vote vote = highest.get(slot);
     return vote == null ? Value.NOOP : vote.value();
   }

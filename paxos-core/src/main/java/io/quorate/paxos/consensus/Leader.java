@@ -100,6 +100,7 @@ public final class Leader {
 
   /** Gives the next slot out; it is never given out again in this ballot. */
   public long takeSlot() {
+    assert !paused : "a leader gives out slot " + nextSlot + " while it hands over";
     return nextSlot++;
   }
 

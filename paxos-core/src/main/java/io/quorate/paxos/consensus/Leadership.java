@@ -172,6 +172,7 @@ public final class Leadership {
   }
 
   void becomeCandidate(Candidate candidacy, EffectSink out) {
+    assert leader == null : "a leader must step down before it becomes a candidate";
     paging = false;
     candidate = candidacy;
     trust(0, out);

@@ -129,6 +129,7 @@ public final class Learner {
 
   /** Frees the memory of the slots below this one, all of which must be delivered. */
   void discardBelow(long slot) {
+    assert slot <= nextSlot : "slot " + nextSlot + " is discarded before it is delivered";
     decisions.discardBelow(slot);
   }
 

@@ -55,6 +55,8 @@ public final class Phase1 {
    * @param handedOver the ballot of the leader that has handed over to this node, or null
    */
   void prepare(Ballot ballot, @Nullable Ballot handedOver, EffectSink out) {
+    assert ballot.node() == members.self() && ballot.compareTo(acceptor.promised()) > 0
+        : "a candidate needs a new ballot of its own, but takes " + ballot;
     acceptor.promiseAndStore(ballot, out);
     Candidate candidate =
         new Candidate(
@@ -96,6 +98,8 @@ public final class Phase1 {
     }
     boolean isNew = acceptor.promiseAndStore(ballot, out);
     leadership.makeWayFor(ballot, isNew, prepare.fromSlot(), out);
+    assert leadership.leader() == null && leadership.candidate() == null
+        : "a node keeps its own ballot although it has promised " + ballot;
     out.add(new Effect.Send(sender, page(prepare.fromSlot())));
   }
 

@@ -49,6 +49,8 @@ public final class Proposer {
    * @return null if this node cannot lead after all
    */
   @Nullable Leader takeOver(Candidate elected, EffectSink out) {
+    assert acceptor.hasPromised(elected.ballot())
+        : "a candidate takes over although it has promised " + acceptor.promised();
     long end =
         Math.min(
             Math.max(elected.votesEnd(), learner.end()), configurations.endOf(elected.version()));
@@ -74,10 +76,13 @@ public final class Proposer {
 
   /** Proposes a new value in the next free slot, which {@link #opensNextSlot} must have opened. */
   public void proposeNext(Leader leader, Value value, EffectSink out) {
+    assert window.isOpen(leader.nextSlot()) : "the window has no room for a new slot";
     propose(leader, leader.takeSlot(), value, out);
   }
 
   private void propose(Leader leader, long slot, Value value, EffectSink out) {
+    assert slot < configurations.endOf(leader.version())
+        : "the acceptors of slot " + slot + " have not promised " + leader.ballot();
     if (value.isChange()) {
       leader.proposesChange(slot);
     }

@@ -130,6 +130,8 @@ public final class HandOver {
   }
 
   private void offer(Leader leading, EffectSink out) {
+    assert leading.isPaused() && learner.nextSlot() >= leading.nextSlot()
+        : "a leader hands over while slot " + learner.nextSlot() + " is open";
     offered = true;
     repeatIn = timing.retransmitTicks();
     leading.releaseLease();

@@ -127,6 +127,7 @@ final class Delivery implements CatchUp.Receiver {
   }
 
   private void execute(@Nullable Leader leader, long slot, Value value, EffectSink out) {
+    assert slot == learner.nextSlot() - 1 : "slot " + slot + " is executed out of order";
     if (value.isBatch()) {
       executeBatch(leader, slot, value.parts(), out);
     } else {

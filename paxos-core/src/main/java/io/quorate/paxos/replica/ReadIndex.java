@@ -123,6 +123,8 @@ final class ReadIndex {
         asked = leader;
         lastAfter = NO_ROUND;
       }
+      assert leader.nextSlot() <= learner.nextSlot() + windowSlots
+          : "a change that is not delivered yet could govern slot " + leader.nextSlot();
       long after = isLeased(leader) ? NO_ROUND : leader.rounds().begun();
       lastAfter = Math.max(lastAfter, after);
       waiting.add(new Waiting(query, leader.nextSlot(), leader.version(), after));

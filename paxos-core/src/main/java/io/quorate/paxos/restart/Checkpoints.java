@@ -87,6 +87,7 @@ public final class Checkpoints {
     if (done == null || !done.isOver()) {
       return;
     }
+    assert isCurrent(done) : "a checkpoint lacks values that were delivered after " + done.slot();
     copy = null;
     Checkpoint next = done.isTooLarge() ? null : checkpoint(done.bytes(), done.since());
     if (next != null && RecordCodec.fits(next)) {

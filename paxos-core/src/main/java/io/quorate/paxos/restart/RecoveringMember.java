@@ -87,6 +87,8 @@ public final class RecoveringMember {
   }
 
   public void tick(EffectSink out) {
+    assert leadership.leader() == null && leadership.candidate() == null
+        : "a member takes a ballot before it knows what it has promised";
     leadership.tick();
     recovery.tick(out);
     catchUp.tick(out);
