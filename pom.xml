@@ -837,5 +837,71 @@
         <format.mode>--fix</format.mode>
       </properties>
     </profile>
+    <!--
+      Mutation testing of conditions; docs/internals/testing.md has the commands. The killers are the tests of ./test, except
+      those of many random schedules, because each surviving mutant would run them all.
+    -->
+    <profile>
+      <id>mutation</id>
+      <properties>
+        <mutated>io.quorate.paxos.*</mutated>
+        <threads>1</threads>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pitest.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>${pitest-junit5-plugin.version}</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <targetClasses>
+                <param>${mutated}</param>
+              </targetClasses>
+              <mutators>
+                <mutator>REMOVE_CONDITIONALS</mutator>
+                <mutator>CONDITIONALS_BOUNDARY</mutator>
+              </mutators>
+              <targetTests>
+                <param>io.quorate.*Test</param>
+                <param>io.quorate.*Properties</param>
+              </targetTests>
+              <excludedTestClasses>
+                <param>io.quorate.paxos.AgreementProperties</param>
+                <param>io.quorate.paxos.VolatileMembersProperties</param>
+                <param>io.quorate.paxos.ReadsProperties</param>
+                <param>io.quorate.paxos.RebuildProperties</param>
+                <param>io.quorate.paxos.LinkHintsProperties</param>
+                <param>io.quorate.paxos.store.LogProperties</param>
+              </excludedTestClasses>
+              <!-- With -am, the modules before the mutated one have nothing to mutate. -->
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <timeoutConstant>1000</timeoutConstant>
+              <threads>${threads}</threads>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <jvmArgs>
+                <value>-ea</value>
+                <value>-XX:TieredStopAtLevel=1</value>
+                <value>-XX:+UseSerialGC</value>
+                <value>-Dquorate.short=true</value>
+                <value>-Dquorate.root=${quorate.root}</value>
+                <value>-Djqwik.tries.default=50</value>
+              </jvmArgs>
+              <timestampedReports>false</timestampedReports>
+              <outputFormats>
+                <param>HTML</param>
+                <param>XML</param>
+              </outputFormats>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>
