@@ -4,6 +4,7 @@ import ctypes
 import os
 import re
 import shutil
+import subprocess
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -140,9 +141,20 @@ class Year(unittest.TestCase):
 
     def test_losses(self) -> None:
         # More than the switches' reserve stays free, so the servers themselves meet the full disk.
+        ballast, filler = DATA / "servers/ballast", DATA / "filler"
+        fabric.until(lambda: ballast.exists() and ballast.stat().st_size > 0)
+        both_bytes = ballast.stat().st_size
+
+        def is_full() -> bool:
+            """The ballast gives way as the disk fills, so the filler takes its room."""
+            size = str(both_bytes - ballast.stat().st_size)
+            subprocess.run(["fallocate", "-l", size, filler], capture_output=True, check=False)
+            return os.statvfs(DATA).f_bavail < 256
+
         with ThreadPoolExecutor() as pool, filled(DATA, but_bytes=120 << 20):
+            both_bytes += filler.stat().st_size
             written = pool.submit(self.write_much)
-            fabric.until(lambda: written.done() or os.statvfs(DATA).f_bavail < 256)
+            fabric.until(lambda: written.done() or is_full())
             self.assertFalse(written.done())
         written.result()
         self.cut_power()
