@@ -1,6 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.flow.Field;
@@ -59,7 +60,10 @@ final class DesiredTables {
             && live.fabric().hasPaxos()
             && live.fabric().group().node(of.name()) > 0
             && !live.part().isWhole();
-    this.makesRequests = hosts.isDeterministic() || hasClients || mayListenAsMember;
+    boolean hasViews =
+        live.fabric().services().stream()
+            .anyMatch(each -> each.service().delivery() == Service.Delivery.PACKETS);
+    this.makesRequests = hasViews || hosts.isDeterministic() || hasClients || mayListenAsMember;
     this.book = book;
     this.detours = detours;
     this.samplers = new CurrentSamplers(live, of, book);
@@ -190,7 +194,8 @@ final class DesiredTables {
 
   /**
    * Changes an OpenFlow rule so that a request, or the refusal of a request, can return to the
-   * switch process that sent it. A leader needs that path for its own ticks and clients' packets.
+   * switch process that sent it. A leader needs that path for its own views, ticks and clients'
+   * packets.
    */
   private Flow forOwnClients(Flow flow) {
     Match match = flow.match();
