@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,17 +33,21 @@ final class ChosenLog {
   ChosenLog(Configuration first, int window, Collection<Cast> votes) {
     this.window = window;
     configurations.put(0L, first);
-    votes.stream()
-        .collect(Collectors.groupingBy(Cast::slot, TreeMap::new, Collectors.toList()))
-        .forEach(this::count);
+    grouped(votes.stream(), Cast::slot).forEach(this::count);
+  }
+
+  private static <K extends Comparable<K>> Map<K, List<Cast>> grouped(
+      Stream<Cast> votes, Function<Cast, K> key) {
+    Map<K, List<Cast>> groups = new TreeMap<>();
+    votes.forEach(
+        vote -> groups.computeIfAbsent(key.apply(vote), _ -> new ArrayList<>()).add(vote));
+    return groups;
   }
 
   private void count(long slot, List<Cast> votes) {
     List<Integer> acceptors = configurations.floorEntry(slot).getValue().acceptors();
     Map<Ballot, List<Cast>> byBallot =
-        votes.stream()
-            .filter(vote -> acceptors.contains(vote.node()))
-            .collect(Collectors.groupingBy(Cast::ballot, TreeMap::new, Collectors.toList()));
+        grouped(votes.stream().filter(vote -> acceptors.contains(vote.node())), Cast::ballot);
     byBallot.values().stream()
         .filter(ofBallot -> countTogether(ofBallot, acceptors.size() / 2 + 1))
         .findFirst()
