@@ -30,8 +30,10 @@ import io.quorate.fabric.sim.SimulatedKeeper;
 import io.quorate.fabric.sim.SimulatedServer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,8 @@ public final class HostsRun {
 
   /** Further findings are only counted. */
   private static final int FINDINGS_MAX = 10;
+
+  private static final int MISSES_MAX = 10;
 
   /** A slow server takes one to three times this long for a datagram. */
   private static final long DATAGRAM_NS = 100_000;
@@ -71,6 +75,8 @@ public final class HostsRun {
   private final List<Observer> observers = new ArrayList<>();
   private final List<ServedPort> servers = new ArrayList<>();
   private final List<HostEvent> events = new ArrayList<>();
+
+  private final Map<String, Integer> missesInARow = new TreeMap<>();
 
   private boolean hasTrusted;
 
@@ -215,7 +221,10 @@ public final class HostsRun {
 
   public void noted(HostEvent event) {
     events.add(event);
-    if (event.kind() == HostEvent.Kind.BACK) {
+    if (event.kind() == HostEvent.Kind.MISSED) {
+      missesInARow.merge(event.host(), 1, Integer::sum);
+    } else if (event.kind() == HostEvent.Kind.BACK) {
+      missesInARow.remove(event.host());
       ofHosts.replays.cameBack(event.host(), status(serverOf(event.host())).packets());
     }
   }
@@ -260,8 +269,15 @@ public final class HostsRun {
    */
   private Stream<ServedPort> awaited() {
     return served()
-        .filter(each -> !(mayBeGivenUp() && isGivenUp(each)))
+        .filter(each -> !(mayBeGivenUp() && isGivenUp(each)) && !isOutrun(each))
         .filter(each -> !(breaksConditions() && isKeptOut(each)) && !isKeptOutInDoubt(each));
+  }
+
+  /** True if servers have differed, and a short log has left this host behind at each new start. */
+  private boolean isOutrun(ServedPort server) {
+    return habits.contains(ServerHabit.SHORT_LOG)
+        && breaksConditions()
+        && missesInARow.getOrDefault(server.host().name(), 0) >= MISSES_MAX;
   }
 
   private boolean mayBeGivenUp() {
