@@ -156,7 +156,7 @@ final class Decisions {
     if (known > 0) {
       host.installed(new Effect.Installed(from, from + known, digest(slots.get(known - 1))));
     }
-    slots.subList(0, known).forEach(each -> feedHosts(execute(each)));
+    slots.subList(0, known).forEach(each -> feedHosts(each, execute(each)));
     slots.subList(known, slots.size()).forEach(this::deliver);
   }
 
@@ -167,7 +167,7 @@ final class Decisions {
     if (upTo.value.isChange()) {
       host.reconfigured(new Effect.Reconfigured(upTo.configuration, upTo.nextSlot, true));
     }
-    feedHosts(decided);
+    feedHosts(upTo, decided);
   }
 
   private Effect.Deliver execute(DecidedLog upTo) {
@@ -182,11 +182,14 @@ final class Decisions {
   }
 
   /** As with Paxos, service hosts do not get a slot again after a restart. */
-  private void feedHosts(Effect.Deliver decided) {
+  private void feedHosts(DecidedLog upTo, Effect.Deliver decided) {
     boolean isNew = decided.slot() >= registers.get(Registers.Places.NEXT_SLOT);
     if (isNew) {
       registers.set(Registers.Places.NEXT_SLOT, decided.slot() + 1);
     }
     hosts.delivered(decided, isNew);
+    if (isNew && upTo.value.isChange()) {
+      hosts.configure(upTo.configuration);
+    }
   }
 }
