@@ -83,7 +83,7 @@ final class MemberVotes {
     long dueNs = Math.min(changes.pump(), votes.pump());
     for (HostSupervisor each : local) {
       if (changes.needsReplay(each.feed.seat)) {
-        each.replayToVoteAlone();
+        each.replayToVote();
       }
     }
     return dueNs;

@@ -51,6 +51,9 @@ class DifferingHostTest {
       if (words[1].equals("get")) {
         return List.of(words[0] + " =" + value[0]);
       }
+      if (words[1].equals("ping")) {
+        return List.of(words[0] + " pong");
+      }
       if (fullDisks.contains(host)) {
         return List.of(words[0] + " refused");
       }
@@ -140,6 +143,22 @@ class DifferingHostTest {
     rack.run(10_000);
 
     assertThat(rack.status("h1").state()).isEqualTo(HostStatus.State.KEPT_OUT);
+  }
+
+  @Test
+  void hostsWhoseReportsAreLostDoNotOutvoteTheOneThatVotedAlone() {
+    start(Mode.DETERMINISTIC);
+    fullDisks.add("h2");
+    pause("h1", "h3");
+    assertThat(rack.ask("90 put blue")).containsExactly("90 refused");
+    assertThat(rack.ask("91 ping")).containsExactly("91 pong");
+    Stream.of("h1", "h3").forEach(each -> rack.server(each).loses = e -> e.contains("stored"));
+
+    resume("h1", "h3");
+    rack.run(3_000);
+    Stream.of("h1", "h3").forEach(each -> rack.server(each).loses = _ -> false);
+
+    assertThat(rack.ask("92 get")).containsExactly("92 =none");
   }
 
   private void whileAlone(String host, Runnable action) {

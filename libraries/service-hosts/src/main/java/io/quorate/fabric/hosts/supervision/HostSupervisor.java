@@ -181,15 +181,15 @@ public final class HostSupervisor {
         isServed && isWorking() && feed.hasCounted());
   }
 
-  /** The service waits for this host, which can vote alone only after a replay. */
-  public void replayToVoteAlone() {
+  /** Only a replay can show that this host agrees with what clients have got. */
+  public void replayToVote() {
     if (isWorking()
         && keeper.canRestart()
         && states.origin() != null
         && !life.warnings.doesReplayFail()) {
       life.spoil(
           Kind.MISSED,
-          "must replay the log to vote alone, because it cannot show its reply to request "
+          "must replay the log, because it cannot show its reply to request "
               + feed.seat.audit.unshown());
     }
   }

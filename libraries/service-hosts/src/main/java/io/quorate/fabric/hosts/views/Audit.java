@@ -89,6 +89,7 @@ public final class Audit {
   public void begin(long offset) {
     marks.base = offset;
     marks.unshown = 0;
+    marks.missed = 0;
     followed = offset;
     wanted = 0;
     shifts.clear();
@@ -118,6 +119,14 @@ public final class Audit {
   /** A request for which the server cannot show its reply; 0 for none. */
   public long unshown() {
     return marks.unshown == 0 ? shifts.owed() : marks.unshown;
+  }
+
+  /**
+   * A step that another host has answered alone, and whose report from this server is lost; 0 for
+   * none. The server may differ from what clients got, so it has no vote before a replay.
+   */
+  long missed() {
+    return marks.missed;
   }
 
   void cannotShow(long request) {
@@ -267,6 +276,9 @@ public final class Audit {
       return false;
     }
     boolean isOwed = outcome != Outcome.AGREES;
+    if (isOwed && site.isStepped && views.at(offset).isAlone() && marks.missed == 0) {
+      marks.missed = number;
+    }
     answered = !isOwed && !isRetry && chosen.hasReply() ? offset + entry.length() : answered;
     boolean isFollowed =
         !site.isStepped

@@ -182,7 +182,7 @@ public final class Seat {
     View view = views.at(offset);
     boolean isIn =
         view.isAll()
-            ? site.isIn(view, host) || !site.isByMajority()
+            ? (site.isIn(view, host) && audit.missed() == 0) || !site.isByMajority()
             : hasEntered(offset) && isClean();
     return views.mayVote(host, offset) && isIn;
   }
@@ -203,7 +203,6 @@ public final class Seat {
 
   /** The first request that the server would take over if it voted alone after this seal. */
   long firstOpen(View seal) {
-
     return recent
         .from(Math.max(registers.get(COUNTS_FROM), audit.answered()))
         .mapToLong(each -> each.request().offset())
@@ -235,7 +234,7 @@ public final class Seat {
   /** The host votes on no entry below {@code done} any more, even without a seal. */
   public HostReport report(long logEnd, long done, boolean isFed, boolean isWorking) {
     audit.followViews();
-    boolean isBarred = views.latest().host() == host && !isClean();
+    boolean isBarred = audit.missed() > 0 || (views.latest().host() == host && !isClean());
     return new HostReport(
         voter(),
         logEnd,
@@ -245,6 +244,6 @@ public final class Seat {
         audit.marks.lostUpTo,
         isFed,
         isWorking && !isBarred,
-        audit.isSound());
+        audit.isSound() && audit.missed() == 0);
   }
 }

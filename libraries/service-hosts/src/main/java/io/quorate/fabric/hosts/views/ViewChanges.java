@@ -55,7 +55,10 @@ public final class ViewChanges {
   /** Since when no host serves, as far as this member knows. */
   private long unservedNs = Long.MAX_VALUE;
 
+  /** The latest proposal, where the log ended then, and when it may be repeated. */
   private byte[] proposed = {};
+
+  private long proposedAt;
   private long proposalNs;
 
   public ViewChanges(Site site, OrderedPackets packets, List<Seat> seats) {
@@ -129,7 +132,7 @@ public final class ViewChanges {
 
   private boolean isAnyHeld() {
     for (Seat each : seats) {
-      if (each.heldAt() >= 0) {
+      if (each.heldAt() >= 0 || each.audit.missed() > 0) {
         return true;
       }
     }
@@ -230,18 +233,27 @@ public final class ViewChanges {
 
   private void propose(int next, long from) {
     byte[] proposal = view.proposal(next, from, next == View.ALL ? all.members() : 0);
-    if (site.nowNs() >= proposalNs || !Arrays.equals(proposal, proposed)) {
+    // A member that the group has left behind would repeat an outdated proposal for ever.
+    boolean isLeftBehind =
+        log.end() == proposedAt && roll.fresh().anyMatch(each -> each.logEnd() > proposedAt);
+    if ((site.nowNs() >= proposalNs && !isLeftBehind) || !Arrays.equals(proposal, proposed)) {
       proposed = proposal;
+      proposedAt = log.end();
       proposalNs = site.nowNs() + site.patienceNs / PROPOSALS_PER_PATIENCE;
       var _ = site.output.propose(proposal);
     }
   }
 
   /**
-   * True if the service waits for this server, which only a replay can let vote alone. The last
-   * original is not given up for that.
+   * True if only a replay can give this server its vote back, or let it vote alone while the
+   * service waits. The last original is not given up for that.
    */
   public boolean needsReplay(Seat seat) {
+    if (seat.audit.missed() > 0) {
+      return !seat.voter().isOriginal()
+          || roll.fresh()
+              .anyMatch(each -> each.isGoodOriginal() && each.voter().host() != seat.host);
+    }
     return unservedNs <= site.nowNs() - REPLAY_PATIENCES * site.patienceNs
         && doAllRead()
         && seat.audit.unshown() > 0
@@ -281,8 +293,9 @@ public final class ViewChanges {
     if (waits && !doAllRead()) {
       return name + " cannot vote alone until every member has run release 0.8.0 or later";
     } else if (site.isByMajority() && seat.audit.unshown() > 0) {
-      return "%s cannot vote alone, because its reply to request %s is lost or unchecked. Replay the log with `quorate live resync %s`, or %s"
-          .formatted(name, seat.audit.unshown(), name, trust);
+      return "%s cannot vote%s, because its reply to request %s is lost or unchecked. Replay the log with `quorate live resync %s`, or %s"
+          .formatted(
+              name, seat.audit.missed() > 0 ? "" : " alone", seat.audit.unshown(), name, trust);
     } else if (waits && seat.audit.undecided() > 0) {
       return "%s cannot show that it agrees with what clients got for request %s. Bring the other hosts' switches back, or %s"
           .formatted(name, seat.audit.undecided(), trust);
