@@ -3,6 +3,8 @@ package io.quorate.fabric.explore;
 import io.quorate.fabric.explore.GroupSettings.Feature;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -59,8 +61,9 @@ public record SearchScope(
 
   private static Map<Allowance, Integer> commonLimits(int... counts) {
     Map<Allowance, Integer> limits = new EnumMap<>(Allowance.class);
-    for (int i = 0; i < counts.length; i++) {
-      limits.put(Allowance.values()[i], counts[i]);
+    Iterator<Allowance> kinds = EnumSet.allOf(Allowance.class).iterator();
+    for (int count : counts) {
+      limits.put(kinds.next(), count);
     }
     return limits;
   }
