@@ -100,7 +100,7 @@ record PaxosPast(Configuration first, int window, Set<Cast> votes, Map<Long, Int
   private Past afterVote(Cast vote) {
     Set<Cast> more = new LinkedHashSet<>(votes);
     more.add(vote);
-    votes.forEach(other -> requireOneValue(other, vote));
+    votes.forEach(earlier -> requireOneValue(earlier, vote));
     PaxosPast next = new PaxosPast(first, window, more, reads);
     ChosenLog log = next.log();
     more.forEach(each -> requireChosenValue(each, log));
