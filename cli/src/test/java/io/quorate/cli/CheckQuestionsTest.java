@@ -149,6 +149,8 @@ final class CheckQuestionsTest {
   void aVerdictIsUnknownIfTheTimeOrderExceedsTheBudget() throws IOException {
     StringBuilder text = new StringBuilder();
     String event = "{:process %d :type :%s :f :%s :key 1 :value \"%s\" :time %d}\n";
+    // Beside a cas, the search must try every set of the concurrent appends.
+    text.append("{:process 30 :type :invoke :f :cas :key 1 :value [\"x\" \"y\"] :time 0}\n");
     for (int client = 0; client < 30; client++) {
       text.append(event.formatted(client, "invoke", "append", "v" + client, 1));
       text.append(event.formatted(client, "ok", "append", "v" + client, 2));

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The operation that each process has pending. Most histories number their processes from 0. */
@@ -49,9 +50,7 @@ final class PendingCalls {
         all.add(call);
       }
     }
-    others.entrySet().stream()
-        .sorted(Map.Entry.comparingByKey())
-        .forEach(entry -> all.add(entry.getValue()));
+    all.addAll(new TreeMap<>(others).values());
     return all;
   }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * v]}, or the length or contents tagged {@code #old} or {@code #new}. Other results, and echoes of
  * the argument, are ignored.
  */
-record Log(Reading reading) implements Model<PersistentStack> {
+record Log(Reading reading) implements AppendModel<PersistentStack> {
   private static final int PAIR = 2;
 
   @Override
@@ -77,6 +77,11 @@ record Log(Reading reading) implements Model<PersistentStack> {
           n;
       case null, default -> null;
     };
+  }
+
+  @Override
+  public Reads<PersistentStack> reads(List<Call> calls) {
+    return new LogReads(calls, calls.stream().anyMatch(call -> place(call) != null));
   }
 
   @Override

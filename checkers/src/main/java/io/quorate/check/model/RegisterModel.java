@@ -5,6 +5,7 @@ import io.quorate.check.history.ReplyClaims;
 import io.quorate.check.history.Tagged;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The model of a key-value store, with one register per key; see {@link Models#keyValue}. The model
  * also checks what the reply to an update reveals, such as the key's old value.
  */
-final class RegisterModel implements Model<Held> {
+final class RegisterModel implements AppendModel<Held> {
   private final String name;
   private final Set<RegisterOps.Verb> verbs;
   private final String vocabulary;
@@ -81,6 +82,16 @@ final class RegisterModel implements Model<Held> {
     }
     Held after = verb == null ? null : RegisterOps.step(verb, held, call);
     return held.equals(after) ? state : after;
+  }
+
+  @Override
+  public @Nullable Reads<Held> reads(List<Call> calls) {
+    for (Call call : calls) {
+      if (RegisterOps.verb(call.f()) == RegisterOps.Verb.APPEND) {
+        return new KeyReads(ByKey.resolved(initial, call.key()).value(), calls);
+      }
+    }
+    return null;
   }
 
   @Override

@@ -1,7 +1,9 @@
 package io.quorate.check.report;
 
 import io.quorate.check.engine.BudgetMeter;
+import io.quorate.check.history.Call;
 import io.quorate.check.history.History;
+import io.quorate.check.model.AppendModel;
 import io.quorate.check.model.Model;
 import io.quorate.check.model.Role;
 import io.quorate.check.verdict.Budget;
@@ -38,10 +40,14 @@ final class WindowSearch<S> {
   private final int[] operations;
   private final List<S> states = new ArrayList<>();
   private final Map<Boxed<S>, Integer> numbers = new HashMap<>();
+  private final Map<Integer, Integer> numberOfGroup = new HashMap<>();
   private final Map<Long, Integer> steps = new HashMap<>();
 
   /** The number of reachable states; 0 if there are too many. */
   private final int reachable;
+
+  /** Merges unread states. Null if a window may start from any state, since those are counted. */
+  private final AppendModel.@Nullable Reads<S> reads;
 
   /** The memory limit for each of states, behaviours and configurations. */
   private final long bytesMax;
@@ -90,6 +96,10 @@ final class WindowSearch<S> {
     this.statesMax = Math.min(STATES_MAX, STATES_MORE + 2 * distinctCalls(operations).length);
     number(model.init());
     this.reachable = close();
+    List<Call> calls =
+        Arrays.stream(distinctCalls(operations)).mapToObj(history.calls()::get).toList();
+    this.reads = reachable == 0 ? AppendModel.readsOf(model, calls) : null;
+    mergedNumber(model.init());
   }
 
   int stateCount() {
@@ -283,7 +293,8 @@ final class WindowSearch<S> {
     if (known != null) {
       return known;
     }
-    int number = stepUncached(state, call);
+    S next = model.step(states.get(state), history.calls().get(call));
+    int number = next == null ? REFUSED : mergedNumber(next);
     steps.put(where, number);
     return number;
   }
@@ -291,6 +302,13 @@ final class WindowSearch<S> {
   private int stepUncached(int state, int call) {
     S next = model.step(states.get(state), history.calls().get(call));
     return next == null ? REFUSED : number(next);
+  }
+
+  private int mergedNumber(S state) {
+    int group = reads == null ? AppendModel.Reads.READ : reads.group(state);
+    return group == AppendModel.Reads.READ
+        ? number(state)
+        : numberOfGroup.computeIfAbsent(group, _ -> number(state));
   }
 
   private int number(S state) {

@@ -11,7 +11,7 @@ final class Choices {
   private final Transitions<?> transitions;
   private final SearchState position;
 
-  /** For each kind, the round in which it was last met, and where it stands in {@link #found}. */
+  /** For each sort, the round in which it was last met, and where it stands in {@link #found}. */
   private final int[] metIn;
 
   private final int[] metAt;
@@ -26,8 +26,8 @@ final class Choices {
     this.part = part;
     this.transitions = transitions;
     this.position = position;
-    this.metIn = new int[part.kinds.size()];
-    this.metAt = new int[part.kinds.size()];
+    this.metIn = new int[2 * part.kinds.size()];
+    this.metAt = new int[metIn.length];
     this.found = new int[part.updateSlots];
     this.noticeable = new Boolean[part.crashed.length];
   }
@@ -50,7 +50,9 @@ final class Choices {
     for (int i = 0; i < foundCount; i++) {
       int kind = part.kind[found[i]];
       int next = transitions.step(state, kind);
-      if (next == state && part.roles.get(kind) == Role.UPDATE) {
+      if (position.isAppend(found[i])) {
+        addAppend(trail, found[i], next);
+      } else if (next == state && part.roles.get(kind) == Role.UPDATE) {
         found[likelyReads++] = found[i];
       } else if (next != Transitions.REFUSED) {
         trail.addChoice(found[i], next);
@@ -61,15 +63,30 @@ final class Choices {
     }
   }
 
-  /** Of each kind, the operation that returns first. */
+  /** Follows the rules of {@link HiddenAppends}. */
+  private void addAppend(Trail trail, int op, int next) {
+    boolean mustReturn = part.rank[op] == position.rank();
+    boolean maySkip = mustReturn && position.mayBeHidden(op);
+    if (maySkip) {
+      trail.addChoice(HiddenAppends.skip(op), position.state());
+    }
+    if (!transitions.isUnread(next) || (mustReturn && !maySkip)) {
+      trail.addChoice(op, next);
+    }
+  }
+
+  /**
+   * Keeps the operation of each sort that returns first. Operations of one kind are of one sort,
+   * unless only some of them may be hidden.
+   */
   private void meet(int op) {
-    int kind = part.kind[op];
-    if (metIn[kind] != round) {
-      metIn[kind] = round;
-      metAt[kind] = foundCount;
+    int sort = 2 * part.kind[op] + (position.mayBeHidden(op) ? 1 : 0);
+    if (metIn[sort] != round) {
+      metIn[sort] = round;
+      metAt[sort] = foundCount;
       found[foundCount++] = op;
-    } else if (part.rank[op] < part.rank[found[metAt[kind]]]) {
-      found[metAt[kind]] = op;
+    } else if (part.rank[op] < part.rank[found[metAt[sort]]]) {
+      found[metAt[sort]] = op;
     }
   }
 
@@ -94,10 +111,18 @@ final class Choices {
         continue;
       }
       int next = transitions.step(state, part.kind[op]);
-      if (next != Transitions.REFUSED && next != state && noticed(state, next)) {
+      if (next != Transitions.REFUSED && isOfUse(op, state, next)) {
         trail.addChoice(op, next);
       }
     }
+  }
+
+  private boolean isOfUse(int crashed, int state, int next) {
+    if (position.hidesAppends() && transitions.isUnread(next)) {
+      return false;
+    }
+    boolean hides = position.hasAppendToHide() && HiddenAppends.overwrites(part, crashed);
+    return hides || (next != state && noticed(state, next));
   }
 
   /** An overwrite is unobservable if no other call accepts the state that it produces. */

@@ -1,5 +1,6 @@
 package io.quorate.check.search;
 
+import io.quorate.check.collect.Indexes;
 import io.quorate.check.engine.DeadEnds;
 import io.quorate.check.history.History;
 import io.quorate.check.history.Operation;
@@ -19,7 +20,8 @@ import java.util.stream.IntStream;
  * invoked before the earliest outstanding return may come next. Four rules prune the search. A
  * legal observation is placed at once, as it changes nothing. Equal updates are interchangeable, so
  * the first to return (if crashed, to be invoked) goes first. A crashed operation is placed only
- * where another can observe it. Covered configurations are skipped ({@link Visited}).
+ * where another can observe it. Covered configurations are skipped ({@link Visited}). Appends have
+ * further rules ({@link HiddenAppends}).
  */
 final class DepthFirst<S> {
   enum Status {
@@ -81,20 +83,25 @@ final class DepthFirst<S> {
   }
 
   Order order(History history) {
+    return new Order(history, part.ids(furthestOrder()));
+  }
+
+  private int[] furthestOrder() {
     furthest.keep(position);
-    return new Order(history, part.ids(furthest.path()));
+    return position.hidesAppends() ? HiddenAppends.order(part, furthest.path()) : furthest.path();
   }
 
   DeadEnd deadEnd(History history) {
-    Order prefix = order(history);
+    int[] order = furthestOrder();
+    Order prefix = new Order(history, part.ids(order));
     BitSet placed = new BitSet();
-    Arrays.stream(furthest.path()).forEach(placed::set);
+    Arrays.stream(order).forEach(placed::set);
     List<Operation> pending =
         IntStream.range(0, part.ids.length)
             .filter(op -> !placed.get(op) && part.isInvokedAt(op, furthest.rank()))
             .mapToObj(op -> history.operation(part.ids[op]))
             .toList();
-    S state = transitions.state(furthest.state());
+    S state = transitions.state(furthest.state(), Indexes.select(part.kind, order));
     return DeadEnds.of(model, part.name, part.returned, prefix, state, pending);
   }
 

@@ -1,5 +1,8 @@
 package io.quorate.check.search;
 
+import io.quorate.check.model.Role;
+import java.util.Arrays;
+
 /** The current search configuration and the path to it. {@link Trail} restores earlier ones. */
 final class SearchState {
   private static final int WORD_BITS = 64;
@@ -10,6 +13,11 @@ final class SearchState {
 
   /** The pending updates, then the constraints; see {@link Visited}. */
   private final long[] bits;
+
+  private final boolean hidesAppends;
+
+  /** From this word on, a bit for each pending append that no overwrite may have hidden. */
+  private final int showsFrom;
 
   private final int[] updateIn;
   private final int[] observationIn;
@@ -25,7 +33,9 @@ final class SearchState {
     this.transitions = transitions;
     this.updateWords = words(part.updateSlots);
     int crashes = part.ids.length - part.returned;
-    this.bits = new long[updateWords + words(part.observationSlots + crashes)];
+    this.hidesAppends = transitions.areUpdatesBlind();
+    this.showsFrom = updateWords + words(part.observationSlots + crashes);
+    this.bits = new long[showsFrom + (hidesAppends ? updateWords : 0)];
     this.updateIn = new int[part.updateSlots];
     this.observationIn = new int[part.observationSlots];
     this.crashedUsed = new int[part.crashed.length];
@@ -95,8 +105,40 @@ final class SearchState {
     return part.crashedFrom[op - part.returned] <= rank ? op : -1;
   }
 
-  /** Places a pending update or a crashed operation, which leads to {@code next}. */
-  void place(int op, int next) {
+  /** Whether the rules of {@link HiddenAppends} apply. */
+  boolean hidesAppends() {
+    return hidesAppends;
+  }
+
+  /** True for a pending append that was already pending at the last overwrite. */
+  boolean mayBeHidden(int op) {
+    int slot = part.slot[op];
+    return isAppend(op) && (bits[showsFrom + slot / WORD_BITS] & 1L << slot) == 0;
+  }
+
+  /** True if an overwrite could hide an append that no earlier one can. */
+  boolean hasAppendToHide() {
+    for (int word = showsFrom; word < bits.length; word++) {
+      if (bits[word] != 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** True only where appends may be hidden. */
+  boolean isAppend(int op) {
+    return hidesAppends && part.roles.get(part.kind[op]) == Role.UPDATE;
+  }
+
+  /**
+   * Places or skips a pending update, or places a crashed operation; that leads to {@code next}.
+   */
+  void place(int step, int next) {
+    int op = HiddenAppends.operation(step);
+    if (hidesAppends && HiddenAppends.overwrites(part, step)) {
+      Arrays.fill(bits, showsFrom, bits.length, 0);
+    }
     if (op < part.returned) {
       clear(part.slot[op]);
     } else {
@@ -106,7 +148,7 @@ final class SearchState {
       crashedPlaced++;
     }
     state = next;
-    path[pathSize++] = op;
+    path[pathSize++] = step;
   }
 
   /** Places all pending observations that agree with the state, and moves the rank on. */
@@ -149,6 +191,9 @@ final class SearchState {
       } else {
         updateIn[slot] = op;
         bits[slot / WORD_BITS] |= 1L << slot;
+        if (isAppend(op)) {
+          bits[showsFrom + slot / WORD_BITS] |= 1L << slot;
+        }
       }
     }
   }
@@ -162,6 +207,9 @@ final class SearchState {
   private void clear(int slot) {
     assert (bits[slot / WORD_BITS] & 1L << slot) != 0;
     bits[slot / WORD_BITS] &= ~(1L << slot);
+    if (hidesAppends) {
+      bits[showsFrom + slot / WORD_BITS] &= ~(1L << slot);
+    }
   }
 
   /** Places the pending observations that agree with the state; whether there were any. */

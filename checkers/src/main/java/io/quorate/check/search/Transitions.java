@@ -2,14 +2,21 @@ package io.quorate.check.search;
 
 import io.quorate.check.collect.Hashing;
 import io.quorate.check.history.Call;
+import io.quorate.check.model.AppendModel;
 import io.quorate.check.model.Model;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Memoizes the model's step function over numbered states and calls, so that the search compares
- * states exactly by number. Uses a full table if it fits, and otherwise a small cache.
+ * states exactly by number. Uses a full table if it fits, and otherwise a small cache. The unread
+ * states of one group ({@link AppendModel}) share a number.
  */
 final class Transitions<S> {
   static final int REFUSED = -1;
@@ -21,6 +28,9 @@ final class Transitions<S> {
 
   private final Model<S> model;
   private final List<Call> kinds;
+  private final AppendModel.@Nullable Reads<S> reads;
+  private final Map<Integer, Integer> numberOfGroup = new HashMap<>();
+  private final BitSet unread = new BitSet();
   private final Reservation memory;
   private final boolean inRows;
   private final List<S> states = new ArrayList<>();
@@ -36,6 +46,7 @@ final class Transitions<S> {
   Transitions(Model<S> model, List<Call> kinds, Reservation memory) {
     this.model = model;
     this.kinds = kinds;
+    this.reads = AppendModel.readsOf(model, kinds);
     this.memory = memory;
     this.inRows = kinds.size() <= KINDS_IN_ROWS_MAX;
     int cells = inRows ? 0 : Math.min(CACHE_CELLS_MAX, Integer.highestOneBit(kinds.size()) * 4);
@@ -51,8 +62,25 @@ final class Transitions<S> {
     return 0;
   }
 
-  S state(int number) {
-    return states.get(number);
+  /** The true state to which calls of these kinds have led, and which has this number. */
+  S state(int number, int[] path) {
+    if (reads == null) {
+      return states.get(number);
+    }
+    S state = model.init();
+    for (int kind : path) {
+      state = Objects.requireNonNull(model.step(state, kinds.get(kind)), "a group is too wide");
+    }
+    return state;
+  }
+
+  boolean isUnread(int state) {
+    return unread.get(state);
+  }
+
+  /** Whether the rules of {@link HiddenAppends} apply. */
+  boolean areUpdatesBlind() {
+    return reads != null && reads.areUpdatesBlind();
   }
 
   boolean outOfMemory() {
@@ -87,6 +115,16 @@ final class Transitions<S> {
   }
 
   private int number(S state) {
+    int group = reads == null ? AppendModel.Reads.READ : reads.group(state);
+    if (group == AppendModel.Reads.READ) {
+      return exactNumber(state);
+    }
+    int number = numberOfGroup.computeIfAbsent(group, _ -> exactNumber(state));
+    unread.set(number);
+    return number;
+  }
+
+  private int exactNumber(S state) {
     int hash = model.hash(state) * 0x9E3779B9;
     for (int at = hash >>> 7; ; at++) {
       int cell = at & (buckets.length - 1);

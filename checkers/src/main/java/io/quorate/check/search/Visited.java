@@ -5,7 +5,8 @@ import java.util.Arrays;
 
 /**
  * The set of visited configurations. An entry holds the rank, the state, a bit per pending update,
- * and the <em>constraints</em>: a bit per unplaced observation and per used crashed operation.
+ * and the <em>constraints</em>: a bit per unplaced observation, per used crashed operation, and per
+ * pending append that no overwrite may have hidden.
  *
  * <p>Of two configurations that differ only in constraints, the one with a subset can do everything
  * that the other can. It <em>covers</em> the other, which need not be searched.

@@ -4,6 +4,7 @@ import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryRecorder;
+import io.quorate.check.history.ReplyClaims;
 import io.quorate.check.reference.Specification.Request;
 import io.quorate.check.reference.Specification.Result;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ final class SmallHistories {
     if (crashes && random.nextInt(8) == 0) {
       recorder.info(process, null, 0);
     } else if (refused) {
-      recorder.fail(process, null, 0);
+      ReplyClaims.fail(recorder, process, result == null ? null : result.output(), null, 0);
     } else {
       recorder.ok(
           process, result != null ? result.output() : object.guess(request, random, fresh), 0);
@@ -159,7 +160,7 @@ final class SmallHistories {
             operationOf.put(
                 e.process(), recorder.invoke(e.process(), e.f(), e.key(), e.value(), 0));
         case OK -> recorder.ok(e.process(), e.value(), 0);
-        case FAIL -> recorder.fail(e.process(), null, 0);
+        case FAIL -> ReplyClaims.fail(recorder, e.process(), e.value(), null, 0);
         case INFO -> recorder.info(e.process(), null, 0);
       }
       if (e.position() != Event.NO_POSITION) {

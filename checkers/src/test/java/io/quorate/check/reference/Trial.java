@@ -119,7 +119,7 @@ final class Trial {
             random.nextBoolean() ? NilRead.SAW_NIL : NilRead.SAYS_NOTHING,
             random.nextBoolean() ? FailedTake.SAYS_NOTHING : FailedTake.SAW_EMPTY);
     Specification object = object(subject, reading, random);
-    History history = history(object, random);
+    History history = history(object, operationsMax, random);
     boolean register =
         subject == Subject.REGISTER
             || subject == Subject.CAS_REGISTER
@@ -152,7 +152,7 @@ final class Trial {
     };
   }
 
-  private History history(Specification object, Random random) {
+  static History history(Specification object, int operationsMax, Random random) {
     int way = random.nextInt(8);
     if (way == 0) {
       return SmallHistories.noise(object, operationsMax, random);
@@ -188,7 +188,7 @@ final class Trial {
     tally.linearizable += expected ? 1 : 0;
   }
 
-  private static void agree(
+  static void agree(
       String engine, Verdict verdict, boolean expected, History history, Model<?> model) {
     if (verdict instanceof Verdict.Valid != expected) {
       throw new AssertionError(
