@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 
 /**
  * The workload from which the launcher builds its ahead-of-time caches: one for short commands, one
- * each for the store and the controller, and one for runs, with every class that a live fabric's
- * processes load.
+ * each for checks, the store and the controller, and one for runs, with every class that a live
+ * fabric's processes load.
  */
 final class CacheTraining {
 
@@ -55,7 +55,8 @@ final class CacheTraining {
     Path home = Path.of(args[1]);
     Path scratch = Files.createDirectories(Path.of(args[3]));
     switch (args[0]) {
-      case "short" -> forShortCalls(console, home, scratch);
+      case "short" -> forShortCalls(console);
+      case "check" -> forChecks(console, home, scratch);
       case "store" -> forStores(console, args[2]);
       case "control" -> forControllers(console, args[2]);
       default -> forRuns(console, home, args[2], scratch);
@@ -63,12 +64,18 @@ final class CacheTraining {
     System.exit(0);
   }
 
-  private static void forShortCalls(Console console, Path home, Path scratch) throws IOException {
+  private static void forChecks(Console console, Path home, Path scratch) throws IOException {
     TrainingHistories.write(scratch);
     Path shipped = home.resolve("histories");
     for (Path histories : List.of(shipped.resolve("register-stale.edn"), shipped, scratch)) {
       var _ = Main.run(console, "check", histories.toString());
     }
+    Path appends = TrainingHistories.writeAppends(scratch);
+    var _ = Main.run(console, "check", "--help");
+    Main.main(new String[] {"check", appends.toString(), "--initial", "\"\""});
+  }
+
+  private static void forShortCalls(Console console) {
     var _ = Main.run(console, "flows", "fabrics/wan-three.yaml", "--switch", "S1");
     var _ = Main.run(console, "check", "--help");
     var _ = Main.run(console, "--help");

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /** Prints the results of {@code check} as JSON lines, as text, or as a table with explanations. */
 final class CheckReport {
 
-  private static final double NS_PER_S = 1e9;
+  private static final double NS_PER_HUNDREDTH = 1e7;
   private static final String HEADING = "history";
   private static final int FILE_CHARS_MAX = 80;
   private static final List<String> COUNTED =
@@ -49,16 +49,21 @@ final class CheckReport {
       String operations =
           result.operations() == 1 ? "1 operation" : result.operations() + " operations";
       out.print(
-          String.format(
-              Locale.ROOT,
-              "%s: %s\n(model %s, %s, by %s, %.2f s)\n",
-              name(file),
-              explanation(result),
-              result.model(),
-              operations,
-              result.engine(),
-              elapsedNs / NS_PER_S));
+          "%s: %s\n(model %s, %s, by %s, %s)\n"
+              .formatted(
+                  name(file),
+                  explanation(result),
+                  result.model(),
+                  operations,
+                  result.engine(),
+                  seconds(elapsedNs)));
     }
+  }
+
+  /** Avoids {@code %.2f}, which first loads the symbols of a locale. */
+  private static String seconds(long ns) {
+    long hundredths = Math.round(ns / NS_PER_HUNDREDTH);
+    return hundredths / 100 + "." + hundredths / 10 % 10 + hundredths % 10 + " s";
   }
 
   private static String json(Path file, CheckResult result, long elapsedNs) {
@@ -80,7 +85,7 @@ final class CheckReport {
         result.model(),
         result.operations(),
         result.engine(),
-        String.format(Locale.ROOT, "%.2f s", elapsedNs / NS_PER_S),
+        seconds(elapsedNs),
         result.verdict());
     counts.merge(exitCode(result), 1, Integer::sum);
     if (exitCode(result) != ExitCode.FINE && !result.isUnusable()) {

@@ -35,7 +35,12 @@ public final class Main {
     if (args.length > 0 && DAEMONS.contains(args[0])) {
       HeapKeeper.start(UNCOLLECTED_BYTES);
     }
-    System.exit(run(Console.ofProcess(), args));
+    int code = run(Console.ofProcess(), args);
+    // The launcher sets this for short checks. An exit would open the jar to look for a logger.
+    if (Boolean.getBoolean("quorate.halts")) {
+      Runtime.getRuntime().halt(code);
+    }
+    System.exit(code);
   }
 
   /** An uncaught exception is a bug, and ends the process with {@link ExitCode#BROKEN}. */

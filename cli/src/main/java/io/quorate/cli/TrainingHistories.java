@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.check.history.Edn;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.history.HistoryWriter;
@@ -8,12 +9,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Histories of registers, long enough for {@link CacheTraining} to learn which code is hot. */
+/**
+ * Histories of registers and of appends, long enough for {@link CacheTraining} to learn which code
+ * is hot.
+ */
 final class TrainingHistories {
   private static final int CLIENTS = 5;
   private static final int VALUES = 5;
@@ -51,6 +56,30 @@ final class TrainingHistories {
                   "\\{:process (\\d+), :type (:\\w+), :f (:\\w+), :value ([^,}]*).*",
                   "INFO  jepsen.util - $1\t$2\t$3\t$4"));
     }
+  }
+
+  /** Writes a history in the form of Porcupine's tests, and returns its file. */
+  static Path writeAppends(Path folder) throws IOException {
+    SplittableRandom random = new SplittableRandom(1);
+    Map<Integer, String> texts = new HashMap<>();
+    Map<Integer, String> completions = new HashMap<>();
+    StringBuilder edn = new StringBuilder();
+    String line = "{:process %d, :type :%s, :f :%s, :key \"%d\", :value %s}\n";
+    for (int op = 0; op < SOME; op++) {
+      int process = random.nextInt(CLIENTS);
+      int key = random.nextInt(VALUES);
+      String f = op % KEYS == 0 ? "put" : random.nextBoolean() ? "get" : "append";
+      String text = f.equals("get") ? "" : "x " + op + " y";
+      String held = f.equals("put") ? text : texts.getOrDefault(key, "") + text;
+      texts.put(key, held);
+      String argument = f.equals("get") ? "nil" : Edn.print(text);
+      String result = f.equals("get") ? Edn.print(held) : argument;
+      edn.append(completions.getOrDefault(process, ""));
+      edn.append(String.format(Locale.ROOT, line, process, "invoke", f, key, argument));
+      completions.put(process, String.format(Locale.ROOT, line, process, "ok", f, key, result));
+    }
+    completions.values().forEach(edn::append);
+    return Files.writeString(folder.resolve("appends.txt"), edn);
   }
 
   /** With the probability {@code faults} a read is wrong, and so often an update crashes. */

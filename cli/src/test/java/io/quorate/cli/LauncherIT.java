@@ -74,8 +74,8 @@ final class LauncherIT {
     Files.createSymbolicLink(here.resolve("link"), Path.of("checkout/quorate"));
     Files.createSymbolicLink(here.resolve("jdk"), Path.of(System.getProperty("java.home")));
     String java = "JAVA_HOME=" + System.getProperty("java.home");
-    Invocation.of(here, List.of("env", java, LAUNCHER.toString(), "--version"));
-    Path cache = root.resolve("cli/target/short.aot");
+    Invocation.of(here, List.of("env", java, LAUNCHER.toString(), "check", "--help"));
+    Path cache = root.resolve("cli/target/check.aot");
     FileTime trained = Files.getLastModifiedTime(cache);
 
     for (List<String> spelling :

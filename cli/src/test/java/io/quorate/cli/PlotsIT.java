@@ -52,7 +52,7 @@ final class PlotsIT {
 
   /** The training for a startup cache runs the commands that use the cache. */
   @ParameterizedTest
-  @ValueSource(strings = {"short", "runs"})
+  @ValueSource(strings = {"check", "runs"})
   void otherCommandsLoadNothingOfTheLibrary(String cache) throws IOException, InterruptedException {
     java(
         CacheTraining.class.getName(),
