@@ -55,6 +55,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
+          <!-- A short trial ends before Java's optimizing compiler pays. Remove this for trials of minutes. -->
+          <argLine>-XX:TieredStopAtLevel=1</argLine>
           <includes>
             <include>**/*Test.java</include>
             <include>**/*Properties.java</include>

@@ -63,6 +63,20 @@ final class PaxosCluster<P> {
     } while (!(leader.inbox.isEmpty() && second.inbox.isEmpty()));
   }
 
+  /** Lets messages go to the followers and back until so many requests are answered. */
+  int roundTripsUntilAnswered(int requests) {
+    int roundTrips = 0;
+    for (leader.drain(); answered < requests; leader.drain()) {
+      if (second.inbox.isEmpty()) {
+        throw new IllegalStateException(answered + " of " + requests + " were answered");
+      }
+      second.drain();
+      third.drain();
+      roundTrips++;
+    }
+    return roundTrips;
+  }
+
   /** Moves every replica's clock on by one, which now and then makes a heartbeat. */
   void tick() {
     stepAll(new Event.Ticked());

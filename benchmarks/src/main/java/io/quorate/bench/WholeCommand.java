@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A call of {@code quorate}, and the result that it must have.
+ * A call of {@code quorate} or of a peer, and the result that it must have.
  *
  * @param expected a regular expression that must be found in its output
  */
@@ -30,11 +30,16 @@ public record WholeCommand(List<String> words, int exitCode, String expected) {
 
   /** Runs it in an empty directory, and throws if the result is not the expected one. */
   public Times time(Path checkout) {
+    return timeProgram(checkout.resolve("quorate"));
+  }
+
+  /** Likewise runs another program with these words. */
+  public Times timeProgram(Path program) {
     return UncheckedIo.get(
         () -> {
           Path directory = Files.createTempDirectory("quorate-command");
           try {
-            return time(checkout.toAbsolutePath().resolve("quorate"), directory);
+            return time(program.toAbsolutePath(), directory);
           } finally {
             FileTrees.delete(directory);
           }
