@@ -8,6 +8,7 @@ import static io.quorate.fabric.hosts.views.Tally.Outcome.UNSHOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.step.Outgoing;
 import io.quorate.fabric.hosts.views.Tally.Standing;
 import io.quorate.fabric.hosts.views.Tally.Witness;
 import java.util.List;
@@ -120,5 +121,104 @@ final class TallyTest {
 
     assertThat(tally.judge(reply(1, 7))).isEqualTo(AGREES);
     assertThat(tally.judge(REFUSED)).isEqualTo(DIFFERS);
+  }
+
+  // ---------------------------------------------------------------- replies of several datagrams
+
+  private static ReplyDigest draft(int... hashes) {
+    return ReplyDigest.draft(hashes[0], IntStream.of(hashes).sum(), hashes.length);
+  }
+
+  private static Tally stepped(Witness... hosts) {
+    return new Tally(List.of(hosts), hosts.length / 2 + 1, true);
+  }
+
+  @Test
+  void aHostThatIsStillSendingMayYetCompleteAMajority() {
+    Witness sending = new Witness(draft(1), Standing.OPEN);
+
+    assertThat(of(gave(reply(1, 5)), sending, NEVER_VOTED).judge(reply(1))).isEqualTo(UNDECIDED);
+    assertThat(of(gave(reply(2, 5)), sending, NEVER_VOTED).judge(reply(3))).isEqualTo(AGREES);
+  }
+
+  @Test
+  void aHostWhoseReplyIsFinalCompletesNoOtherMajority() {
+    Witness finished = new Witness(reply(1), Standing.OPEN);
+
+    assertThat(of(gave(reply(1, 5)), finished, NEVER_VOTED).judge(reply(1))).isEqualTo(AGREES);
+  }
+
+  @Test
+  void aServerMustShowAllOfAWholeReplyAndNoMore() {
+    Tally tally = of(gave(reply(1, 5)), gave(reply(1, 5)), NEVER_VOTED);
+
+    assertThat(tally.judge(reply(1, 6))).isEqualTo(DIFFERS);
+    assertThat(tally.judge(reply(5, 1))).isEqualTo(DIFFERS);
+    assertThat(tally.judge(reply(1))).isEqualTo(UNSHOWN);
+    assertThat(tally.judge(reply(1, 6, 7))).isEqualTo(UNSHOWN);
+  }
+
+  @Test
+  void aServerMayHaveSentMoreThanARecordThatMayLackDatagrams() {
+    ReplyDigest gapped = new ReplyDigest(ReplyDigest.Source.HOST, 1, 6, 2, 0, false);
+
+    assertThat(of(gave(gapped), gave(gapped), NEVER_VOTED).judge(reply(1, 5, 7))).isEqualTo(AGREES);
+    assertThat(stepped(gave(draft(1, 5))).judge(reply(1, 5, 7))).isEqualTo(AGREES);
+    assertThat(stepped(gave(gapped)).judge(reply(1, 5, 7)))
+        .as("steps have no gaps")
+        .isEqualTo(DIFFERS);
+  }
+
+  @Test
+  void inDeterministicModeOnlyAReplyThatWasCutShortIsExcused() {
+    Tally tally = stepped(gave(reply(1, 5)));
+
+    assertThat(tally.judge(draft(1))).isEqualTo(UNSHOWN);
+    assertThat(tally.judge(NONE)).isEqualTo(UNSHOWN);
+    assertThat(tally.judge(reply(1))).isEqualTo(DIFFERS);
+    assertThat(tally.judge(draft(2))).isEqualTo(DIFFERS);
+  }
+
+  @Test
+  void aStepThatSentNothingNeedsNoReportButAllowsNoDatagram() {
+    Witness sentNothing = gave(reply(ReplyDigest.hash(Outgoing.NOTHING)));
+
+    assertThat(stepped(sentNothing).judge(NONE)).isEqualTo(AGREES);
+    assertThat(stepped(sentNothing).judge(STORED)).isEqualTo(DIFFERS);
+    assertThat(of(sentNothing).judge(NONE)).as("an empty datagram").isEqualTo(UNSHOWN);
+  }
+
+  @Test
+  void aReplayMustGiveTheLongestReplyThatAClientMayHaveGot() {
+    Tally tally = of(gave(reply(1)), gave(reply(1, 5)), SILENT);
+
+    assertThat(tally.demanded()).isEqualTo(reply(1, 5));
+    assertThat(tally.isOpen()).isTrue();
+  }
+
+  // ---------------------------------------------------------------- what is not known
+
+  @Test
+  void halfOfTheHostsAreNoMajority() {
+    Tally tally = of(gave(STORED), gave(STORED), gave(REFUSED), SILENT);
+
+    assertThat(tally.chosen()).isEqualTo(NONE);
+    assertThat(tally.judge(REFUSED)).isEqualTo(UNDECIDED);
+  }
+
+  @Test
+  void aReplyIsUnknownOnlyIfAnAnswerCanStillRevealIt() {
+    assertThat(of(NEVER_VOTED, SILENT, LOST_ITS_RECORD).isUnknown()).isTrue();
+    assertThat(of(NEVER_VOTED, SILENT, NEVER_VOTED).isUnknown()).isFalse();
+    assertThat(of(NEVER_VOTED, LOST_ITS_RECORD, LOST_ITS_RECORD).isUnknown()).isFalse();
+    assertThat(of(gave(STORED), SILENT, SILENT).isUnknown()).isFalse();
+  }
+
+  @Test
+  void aDisputeThatNoAnswerCanSettleDemandsNeitherReply() {
+    Tally tally = of(gave(STORED), gave(REFUSED), LOST_ITS_RECORD);
+
+    assertThat(tally.demanded()).isEqualTo(NONE);
+    assertThat(tally.isOpen()).isFalse();
   }
 }

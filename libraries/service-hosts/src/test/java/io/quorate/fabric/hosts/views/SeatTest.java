@@ -1,0 +1,579 @@
+package io.quorate.fabric.hosts.views;
+
+import static io.quorate.fabric.hosts.Bench.bytes;
+import static io.quorate.fabric.hosts.Bench.digest;
+import static io.quorate.fabric.hosts.Bench.unsure;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.COUNTS_FROM;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.hosts.Bench;
+import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.log.ReplyDigest;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.log.View;
+import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.votes.LocalVotes;
+import io.quorate.fabric.hosts.votes.Reply;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When the replies of host 0 vote, and what its audit finds. */
+final class SeatTest {
+
+  private static final ReplyDigest STORED = digest("stored");
+  private static final ReplyDigest REFUSED = digest("refused");
+  private static final ReplyDigest NONE = ReplyDigest.NONE;
+
+  private Bench member = new Bench("S1", "majority", false, RequestId.FIRST_TWO_BYTES);
+  private Feed.Parts parts = member.parts();
+  private Seat seat = parts.seat();
+  private int requests;
+
+  /** All of the server's replies below this offset are recorded. */
+  private long settled = Long.MAX_VALUE;
+
+  private Seat newSeat() {
+    parts = member.parts();
+    return parts.seat();
+  }
+
+  private void start(String agree, boolean isStepped) {
+    member = new Bench("S1", agree, isStepped, RequestId.FIRST_TWO_BYTES);
+    seat = newSeat();
+  }
+
+  private Request request() {
+    return member.logs("%02d put".formatted(++requests));
+  }
+
+  /** A new request, for which the hosts 0 to 2 have recorded these replies. */
+  private Request answeredWith(ReplyDigest... replies) {
+    Request request = request();
+    for (int host = 0; host < replies.length; host++) {
+      member.digests.put(request.number(), host, replies[host]);
+    }
+    return request;
+  }
+
+  private void replies(Request request) {
+    seat.add(new Reply(request, 0, 0, bytes("stored"), false));
+  }
+
+  /** The requests, by their offsets, on which the host votes now. */
+  private List<Long> votes() {
+    seat.release();
+    return member.sent(Note.Vote.class).stream().map(Note.Vote::request).toList();
+  }
+
+  /**
+   * Audits the whole log for so many reply timeouts, in which the members of these hosts answer.
+   */
+  private void audits(int patiences, int... answering) {
+    long end = member.packets.log.end();
+    for (int round = 0; round < 2 * patiences; round++) {
+      member.waits(0.5);
+      var _ = seat.audit.pump(end, () -> settled);
+      if (!member.sent(Note.DigestsWanted.class).isEmpty()) {
+        IntStream.of(answering).forEach(host -> seat.audit.received(member.finalAnswer(host)));
+        var _ = seat.audit.pump(end, () -> settled);
+      }
+    }
+  }
+
+  private void audits() {
+    audits(20, 0, 1, 2);
+  }
+
+  private boolean hasPassedAll() {
+    return seat.audit.next() == member.packets.log.end();
+  }
+
+  private void letVoteAlone(int host, long from) {
+    member.logsView(View.SEAL, 0);
+    member.logsView(host, from);
+  }
+
+  // ---------------------------------------------------------------- votes
+
+  @Test
+  void aReplayedReplyDoesNotVoteEvenWhenAnEdgeAsksForIt() {
+    Request replayed = request();
+    Request next = request();
+    parts.registers().set(COUNTS_FROM, next.offset());
+    replies(replayed);
+    replies(next);
+    assertThat(votes()).containsExactly(next.offset());
+
+    seat.again(replayed.offset(), replayed.socket());
+    seat.again(next.offset(), next.socket());
+    assertThat(votes()).containsExactly(next.offset());
+  }
+
+  @Test
+  void heldVotesWaitEvenWhenAnEdgeAsksForThem() {
+    Request request = request();
+    seat.hold(true);
+    replies(request);
+    seat.again(request.offset(), request.socket());
+    assertThat(votes()).isEmpty();
+
+    seat.hold(false);
+    assertThat(votes()).containsExactly(request.offset());
+  }
+
+  @Test
+  void afterASealNoEarlierRequestGetsAVoteOrAnAbstention() {
+    Request request = request();
+    replies(request);
+    member.logsView(View.SEAL, 0);
+    member.logsView(View.ALL, 0);
+
+    seat.again(request.offset(), request.socket());
+    seat.abstain(request);
+
+    assertThat(votes()).isEmpty();
+  }
+
+  @Test
+  void aServerMayNotVoteOtherwiseThanItsHostHasVotedBefore() {
+    Request request = answeredWith(STORED);
+
+    assertThat(seat.record(request.number(), NONE)).isTrue();
+    assertThat(seat.record(request.number(), STORED)).isTrue();
+    assertThat(seat.isClean()).isTrue();
+
+    assertThat(seat.record(request.number(), REFUSED)).isFalse();
+    assertThat(seat.isClean()).isFalse();
+  }
+
+  @Test
+  void aProvedReplayReplacesAVoteThatHasLostButErasesNone() {
+    Request request = answeredWith(REFUSED);
+
+    seat.replayed(request.number(), NONE);
+    assertThat(member.digests.of(request.number(), 0)).isEqualTo(REFUSED);
+    seat.replayed(request.number(), STORED);
+    assertThat(member.digests.of(request.number(), 0).first()).isEqualTo(STORED.first());
+  }
+
+  @Test
+  void aVoteNamesTheSizeOfItsViewOnceTheMembersHaveChanged() {
+    request();
+    member.logsViewWithoutHost2();
+
+    replies(request());
+    seat.release();
+
+    assertThat(member.sent(Note.Vote.class)).extracting(Note.Vote::viewSize).containsExactly(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"majority, 0", "1, 1"})
+  void aHostOutsideTheViewHasNoPartInAMajority(String agree, int votes) {
+    start(agree, false);
+    request();
+    member.logsViewWithoutHost2();
+    LocalVotes local = new LocalVotes(member.site, new int[] {2}, _ -> true);
+    seat = new Seat(member.site, 2, member.packets, member.digests, local, parts.registers());
+
+    replies(request());
+
+    assertThat(votes()).hasSize(votes);
+  }
+
+  // ---------------------------------------------------------------- entering a view
+
+  @Test
+  void aHostVotesAloneOnlyAfterItsAudit() {
+    answeredWith(STORED, STORED);
+    Request open = answeredWith(STORED);
+    replies(open);
+    assertThat(votes()).hasSize(1);
+    letVoteAlone(0, open.offset());
+    Request next = request();
+    seat.again(open.offset(), open.socket());
+    assertThat(votes()).isEmpty();
+    assertThat(seat.mayGet(next.offset())).isFalse();
+
+    audits();
+
+    assertThat(seat.mayGet(next.offset())).isTrue();
+    assertThat(votes()).as("it takes the open request over").containsExactly(open.offset());
+    assertThat(votes()).as("once").isEmpty();
+  }
+
+  @Test
+  void aHostThatCannotShowAReplyDoesNotVoteAlone() {
+    answeredWith(NONE, STORED, STORED);
+    letVoteAlone(0, Long.MAX_VALUE);
+    audits();
+    Request next = answeredWith(STORED);
+
+    replies(next);
+
+    assertThat(votes()).isEmpty();
+    assertThat(seat.report(0, 0, true, true).isWorking()).isFalse();
+  }
+
+  @Test
+  void aHostThatCannotShowAReplyStillVotesAmongOthers() {
+    answeredWith(NONE, STORED, STORED);
+    audits();
+    Request next = answeredWith(STORED);
+
+    replies(next);
+
+    assertThat(votes()).containsExactly(next.offset());
+    assertThat(seat.report(0, 0, true, true).isWorking()).isTrue();
+    assertThat(seat.report(0, 0, true, false).isWorking()).isFalse();
+  }
+
+  @Test
+  void aHostRunsButDoesNotVoteWhileAnotherVotesAlone() {
+    answeredWith(STORED);
+    letVoteAlone(1, Long.MAX_VALUE);
+    Request request = answeredWith(STORED, STORED);
+    assertThat(seat.mayGet(request.offset())).isTrue();
+
+    audits();
+    replies(request);
+
+    assertThat(votes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aHostReturnsOnlyIfItAgreesWithTheOneThatVotedAlone(boolean agrees) {
+    answeredWith(STORED, STORED);
+    letVoteAlone(1, Long.MAX_VALUE);
+    answeredWith(agrees ? STORED : REFUSED, STORED);
+    member.logsView(View.ALL, 0);
+    Request next = request();
+    assertThat(seat.mayGet(next.offset())).isFalse();
+
+    audits();
+
+    assertThat(seat.mayGet(next.offset())).isEqualTo(agrees);
+  }
+
+  @Test
+  void aRequestThatAnotherHostTakesOverIsCheckedAgain() {
+    Request tied = answeredWith(REFUSED, STORED);
+    audits();
+    assertThat(hasPassedAll()).isTrue();
+
+    letVoteAlone(1, tied.offset());
+
+    assertThat(seat.report(0, 0, true, true).audited()).isEqualTo(tied.offset());
+    audits();
+    assertThat(seat.audit.verdict()).isNotNull();
+  }
+
+  @Test
+  void whatAHostHasAnsweredAloneIsNeverPassedUnchecked() {
+    answeredWith(STORED, STORED);
+    letVoteAlone(1, Long.MAX_VALUE);
+    Request request = answeredWith(STORED);
+    member.logsView(View.ALL, 0);
+
+    audits(400, 0, 2);
+
+    assertThat(seat.audit.next()).isEqualTo(request.offset());
+  }
+
+  @Test
+  void whatFollowsASealIsNotPassedBeforeTheNextViewIsKnown() {
+    answeredWith(STORED, STORED);
+    View seal = member.logsView(View.SEAL, 0);
+    answeredWith(STORED, STORED);
+
+    audits();
+
+    assertThat(seat.audit.next()).isEqualTo(seal.from());
+  }
+
+  // ---------------------------------------------------------------- the audit
+
+  /** The record is that of the host's former server. */
+  @Test
+  void aRequestThatTheServerHasNotReadIsNotPassed() {
+    answeredWith(STORED, STORED);
+    Request unread = answeredWith(STORED, STORED);
+    assertThat(seat.audit.hasPassed(member.packets.log.end())).isFalse();
+
+    var _ = seat.audit.pump(unread.offset(), () -> settled);
+
+    assertThat(seat.audit.next()).isEqualTo(unread.offset());
+  }
+
+  @Test
+  void requestsThatLeaveTheLogUncheckedBarTheServerFromVotingAlone() {
+    request();
+    member.packets.beginAt(member.packets.log.end());
+
+    audits();
+
+    assertThat(seat.isClean()).isFalse();
+  }
+
+  @Test
+  void whereOneReplyIsEnoughNoServerIsWrong() {
+    start("1", false);
+    answeredWith(REFUSED, STORED, STORED);
+
+    audits();
+
+    assertThat(hasPassedAll() && seat.isClean()).isTrue();
+  }
+
+  @Test
+  void aServerThatBeginsAtATakeOverDoesNotVouchForItsRequests() {
+    Request open = request();
+    member.logsView(View.SEAL, 0);
+    seat.audit.begin(member.packets.log.end());
+
+    member.logsView(1, open.offset());
+
+    assertThat(seat.report(0, 0, true, true).audited()).isEqualTo(open.offset());
+  }
+
+  @Test
+  void inDeterministicModeNeitherALossNorALateDatagramExcusesAnotherReply() {
+    start("majority", true);
+    answeredWith(NONE, STORED, STORED);
+    answeredWith(unsure("refused"), digest("a", "b"), digest("a", "b"));
+
+    audits();
+
+    assertThat(seat.audit.verdict()).matches(Audit.Verdict::isSure);
+  }
+
+  @Test
+  void inDeterministicModeALostReportIsNeverMadeUp() {
+    start("majority", true);
+    answeredWith(NONE, digest("first"), digest("first"));
+    answeredWith(digest("first"));
+
+    audits();
+
+    assertThat(seat.isClean()).isFalse();
+  }
+
+  @Test
+  void aDebtThatThereIsNoRoomToFollowStays() {
+    for (int port = 1; port <= 1 << 12; port++) {
+      member.digests.put(member.logs(port, "ab put").number(), 0, STORED);
+    }
+    Request owed = member.logs(5_000, "ab put");
+    member.digests.put(owed.number(), 1, STORED);
+    member.digests.put(owed.number(), 2, STORED);
+
+    audits(100, 0, 1, 2);
+
+    assertThat(seat.audit.unshown()).isEqualTo(owed.number());
+  }
+
+  @Test
+  void aServerThatAMajorityContradictsIsNeverPassed() {
+    Request request = answeredWith(REFUSED, STORED, STORED);
+
+    audits(400, 0, 1, 2);
+
+    assertThat(seat.audit.next()).isEqualTo(request.offset());
+    assertThat(seat.isClean()).isFalse();
+    assertThat(seat.audit.verdict()).matches(each -> each.isSure() && each.hasOriginal());
+  }
+
+  /** Only an original's word lets the server's own data be replaced. */
+  @Test
+  void anOriginalThatGaveAnotherReplyOrIsSilentDoesNotBackAVerdict() {
+    answeredWith(REFUSED, STORED, STORED);
+
+    audits(20, 0);
+
+    assertThat(seat.audit.verdict()).matches(each -> !each.hasOriginal());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aVerdictIsNotSureIfEitherReplyMayBelongToAnotherRequest(boolean isOwnUnsure) {
+    ReplyDigest others = isOwnUnsure ? STORED : unsure("stored");
+    answeredWith(isOwnUnsure ? unsure("refused") : REFUSED, others, others);
+
+    audits();
+
+    assertThat(seat.audit.verdict()).matches(each -> !each.isSure());
+  }
+
+  @Test
+  void repliesThatTheUserLetsDifferAreNotCompared() {
+    Request request = member.logs("vary");
+    member.digests.put(request.number(), 0, REFUSED);
+    member.digests.put(request.number(), 1, STORED);
+    member.digests.put(request.number(), 2, STORED);
+
+    audits();
+
+    assertThat(hasPassedAll() && seat.isClean()).isTrue();
+  }
+
+  @Test
+  void aReplyThatMayStillComeIsWaitedFor() {
+    Request request = answeredWith(NONE, STORED, STORED);
+    settled = request.offset();
+    audits();
+    assertThat(hasPassedAll()).isFalse();
+
+    assertThat(seat.record(request.number(), STORED)).isTrue();
+    audits();
+    assertThat(hasPassedAll() && seat.isClean()).isTrue();
+  }
+
+  @Test
+  void aTieThatStaysOpenBarsTheServerFromVotingAlone() {
+    Request request = answeredWith(REFUSED, STORED);
+    audits(100, 0, 1);
+    assertThat(hasPassedAll()).isFalse();
+
+    audits(300, 0, 1);
+
+    assertThat(hasPassedAll()).isTrue();
+    assertThat(seat.audit.unshown()).isEqualTo(request.number());
+  }
+
+  @Test
+  void aReplyThatLacksADatagramIsUnshownButNotWrong() {
+    answeredWith(digest("b", "c"), digest("a", "b"), digest("a", "b", "c"));
+
+    audits();
+
+    assertThat(seat.audit.verdict()).isNull();
+    assertThat(seat.isClean()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"first, true", "other, false"})
+  void aMissingReplyIsMadeUpOnlyByTheSameDatagramComingLate(String late, boolean isClean) {
+    answeredWith(NONE, digest("first"), digest("first"));
+    audits();
+    assertThat(seat.isClean()).isFalse();
+
+    answeredWith(unsure(late, "second"), digest("second"), digest("second"));
+    audits();
+
+    assertThat(seat.isClean()).isEqualTo(isClean);
+  }
+
+  @Test
+  void laterRepliesThatAgreePayNoDebt() {
+    answeredWith(NONE, STORED, STORED);
+    answeredWith(STORED, STORED, STORED);
+
+    audits();
+
+    assertThat(seat.isClean()).isFalse();
+  }
+
+  @Test
+  void aLateDatagramExcusesAnUnsureReplyButNoSureOne() {
+    answeredWith(NONE, STORED, STORED);
+    answeredWith(unsure("stored"), digest("next"), digest("next"));
+    audits();
+    assertThat(seat.audit.verdict()).isNull();
+
+    answeredWith(REFUSED, STORED, STORED);
+    audits();
+    assertThat(seat.audit.verdict()).isNotNull();
+  }
+
+  @Test
+  void aLateDatagramExcusesNothingOnceTheRepliesAreInStepAgain() {
+    answeredWith(NONE, digest("first"), digest("first"));
+    answeredWith(unsure("first", "second"), digest("second"), digest("second"));
+    answeredWith(STORED, STORED, STORED);
+
+    answeredWith(unsure("refused"), STORED, STORED);
+    audits();
+
+    assertThat(seat.audit.verdict()).isNotNull();
+  }
+
+  @Test
+  void aRetryInAnotherHostsViewIsComparedByItsOriginal() {
+    answeredWith(REFUSED, STORED);
+    audits();
+    letVoteAlone(1, Long.MAX_VALUE);
+    member.logs("01 put");
+
+    audits();
+
+    assertThat(seat.audit.verdict()).isNotNull();
+  }
+
+  @Test
+  void onlyRequestsWithoutAMajorityAreTakenOver() {
+    replies(answeredWith(STORED, STORED));
+    Request open = answeredWith(STORED);
+    replies(open);
+    audits();
+
+    assertThat(seat.firstOpen(member.logsView(View.SEAL, 0))).isEqualTo(open.offset());
+  }
+
+  // ---------------------------------------------------------------- a restart of the switch
+
+  @Test
+  void aDebtOutlastsARestartOfTheSwitch() {
+    answeredWith(NONE, STORED, STORED);
+    audits();
+
+    seat = newSeat();
+
+    assertThat(hasPassedAll()).isTrue();
+    assertThat(seat.isClean()).isFalse();
+  }
+
+  @Test
+  void withDamagedMarksAServerCannotShowItsRepliesAndVouchesForNone() {
+    answeredWith(STORED, STORED);
+    audits();
+    member.site.setup.files().write("verified1-0", 0, bytes("damage"));
+
+    seat = newSeat();
+
+    assertThat(seat.isClean()).isFalse();
+    assertThat(seat.report(0, 0, true, true).audited()).isZero();
+  }
+
+  @Test
+  void aMemberThatMayHaveLostRecordsSaysSoAndVouchesForNone() {
+    answeredWith(STORED, STORED);
+    audits();
+
+    seat.mayHaveLost(5);
+    seat.mayHaveLost(3);
+
+    assertThat(newSeat().report(0, 0, true, true))
+        .matches(each -> each.lostUpTo() == 5 && each.audited() == 0);
+  }
+
+  @Test
+  void aServerThatAnOlderReleaseHasFedCountsAsChecked() {
+    request();
+
+    assertThat(newSeat().isClean()).isTrue();
+  }
+
+  @Test
+  void aReplyThatCannotBeShownOutlastsARestartOfTheSwitch() {
+    assertThat(seat.record(answeredWith(STORED, STORED).number(), REFUSED)).isFalse();
+    audits();
+
+    assertThat(newSeat().isClean()).isFalse();
+  }
+}

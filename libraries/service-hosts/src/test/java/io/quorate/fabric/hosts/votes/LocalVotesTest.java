@@ -1,0 +1,58 @@
+package io.quorate.fabric.hosts.votes;
+
+import static io.quorate.fabric.hosts.Bench.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.fabric.hosts.Bench;
+import io.quorate.fabric.hosts.log.Request;
+import io.quorate.fabric.hosts.site.Note;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Two hosts of one switch vote on a request. */
+final class LocalVotesTest {
+
+  private final Bench member = new Bench("S1", "majority", false);
+  private final LocalVotes votes = new LocalVotes(member.site, new int[] {0, 1}, _ -> true);
+  private final Request request = member.logs("put");
+  private final Reply stored = new Reply(request, 0, 0, bytes("stored"), false);
+
+  private List<Note.Vote> framesFor(Reply ofSecondHost) {
+    votes.add(new Note.Voter(0, 0), stored, 0);
+    votes.add(new Note.Voter(1, 0), ofSecondHost, 0);
+    return member.sent(Note.Vote.class);
+  }
+
+  @Test
+  void equalRepliesShareAFrame() {
+    assertThat(framesFor(stored)).singleElement().matches(each -> each.voters().size() == 2);
+  }
+
+  @Test
+  void aHostNeverVotesForAnotherHostsReply() {
+    assertThat(framesFor(new Reply(request, 0, 0, bytes("refused"), false))).hasSize(2);
+  }
+
+  @Test
+  void anUnsureReplyDoesNotBecomeSure() {
+    assertThat(framesFor(new Reply(request, 0, 0, bytes("stored"), true)))
+        .extracting(Note.Vote::mayDiffer)
+        .containsExactly(false, true);
+    assertThat(member.sent(Note.Exempt.class)).as("the user has allowed no difference").isEmpty();
+  }
+
+  @Test
+  void aReplyForOtherEdgesGetsItsOwnFrame() {
+    assertThat(framesFor(stored.to(member.socket(4_001)))).hasSize(2);
+  }
+
+  @Test
+  void aVoteDoesNotWaitLongForTheOtherHost() {
+    votes.add(new Note.Voter(0, 0), stored, 0);
+
+    member.waits(0.1);
+    var _ = votes.pump();
+
+    assertThat(member.sent(Note.Vote.class)).hasSize(1);
+  }
+}
