@@ -2,6 +2,7 @@ package io.quorate.fabric.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.supervision.HostStatus;
@@ -65,6 +66,7 @@ class DifferingHostTest {
   private void start(Mode mode) {
     if (mode == Mode.DETERMINISTIC) {
       rack = Rack.stepped();
+      rack.logBytes = 1 << 20;
       for (String host : HOSTS) {
         Server server = rack.server(host);
         server.onStart = clockwork -> clockwork.others = store(host);
@@ -145,9 +147,8 @@ class DifferingHostTest {
     assertThat(rack.status("h1").state()).isEqualTo(HostStatus.State.KEPT_OUT);
   }
 
-  @Test
-  void hostsWhoseReportsAreLostDoNotOutvoteTheOneThatVotedAlone() {
-    start(Mode.DETERMINISTIC);
+  /** h1 and h3 store a write that h2 has refused alone, and their links lose the reports on it. */
+  private void othersDifferUnseen() {
     fullDisks.add("h2");
     pause("h1", "h3");
     assertThat(rack.ask("90 put blue")).containsExactly("90 refused");
@@ -157,8 +158,30 @@ class DifferingHostTest {
     resume("h1", "h3");
     rack.run(3_000);
     Stream.of("h1", "h3").forEach(each -> rack.server(each).loses = _ -> false);
+  }
+
+  @Test
+  void hostsWhoseReportsAreLostDoNotOutvoteTheOneThatVotedAlone() {
+    start(Mode.DETERMINISTIC);
+
+    othersDifferUnseen();
 
     assertThat(rack.ask("92 get")).containsExactly("92 =none");
+  }
+
+  @Test
+  void aHostThatMayDifferUnseenIsNotSaved() {
+    start(Mode.DETERMINISTIC);
+    rack.canRestart = false;
+    rack.canSave = true;
+    othersDifferUnseen();
+
+    while (rack.events(HostEvent.Kind.SAVED).size() < 3) {
+      send("ping " + "x".repeat(1_000));
+      rack.run(1);
+    }
+
+    assertThat(rack.events(HostEvent.Kind.SAVED)).allMatch(each -> each.startsWith("h2"));
   }
 
   private void whileAlone(String host, Runnable action) {

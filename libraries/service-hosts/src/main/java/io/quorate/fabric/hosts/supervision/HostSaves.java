@@ -93,6 +93,7 @@ final class HostSaves {
             && shelf.states().canSave()
             && isOfPresentServers()
             && !life.isSilent()
+            && feed.seat.audit.missed() == 0
             && backoff.isOver();
     boolean isDue = isFit && shelf.times().isDue(feed.sent());
     if (shelf.states().areImages()) {
@@ -194,6 +195,7 @@ final class HostSaves {
 
   /** Call often. */
   void finish() {
+    isDistrusted |= feed.seat.audit.missed() > 0;
     State state = unchecked;
     if (state != null && (isDistrusted || feed.seat.audit.hasPassed(state.offset()))) {
       unchecked = null;

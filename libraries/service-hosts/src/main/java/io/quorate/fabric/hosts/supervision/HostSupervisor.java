@@ -411,7 +411,8 @@ public final class HostSupervisor {
             && feed.read() == log.requests()
             && !calls.isBusy()
             && !saves.isPaused()
-            && feed.seat.audit.hasPassed(starting.point());
+            && feed.seat.audit.hasPassed(starting.point())
+            && feed.seat.audit.missed() == 0;
     if (isReady) {
       filesKeeper.saveFiles(
           host, registers.get(SOCKET), starting.point(), file, calls.answer(done));

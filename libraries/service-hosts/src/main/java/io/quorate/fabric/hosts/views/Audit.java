@@ -123,9 +123,10 @@ public final class Audit {
 
   /**
    * A step that another host has answered alone, and whose report from this server is lost; 0 for
-   * none. The server may differ from what clients got, so it has no vote before a replay.
+   * none. The server may differ from what clients got, so it has no vote and is not saved before a
+   * replay.
    */
-  long missed() {
+  public long missed() {
     return marks.missed;
   }
 
