@@ -314,7 +314,7 @@ final class ViewMember {
     ViewChanges changes = new ViewChanges(site, log.packets, List.of(local(host).seat));
     keepReplies(local(host));
     node.pass(1);
-    changes.take(local(host).report());
+    changes.roll.take(local(host).report());
     var _ = changes.pump();
     return node.proposal;
   }

@@ -40,7 +40,7 @@ final class StreamBugs {
                   "Arrays.copyOfRange(bytes, at, end)",
                   "Arrays.copyOf(bytes, end - at)"),
           named("saved-with-connections", "A server is saved without a cut, with connections open.")
-              .in("fabric/hosts/supervision/HostSaves", "if (site.hasStreams) {", "if (false) {"),
+              .in("fabric/hosts/supervision/HostSaves", "site.hasStreams &&", "false &&"),
           named(
                   "dead-edge-not-swept",
                   "The heartbeat of an edge that has restarted closes none of its old connections.")

@@ -105,7 +105,7 @@ final class MemberHosts {
       local.add(new HostSupervisor(feed, warnings, shelf, starting, wake));
     }
     this.restarts = new Restarts(site, packets, urgent, shelf, starting, local);
-    List<HostRegisters> all = local.stream().map(each -> each.registers).toList();
+    List<HostRegisters> all = local.stream().map(each -> each.feed.registers).toList();
     this.barrier = sources == null ? null : new Barrier(site, urgent, sources, packets.log);
     this.fatal =
         barrier == null
@@ -294,8 +294,8 @@ final class MemberHosts {
       case Note.EndWanted wanted -> {
         return nameEnd(wanted);
       }
-      case Note.RefeedFails _ -> warnings.heardOfFailedReplay();
-      case Note.KeepsFiles _ -> warnings.heardOfKeptFiles();
+      case Note.RefeedFails _ -> warnings.failure().heard();
+      case Note.KeepsFiles _ -> warnings.keptFiles().heard();
       case Note.LogWanted wanted when isPeer -> repair.serve(node, wanted);
       case Note.LogPart part when isPeer -> repair.take(node, part);
       case Note.StateWanted wanted when isPeer ->
@@ -335,7 +335,7 @@ final class MemberHosts {
 
   boolean isWaiting() {
     for (HostSupervisor each : local) {
-      if (isServing && each.feed.isPortFull()) {
+      if (isServing && each.feed.port.isFull()) {
         return true;
       }
     }
@@ -343,25 +343,14 @@ final class MemberHosts {
   }
 
   List<HostStatus> status() {
-    LogEntry.Clock clock = packets.log.clock();
-    int revision = clock == null ? 0 : clock.revision();
-    return local.stream().map(each -> status(each).withRevision(revision)).toList();
-  }
-
-  private HostStatus status(HostSupervisor of) {
-    if (conflict().isEmpty()) {
-      return of.status(isServing, packets.hasGap());
-    }
-    String why = "its switch cannot feed it: " + conflict();
-    return new HostStatus(
-        of.host.name(), HostStatus.State.KEPT_OUT, 0, packets.log.requests(), why);
+    return local.stream().map(each -> each.status(isServing, conflict())).toList();
   }
 
   LogStatus logStatus() {
     PacketLog log = packets.log;
     SavedStates.State origin = shelf.states().origin();
     long steps = origin == null ? 0 : Math.max(0, log.requests() - origin.requests());
-    long stepNs = local.stream().mapToLong(each -> each.pace.requestNs()).max().orElse(0);
+    long stepNs = local.stream().mapToLong(each -> each.shortcut.requestNs()).max().orElse(0);
     HostSupervisor halted =
         local.stream().filter(each -> isServing && haltedAt(each) != null).findFirst().orElse(null);
     Request step = halted == null ? null : haltedAt(halted);
@@ -383,16 +372,17 @@ final class MemberHosts {
   }
 
   private @Nullable Request haltedAt(HostSupervisor host) {
-    Request ended = host.fatalSearch.fatal();
+    Request ended = host.feed.fatalSearch.fatal();
     return ended == null || ended.offset() < packets.log.base() ? host.hangsAt() : ended;
   }
 
   private String halt(HostSupervisor host, Request step) {
+    FatalStepSearch search = host.feed.fatalSearch;
     return "%s. %s; see %s"
         .formatted(
-            host.fatalSearch.fatal() == null
+            search.fatal() == null
                 ? host.describeHang(step)
-                : host.fatalSearch.describe(step, host.fatalSearch.hasHung()),
+                : search.describe(step, search.hasHung()),
             fatal == null
                 ? "Only a fabric with --deterministic can skip a request"
                 : fatal.stanceOn(host).advice,

@@ -132,14 +132,14 @@ final class MemberVotes {
         changes.take(overdue);
       }
       case Note.Settled(long number) -> mayHaveLost(Math.min(number, packets.log.requests()));
-      case Note.ReadsViews reads when isMember -> changes.take(node, reads);
+      case Note.ReadsViews reads when isMember -> changes.roll.take(node, reads);
       case Note.DigestsWanted wanted when isMember -> {
         mayHaveLost(unheard.get(node) ? wanted.requests() : 0);
         unheard.clear(node);
         questions.add(new Question(node, note));
       }
       case Note.Digests part when site.nodeOf(part.report().voter().host()) == node -> {
-        changes.take(part.report());
+        changes.roll.take(part.report());
         copy(part);
       }
       case Note.DigestsPart(long from, byte[] bytes) when isMember && node != site.node ->

@@ -11,10 +11,7 @@ import io.quorate.fabric.hosts.views.Tally;
 /** The replies that one host's replay must give, and how carefully the replay must go. */
 public final class Demands {
 
-  /**
-   * When a replay fails at a request, the next replay sends this many requests on either side of
-   * that request one at a time.
-   */
+  /** After a failure, the next replay sends so many requests on either side one at a time. */
   private static final int SLOW_REQUESTS = 64;
 
   private final Site site;
@@ -27,18 +24,12 @@ public final class Demands {
 
   private boolean isWaived;
 
-  /**
-   * The number of the request whose reply was wrong or missing in the last replay. Reset to 0 when
-   * the host is back in service.
-   */
+  /** The number of the request at which the last replay has failed, or 0. */
   private long failedAt;
 
   private int failures;
 
-  /**
-   * True if this host's replays have failed at requests that lie far apart in the log. The next
-   * replay then sends all requests one at a time.
-   */
+  /** True if replays have failed at requests that lie far apart. All requests then go alone. */
   private boolean isAllSlow;
 
   Demands(Feed.Parts parts) {
@@ -57,10 +48,7 @@ public final class Demands {
     return isWaived;
   }
 
-  /**
-   * Records that a replay has failed at this request. The next replay sends the nearby requests one
-   * at a time.
-   */
+  /** A replay has failed at the request with this number. */
   public void failAt(long number) {
     isAllSlow |= failedAt > 0 && !isSlowAt(number);
     failedAt = number;
@@ -72,17 +60,12 @@ public final class Demands {
     return failures;
   }
 
-  /**
-   * True if a replay must send this request with no other in flight, because of an earlier failure.
-   */
+  /** True if a replay must send this request with no other in flight. */
   public boolean isSlowAt(long number) {
     return isAllSlow || (failedAt > 0 && Math.abs(number - failedAt) <= SLOW_REQUESTS);
   }
 
-  /**
-   * Forgets the host's failed replays, and ends the operator's permission to skip the check of its
-   * replies. Call when the host is back in service.
-   */
+  /** The host is back in service, which ends the waiver and clears its failures. */
   public void pass() {
     isWaived = false;
     failedAt = 0;
@@ -134,10 +117,7 @@ public final class Demands {
     return fetch.tally(request.offset(), request.number(), host);
   }
 
-  /**
-   * True if the replayed reply to this request must match the recorded reply. The operator can
-   * waive that check for a host, or for requests whose replies may differ.
-   */
+  /** False if the operator has waived the proof, for this host or for such requests. */
   public boolean checks(Request request) {
     return !isWaived && !site.mayDiffer(request);
   }

@@ -53,10 +53,7 @@ public final class FatalStepSearch {
     this.host = host;
   }
 
-  /**
-   * The server has ended or hung, while the steps from {@code first} to {@code last} were under
-   * way.
-   */
+  /** The server has ended or hung, with the steps from {@code first} to {@code last} under way. */
   public void add(Request first, long last, boolean isHang) {
     boolean wasFatal = fatalStep() == first.number();
     hasHung = isHang;
@@ -140,10 +137,6 @@ public final class FatalStepSearch {
 
   public @Nullable Request fatal() {
     return fatal;
-  }
-
-  public boolean isFatalJoined() {
-    return fatal != null && fatal.isJoined();
   }
 
   /** 0 if there is none. */

@@ -1,11 +1,14 @@
 package io.quorate.fabric.hosts.feed;
 
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.COUNTS_FROM;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.PHASE;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ_NUMBER;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.SENT_NUMBER;
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.SOCKET;
 
 import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.log.OrderedPackets;
 import io.quorate.fabric.hosts.log.PacketLog;
@@ -54,23 +57,15 @@ public abstract class Feed {
       ReplyDigests digests,
       FatalStepSearch fatalSearch) {}
 
-  /**
-   * A host has not repeated a reply; {@code sent} is its wrong datagram, or null if it has none.
-   */
+  /** A host has not repeated a reply; {@code sent} is its wrong datagram, if it has one. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   public record Failure(Failure.Kind kind, Request request, byte @Nullable [] sent) {
     public enum Kind {
       /** The server's reply to a replayed request is absent, or differs from the recorded reply. */
       WRONG,
-      /**
-       * The reply to a replayed request has not arrived, but the server may be correct. The reply
-       * may be very late, or may have come when the switch could not see it.
-       */
+      /** The reply may be very late, or may have come when the switch could not see it. */
       MISSING,
-      /**
-       * The reply to a replayed request is missing, but the server may be correct: a datagram from
-       * the host was lost on its way to the switch, and may have been that reply.
-       */
+      /** The host's link has lost a datagram, which may have been the reply. */
       LOST
     }
 
@@ -115,7 +110,6 @@ public abstract class Feed {
   public final HostPort port;
   public final Demands demands;
   public final Seat seat;
-  private Runnable failureStore = () -> {};
 
   public Feed(Parts parts) {
     this.site = parts.site();
@@ -131,24 +125,18 @@ public abstract class Feed {
 
   // ---------------------------------------------------------------- a server's life
 
-  /** Sets the action that durably records a wrong or missing reply in a replay. */
-  public final void storeFailuresBy(Runnable store) {
-    failureStore = store;
+  /** Stores a failed proof at once, since the switch may restart before its next look. */
+  protected final void storeFailure() {
+    registers.set(PHASE, (voter().isOriginal() ? Phase.KEPT : Phase.WRONG).stored);
   }
 
-  /**
-   * Records at once that a replay has had a wrong or missing reply. The failure is handled only at
-   * the next inspection of the host, and the switch may restart before then.
-   */
-  public final void storeFailure() {
-    failureStore.run();
+  /** Tells the user about this host; {@code text} follows its name. */
+  public final void note(HostEvent.Kind kind, String text) {
+    site.note(kind, host.name(), host.name() + " " + text);
   }
 
   /** Goes on after a restart of the switch; false if the log lacks what was under way. */
   public abstract boolean resume();
-
-  /** True if a server says itself whether it is new, and a new server takes no request. */
-  public abstract boolean detectsRestarts();
 
   /** Call for each look at a new server that is to begin with this state, until it is ready. */
   public Readiness prepare(SavedStates.State state, HostKeeper.Look look) {
@@ -224,16 +212,22 @@ public abstract class Feed {
     return seat.voter();
   }
 
+  /** The server's socket, as a look names it. */
+  public final long socket() {
+    return registers.get(SOCKET);
+  }
+
+  /** The offset of the first entry that the server is not known to have read. */
+  public final long readAt() {
+    return registers.get(READ);
+  }
+
   /** True if the reply to the entry at this offset votes. */
   public final boolean counts(long offset) {
     return offset >= registers.get(COUNTS_FROM);
   }
 
-  /**
-   * Moves the end of the host's replay past the log entries that this switch is still copying from
-   * other switches. Replies to those old entries must not reach clients. Call before entries are
-   * sent.
-   */
+  /** The entries that the switch is still copying are old, so they belong to the replay. */
   protected final void extendReplayOverGap() {
     if (packets.hasGap() && !counts(sent())) {
       registers.set(COUNTS_FROM, Long.MAX_VALUE);
@@ -257,7 +251,7 @@ public abstract class Feed {
 
   /** All of the server's replies to the entries below this offset are recorded. */
   public long settled() {
-    return registers.get(READ);
+    return readAt();
   }
 
   /** The offset of the next entry to send. */
@@ -276,9 +270,7 @@ public abstract class Feed {
     return read();
   }
 
-  /**
-   * The first request that was sent and that the server has not finished; null if there is none.
-   */
+  /** The first request that the server has not finished; null if it has finished all. */
   public abstract @Nullable Request unfinished();
 
   /** How long the server has not come further in its present step. */
@@ -296,7 +288,7 @@ public abstract class Feed {
 
   /** True unless it is still being fed what others have served before it began. */
   public boolean hasCounted() {
-    return counts(registers.get(READ));
+    return counts(readAt());
   }
 
   /** True if its replies vote, and it is not far behind. */
@@ -304,10 +296,7 @@ public abstract class Feed {
     return hasCounted() && log.requests() - read() <= BEHIND_MAX && seat.heldAt() < 0;
   }
 
-  /**
-   * The log offset at which the data files that this host's server started from were saved; 0 if
-   * the server started from the service's initial files.
-   */
+  /** The offset at which the server's starting files were saved; 0 for the initial files. */
   public long base() {
     return 0;
   }
@@ -322,21 +311,12 @@ public abstract class Feed {
     return false;
   }
 
-  public final boolean isPortFull() {
-    return port.isFull();
-  }
-
   /** When the server last came further, or had nothing to do. */
   public abstract long progressNs();
 
   /** True if the server cannot become idle unless more is sent. */
   public boolean mustGoOn() {
-    return isPortFull();
-  }
-
-  /** True if the port has long refused a request. */
-  public final boolean isCutOff() {
-    return isPortFull() && site.nowNs() - progressNs() >= site.patienceNs;
+    return port.isFull();
   }
 
   /** The time after which nothing that was sent is still under way. */
@@ -355,10 +335,7 @@ public abstract class Feed {
   /** The time from which a look is needed; {@code Long.MAX_VALUE} if none is. */
   public abstract long lookNs();
 
-  /**
-   * Returns the likely reason why this host's reply differed from other hosts' replies, as a clause
-   * to append to the error message. Empty if no reason is known.
-   */
+  /** A clause that names the likely cause of a wrong reply; empty if none is known. */
   public String likelyCause() {
     return "";
   }

@@ -1,21 +1,16 @@
 package io.quorate.fabric.hosts.packetfeed;
 
-import static io.quorate.fabric.hosts.site.HostRegisters.Field.COUNTS_FROM;
-import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ;
 
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.driver.RequestId;
-import io.quorate.fabric.hosts.feed.Demands;
 import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
-import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.views.Seat;
 import io.quorate.fabric.hosts.votes.Reply;
 import java.util.ArrayDeque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -39,9 +34,7 @@ final class HeldReplies {
   private record Retry(long offset, LogEntry entry, long serial) {}
 
   private final Site site;
-  private final Demands demands;
-  private final HostRegisters registers;
-
+  private final Feed feed;
   private final LostDatagrams losses;
   private final Seat seat;
 
@@ -56,9 +49,7 @@ final class HeldReplies {
 
   HeldReplies(Feed feed, LostDatagrams losses) {
     this.site = feed.site;
-    this.demands = feed.demands;
-    this.registers = feed.registers;
-
+    this.feed = feed;
     this.losses = losses;
     this.seat = feed.seat;
   }
@@ -102,8 +93,8 @@ final class HeldReplies {
 
   /** True if a request has been answered that is not known to be read, or follows such a one. */
   boolean isAnyAhead() {
-    for (Iterator<Held> newestFirst = held.descendingIterator(); newestFirst.hasNext(); ) {
-      if (newestFirst.next().sent().request.offset() >= registers.get(READ)) {
+    for (Held each : held.reversed()) {
+      if (each.sent().request.offset() >= feed.readAt()) {
         return true;
       }
     }
@@ -118,7 +109,7 @@ final class HeldReplies {
     for (int left = held.size(); left > 0; left--) {
       Held each = held.remove();
       long offset = each.sent().request.offset();
-      if (each.serial() <= verified && offset < registers.get(READ)) {
+      if (each.serial() <= verified && offset < feed.readAt()) {
         release(each);
         while (!retries.isEmpty() && retries.element().serial() <= each.serial()) {
           Retry retry = retries.remove();
@@ -133,14 +124,14 @@ final class HeldReplies {
   private void release(Held each) {
     Reply reply = each.reply();
     Request request = reply.request();
-    if (request.offset() < registers.get(COUNTS_FROM)) {
+    if (!feed.counts(request.offset())) {
       site.output.count(Count.WITHHELD_REPLY);
-      if (each.sent().lacksDigest && demands.checks(request)) {
+      if (each.sent().lacksDigest && feed.demands.checks(request)) {
         seat.replayed(request.number(), each.draft());
       }
       seat.add(reply);
     } else if (seat.record(request.number(), each.draft())) {
-      assert !registers.isReplaying() : "a host votes before the end of its replay";
+      assert !feed.registers.isReplaying() : "a host votes before the end of its replay";
       seat.add(reply);
       voted.add(each);
     } else {
@@ -196,9 +187,8 @@ final class HeldReplies {
   /** Drops all replies, because the server's state is wrong. */
   void clear() {
     seat.forget();
-    // Record the hashes of the replies that were already forwarded. Clients may have received those
-    // replies, so a later replay must repeat them.
-    keepDigests(Long.MAX_VALUE);
+    keepDigests(Long.MAX_VALUE); // Clients may have got these replies.
+
     held.forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
     held.clear();
     retries.forEach(_ -> site.output.count(Count.RETRY_UNANSWERED));

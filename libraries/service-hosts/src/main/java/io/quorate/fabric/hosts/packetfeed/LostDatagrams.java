@@ -12,10 +12,7 @@ final class LostDatagrams {
   /** How many datagrams the host's kernel had sent at the latest inspection of the host. */
   private long sent;
 
-  /**
-   * The number of the host's datagrams that were lost earlier. Only losses beyond this baseline can
-   * explain a reply that is missing now.
-   */
+  /** The earlier losses, which cannot explain a reply that is missing now. */
   private long old = UNKNOWN;
 
   /** When a look last left open whether the link has lost a datagram. */

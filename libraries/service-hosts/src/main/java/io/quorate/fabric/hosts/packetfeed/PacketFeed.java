@@ -1,5 +1,7 @@
 package io.quorate.fabric.hosts.packetfeed;
 
+import static io.quorate.fabric.hosts.feed.Feed.Finding.Kind.GAP;
+import static io.quorate.fabric.hosts.feed.Feed.Finding.Kind.SILENT;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.COUNTS_FROM;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.HAS_LONG_REPLIES;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ;
@@ -48,18 +50,14 @@ public final class PacketFeed extends Feed {
 
   private final LostDatagrams losses = new LostDatagrams();
   private final ReplyDigests digests;
-
   private final Proof proof;
   private final HeldReplies held;
   private final ReplyMatcher matcher;
   private final UnreadRequests unread;
-  private final LinkDrain drain;
-  private final ReplayEnd replayEnd;
+  private final Probes drain;
   private byte[] lastFrame = {};
 
-  /**
-   * The offset and the number of the latest request with a reply, or else of the server's start.
-   */
+  /** The offset and the number of the latest request with a reply, or of the server's start. */
   private long answeredAt;
 
   private long answered;
@@ -79,29 +77,27 @@ public final class PacketFeed extends Feed {
 
   public PacketFeed(Parts parts) {
     super(parts);
-
     this.digests = parts.digests();
     this.proof = new Proof(this, losses);
     this.matcher = new ReplyMatcher(site, registers);
     this.unread = new UnreadRequests(site, host, registers);
-    this.drain = new LinkDrain(site, new Probes(site, host, registers), port);
+    this.drain = new Probes(site, host, registers);
     this.held = new HeldReplies(this, losses);
-    this.replayEnd = new ReplayEnd(this, unread, held, proof, matcher, losses);
-    this.answeredAt = registers.get(READ);
+
+    this.answeredAt = readAt();
     this.answered = registers.get(READ_NUMBER);
   }
 
   @Override
   public boolean resume() {
-    if (registers.isReplaying() || !(counts(registers.get(READ)) || voter().isOriginal())) {
-      // A replay cannot be resumed after the switch has restarted, and must begin again.
-      return false;
+    if (registers.isReplaying() || !(counts(readAt()) || voter().isOriginal())) {
+      return false; // A replay must begin again.
     }
     LogEntry next = log.peek(sent());
     if (next != null && next.kind() == LogEntry.Kind.REQUEST && next.number() == lastSent()) {
       registers.set(SENT, sent() + next.length()); // It may have left just before the process died.
     }
-    for (long at = registers.get(READ); at < sent(); ) {
+    for (long at = readAt(); at < sent(); ) {
       LogEntry entry = log.entryAt(at);
       if (entry == null) {
         return false;
@@ -145,7 +141,6 @@ public final class PacketFeed extends Feed {
       matcher.expectUnknownReplies();
     }
     unseenAtBegin = losses.total();
-
     registers.setReplaying(!isFirst);
     return registers.get(COUNTS_FROM) > 0;
   }
@@ -173,11 +168,6 @@ public final class PacketFeed extends Feed {
   }
 
   @Override
-  public boolean detectsRestarts() {
-    return false;
-  }
-
-  @Override
   public void serverEnded(HostKeeper.Look look, Asked asked) {
     losses.looked(look.sent(), asked.datagrams(), site.nowNs());
     Request first = unfinished();
@@ -193,13 +183,13 @@ public final class PacketFeed extends Feed {
 
   @Override
   public long drainedNs(HostKeeper.Look look, long askedNs) {
-    return Math.max(quietNs(), drain.drainedNs(look, askedNs));
+    return Math.max(quietNs(), drain.drainedNs(look, askedNs, port.sentNs()));
   }
 
   @Override
   public void forget() {
     if (read() < lastSent() || registers.fearsCopy()) {
-      drain.begin();
+      drain.beginDrain();
     }
     matcher.clear();
     proof.forget();
@@ -284,16 +274,16 @@ public final class PacketFeed extends Feed {
     }
     for (int step = 0; step < ENTRIES_MAX; step++) {
       long offset = sent();
-      long passNs = replayEnd.tryToPass(offset);
-      if (passNs > nowNs) {
-        return passNs;
+      if (registers.isReplaying() && counts(offset)) {
+        long endNs = replayEndNs();
+        if (endNs > nowNs) {
+          return endNs;
+        }
+        registers.setReplaying(false);
       }
       LogEntry entry = waiting != null && waitingAt == offset ? waiting : log.writtenAt(offset);
       isBlocked = false;
-      if (entry == null) {
-        return Long.MAX_VALUE;
-      }
-      if (counts(offset) && !seat.mayGet(offset)) {
+      if (entry == null || (counts(offset) && !seat.mayGet(offset))) {
         return Long.MAX_VALUE;
       }
       long untilNs =
@@ -316,10 +306,21 @@ public final class PacketFeed extends Feed {
     return nowNs;
   }
 
+  /**
+   * When the replay can end; the longest until all of it is read and checked. Without ids, a late
+   * reply would be taken for that of a new request, so the replay lasts until none is due.
+   */
+  private long replayEndNs() {
+    if (!unread.isEmpty() || proof.isOpen() || held.hasUnverified()) {
+      return Long.MAX_VALUE;
+    }
+    boolean mayBeLate = site.setup.requestId() == null && matcher.hasMoreSilences(losses.recent());
+    return mayBeLate ? matcher.lastReplyDueNs() : Long.MIN_VALUE;
+  }
+
   /** Returns the present time if the request has left, and otherwise when to try again. */
   private long send(long offset, LogEntry entry, long nowNs) {
     Request request = Request.of(offset, entry.number(), entry.packet());
-
     if (!port.isFull()) {
       boolean isFull =
           held.size() >= BEHIND_MAX
@@ -381,7 +382,7 @@ public final class PacketFeed extends Feed {
     return registers.isReplaying()
         && counts(sent())
         && unread.isEmpty()
-        && replayEnd.dueNs() > site.nowNs();
+        && replayEndNs() > site.nowNs();
   }
 
   @Override
@@ -477,17 +478,14 @@ public final class PacketFeed extends Feed {
       }
       case QUEUED ->
           new Finding(
-              Finding.Kind.SILENT,
-              "does not read its socket, where " + unread.describeFirst() + " waits");
+              SILENT, "does not read its socket, where " + unread.describeFirst() + " waits");
       case MISSING -> unreached(look);
       case LOST -> {
         sendAgain();
         yield unreached(look);
       }
       case GAP ->
-          new Finding(
-              Finding.Kind.GAP,
-              "has missed or repeated " + unread.describeFirst() + " or a later one");
+          new Finding(GAP, "has missed or repeated " + unread.describeFirst() + " or a later one");
     };
   }
 
@@ -496,13 +494,13 @@ public final class PacketFeed extends Feed {
         look.isConnected()
             ? "; its server may have connected its only socket to another client"
             : "";
-    return new Finding(Finding.Kind.SILENT, "has not received request " + (read() + 1) + cause);
+    return new Finding(SILENT, "has not received request " + (read() + 1) + cause);
   }
 
   private void sendAgain() {
-    matcher.forgetFrom(registers.get(READ));
-    proof.forgetFrom(registers.get(READ));
-    moveTo(registers.get(READ), read());
+    matcher.forgetFrom(readAt());
+    proof.forgetFrom(readAt());
+    moveTo(readAt(), read());
     unread.clear();
     port.clear();
   }

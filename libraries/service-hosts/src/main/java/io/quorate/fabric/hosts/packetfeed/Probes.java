@@ -33,6 +33,14 @@ final class Probes {
   /** The last request that was sent before the latest probe. */
   private long probedAt;
 
+  /** Since when the link has no request for a former server; the longest while it may have one. */
+  private long drainedNs = Long.MIN_VALUE;
+
+  /** The host's count of probes since a new one has ended that wait, or -1; and its last change. */
+  private long arrived;
+
+  private long arrivedNs;
+
   Probes(Site site, Host host, HostRegisters registers) {
     this.site = site;
     this.host = host;
@@ -69,8 +77,35 @@ final class Probes {
     return isSecond;
   }
 
+  /** A former server's requests may be under way. A new server would run them twice. */
+  void beginDrain() {
+    drainedNs = Long.MAX_VALUE;
+    arrivedNs = Long.MAX_VALUE;
+    arrived = -1;
+    begin();
+  }
+
+  /**
+   * Returns since when the link is empty; the longest if that is not known. The link is empty when
+   * new probes have arrived and no further ones follow, or when the latest reply would have come.
+   */
+  long drainedNs(HostKeeper.Look look, long askedNs, long sentNs) {
+    if (drainedNs != Long.MAX_VALUE) {
+      return drainedNs;
+    }
+    if (haveArrived(look) && look.probes() != arrived) {
+      arrived = look.probes();
+      arrivedNs = site.nowNs();
+    }
+    if (askedNs - site.patienceNs >= arrivedNs || askedNs - site.lateNs >= sentNs) {
+      drainedNs = askedNs;
+      writeOff();
+    }
+    return drainedNs;
+  }
+
   /** True if the look shows a new probe. Otherwise sends further probes. */
-  boolean haveArrived(HostKeeper.Look look) {
+  private boolean haveArrived(HostKeeper.Look look) {
     long count = look.probes();
     if (before >= 0 && count > before) {
       return true;
@@ -88,7 +123,7 @@ final class Probes {
   }
 
   /** Takes all probes that have not arrived for lost. */
-  void writeOff() {
+  private void writeOff() {
     registers.setExpectedProbes(0);
   }
 

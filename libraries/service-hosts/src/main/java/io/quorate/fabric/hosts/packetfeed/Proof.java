@@ -1,8 +1,6 @@
 package io.quorate.fabric.hosts.packetfeed;
 
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.HAS_LONG_REPLIES;
-import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ;
-import static io.quorate.fabric.hosts.site.HostRegisters.Field.SENT_NUMBER;
 
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.feed.Demands;
@@ -10,9 +8,7 @@ import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.feed.Feed.Failure;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
-import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Site;
-import io.quorate.fabric.hosts.views.Seat;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +58,7 @@ final class Proof {
 
   private final Site site;
   private final Demands demands;
-  private final Seat seat;
-  private final HostRegisters registers;
+  private final Feed feed;
   private final LostDatagrams losses;
   private final SentDatagrams datagrams = new SentDatagrams();
 
@@ -73,8 +68,7 @@ final class Proof {
   Proof(Feed feed, LostDatagrams losses) {
     this.site = feed.site;
     this.demands = feed.demands;
-    this.seat = feed.seat;
-    this.registers = feed.registers;
+    this.feed = feed;
     this.losses = losses;
   }
 
@@ -112,7 +106,6 @@ final class Proof {
     long number = sent.request.number();
     assert expected.isEmpty() || expected.getLast().sent.request.number() < number
         : "a request is proved twice";
-
     for (Expected each : expected) {
       each.causedNs = each.overlaps(number) ? sent.sentNs : each.causedNs;
     }
@@ -124,13 +117,10 @@ final class Proof {
     }
   }
 
-  /**
-   * Checks a datagram from the server against the recorded replies that are still expected. {@code
-   * sent} is the request that the datagram seems to answer.
-   */
+  /** Checks a datagram, which seems to answer {@code sent}, against the expected replies. */
   void replied(SentRequest sent, byte[] datagram) {
     int hash = ReplyDigest.hash(datagram);
-    datagrams.add(sent, hash, registers.get(SENT_NUMBER), oldestOpen());
+    datagrams.add(sent, hash, feed.lastSent(), oldestOpen());
     for (Iterator<Expected> all = expected.iterator(); all.hasNext(); ) {
       Expected each = all.next();
       if (each.sent.request.socket() == sent.request.socket()
@@ -157,7 +147,7 @@ final class Proof {
     boolean isFound =
         isChecked ? datagrams.take(reply.sent, reply.digest, oldestOpen()) : !reply.isShort();
     if (isFound && isChecked) {
-      seat.replayed(reply.sent.request.number(), reply.digest);
+      feed.seat.replayed(reply.sent.request.number(), reply.digest);
     }
     reply.sent.isAwaited &= !isFound;
     // In a replay, an earlier request may have had the same reply as this request, and that reply
@@ -182,16 +172,13 @@ final class Proof {
     return Long.MAX_VALUE;
   }
 
-  /**
-   * Checks the outstanding replies after an inspection of the host, which was requested at {@code
-   * askedNs}. Returns the first reply that is wrong or overdue, or null.
-   */
+  /** Takes a look that was asked for at this time. Returns the first wrong or overdue reply. */
   @Nullable Failure looked(long askedNs) {
     for (Iterator<Expected> all = expected.iterator(); all.hasNext(); ) {
       Expected reply = all.next();
       SentRequest sent = reply.sent;
       long waitedNs = askedNs - sent.activeNs;
-      if (sent.request.offset() >= registers.get(READ) || waitedNs < Feed.SUSPECT_NS) {
+      if (sent.request.offset() >= feed.readAt() || waitedNs < Feed.SUSPECT_NS) {
         continue;
       }
       if (tryToFind(reply)) {
@@ -204,17 +191,15 @@ final class Proof {
         // an earlier replay has failed here.
         sent.isAwaited &= demands.isSlowAt(sent.request.number());
       }
-
       if (waitedNs < site.patienceNs) {
         continue;
-      }
-      if (demands.checks(sent.request) && isContradicted(reply)) {
-        return new Failure(Failure.Kind.WRONG, sent.request, reply.suspect);
       }
       if (!demands.checks(sent.request)) {
         site.output.count(Count.UNCHECKED_REPLY);
         sent.isAwaited = false;
         all.remove();
+      } else if (isContradicted(reply)) {
+        return new Failure(Failure.Kind.WRONG, sent.request, reply.suspect);
       } else if (Math.min(waitedNs, askedNs - reply.causedNs) >= waitNs(reply)) {
         return new Failure(kindOfMissing(reply), sent.request, reply.suspect);
       }
@@ -222,19 +207,13 @@ final class Proof {
     return null;
   }
 
-  /**
-   * True if the server's reply differs from the recorded reply, and neither packet loss nor a late
-   * datagram can explain the difference.
-   */
+  /** True if neither a loss nor a late datagram can explain why the server's reply differs. */
   private boolean isContradicted(Expected reply) {
-    boolean mayLackPart = registers.get(HAS_LONG_REPLIES) != 0 && losses.recent() > 0;
+    boolean mayLackPart = feed.registers.get(HAS_LONG_REPLIES) != 0 && losses.recent() > 0;
     return reply.digest.isBinding() && !reply.sent.isUnsure && !reply.isShort() && !mayLackPart;
   }
 
-  /**
-   * How long the switch waits for a replaying server to repeat a recorded reply. The wait grows
-   * each time that the host fails a replay.
-   */
+  /** How long a replaying server gets for a reply. The time grows with each failed replay. */
   private long waitNs(Expected reply) {
     boolean isRepeated = demands.isSlowAt(reply.sent.request.number());
     boolean isAnswered = !reply.isShort() && !reply.sent.followsSilence();

@@ -69,7 +69,6 @@ final class ReplyMatcher {
   private final RequestId place;
 
   private final Map<Long, Client> clients = new LinkedHashMap<>();
-
   private final Map<Key, SentRequest> latestWithId = new LinkedHashMap<>();
 
   /** The latest requests, and older ones without a reply; oldest first. */
@@ -243,9 +242,7 @@ final class ReplyMatcher {
     return expectsUnknownReplies() || (!overdue.isEmpty() && isDue(overdue.getLast()));
   }
 
-  /**
-   * The offset of the first request whose reply may still begin or go on; otherwise the longest.
-   */
+  /** The offset of the first request whose reply may still begin or go on, or the longest. */
   long openFrom() {
     boolean mayGoOn = registers.get(HAS_LONG_REPLIES) != 0;
     return Stream.concat(overdue.stream(), recent.stream())

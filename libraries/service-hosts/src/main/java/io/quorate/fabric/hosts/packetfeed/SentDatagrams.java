@@ -37,7 +37,7 @@ final class SentDatagrams {
      * True if this datagram is the first of its reply. Other hosts may have attributed a reply's
      * later datagrams to the next request.
      */
-    boolean beginsReply = true;
+    final boolean beginsReply;
 
     /** The request whose recorded reply this datagram has already matched, or 0. */
     long usedBy;
@@ -45,9 +45,10 @@ final class SentDatagrams {
     /** True if that reply may have been recorded again for a later request. */
     boolean isShared;
 
-    Datagram(int hash, long after) {
+    Datagram(int hash, long after, boolean beginsReply) {
       this.hash = hash;
       this.after = after;
+      this.beginsReply = beginsReply;
     }
   }
 
@@ -61,11 +62,8 @@ final class SentDatagrams {
   }
 
   void add(SentRequest sent, int hash, long lastSent, long oldestOpen) {
-    Datagram datagram = new Datagram(hash, lastSent);
-    datagram.beginsReply = sent.datagrams == 1;
-
     List<Datagram> all = bySocket.computeIfAbsent(sent.request.socket(), _ -> new ArrayList<>());
-    all.add(datagram);
+    all.add(new Datagram(hash, lastSent, sent.datagrams == 1));
     while (all.size() > SPARE_PER_SOCKET_MAX && all.getFirst().after < oldestOpen) {
       all.removeFirst();
     }
@@ -75,10 +73,7 @@ final class SentDatagrams {
     }
   }
 
-  /**
-   * True if the server has sent the reply with this digest. The matching datagrams are then flagged
-   * as used for this request.
-   */
+  /** True if the server has sent the reply with this digest, whose datagrams then count as used. */
   boolean take(SentRequest sent, ReplyDigest digest, long oldestOpen) {
     long number = sent.request.number();
     List<Datagram> all = bySocket.getOrDefault(sent.request.socket(), new ArrayList<>());
@@ -99,7 +94,6 @@ final class SentDatagrams {
       each.usedBy = each.isShared ? each.usedBy : number;
       each.isShared |= digest.isMissed();
     }
-
     if (!reply.isEmpty() && !digest.isMissed()) {
       // Drop the datagrams that have matched the recorded reply, so that they match no other. If
       // that reply is known to answer this request, also drop older datagrams, except copies of the

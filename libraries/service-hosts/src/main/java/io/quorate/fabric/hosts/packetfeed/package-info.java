@@ -6,8 +6,7 @@
  * datagram answers. {@code Proof} compares a replay with the replies that clients have got.
  *
  * <p>{@code HeldReplies} keeps a reply until the server is known to be still the same. {@code
- * LinkDrain} delays a replay until old requests have left the link, and {@code ReplayEnd} holds new
- * requests back until the proof has found every reply.
+ * Probes} delay a replay until old requests have left the link.
  *
  * <p>A match is <em>unsure</em> if the datagram could be the late reply to an earlier request. The
  * proof demands an unsure reply too, but accepts it from any recent request of the same socket

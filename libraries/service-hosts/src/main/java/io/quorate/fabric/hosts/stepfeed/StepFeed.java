@@ -105,11 +105,6 @@ public final class StepFeed extends Feed {
   }
 
   @Override
-  public boolean detectsRestarts() {
-    return true;
-  }
-
-  @Override
   public Readiness prepare(SavedStates.State state, HostKeeper.Look look) {
     return start.prepare(state, look);
   }
@@ -418,7 +413,7 @@ public final class StepFeed extends Feed {
 
   @Override
   public long stalledNs() {
-    return isIdle() || isPortFull() ? 0 : site.nowNs() - progressNs;
+    return isIdle() || port.isFull() ? 0 : site.nowNs() - progressNs;
   }
 
   @Override
@@ -450,7 +445,7 @@ public final class StepFeed extends Feed {
 
   @Override
   public boolean mustGoOn() {
-    return isPortFull() || (open.isEmpty() && !isIdle());
+    return port.isFull() || (open.isEmpty() && !isIdle());
   }
 
   @Override

@@ -25,8 +25,7 @@ final class FailedTries {
   private static final List<Long> START_NS = List.of(0L, 500 * Site.MS, 2_000 * Site.MS);
 
   private final Site site;
-  private final Host host;
-  private final RepeatedWarning warning;
+
   private int count;
   private long backNs = Long.MAX_VALUE;
 
@@ -38,13 +37,11 @@ final class FailedTries {
 
   private @Nullable Difference difference;
 
-  /** True from a failure to feed the host again until it counts. */
-  private boolean refeedFails;
+  /** True from a failure to feed the host again until it counts. All members are warned of that. */
+  boolean refeedFails;
 
-  FailedTries(Site site, Host host) {
+  FailedTries(Site site) {
     this.site = site;
-    this.host = host;
-    this.warning = new RepeatedWarning(site, new Note.RefeedFails());
   }
 
   void add(long offset, @Nullable Difference replies) {
@@ -55,9 +52,7 @@ final class FailedTries {
     request = offset;
   }
 
-  /**
-   * The host has failed its proof. The client's edge may still have the right reply, and is asked.
-   */
+  /** The host has failed its proof. The client's edge is asked for the right reply. */
   void add(Note.Voter voter, Feed.Failure failure) {
     Request failed = failure.request();
     add(failed.offset(), null);
@@ -69,17 +64,6 @@ final class FailedTries {
           Arrays.copyOf(sent, Math.min(sent.length, site.noteBytesMax - Note.HEADER_BYTES));
       Note note = new Note.Unproven(voter, failed.offset(), cut);
       site.output.toEdge(client, failed.socket(), failed.number(), note.encode());
-    }
-  }
-
-  void refeedFails() {
-    refeedFails = true;
-  }
-
-  /** Call often. Keeps all members from restarting hosts that could not come back either. */
-  void warnOthers() {
-    if (refeedFails) {
-      warning.sendIfDue();
     }
   }
 
@@ -115,7 +99,7 @@ final class FailedTries {
     return site.patienceNs + START_NS.get(Math.min(count, START_NS.size() - 1));
   }
 
-  List<String> dump() {
+  List<String> dump(Host host) {
     return difference == null ? List.of() : difference.dump(host.name(), "clients");
   }
 }

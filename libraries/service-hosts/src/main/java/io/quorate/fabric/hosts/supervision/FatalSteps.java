@@ -155,7 +155,8 @@ public final class FatalSteps {
       } else if (step <= finished.perhaps()) {
         return Stance.UNSURE;
       } else if (!site.setup.upkeep().skips()
-          && failed.stream().noneMatch(FatalStepSearch::isFatalJoined)) {
+          && failed.stream()
+              .noneMatch(each -> each.fatal() instanceof Request fatal && fatal.isJoined())) {
         return Stance.TURNED_OFF;
       } else if (fed.stream().anyMatch(each -> each.mayYetFinish(step))) {
         return Stance.UNDECIDED;
@@ -181,9 +182,9 @@ public final class FatalSteps {
     boolean isAgreed =
         site.setup.upkeep().skips() && reports.doMostHang() && !reports.isAnyAbsent();
     if (step != null
-        && reports.finished() < host.lastSent()
-        && ((host.lastSent() >= forcedFrom && step.number() <= forcedUpTo)
-            || (isAgreed && host.lastSent() > finished.perhaps()))) {
+        && reports.finished() < host.feed.lastSent()
+        && ((host.feed.lastSent() >= forcedFrom && step.number() <= forcedUpTo)
+            || (isAgreed && host.feed.lastSent() > finished.perhaps()))) {
       host.endHang(step);
     }
   }
@@ -282,7 +283,7 @@ public final class FatalSteps {
   /** What will happen, or what to do, about a host that fails at a step. */
   public Stance stanceOn(HostSupervisor host) {
     boolean isFatal = host.fatalSearch.fatalStep() > 0;
-    long step = isFatal ? host.fatalSearch.fatalStep() : host.lastSent();
+    long step = isFatal ? host.fatalSearch.fatalStep() : host.feed.lastSent();
     Stance stance = stanceOfAll(step);
     if (!isFatal && stance == Stance.UNDECIDED) {
       stance =

@@ -3,10 +3,8 @@ package io.quorate.fabric.hosts.supervision;
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.driver.HostKeeper.Look;
-import io.quorate.fabric.hosts.feed.Feed;
-import io.quorate.fabric.hosts.site.HostRegisters;
-import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.supervision.ReplayWarnings.Warning;
 
 /**
  * Keeps out a host whose new server has not started empty, because it has read a file that the
@@ -15,23 +13,18 @@ import io.quorate.fabric.hosts.site.Site;
  * <p>Some machines cannot see such a read, but all hosts run the same server. So while one host is
  * kept out for a file, the new servers of the other hosts are kept out too.
  */
-final class FileWatch {
+final class FileWatch extends HostPart {
 
   /** A new server has read its files by then. */
   private static final long WATCH_NS = 10_000 * Site.MS;
 
-  private final HostLife life;
-  private final RepeatedWarning warning;
+  private final Warning warning;
   private long watchesUntilNs = Long.MIN_VALUE;
 
-  FileWatch(Site site, HostLife life) {
-
-    this.life = life;
-    this.warning = new RepeatedWarning(site, new Note.KeepsFiles());
-    Feed feed = life.feed;
-    if (life.phase() == Phase.FED
-        && !feed.voter().isOriginal()
-        && !feed.counts(life.registers.get(HostRegisters.Field.READ))) {
+  FileWatch(HostLife life) {
+    super(life);
+    this.warning = life.warnings.keptFiles();
+    if (isFed() && !feed.voter().isOriginal() && !feed.counts(feed.readAt())) {
       watchFrom(site.nowNs());
     }
   }
@@ -46,41 +39,27 @@ final class FileWatch {
     watchesUntilNs = Long.MIN_VALUE;
   }
 
-  /** The operator has fixed the cause. Hosts that are still kept out will repeat their warning. */
-  void forgive() {
-    life.warnings.forgetKeptFiles();
-  }
-
   /** Takes a look at a host that is fed, and returns true if that host is now kept out. */
   boolean keepsOut(Look look, long askedNs) {
     if (askedNs >= watchesUntilNs) {
       return false;
     }
     if (!look.keptFile().isEmpty()) {
-      life.tries.refeedFails();
+      life.tries.refeedFails = true;
       life.leave(
           Kind.UNPROVEN,
           "has not started empty: its server has read %s, which the one before it wrote"
-              .formatted(Printable.line(look.keptFile())),
-          () ->
-              life.keep(
-                  "its server must keep its files in $SERVER_DIR, or delete them when it starts"));
-      warnOthers(look);
-    } else if (life.warnings.areFilesKept()) {
+              .formatted(Printable.line(look.keptFile())));
+      life.keepWhile(
+          () -> true,
+          "its server must keep its files in $SERVER_DIR, or delete them when it starts");
+      warning.repeat();
+    } else if (warning.isOn()) {
       life.leave(
           Kind.UNPROVEN,
-          "may not have started empty: the server of another host has kept a file across its restart",
-          () ->
-              life.keepWhile(
-                  life.warnings::areFilesKept, "it is restarted when that other host is fixed"));
+          "may not have started empty: the server of another host has kept a file across its restart");
+      life.keepWhile(warning::isOn, "it is restarted when that other host is fixed");
     }
-    return life.phase() == Phase.KEPT;
-  }
-
-  /** Takes a look at a host that is kept out. */
-  void warnOthers(Look look) {
-    if (!look.keptFile().isEmpty()) {
-      warning.sendIfDue();
-    }
+    return !isFed();
   }
 }

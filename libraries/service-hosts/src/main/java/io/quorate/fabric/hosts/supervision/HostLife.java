@@ -3,29 +3,28 @@ package io.quorate.fabric.hosts.supervision;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.EPOCH;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.PHASE;
 
-import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.feed.Phase;
 import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.states.Shelf;
 import java.util.function.BooleanSupplier;
 
-/**
- * The state machine of one service host: which stage its server is in (such as starting, receiving
- * the log or needing replacement), and why the host's replies are ignored, if they are.
- */
+/** The state machine of one host: its stage, and why its replies are ignored, if they are. */
 final class HostLife {
 
-  final Host host;
   final Feed feed;
-  final HostRegisters registers;
-  final FailedTries tries;
+  final KeeperCalls calls;
+  final Shelf shelf;
+  final StartingFiles starting;
   final ReplayWarnings warnings;
+  final FailedTries tries;
   private final Site site;
-  private final Runnable setback;
+  private final HostRegisters registers;
   private Phase phase;
   private long phaseNs;
 
@@ -35,31 +34,27 @@ final class HostLife {
   /** While it is silent, the last request that it had read; otherwise -1. */
   private long silentAt = -1;
 
-  /**
-   * The condition for leaving an out-of-service host's server untouched. Once the condition is
-   * false, the server is replaced.
-   */
+  /** The server of a host that is kept out is replaced once this is false. */
   private BooleanSupplier staysKept = () -> true;
 
-  /** {@code setback} is called when the host falls silent or stops counting. */
-  HostLife(Feed feed, ReplayWarnings warnings, Runnable setback) {
-    this.site = feed.site;
-    this.host = feed.host;
-    this.warnings = warnings;
+  HostLife(Feed feed, ReplayWarnings warnings, Shelf shelf, StartingFiles starting, Runnable wake) {
     this.feed = feed;
+    this.site = feed.site;
     this.registers = feed.registers;
-    this.setback = setback;
-    this.tries = new FailedTries(site, host);
-    this.phase = Phase.ofRegister(registers.get(PHASE));
+    this.calls = new KeeperCalls(site, feed.host, wake);
+    this.shelf = shelf;
+    this.starting = starting;
+    this.warnings = warnings;
+    this.tries = new FailedTries(site);
+    this.phase = Phase.values()[(int) registers.get(PHASE)];
     this.phaseNs = site.nowNs();
-    feed.storeFailuresBy(this::storeFailure);
     if (phase == Phase.WRONG || (phase == Phase.FED && !feed.resume())) {
       endEpoch(); // The former process may have died before it came to that.
       reason = "its state was wrong or unknown when its switch started";
     }
     if (phase == Phase.KEPT) {
       reason = "it was kept out before its switch started";
-      tries.refeedFails(); // That may have been the cause.
+      tries.refeedFails = true; // That may have been the cause.
     }
     if (registers.get(EPOCH) > 0) {
       feed.distrustReplies();
@@ -79,9 +74,7 @@ final class HostLife {
     return reason;
   }
 
-  /**
-   * True if the host needs a new server, or has a new server that is not yet being sent the log.
-   */
+  /** True if the host needs a new server, or has one that is not fed yet. */
   boolean awaitsState() {
     return phase != Phase.FED && phase != Phase.KEPT;
   }
@@ -90,61 +83,48 @@ final class HostLife {
     return silentAt >= 0;
   }
 
-  void take(Transition transition) {
-    assert transition.mayLeave(phase) : host.name() + " is " + phase + ", and cannot " + transition;
-    phase = transition.to;
-    // A failed load of a server snapshot does not reset the time at which the host's present stage
-    // began, because the server has been unusable since the load started.
-    phaseNs = transition == Transition.LOAD_FAILS ? phaseNs : site.nowNs();
+  void enter(Phase next) {
+    assert phase.mayBecome(next) : feed.host.name() + " is " + phase + ", and cannot be " + next;
+    // After a failed load, the server has been unusable since that load began.
+    phaseNs = phase == Phase.LOADING && next == Phase.WRONG ? phaseNs : site.nowNs();
+    phase = next;
     silentAt = -1;
     registers.set(PHASE, phase.stored);
   }
 
-  /**
-   * Persists that the host is out of service, as soon as its replay fails. The switch may restart
-   * before it handles the failure.
-   */
-  private void storeFailure() {
-    registers.set(PHASE, (feed.voter().isOriginal() ? Phase.KEPT : Phase.WRONG).stored);
-  }
-
-  /** Takes the feed's progress; true if the host has just come back. */
-  boolean follow() {
-    if (feed.isCutOff()) {
+  /** Takes the feed's progress. */
+  void follow() {
+    if (feed.port.isFull() && site.nowNs() - feed.progressNs() >= site.patienceNs) {
       fallSilent("cannot be sent anything: its port is down or full, or has no flow");
     } else if (isSilent() && feed.confirmedRead() > silentAt) {
       silentAt = -1;
     }
-    if (reason.isEmpty() || isSilent() || !feed.isInStep()) {
-      return false;
+    if (!reason.isEmpty() && !isSilent() && feed.isInStep()) {
+      feed.demands.pass();
+      tries.back();
+      calls.forgetFailure();
+      reason = "";
+      feed.note(Kind.BACK, "is in step again after request " + feed.read());
     }
-    feed.demands.pass();
-    tries.back();
-    reason = "";
-    site.note(
-        Kind.BACK, host.name(), host.name() + " is in step again after request " + feed.read());
-    return true;
   }
 
   void fallSilent(String why) {
     if (silentAt < 0 && reason.isEmpty()) {
-      site.note(Kind.SILENT, host.name(), host.name() + " " + why);
+      feed.note(Kind.SILENT, why);
     }
     if (silentAt < 0) {
       silentAt = feed.read();
       reason = why;
     }
-    setback.run();
   }
 
   /** The server's state is wrong; nothing more is sent to it, and nothing more of it counts. */
   void spoil(Kind kind, String why) {
-    leave(kind, why, this::endEpoch);
+    leave(kind, why);
+    endEpoch();
   }
 
-  /**
-   * The same for a server that has been replaced, or must be. Its present state does not matter.
-   */
+  /** The same for a server that has been replaced, or must be, whatever its state. */
   void discard(Kind kind, String why) {
     if (phase == Phase.FED) {
       spoil(kind, why);
@@ -155,43 +135,33 @@ final class HostLife {
 
   /** As {@link #spoil}, but a server that may not be had again by feeding a new one is kept. */
   void spoilOrKeep(Kind kind, String why, boolean mayRestart) {
-    if (mayRestart && (!warnings.doesReplayFail() || !feed.hasCounted())) {
+    if (mayRestart && (!warnings.failure().isOn() || !feed.hasCounted())) {
       spoil(kind, why);
     } else {
-      leave(
-          kind,
-          why,
-          () ->
-              keepWhile(
-                  () -> !mayRestart || warnings.doesReplayFail(),
-                  "it may have writes that no other host has, so it is not restarted"));
+      leave(kind, why);
+      keepWhile(
+          () -> !mayRestart || warnings.failure().isOn(),
+          "it may have writes that no other host has, so it is not restarted");
     }
   }
 
-  void leave(Kind kind, String why, Runnable nextPhase) {
-    site.note(kind, host.name(), host.name() + " " + why);
-    nextPhase.run();
+  /** Says why the host stops counting. */
+  void leave(Kind kind, String why) {
+    feed.note(kind, why);
     reason = why;
-    setback.run();
-  }
-
-  void keep(String advice) {
-    keepWhile(() -> true, advice);
   }
 
   void keepWhile(BooleanSupplier condition, String advice) {
-    take(Transition.KEEP_OUT);
+    enter(Phase.KEPT);
     feed.forget();
     staysKept = condition;
-    String text = host.name() + ": " + advice + "; see " + HostEvent.HELP;
-    site.output.noted(new HostEvent(Kind.KEPT_OUT, host.name(), text, tries.dump()));
+    String text = feed.host.name() + ": " + advice + "; see " + HostEvent.HELP;
+    site.output.noted(new HostEvent(Kind.KEPT_OUT, feed.host.name(), text, tries.dump(feed.host)));
   }
 
   private void endEpoch() {
-    take(Transition.DISCARD);
-    // The operator's `live trust` turns off the check of replayed replies for one server only, so
-    // turn the check on again for the host's next server.
-    feed.demands.waive(false);
+    enter(Phase.WRONG);
+    feed.demands.waive(false); // The operator's `live trust` holds for one server only.
     nextEpoch();
     feed.forget();
   }
@@ -218,6 +188,6 @@ final class HostLife {
       nextEpoch();
     }
     feed.readmit(look);
-    take(Transition.TRUST);
+    enter(Phase.FED);
   }
 }

@@ -1,11 +1,7 @@
 package io.quorate.fabric.hosts.supervision;
 
-import static io.quorate.fabric.hosts.site.HostRegisters.Field.SOCKET;
-
-import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.HostKeeper.Look;
-import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.site.Backoff;
 import io.quorate.fabric.hosts.site.Note.Health;
 import io.quorate.fabric.hosts.site.Site;
@@ -13,14 +9,10 @@ import io.quorate.fabric.hosts.states.SaveTimes;
 import io.quorate.fabric.hosts.states.SaveTurns.Needs;
 import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.states.SavedStates.State;
-import io.quorate.fabric.hosts.states.Shelf;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Saves the server of one host: it pauses the feed, has the state taken, and keeps that once it is
- * durable.
- */
-final class HostSaves {
+/** Pauses one host's feed, has its server's state taken, and keeps that once it is durable. */
+final class HostSaves extends HostPart {
 
   /** CRIU cannot save some servers at all, and each try pauses a host. */
   private static final long IMAGE_PAUSE_MAX_NS = 3_600_000 * Site.MS;
@@ -34,12 +26,6 @@ final class HostSaves {
     FINISHING
   }
 
-  private final Site site;
-  private final HostLife life;
-  private final Host host;
-  private final Feed feed;
-  private final KeeperCalls calls;
-  private final Shelf shelf;
   private final Backoff backoff;
   private final String draft;
 
@@ -54,15 +40,9 @@ final class HostSaves {
   private long begunNs;
   private long pausedNs;
 
-  HostSaves(Site site, HostLife life, KeeperCalls calls, Shelf shelf) {
-    this.site = site;
-    this.life = life;
-    this.host = life.host;
-    this.feed = life.feed;
-    this.calls = calls;
-    this.shelf = shelf;
-    this.backoff =
-        shelf.states().areImages() ? new Backoff(site, IMAGE_PAUSE_MAX_NS) : calls.backoff;
+  HostSaves(HostLife life) {
+    super(life);
+    this.backoff = states.areImages() ? new Backoff(site, IMAGE_PAUSE_MAX_NS) : calls.backoff;
     this.draft = SavedStates.draft(host);
   }
 
@@ -90,18 +70,16 @@ final class HostSaves {
     boolean isFit =
         mayBegin
             && stage == Stage.NONE
-            && shelf.states().canSave()
+            && states.canSave()
             && isOfPresentServers()
             && !life.isSilent()
             && feed.seat.audit.missed() == 0
             && backoff.isOver();
     boolean isDue = isFit && shelf.times().isDue(feed.sent());
-    if (shelf.states().areImages()) {
-      stage = isDue && hasTurn(local) ? Stage.DRAINING : stage;
-    } else if (site.hasStreams) {
+    if (site.hasStreams && !states.areImages()) {
       saveAtCuts(isFit, isDue);
-    } else {
-      stage = isDue ? Stage.DRAINING : stage;
+    } else if (isDue && (!states.areImages() || hasTurn(local))) {
+      stage = Stage.DRAINING;
     }
     if (!isOfPresentServers()) {
       cancel();
@@ -111,10 +89,7 @@ final class HostSaves {
     }
   }
 
-  /**
-   * True if a snapshot of this server would be newer than the last restart of all servers from
-   * saved files. False during such a restart, and until the new server has been sent a log entry.
-   */
+  /** False during a restart from files, and until the new server has been sent an entry. */
   private boolean isOfPresentServers() {
     return feed.log.restart() == null && (feed.base() == 0 || feed.sent() > feed.base());
   }
@@ -148,13 +123,9 @@ final class HostSaves {
     }
   }
 
-  /**
-   * A save that has not begun is given up when the host falls silent or stops counting. So is one
-   * whose server ends before its audit.
-   */
-  void cancel() {
+  /** Gives up a save that has not begun. */
+  private void cancel() {
     stage = stage == Stage.DRAINING ? Stage.NONE : stage;
-    isDistrusted |= life.phase() != Phase.FED && !feed.seat.audit.hasPassed(takenAt);
   }
 
   /** The server was found wrong, and may have been so when its state was taken. */
@@ -168,29 +139,30 @@ final class HostSaves {
     takenAt = state.offset();
     isDistrusted = false;
     begunNs = site.nowNs();
-
     site.setup.files().delete(draft);
-    site.setup
-        .keeper()
-        .save(
-            host,
-            draft,
-            calls.answer(failure -> after(failure, () -> calls.look(look -> taken(state, look)))));
+    Runnable check = () -> calls.look(look -> taken(state, look));
+    keeper.save(host, draft, calls.answer(failure -> after(failure, check)));
   }
 
   /** The state is good only if it is still the same server's. */
   private void taken(State state, Look look) {
-    if (life.phase() != Phase.FED || look.socket() != life.registers.get(SOCKET)) {
+    if (!isFed() || look.socket() != feed.socket()) {
       end();
       return;
     }
     stage = Stage.FINISHING;
     pausedNs = site.nowNs() - begunNs;
     feed.ignoreTrafficSoFar(look);
-    Runnable sync = () -> shelf.states().sync(draft, () -> unchecked = state);
-    site.setup
-        .keeper()
-        .finishSave(host, draft, calls.answerBeside(failure -> after(failure, sync)));
+    Runnable sync = () -> states.sync(draft, () -> unchecked = state);
+    keeper.finishSave(host, draft, calls.answerBeside(failure -> after(failure, sync)));
+  }
+
+  /** Call before the host can get a new server. An ended server's unchecked state is given up. */
+  void follow() {
+    if (!isFed() || life.isSilent()) {
+      cancel();
+    }
+    isDistrusted |= !isFed() && !feed.seat.audit.hasPassed(takenAt);
   }
 
   /** Call often. */
@@ -205,8 +177,8 @@ final class HostSaves {
 
   private void keep(State state) {
     if (!isDistrusted) {
-      String text = host.name() + " was saved after request " + state.requests();
-      if (shelf.states().areImages()) {
+      String text = "was saved after request " + state.requests();
+      if (states.areImages()) {
         text +=
             " (an image of %s bytes in %s ms, with a pause of %s ms)"
                 .formatted(
@@ -215,10 +187,10 @@ final class HostSaves {
                     pausedNs / Site.MS);
         backoff.forget();
       }
-      shelf.states().adopt(draft, state);
+      states.adopt(draft, state);
       shelf.times().saved(begunNs);
       hasFailed = false;
-      site.note(HostEvent.Kind.SAVED, host.name(), text);
+      feed.note(HostEvent.Kind.SAVED, text);
     }
     end();
   }

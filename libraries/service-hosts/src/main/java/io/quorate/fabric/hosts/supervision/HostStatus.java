@@ -58,8 +58,4 @@ public record HostStatus(
   public boolean hasAll() {
     return state == State.IN_STEP && behind == 0;
   }
-
-  public HostStatus withRevision(int ofLog) {
-    return new HostStatus(name, state, packets, behind, reason, ofLog, halted);
-  }
 }

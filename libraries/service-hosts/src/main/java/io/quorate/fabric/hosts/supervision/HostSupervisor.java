@@ -1,22 +1,18 @@
 package io.quorate.fabric.hosts.supervision;
 
-import static io.quorate.fabric.hosts.site.HostRegisters.Field.SOCKET;
-
-import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.driver.FilesKeeper;
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
-import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.driver.HostKeeper.Look;
 import io.quorate.fabric.hosts.feed.FatalStepSearch;
 import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.feed.Feed.Asked;
+import io.quorate.fabric.hosts.feed.Phase;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.HostReport;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Note.Health;
-import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.states.Shelf;
 import io.quorate.fabric.hosts.views.Audit;
@@ -27,33 +23,18 @@ import org.jspecify.annotations.Nullable;
  * Supervises one local host: sends it the log, inspects its server and saves the server's state. If
  * the server ends or diverges, the host is taken out of service and normally gets a new server.
  */
-public final class HostSupervisor {
+public final class HostSupervisor extends HostPart {
 
-  public final Host host;
-  public final Feed feed;
-  public final FatalStepSearch fatalSearch;
-  public final HostRegisters registers;
-  public final ReplayPace pace = new ReplayPace();
   public final Shortcut shortcut;
-  private final Site site;
-  private final HostKeeper keeper;
-
+  final FatalStepSearch fatalSearch;
+  final Replacement replacement;
   private final PacketLog log;
-  private final SavedStates states;
   private final LookTimes looks = new LookTimes();
-  private final KeeperCalls calls;
-  private final HostLife life;
-  private final FailedTries tries;
-  private final Replacement replacement;
   private final HostSaves saves;
   private final StartingFiles starting;
   private final WrongReplies wrongReplies;
-  private final StatusReport statusReport;
 
-  /**
-   * The socket ids, which identify servers, of two of this host's servers: the last one that caught
-   * up with the log, and the last one whose replayed replies the operator accepted unchecked.
-   */
+  /** The sockets of the last server that has caught up, and of the last that was trusted. */
   private long caughtUpSocket;
 
   private long trustedSocket;
@@ -69,27 +50,14 @@ public final class HostSupervisor {
 
   public HostSupervisor(
       Feed feed, ReplayWarnings warnings, Shelf shelf, StartingFiles starting, Runnable wake) {
+    super(new HostLife(feed, warnings, shelf, starting, wake));
     this.starting = starting;
-    this.site = feed.site;
-    this.host = feed.host;
-    this.feed = feed;
-    this.keeper = site.setup.keeper();
-    this.registers = feed.registers;
     this.log = feed.log;
     this.fatalSearch = feed.fatalSearch;
-    this.states = shelf.states();
-    this.calls = new KeeperCalls(site, host, wake);
-    this.life = new HostLife(feed, warnings, this::cancelSave);
-    this.tries = life.tries;
-    this.replacement = new Replacement(site, life, calls, states, starting);
-    this.shortcut = new Shortcut(site, warnings, feed, log, shelf, pace);
-    this.saves = new HostSaves(site, life, calls, shelf);
-    this.wrongReplies = new WrongReplies(life, calls, saves, replacement, states);
-    this.statusReport = new StatusReport(life, shelf, starting);
-  }
-
-  public boolean isFed() {
-    return life.phase() == Phase.FED;
+    this.replacement = new Replacement(life);
+    this.shortcut = new Shortcut(life);
+    this.saves = new HostSaves(life);
+    this.wrongReplies = new WrongReplies(life, saves, replacement);
   }
 
   /** True if its replies vote. */
@@ -124,7 +92,7 @@ public final class HostSupervisor {
   boolean isStranded(long finished) {
     boolean lacksState =
         awaitsState()
-            && (states.origin() == null || !starting.areReady() || replacement.hasFailedToLoad());
+            && (states.origin() == null || !starting.areReady() || replacement.hasFailedToLoad);
     return (lacksState || life.phase() == Phase.KEPT) && fatalSearch.fatalStep() <= finished;
   }
 
@@ -135,15 +103,17 @@ public final class HostSupervisor {
 
   /** Does what is due, and returns when to call again. The arguments are for {@link HostSaves}. */
   public long pump(boolean maySave, Health local) {
+    saves.follow();
     calls.runAnswers();
     if (!starting.allow(feed.base())) {
       renew();
     }
-    boolean isSafe = feed.detectsRestarts() || looks.isFresh(site.nowNs());
-    long dueNs = life.phase() == Phase.FED && isSafe ? feed(maySave, local) : Long.MAX_VALUE;
-    dueNs = Math.min(dueNs, audit());
-    feed.seat.hold(site.isStepped && caughtUpSocket != registers.get(SOCKET));
-    pace.follow(feed.read(), isWorking() && !feed.isIdle(), site.nowNs());
+    boolean isSafe = site.isStepped || looks.isFresh(site.nowNs());
+    long dueNs = isFed() && isSafe ? feed(maySave, local) : Long.MAX_VALUE;
+    dueNs = Math.min(dueNs, isFed() ? audit() : Long.MAX_VALUE);
+    saves.finish();
+    feed.seat.hold(site.isStepped && caughtUpSocket != feed.socket());
+    shortcut.measure();
     if (!calls.isBusy() && site.nowNs() >= lookNs()) {
       Asked asked = new Asked(site.nowNs(), feed.read(), feed.datagrams());
       calls.look(look -> looked(look, asked));
@@ -154,51 +124,37 @@ public final class HostSupervisor {
   private long audit() {
     Audit audit = feed.seat.audit;
     long checked = audit.next();
-    long dueNs =
-        isFed()
-            ? audit.pump(registers.get(HostRegisters.Field.READ), feed::settled)
-            : Long.MAX_VALUE;
-    Audit.Verdict verdict = isFed() ? audit.verdict() : null;
+    long dueNs = audit.pump(feed.readAt(), feed::settled);
+    Audit.Verdict verdict = audit.verdict();
     if (verdict != null) {
       wrongReplies.audited(verdict);
     }
-    saves.finish();
     return audit.next() == checked ? dueNs : site.nowNs(); // The feed may have waited for it.
   }
 
   /** What the host's member tells the others. A new server votes on no entry that the log has. */
   public HostReport report(long logEnd, boolean isServed, boolean isRemoved) {
     boolean isUnused = life.phase() == Phase.EMPTY && feed.voter().epoch() == 0;
-    long done =
-        isFed()
-            ? Math.max(
-                feed.settled(), Math.min(logEnd, registers.get(HostRegisters.Field.COUNTS_FROM)))
-            : isUnused ? 0 : logEnd;
-    return feed.seat.report(
-        logEnd,
-        isRemoved ? Long.MAX_VALUE : done,
-        isFed(),
-        isServed && isWorking() && feed.hasCounted());
+    long replayEnd = Math.min(logEnd, registers.get(HostRegisters.Field.COUNTS_FROM));
+    long done = isFed() ? Math.max(feed.settled(), replayEnd) : isUnused ? 0 : logEnd;
+    boolean counts = isServed && isWorking() && feed.hasCounted();
+    return feed.seat.report(logEnd, isRemoved ? Long.MAX_VALUE : done, isFed(), counts);
   }
 
   /** Only a replay can show that this host agrees with what clients have got. */
   public void replayToVote() {
-    if (isWorking()
-        && keeper.canRestart()
-        && states.origin() != null
-        && !life.warnings.doesReplayFail()) {
-      life.spoil(
-          Kind.MISSED,
-          "must replay the log, because it cannot show its reply to request "
-              + feed.seat.audit.unshown());
+    boolean mayRestart = keeper.canRestart() && !life.warnings.failure().isOn();
+    if (isWorking() && mayRestart && states.origin() != null) {
+      String why = "must replay the log, because it cannot show its reply to request ";
+      life.spoil(Kind.MISSED, why + feed.seat.audit.unshown());
     }
   }
 
   private long lookNs() {
-    if (life.phase() != Phase.FED) {
+    if (!isFed()) {
       return looks.nextNs(Math.max(life.phaseNs(), feed.newsNs()), Long.MAX_VALUE);
     }
-    if (feed.detectsRestarts() && feed.isInStep()) {
+    if (site.isStepped && feed.isInStep()) {
       return looks.nextNs(feed.lookNs(), life.phaseNs()); // The reports show all that matters.
     }
     boolean isIdle = feed.isIdle() && feed.sent() == log.end();
@@ -216,42 +172,33 @@ public final class HostSupervisor {
       life.spoil(Kind.MISSED, "leaves its replay for a newer image");
       return Long.MAX_VALUE;
     }
-    if (site.nowNs() < replacement.readyNs()) {
-      return replacement.readyNs();
+    if (site.nowNs() < replacement.readyNs) {
+      return replacement.readyNs;
     }
     saves.pump(maySave, local);
     long dueNs = saves.isPaused() && !feed.mustGoOn() ? Long.MAX_VALUE : feed.send();
-    trustedSocket = feed.demands.isWaived() ? registers.get(SOCKET) : trustedSocket;
-    if (life.follow()) {
-      calls.forgetFailure();
-    }
-    if (toldSocket != registers.get(SOCKET) && feed.hasCaughtUp() && hasLeftItsFiles()) {
-      tellKeeper(registers.get(SOCKET));
+    trustedSocket = feed.demands.isWaived() ? feed.socket() : trustedSocket;
+    life.follow();
+    if (toldSocket != feed.socket() && feed.hasCaughtUp() && hasLeftItsFiles()) {
+      tellKeeper(feed.socket());
     }
     return dueNs;
   }
 
   private void tellKeeper(long socket) {
     toldSocket = socket;
-    keeper.caughtUp(
-        host,
-        socket,
-        socket != trustedSocket,
-        calls.answerBeside(
-            failure -> {
-              if (toldSocket == socket && failure.isEmpty()) {
-                caughtUpSocket = socket;
-              } else if (toldSocket == socket) {
-                toldSocket = 0;
-              }
-            }));
+    Consumer<String> told =
+        failure -> {
+          if (toldSocket == socket && failure.isEmpty()) {
+            caughtUpSocket = socket;
+          } else if (toldSocket == socket) {
+            toldSocket = 0;
+          }
+        };
+    keeper.caughtUp(host, socket, socket != trustedSocket, calls.answerBeside(told));
   }
 
-  /**
-   * True if the server's state is newer than any saved data files that the server started from.
-   * False while all servers restart from such files, and until the new server has handled a request
-   * or clock tick.
-   */
+  /** False during a restart from files, and until the new server has finished a step. */
   private boolean hasLeftItsFiles() {
     SavedStates.State first = feed.base() == 0 ? null : states.atFiles(feed.base());
     return log.restart() == null && (first == null || feed.read() > first.requests());
@@ -259,15 +206,11 @@ public final class HostSupervisor {
 
   /** True once the present server has had every request that its host's earlier servers had. */
   public boolean hasCaughtUp() {
-    return isFed() && caughtUpSocket == registers.get(SOCKET);
+    return isFed() && caughtUpSocket == feed.socket();
   }
 
   public boolean hasFailedToSave() {
     return saves.hasFailed();
-  }
-
-  private void cancelSave() {
-    saves.cancel();
   }
 
   /** An edge has found the host's reply to this request wrong. */
@@ -284,11 +227,11 @@ public final class HostSupervisor {
 
   private void looked(Look look, Asked asked) {
     long askedNs = asked.timeNs();
-    boolean isSame = look.socket() == registers.get(SOCKET);
-    if (isFed() && !isSame) {
-      feed.serverEnded(look, asked);
-    }
+    boolean isSame = look.socket() == feed.socket();
     if (!isSame) {
+      if (isFed()) {
+        feed.serverEnded(look, asked);
+      }
       life.discard(
           Kind.RESTARTED, look.socket() == 0 ? "has lost its server" : "has restarted its server");
     }
@@ -300,21 +243,24 @@ public final class HostSupervisor {
         }
       }
       case WRONG -> {
-        if (askedNs >= life.phaseNs() && tries.confirm(isSame)) {
-          life.keep(
-              "it has disagreed several times, and is not restarted again: "
-                  + site.adviceOnDiffering());
+        if (askedNs >= life.phaseNs() && life.tries.confirm(isSame)) {
+          String advice = "it has disagreed several times, and is not restarted again: ";
+          life.keepWhile(() -> true, advice + site.adviceOnDiffering());
         } else {
           replacement.replace(look, askedNs, seen, looks.seenNs());
         }
       }
       case LOADING -> throw new AssertionError("a load takes its own look");
       case KEPT -> {
-        replacement.files.warnOthers(look);
+        if (!look.keptFile().isEmpty()) {
+          life.warnings.keptFiles().repeat();
+        }
         life.reconsider();
       }
     }
-    tries.warnOthers();
+    if (life.tries.refeedFails) {
+      life.warnings.failure().repeat(); // No member restarts a host that could not come back.
+    }
     seen = look;
     looks.looked(askedNs, site.nowNs());
   }
@@ -334,16 +280,6 @@ public final class HostSupervisor {
         }
       }
     }
-    followUnfinished();
-    Feed.Failure failure = life.phase() == Phase.FED ? feed.prove(look, asked) : null;
-    if (failure != null) {
-      wrongReplies.failed(failure);
-    }
-  }
-
-  // ---------------------------------------------------------------- fatal requests
-
-  private void followUnfinished() {
     Request hung = hangsAt();
     if (hung != null && hung.number() != namedHang) {
       namedHang = hung.number();
@@ -352,16 +288,18 @@ public final class HostSupervisor {
     if (isFed()) {
       feed.survived(life.phaseNs());
     }
+    Feed.Failure failure = isFed() ? feed.prove(look, asked) : null;
+    if (failure != null) {
+      wrongReplies.failed(failure);
+    }
   }
+
+  // ---------------------------------------------------------------- fatal requests
 
   /** The reports on the steps before the one that hangs may wait in the server. */
   public String describeHang(Request first) {
     return fatalSearch.describe(first, true)
-        + (lastSent() > first.number() ? ", or at a request soon after it" : "");
-  }
-
-  long lastSent() {
-    return feed.lastSent();
+        + (feed.lastSent() > first.number() ? ", or at a request soon after it" : "");
   }
 
   /** The first unfinished step of a server that has exceeded the timeout; otherwise null. */
@@ -378,7 +316,7 @@ public final class HostSupervisor {
   /** Gives up a server that hangs, if a new one can be had. */
   void endHang(Request first) {
     if (states.origin() != null) {
-      fatalSearch.add(first, lastSent(), true);
+      fatalSearch.add(first, feed.lastSent(), true);
       life.spoil(Kind.SILENT, "hangs at " + first.describe());
     }
   }
@@ -390,7 +328,7 @@ public final class HostSupervisor {
   /** The log has ruled that no server gets this step's request. */
   void skipped(long step) {
     fatalSearch.tryAgain();
-    if (lastSent() >= step) {
+    if (feed.lastSent() >= step) {
       saves.distrust();
       life.discard(Kind.MISSED, "may have had request " + step + ", which is skipped");
     }
@@ -414,8 +352,7 @@ public final class HostSupervisor {
             && feed.seat.audit.hasPassed(starting.point())
             && feed.seat.audit.missed() == 0;
     if (isReady) {
-      filesKeeper.saveFiles(
-          host, registers.get(SOCKET), starting.point(), file, calls.answer(done));
+      filesKeeper.saveFiles(host, feed.socket(), starting.point(), file, calls.answer(done));
     }
     return isReady;
   }
@@ -424,35 +361,32 @@ public final class HostSupervisor {
   void renew() {
     if (feed.base() != starting.point() && !awaitsState()) {
       life.discard(Kind.RENEWED, "gets a new server, because of a restart from files");
-      tries.forgive();
-      calls.backoff.end();
+      forgive();
     }
   }
 
-  String startFailure() {
-    return replacement.startFailure();
+  private void forgive() {
+    life.tries.forgive();
+    calls.backoff.end();
   }
 
   // ---------------------------------------------------------------- commands
 
-  /**
-   * The operator's command: restarts the server or, if that is the user's job, takes it for empty.
-   */
+  /** The operator's command: restarts the server, or takes it for empty if the user does that. */
   public void resync() {
     life.discard(Kind.MISSED, "is fed anew on request");
     fatalSearch.tryAgain();
-    tries.forgive();
-    replacement.files.forgive();
-    calls.backoff.end();
+    forgive();
+    life.warnings.keptFiles().forget(); // Hosts that are still kept out repeat the warning.
+
     if (!keeper.canRestart() && life.phase() != Phase.LOADING) {
-      life.take(Transition.NEW_SERVER);
+      life.enter(Phase.EMPTY);
     }
   }
 
   /** The operator's command: the host counts as it is, or as the log leaves it, without a proof. */
   public void trust() {
-    tries.forgive();
-    calls.backoff.end();
+    forgive();
     feed.demands.waive(!life.reason().isEmpty());
     feed.seat.audit.begin(log.end());
     replacement.files.allow();
@@ -461,7 +395,7 @@ public final class HostSupervisor {
     }
   }
 
-  public HostStatus status(boolean isServed, boolean hasGap) {
-    return statusReport.of(seen, isServed, hasGap);
+  public HostStatus status(boolean isServed, String conflict) {
+    return new StatusReport(life).of(seen, isServed, conflict);
   }
 }

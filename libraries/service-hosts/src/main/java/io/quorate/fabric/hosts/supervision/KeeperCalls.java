@@ -8,10 +8,7 @@ import io.quorate.fabric.hosts.site.Site;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
-/**
- * Serializes the calls that inspect, restart, save or load one host's server, and backs off after a
- * failed call.
- */
+/** Serializes the calls to the keeper of one host, and backs off after a failed call. */
 final class KeeperCalls {
 
   final Backoff backoff;
@@ -66,12 +63,8 @@ final class KeeperCalls {
     site.setup.keeper().look(host, answer(handler));
   }
 
-  /** Goes on if there was no failure. Otherwise says that the host cannot be {@code done}. */
-  void after(String done, String failure, Runnable next) {
-    if (failure.isEmpty()) {
-      next.run();
-      return;
-    }
+  /** Backs off, and says that the host cannot be {@code done}. */
+  void fail(String done, String failure) {
     backoff.extend();
     report(done, failure);
   }
@@ -80,10 +73,8 @@ final class KeeperCalls {
   void report(String done, String failure) {
     if (!failure.equals(lastFailure)) {
       lastFailure = failure;
-      site.note(
-          HostEvent.Kind.NEEDS_HELP,
-          host.name(),
-          host.name() + " cannot be " + done + ": " + failure);
+      String text = host.name() + " cannot be " + done + ": " + failure;
+      site.note(HostEvent.Kind.NEEDS_HELP, host.name(), text);
     }
   }
 

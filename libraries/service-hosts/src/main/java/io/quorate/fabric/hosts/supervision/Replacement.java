@@ -2,19 +2,17 @@ package io.quorate.fabric.hosts.supervision;
 
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.SOCKET;
 
-import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.driver.FilesKeeper;
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
-import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.driver.HostKeeper.Look;
-import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.feed.Phase;
 import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Site;
-import io.quorate.fabric.hosts.states.SavedStates;
+import io.quorate.fabric.hosts.states.SavedStates.State;
 import org.jspecify.annotations.Nullable;
 
 /** Gets one host an empty server, and loads that, until it can be fed. */
-final class Replacement {
+final class Replacement extends HostPart {
 
   /** A server that has ended gets this long to be restarted by its own service manager. */
   private static final long RESTART_NS = 1_000 * Site.MS;
@@ -23,30 +21,22 @@ final class Replacement {
   private static final long LISTEN_NS = 30_000 * Site.MS;
 
   final FileWatch files;
-
-  private final Site site;
-  private final HostLife life;
-  private final Host host;
-  private final Feed feed;
-  private final HostRegisters registers;
-  private final HostKeeper keeper;
-  private final KeeperCalls calls;
-  private final SavedStates states;
   private final StartingFiles starting;
-  private SavedStates.State loaded;
 
-  private boolean hasFailedToLoad;
+  /** The state with which the present server began; after a restart of the switch, a guess. */
+  State loaded;
+
+  /** True from a failed load until a server begins. */
+  boolean hasFailedToLoad;
 
   /** The log offset of the newest saved state that has failed to load. */
   private long failedUpTo;
 
-  /**
-   * True if a server has failed to load a snapshot that was no newer than one which had failed
-   * before. Retrying is then of little use until a newer snapshot exists.
-   */
+  /** True if the same state or an older one has failed again, so that only a newer one helps. */
   private boolean lacksNewState;
 
-  private long readyNs = Long.MIN_VALUE;
+  /** A new server that is fed again gets nothing before this time. */
+  long readyNs = Long.MIN_VALUE;
 
   /** The socket of the server that was started with the required saved files, or 0. */
   private long stockedSocket;
@@ -54,36 +44,11 @@ final class Replacement {
   /** Why the last start of a server from saved files has failed; empty without a failure. */
   private String startFailure = "";
 
-  Replacement(
-      Site site, HostLife life, KeeperCalls calls, SavedStates states, StartingFiles starting) {
-    this.starting = starting;
-    this.site = site;
-    this.life = life;
-    this.host = life.host;
-    this.feed = life.feed;
-    this.registers = life.registers;
-    this.keeper = site.setup.keeper();
-    this.calls = calls;
-    this.states = states;
+  Replacement(HostLife life) {
+    super(life);
+    this.starting = life.starting;
     this.loaded = states.newest();
-    this.files = new FileWatch(site, life);
-  }
-
-  /**
-   * The state with which the present server began; after a restart of the switch, the likeliest.
-   */
-  SavedStates.State loaded() {
-    return loaded;
-  }
-
-  /** True from a failed load until a server begins. */
-  boolean hasFailedToLoad() {
-    return hasFailedToLoad;
-  }
-
-  /** A new server that is fed again gets nothing before this time. */
-  long readyNs() {
-    return readyNs;
+    this.files = new FileWatch(life);
   }
 
   /**
@@ -93,8 +58,6 @@ final class Replacement {
    */
   void replace(Look look, long askedNs, Look seen, long seenNs) {
     if (lacksNewState && states.newest().offset() > failedUpTo) {
-      // A newer server snapshot has arrived, so end the backoff and load the snapshot at once. The
-      // backoff had grown only because the older snapshots kept failing to load.
       lacksNewState = false;
       calls.backoff.end();
     }
@@ -106,7 +69,7 @@ final class Replacement {
     long drainedNs = feed.drainedNs(look, askedNs);
     if (look.isRemnant()) {
       registers.set(SOCKET, look.socket());
-    } else if (look.socket() != 0 && look.socket() != registers.get(SOCKET)) {
+    } else if (look.socket() != 0 && look.socket() != feed.socket()) {
       boolean isUnread = look.received() == seen.received() && !look.hasQueue();
       boolean wasQuiet = seenNs >= drainedNs;
       // Wait for the next inspection of the server's socket. This one began while requests could
@@ -116,10 +79,8 @@ final class Replacement {
       }
       // A socket may outlive its server, and the next one then reads what waits in it.
       // One that takes steps says itself whether it has had any.
-      if (feed.detectsRestarts()
-          || isUnread
-          || (wasQuiet && !seen.hasQueue() && !look.hasQueue())) {
-        life.take(Transition.NEW_SERVER);
+      if (site.isStepped || isUnread || (wasQuiet && !seen.hasQueue() && !look.hasQueue())) {
+        life.enter(Phase.EMPTY);
         return;
       }
       registers.set(SOCKET, look.socket());
@@ -133,11 +94,15 @@ final class Replacement {
 
   private void restart() {
     if (keeper.canRestart() && calls.backoff.isOver()) {
-      keeper.restart(
-          host,
-          calls.answer(
-              failure ->
-                  calls.after("restarted", failure, () -> life.take(Transition.NEW_SERVER))));
+      keeper.restart(host, calls.answer(this::restarted));
+    }
+  }
+
+  private void restarted(String failure) {
+    if (failure.isEmpty()) {
+      life.enter(Phase.EMPTY);
+    } else {
+      calls.fail("restarted", failure);
     }
   }
 
@@ -146,14 +111,11 @@ final class Replacement {
   }
 
   /** The saved state from which a new server begins; null if the log reaches back to no state. */
-  SavedStates.@Nullable State origin() {
+  private @Nullable State origin() {
     return feed.log.restart() == null ? states.origin() : states.atFiles(starting.point());
   }
 
-  /**
-   * True if saved data files must be unpacked before this host's new server starts, because the
-   * service has been restarted from one server's files.
-   */
+  /** True if a new server needs the files of a restart. */
   private boolean needsFiles() {
     return starting.point() != 0 || feed.base() != 0;
   }
@@ -175,11 +137,11 @@ final class Replacement {
           host,
           point,
           starting.stored.file(point),
-          calls.answer(started -> restarted(point, started)));
+          calls.answer(started -> restartedFrom(point, started)));
     }
   }
 
-  private void restarted(long point, FilesKeeper.Started started) {
+  private void restartedFrom(long point, FilesKeeper.Started started) {
     starting.stored.unpacked(point, started.failure().isEmpty());
     if (!started.failure().isEmpty()) {
       failToStart(started.failure());
@@ -187,13 +149,13 @@ final class Replacement {
     }
     stockedSocket = started.socket();
     registers.set(HostRegisters.BASE, point);
-    life.take(Transition.NEW_SERVER);
+    life.enter(Phase.EMPTY);
   }
 
   private void failToStart(String why) {
     stockedSocket = 0;
     startFailure = why;
-    calls.after("started from the saved files", why, () -> {});
+    calls.fail("started from the saved files", why);
   }
 
   /** True if the inspected server is the one that was started with the required files. */
@@ -212,14 +174,14 @@ final class Replacement {
       restartFromFiles();
       return;
     }
-    SavedStates.State origin = origin();
+    State origin = origin();
     if (look.socket() == 0 && site.nowNs() - life.phaseNs() >= LISTEN_NS) {
       restart();
     }
     if (look.socket() == 0 || origin == null) {
       return;
     }
-    if (look.socket() != registers.get(SOCKET) && feed.detectsRestarts()) {
+    if (look.socket() != feed.socket() && site.isStepped) {
       feed.forget(); // Another server may have answered the start.
     }
     registers.set(SOCKET, look.socket());
@@ -230,51 +192,53 @@ final class Replacement {
     }
   }
 
-  private void load(SavedStates.State origin, Look look) {
+  private void load(State origin, Look look) {
     if (origin.offset() == 0) {
       begin(origin, look);
       return;
     }
-    life.take(Transition.LOAD);
+    life.enter(Phase.LOADING);
     if (origin.offset() == feed.base()) {
       loaded(origin, "");
-      return;
+    } else {
+      keeper.load(host, states.file(origin), calls.answer(failure -> loaded(origin, failure)));
     }
-    keeper.load(host, states.file(origin), calls.answer(failure -> loaded(origin, failure)));
   }
 
-  private void loaded(SavedStates.State origin, String failure) {
-    if (!failure.isEmpty()) {
-      life.take(Transition.LOAD_FAILS);
-    }
+  private void loaded(State origin, String failure) {
     boolean isFirstTry = !hasFailedToLoad;
     hasFailedToLoad = !failure.isEmpty();
     lacksNewState = hasFailedToLoad && origin.offset() <= failedUpTo;
     failedUpTo = hasFailedToLoad ? Math.max(failedUpTo, origin.offset()) : 0;
-    if (hasFailedToLoad && states.holdLog()) {
-      states.setAside(origin);
-      if (isFirstTry) {
-        calls.report("loaded", failure); // The next try has another state, and needs no pause.
-        return;
-      }
+    if (!hasFailedToLoad) {
+      calls.look(look -> beginIfUnchanged(origin, look));
+      return;
     }
-    calls.after("loaded", failure, () -> calls.look(look -> beginIfUnchanged(origin, look)));
+    life.enter(Phase.WRONG);
+    boolean hasOtherState = states.holdLog();
+    if (hasOtherState) {
+      states.setAside(origin);
+    }
+    if (!isFirstTry || !hasOtherState) {
+      calls.backoff.extend();
+    }
+    calls.report("loaded", failure);
   }
 
   /** A server that has restarted since the load began would be empty. */
-  private void beginIfUnchanged(SavedStates.State origin, Look look) {
-    if (look.socket() == registers.get(SOCKET)) {
+  private void beginIfUnchanged(State origin, Look look) {
+    if (look.socket() == feed.socket()) {
       begin(origin, look);
       return;
     }
-    life.take(Transition.LOAD_FAILS);
+    life.enter(Phase.WRONG);
     if (look.socket() != 0) {
       registers.set(SOCKET, look.socket());
-      calls.after("loaded", "its server restarted meanwhile", () -> {});
+      calls.fail("loaded", "its server restarted meanwhile");
     }
   }
 
-  private void begin(SavedStates.State origin, Look look) {
+  private void begin(State origin, Look look) {
     loaded = origin;
     stockedSocket = 0;
     startFailure = "";
@@ -287,6 +251,6 @@ final class Replacement {
       }
     }
     feed.seat.audit.begin(feed.demands.isWaived() ? feed.log.end() : origin.offset());
-    life.take(Transition.FEED);
+    life.enter(Phase.FED);
   }
 }

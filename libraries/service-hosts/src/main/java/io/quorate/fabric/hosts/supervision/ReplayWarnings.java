@@ -1,45 +1,51 @@
 package io.quorate.fabric.hosts.supervision;
 
+import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Site;
 
 /**
- * The warnings that a Paxos member has received about hosts whose replay has failed. A warning
- * expires unless its sender repeats it.
+ * The warnings that members send each other about replays.
+ *
+ * @param failure a host is out because its replay has failed. Restarting another host's server may
+ *     then lose data
+ * @param keptFiles a new server has read its predecessor's files, and so has not started empty
  */
-public final class ReplayWarnings {
-  private final Site site;
-  private long replayFailsUntilNs = Long.MIN_VALUE;
-  private long keepsFilesUntilNs = Long.MIN_VALUE;
+public record ReplayWarnings(Warning failure, Warning keptFiles) {
 
   public ReplayWarnings(Site site) {
-    this.site = site;
+    this(new Warning(site, new Note.RefeedFails()), new Warning(site, new Note.KeepsFiles()));
   }
 
-  public void heardOfFailedReplay() {
-    replayFailsUntilNs = site.nowNs() + site.lateNs;
-  }
+  /** A warning expires unless it is repeated. */
+  public static final class Warning {
+    private final Site site;
+    private final Note note;
+    private long repeatNs = Long.MIN_VALUE;
+    private long expiresNs = Long.MIN_VALUE;
 
-  public void heardOfKeptFiles() {
-    keepsFilesUntilNs = site.nowNs() + site.lateNs;
-  }
+    private Warning(Site site, Note note) {
+      this.site = site;
+      this.note = note;
+    }
 
-  void forgetKeptFiles() {
-    keepsFilesUntilNs = Long.MIN_VALUE;
-  }
+    /** Call often while a local host gives cause. */
+    void repeat() {
+      if (site.nowNs() >= repeatNs) {
+        repeatNs = site.nowNs() + site.lateNs / 4;
+        site.toAllMembers(note);
+      }
+    }
 
-  /**
-   * True while some host is out of service because its replay has failed. Restarting another host's
-   * server may then lose data.
-   */
-  boolean doesReplayFail() {
-    return site.nowNs() < replayFailsUntilNs;
-  }
+    public void heard() {
+      expiresNs = site.nowNs() + site.lateNs;
+    }
 
-  /**
-   * True while some restarted server is known to have read files that the previous server on its
-   * host wrote. Such a server does not start from the empty state that a replay requires.
-   */
-  boolean areFilesKept() {
-    return site.nowNs() < keepsFilesUntilNs;
+    void forget() {
+      expiresNs = Long.MIN_VALUE;
+    }
+
+    boolean isOn() {
+      return site.nowNs() < expiresNs;
+    }
   }
 }

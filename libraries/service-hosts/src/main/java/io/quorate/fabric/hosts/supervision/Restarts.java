@@ -193,8 +193,11 @@ public final class Restarts {
       local.forEach(HostSupervisor::renew);
     } else if (starting.areReady() && !isHeld && host != null) {
       host.renew();
-      if (!host.startFailure().isEmpty()) {
-        cancel(host.host.name() + " does not start from its files: " + host.startFailure());
+      if (!host.replacement.startFailure().isEmpty()) {
+        cancel(
+            host.host.name()
+                + " does not start from its files: "
+                + host.replacement.startFailure());
       }
     }
     boolean isTrying = !isHeld && !restart.isStarted() && savedNs > site.nowNs() - START_MAX_NS;
@@ -276,7 +279,7 @@ public final class Restarts {
     }
     String ofHost =
         local.stream()
-            .map(HostSupervisor::startFailure)
+            .map(each -> each.replacement.startFailure())
             .filter(each -> !each.isEmpty())
             .findFirst()
             .orElse("");

@@ -1,48 +1,63 @@
 package io.quorate.fabric.hosts.supervision;
 
-import io.quorate.fabric.hosts.feed.Feed;
-import io.quorate.fabric.hosts.log.PacketLog;
-import io.quorate.fabric.hosts.site.Site;
-import io.quorate.fabric.hosts.states.Shelf;
-
 /**
  * Decides when a host gives up a long replay for a new image of another host. Busy clients add
  * steps nearly as fast as a replay takes them, so the image is often the quicker way back.
  */
-public final class Shortcut {
+public final class Shortcut extends HostPart {
 
   /** Loading is about this part of an image's trip. */
   private static final int LOAD_PARTS = 3;
 
-  private final Site site;
-  private final ReplayWarnings warnings;
-  private final Feed feed;
-  private final PacketLog log;
-  private final Shelf shelf;
-  private final ReplayPace pace;
+  /** Older requests count half once there are so many. */
+  private static final long REQUESTS_MAX = 1 << 20;
+
+  /** How many requests the server has finished while it was busy, and in what time. */
+  private long requests;
+
+  private long busyNs;
+
+  /** The last request that the server has finished, and when; or when it began to work. */
+  private long read;
+
+  private long seenNs;
+  private boolean wasBusy;
 
   /** The shortcuts since the host was last in step. Each quadruples what the next one must save. */
   private int taken;
 
-  Shortcut(
-      Site site, ReplayWarnings warnings, Feed feed, PacketLog log, Shelf shelf, ReplayPace pace) {
-    this.site = site;
-    this.warnings = warnings;
-    this.feed = feed;
-    this.log = log;
-    this.shelf = shelf;
-    this.pace = pace;
+  Shortcut(HostLife life) {
+    super(life);
+  }
+
+  /** Call after each turn of the feed. Time in which the host is silent does not count. */
+  void measure() {
+    if (wasBusy && feed.read() > read) {
+      requests += feed.read() - read;
+      busyNs += site.nowNs() - seenNs;
+    }
+    if (requests > REQUESTS_MAX) {
+      requests /= 2;
+      busyNs /= 2;
+    }
+    seenNs = wasBusy && feed.read() == read ? seenNs : site.nowNs();
+    read = feed.read();
+    wasBusy = isFed() && !life.isSilent() && !feed.isIdle();
+  }
+
+  /** How long the server takes for a request; 0 if none has been measured. */
+  public long requestNs() {
+    return requests == 0 ? 0 : busyNs / requests;
   }
 
   /** True if a new image would be here before the replay ends. */
   public boolean isWanted() {
-    return savedNs(log.requests()) > shelf.times().tripNs();
+    return savedNs(feed.log.requests()) > shelf.times().tripNs();
   }
 
   /** True if the host should begin again with the member's newest image. */
   boolean take() {
-    boolean pays =
-        savedNs(shelf.states().newest().requests()) > shelf.times().tripNs() / LOAD_PARTS;
+    boolean pays = savedNs(states.newest().requests()) > shelf.times().tripNs() / LOAD_PARTS;
     taken = pays ? taken + 1 : feed.isInStep() ? 0 : taken;
     return pays;
   }
@@ -50,12 +65,12 @@ public final class Shortcut {
   /** The time of the replay up to this step; 0 for a server that must not be replaced. */
   private long savedNs(long step) {
     boolean mayRestart =
-        shelf.states().areImages()
-            && shelf.states().canSave()
+        states.areImages()
+            && states.canSave()
             && !feed.isInStep()
             && !feed.voter().isOriginal()
-            && site.setup.keeper().canRestart()
-            && !warnings.doesReplayFail();
-    return mayRestart ? ((step - feed.read()) * pace.requestNs()) >> (2 * taken) : 0;
+            && keeper.canRestart()
+            && !life.warnings.failure().isOn();
+    return mayRestart ? ((step - feed.read()) * requestNs()) >> (2 * taken) : 0;
   }
 }

@@ -1,47 +1,35 @@
 package io.quorate.fabric.hosts.supervision;
 
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
-import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.feed.Feed.Failure;
+import io.quorate.fabric.hosts.feed.Phase;
 import io.quorate.fabric.hosts.site.Note;
-import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.views.Audit;
 
 /**
  * Takes a host out of service after a wrong or missing reply, and decides whether its server may be
  * restarted. Saved states that may hold the same error are not used again.
  */
-final class WrongReplies {
+final class WrongReplies extends HostPart {
 
   /** How many failed replays are retried without backoff, if packet loss is the cause. */
   private static final int QUICK_REPEATS = 20;
 
-  private final HostLife life;
-  private final Feed feed;
-  private final KeeperCalls calls;
   private final HostSaves saves;
   private final Replacement replacement;
-  private final SavedStates states;
 
   /** The offset of the request in the audit's latest verdict. */
   private long judged = -1;
 
-  WrongReplies(
-      HostLife life,
-      KeeperCalls calls,
-      HostSaves saves,
-      Replacement replacement,
-      SavedStates states) {
-    this.life = life;
-    this.feed = life.feed;
-    this.calls = calls;
+  WrongReplies(HostLife life, HostSaves saves, Replacement replacement) {
+    super(life);
     this.saves = saves;
     this.replacement = replacement;
-    this.states = states;
   }
 
   /** Handles a report from a client's switch that this host's reply was outvoted. */
   void outvoted(Note.Outvoted verdict, String request) {
-    if (life.phase() != Phase.FED || !feed.voter().equals(verdict.voter())) {
+    if (!isFed() || !feed.voter().equals(verdict.voter())) {
       life.tries.show(verdict.request(), verdict.replies());
       return;
     }
@@ -75,47 +63,37 @@ final class WrongReplies {
   }
 
   /** Handles a replay in which one of the host's replies was wrong, missing or lost. */
-  void failed(Feed.Failure failure) {
+  void failed(Failure failure) {
     feed.demands.failAt(failure.request().number());
-    if (failure.kind() == Feed.Failure.Kind.LOST) {
-      repeatReplay(failure);
-      return;
-    }
-    if (feed.demands.isOpen(failure.request())) {
-
+    if (failure.kind() == Failure.Kind.LOST) { // The server is not blamed for its link's loss.
+      life.spoilOrKeep(Kind.MISSED, failure.describe(), !feed.voter().isOriginal());
+      if (feed.demands.failures() > QUICK_REPEATS) {
+        calls.backoff.extend();
+      }
+    } else if (feed.demands.isOpen(failure.request())) {
       life.spoil(Kind.IN_DOUBT, failure.describe() + ", and waits for the other hosts' replies");
       calls.backoff.extend();
-      return;
-    }
-    life.tries.add(feed.voter(), failure);
-    saves.distrust();
-    String cause =
-        feed.site.isStepped
-            ? feed.likelyCause()
-            : failure.kind() == Feed.Failure.Kind.MISSING
-                ? ", as if that reply were late, or its server not deterministic"
-                : ", as if its server were not deterministic";
-
-    boolean isInDoubt = failure.kind() == Feed.Failure.Kind.MISSING;
-    life.spoilOrKeep(
-        isInDoubt ? Kind.IN_DOUBT : Kind.UNPROVEN,
-        failure.describe() + cause,
-        !feed.voter().isOriginal());
-    if (life.phase() == Phase.WRONG) {
-      calls.backoff.extend();
-    }
-    if (failure.kind() == Feed.Failure.Kind.MISSING && replacement.loaded().offset() > 0) {
-      states.setAsideUpTo(failure.request().offset());
     } else {
-      states.setAside(replacement.loaded());
+      blame(failure, failure.kind() == Failure.Kind.MISSING);
     }
   }
 
-  /** Repeats a replay in which the link has lost a reply. The server is not blamed for the loss. */
-  private void repeatReplay(Feed.Failure failure) {
-    life.spoilOrKeep(Kind.MISSED, failure.describe(), !feed.voter().isOriginal());
-    if (feed.demands.failures() > QUICK_REPEATS) {
+  private void blame(Failure failure, boolean isInDoubt) {
+    life.tries.add(feed.voter(), failure);
+    saves.distrust();
+    String guess =
+        isInDoubt
+            ? ", as if that reply were late, or its server not deterministic"
+            : ", as if its server were not deterministic";
+    String why = failure.describe() + (site.isStepped ? feed.likelyCause() : guess);
+    life.spoilOrKeep(isInDoubt ? Kind.IN_DOUBT : Kind.UNPROVEN, why, !feed.voter().isOriginal());
+    if (life.phase() == Phase.WRONG) {
       calls.backoff.extend();
+    }
+    if (isInDoubt && replacement.loaded.offset() > 0) {
+      states.setAsideUpTo(failure.request().offset());
+    } else {
+      states.setAside(replacement.loaded);
     }
   }
 }

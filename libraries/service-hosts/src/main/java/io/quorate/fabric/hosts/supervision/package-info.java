@@ -3,26 +3,24 @@
  *
  * <p>Start in {@code HostSupervisor}. An unmodified server cannot undo a request. So the only way
  * back from a wrong state is a new server, which replays the log. {@code HostLife} is the state
- * machine, with a {@code Phase} for each box and a {@code Transition} for each arrow:
+ * machine, with a {@code Phase} for each box:
  *
  * <pre>
- *                          ┌───────┐        FEED        ┌─────┐
- *     ┌── NEW_SERVER ────► │ EMPTY │ ─────────────────► │     │
+ *                          ┌───────┐    no saved state  ┌─────┐
+ *     ┌── new server ────► │ EMPTY │ ─────────────────► │     │
  *     │                    └───────┘                    │     │
- *     │                        │ LOAD                   │     │
  *     │                        ▼                        │ FED │
- *  ┌───────┐  LOAD_FAILS  ┌─────────┐       FEED        │     │
+ *  ┌───────┐  load fails  ┌─────────┐                   │     │
  *  │       │ ◄─────────── │ LOADING │ ────────────────► │     │
  *  │       │              └─────────┘                   │     │
- *  │ WRONG │ ◄─────────────── DISCARD ───────────────── │     │
+ *  │ WRONG │ ◄─────── the server ends or differs ────── │     │
  *  │       │                ┌──────┐                    │     │
- *  │       │ ── KEEP_OUT ─► │ KEPT │ ◄─── KEEP_OUT ──── │     │
- *  │       │ ◄─ DISCARD ─── │      │ ───── TRUST ─────► │     │
+ *  │       │ ─ third try ─► │ KEPT │ ◄── last copy ──── │     │
+ *  │       │ ◄── resync ─── │      │ ───── trust ─────► │     │
  *  └───────┘                └──────┘                    └─────┘
  * </pre>
  *
- * <p>A host begins as EMPTY. DISCARD also leads from EMPTY to WRONG, if the server turns out to
- * have had requests.
+ * <p>A host begins as EMPTY, and becomes WRONG if its server turns out to have had requests.
  *
  * <h2>When a restarted host counts again</h2>
  *
@@ -38,7 +36,7 @@
  *       ({@code Proof}, or {@code StepProof} in deterministic mode). Exempt are the replies that
  *       {@code --may-differ} covers.
  *   <li>Outside deterministic mode and without {@code --request-id}, no replayed request can still
- *       get a late reply ({@code ReplayEnd}).
+ *       get a late reply.
  * </ol>
  *
  * <p>The replies to later requests then vote, as far as the package {@code views} allows. The

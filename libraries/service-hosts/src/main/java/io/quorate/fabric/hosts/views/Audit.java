@@ -7,7 +7,6 @@ import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.View;
 import io.quorate.fabric.hosts.log.Views;
-import io.quorate.fabric.hosts.site.HostReport;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
@@ -57,7 +56,7 @@ public final class Audit {
   private long wanted;
 
   /** The offset behind the last request for which the server's reply has had a quorum. */
-  private long answered;
+  long answered;
 
   /** The latest round's time and its first and last request, and the request that is next. */
   private long askedNs = Long.MAX_VALUE;
@@ -67,9 +66,7 @@ public final class Audit {
   private long number;
   private boolean hasNews;
 
-  /**
-   * Since when the audit has been at a request that it cannot pass, and what it has found there.
-   */
+  /** Since when the audit has been unable to pass a request, and what it has found there. */
   private long stuckNs = Long.MAX_VALUE;
 
   private @Nullable Verdict found;
@@ -136,10 +133,6 @@ public final class Audit {
 
   boolean isSound() {
     return found == null;
-  }
-
-  long answered() {
-    return answered;
   }
 
   /** The request that has been undecided for a reply timeout or longer; 0 for none. */
@@ -335,14 +328,11 @@ public final class Audit {
       return new Verdict(
           request, site.hosts.get(view.host()).name() + ", which voted alone", isSure, false);
     }
-    boolean hasOriginal = false;
-    for (int other = 0; other < site.hosts.size(); other++) {
-      HostReport report = fetch.report(other, number);
-      hasOriginal |=
-          report != null
-              && report.isGoodOriginal()
-              && digests.of(number, other).isSameReply(chosen);
-    }
+    boolean hasOriginal =
+        IntStream.range(0, site.hosts.size())
+            .filter(other -> digests.of(number, other).isSameReply(chosen))
+            .mapToObj(other -> fetch.report(other, number))
+            .anyMatch(report -> report != null && report.isGoodOriginal());
     return new Verdict(request, "a majority", isSure, hasOriginal);
   }
 }

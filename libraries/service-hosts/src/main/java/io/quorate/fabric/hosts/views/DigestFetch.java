@@ -63,7 +63,6 @@ public final class DigestFetch {
 
   /** Asks for the digests from the first of these requests on, a little ahead of their use. */
   void ask(long number, long last) {
-
     from = Math.min(from, number);
     for (int host = 0; host < sources.length; host++) {
       Source source = sources[host];

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The latest report on each host, and whether all members can read views. */
-final class RollCall {
+public final class RollCall {
   private static final int CALLS_PER_PATIENCE = 4;
 
   /** This empty file says that all members can read views. */
@@ -33,7 +33,7 @@ final class RollCall {
   private final ArrayDeque<Long> ends = new ArrayDeque<>();
 
   private long callNs = Long.MIN_VALUE;
-  private boolean doAllRead;
+  boolean doAllRead;
 
   RollCall(Site site, PacketLog log) {
     this.site = site;
@@ -43,10 +43,6 @@ final class RollCall {
     this.greeting = new Backoff(site, Backoff.PAUSE_MAX_NS);
     readers.set(site.node);
     this.doAllRead = site.setup.files().names().contains(READERS);
-  }
-
-  boolean doAllRead() {
-    return doAllRead;
   }
 
   /** Tells the other members that this one reads views. Returns when to call again. */
@@ -59,7 +55,7 @@ final class RollCall {
       greeting.extend();
       site.toOtherMembers(new Note.ReadsViews(false));
     }
-    return doAllRead() ? Long.MAX_VALUE : site.nowNs() + site.patienceNs;
+    return doAllRead ? Long.MAX_VALUE : site.nowNs() + site.patienceNs;
   }
 
   private void noteThatAllRead() {
@@ -67,7 +63,7 @@ final class RollCall {
     var _ = site.setup.files().append(READERS, new byte[0]);
   }
 
-  void take(int node, Note.ReadsViews note) {
+  public void take(int node, Note.ReadsViews note) {
     boolean isNew = !readers.get(node);
     readers.set(node);
     if (note.doAll() && !doAllRead) {
@@ -99,7 +95,7 @@ final class RollCall {
     return callNs;
   }
 
-  void take(HostReport report) {
+  public void take(HostReport report) {
     reports[report.voter().host()] = report;
     heardNs[report.voter().host()] = site.nowNs();
   }

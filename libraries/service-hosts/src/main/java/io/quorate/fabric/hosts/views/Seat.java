@@ -106,9 +106,7 @@ public final class Seat {
     return audit.unshown() == 0 && audit.isSound();
   }
 
-  /**
-   * Adds to the digest of a reply that is to vote. False if the host has voted otherwise before.
-   */
+  /** Adds to the digest of a reply that is to vote. False if the host has voted otherwise. */
   public boolean record(long number, ReplyDigest digest) {
     ReplyDigest before = digests.of(number, host);
     if (before.hasReply() && digest.hasReply() && before.first() != digest.first()) {
@@ -204,7 +202,7 @@ public final class Seat {
   /** The first request that the server would take over if it voted alone after this seal. */
   long firstOpen(View seal) {
     return recent
-        .from(Math.max(registers.get(COUNTS_FROM), audit.answered()))
+        .from(Math.max(registers.get(COUNTS_FROM), audit.answered))
         .mapToLong(each -> each.request().offset())
         .min()
         .orElse(seal.since());

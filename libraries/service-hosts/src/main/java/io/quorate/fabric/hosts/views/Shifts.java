@@ -46,13 +46,10 @@ final class Shifts {
 
   /** A request whose reply the server owes; 0 for none. */
   long owed() {
-    return debts == 0
-        ? 0
-        : bySocket.values().stream()
-            .mapToLong(Balance::owed)
-            .filter(each -> each > 0)
-            .findFirst()
-            .orElse(0);
+    if (debts == 0) {
+      return 0;
+    }
+    return bySocket.values().stream().filter(each -> each.owed > 0).findFirst().orElseThrow().owed;
   }
 
   void clear() {

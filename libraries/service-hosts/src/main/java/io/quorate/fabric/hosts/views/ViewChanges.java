@@ -12,6 +12,7 @@ import io.quorate.fabric.hosts.site.Site;
 import io.quorate.paxos.Configuration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,11 +32,12 @@ public final class ViewChanges {
   /** After so long without service, a server that cannot show a reply should replay the log. */
   private static final int REPLAY_PATIENCES = 10;
 
+  public final RollCall roll;
+
   private final Site site;
   private final PacketLog log;
   private final Views views;
   private final List<Seat> seats;
-  private final RollCall roll;
 
   /** The configuration that is in force, and the view of all hosts that it asks for. */
   private Configuration group;
@@ -84,14 +86,6 @@ public final class ViewChanges {
     roll.begin(next.since());
   }
 
-  public void take(HostReport report) {
-    roll.take(report);
-  }
-
-  public void take(int node, Note.ReadsViews note) {
-    roll.take(node, note);
-  }
-
   public void take(Note.Overdue note) {
     if (view.isAll() && note.request() >= view.from()) {
       alarm = note;
@@ -123,9 +117,7 @@ public final class ViewChanges {
     return proposalNs > site.nowNs() ? Math.min(dueNs, proposalNs) : dueNs;
   }
 
-  /**
-   * True if a switch with hosts has joined or left the group since this view of all hosts began.
-   */
+  /** True if a switch with hosts has joined or left the group since this view began. */
   private boolean isOutdated() {
     return view.members() != all.members() && doAllRead();
   }
@@ -228,7 +220,7 @@ public final class ViewChanges {
   }
 
   private boolean doAllRead() {
-    return roll.doAllRead() || view.since() > 0;
+    return roll.doAllRead || view.since() > 0;
   }
 
   private void propose(int next, long from) {
@@ -250,27 +242,27 @@ public final class ViewChanges {
    */
   public boolean needsReplay(Seat seat) {
     if (seat.audit.missed() > 0) {
-      return !seat.voter().isOriginal()
-          || roll.fresh()
-              .anyMatch(each -> each.isGoodOriginal() && each.voter().host() != seat.host);
+      return mayReplay(seat, other -> other != seat.host);
     }
     return unservedNs <= site.nowNs() - REPLAY_PATIENCES * site.patienceNs
         && doAllRead()
         && seat.audit.unshown() > 0
         && roll.keepsUp(seat.host)
-        && (!seat.voter().isOriginal()
-            || roll.fresh()
-                .anyMatch(each -> each.isGoodOriginal() && !roll.keepsUp(each.voter().host())));
+        && mayReplay(seat, other -> !roll.keepsUp(other));
+  }
+
+  private boolean mayReplay(Seat seat, IntPredicate isSpare) {
+    return !seat.voter().isOriginal()
+        || roll.fresh()
+            .anyMatch(each -> each.isGoodOriginal() && isSpare.test(each.voter().host()));
   }
 
   /** All members use the same words, so that a run can show the change once. */
   private void announce() {
     LogEntry entry = log.peek(view.since());
     if (entry != null && !seats.isEmpty()) {
-      site.note(
-          HostEvent.Kind.VIEW,
-          "",
-          "view after request " + entry.number() + ": " + status().words());
+      String text = "view after request " + entry.number() + ": " + status().words();
+      site.note(HostEvent.Kind.VIEW, "", text);
     }
   }
 

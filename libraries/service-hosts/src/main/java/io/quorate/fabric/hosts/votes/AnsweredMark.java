@@ -16,10 +16,7 @@ public final class AnsweredMark {
   /** This bit marks a register that may have been set back. It is above every offset. */
   public static final long SET_BACK = 1L << (Long.SIZE - 2);
 
-  /**
-   * Members of release 0.5.0 vote, but never answer. The edge gives up so long after the first
-   * vote.
-   */
+  /** Members of release 0.5.0 never answer, so the edge gives up so long after a first vote. */
   private static final long WAIT_MAX_NS = 30_000 * Site.MS;
 
   private static final int ASKS_PER_PATIENCE = 2;
@@ -61,9 +58,7 @@ public final class AnsweredMark {
     }
   }
 
-  /**
-   * Call for a vote on the request at this offset; true if a former process may have answered that.
-   */
+  /** Call for each new vote; true if a former process may have answered its request. */
   boolean isInherited(long request) {
     if (inherited >= SET_BACK) {
       giveUpNs = Math.min(giveUpNs, site.nowNs() + WAIT_MAX_NS);

@@ -1,12 +1,14 @@
 package io.quorate.fabric.hosts.votes;
 
 import io.quorate.fabric.hosts.driver.HostEvent;
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.Difference;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Note.Voter;
 import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.step.Outgoing;
 import io.quorate.fabric.hosts.votes.Poll.Option;
 import io.quorate.fabric.hosts.votes.Poll.Round;
 import java.util.Arrays;
@@ -15,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * At a client's switch, names the hosts whose replies differ, and quotes the replies. That is only
@@ -35,8 +36,9 @@ final class Disputes {
       "; the client waits for another host, or for `quorate live resync` of the wrong one";
 
   private final Site site;
-  private final VoteFormat format;
-  private final SequencedSet<Poll> contested = new LinkedHashSet<>();
+
+  /** The polls with different datagrams that are still to be judged. */
+  final SequencedSet<Poll> contested = new LinkedHashSet<>();
 
   /** By host, its last server that a majority has contradicted. */
   private final Map<Integer, Voter> outvoted = new TreeMap<>();
@@ -51,18 +53,13 @@ final class Disputes {
   private int polls;
   private boolean hasWarned;
 
-  Disputes(Site site, VoteFormat format) {
+  Disputes(Site site) {
     this.site = site;
-    this.format = format;
   }
 
   void opened() {
     undecided <<= 1;
     polls = Math.min(polls + 1, Long.SIZE);
-  }
-
-  void contest(Poll poll) {
-    contested.add(poll);
   }
 
   /** The poll is about to be forgotten. */
@@ -93,15 +90,20 @@ final class Disputes {
 
   private void judge(Poll poll) {
     for (Round round : poll.rounds) {
-      Option right = round.majority(Math.max(poll.viewSize, round.voted.cardinality()));
+      int hosts = Math.max(poll.viewSize, round.voted.cardinality());
+      Option right =
+          round.options.stream()
+              .filter(each -> 2 * each.hosts.cardinality() > hosts)
+              .findAny()
+              .orElse(null);
       if (right == null) {
         report(poll, round);
         return;
       }
       for (Option each : round.options) {
-        if (each != right && !poll.sure(right.hosts).isEmpty() && !poll.isShifted(each, right)) {
-          Difference replies = format.difference(each.payload, right.payload);
-          poll.sure(each.hosts).stream().forEach(host -> accuse(poll, host, right, replies));
+        if (each != right && poll.isSure(right.hosts) && !poll.isShifted(each, right)) {
+          Difference replies = difference(each.payload, right.payload);
+          each.hosts.stream().forEach(host -> accuse(poll, host, right, replies));
         }
       }
     }
@@ -110,7 +112,7 @@ final class Disputes {
   /** An original keeps its data unless another original, which is not outvoted, contradicts it. */
   private void accuse(Poll poll, int host, Option right, Difference replies) {
     Voter voter = poll.voters.get(host);
-    if (voter == null) {
+    if (voter == null || poll.unsure.get(host)) {
       return;
     }
     if (site.isUnchecked) { // Any host's reply is good, so one that differs keeps its place.
@@ -118,30 +120,26 @@ final class Disputes {
       site.output.count(Count.DIFFERING_REPLIES);
       if (++dissents <= REPORTS_MAX) {
         String text = " answered " + poll.describe() + " with " + replies.text("a majority");
-        site.note(HostEvent.Kind.SPLIT, "", site.hosts.get(host).name() + text);
+        site.note(Kind.SPLIT, "", site.hosts.get(host).name() + text);
       }
       return;
     }
-    boolean hasOriginal =
-        right.hosts.stream()
-            .mapToObj(poll.voters::get)
-            .anyMatch(each -> each != null && each.isOriginal() && !outvoted.containsValue(each));
+    boolean mayRestart =
+        !voter.isOriginal() || poll.hasOriginal(right, each -> !outvoted.containsValue(each));
     outvoted.put(host, voter);
-    site.toMemberOf(
-        host,
-        new Note.Outvoted(voter, poll.request, hasOriginal || !voter.isOriginal(), true, replies));
+    site.toMemberOf(host, new Note.Outvoted(voter, poll.request, mayRestart, true, replies));
   }
 
   /** Shows a host that has failed its proof how its datagram differs from the client's. */
   void compare(Poll poll, Note.Unproven note) {
-    for (Round round : format.roundsOfFailure(poll)) {
+    // In deterministic mode, a failure has the first datagram of its step.
+    for (Round round : poll.rounds.stream().limit(site.isStepped ? 1 : Long.MAX_VALUE).toList()) {
       Option passed = round.passed;
       if (passed != null && !Arrays.equals(passed.payload, note.bytes())) {
         int length = Math.min(passed.payload.length, site.noteBytesMax - Note.HEADER_BYTES);
-        Difference replies = format.difference(note.bytes(), Arrays.copyOf(passed.payload, length));
-        site.toMemberOf(
-            note.voter().host(),
-            new Note.Outvoted(note.voter(), poll.request, false, false, replies));
+        Difference replies = difference(note.bytes(), Arrays.copyOf(passed.payload, length));
+        Note answer = new Note.Outvoted(note.voter(), poll.request, false, false, replies);
+        site.toMemberOf(note.voter().host(), answer);
         return;
       }
     }
@@ -149,64 +147,53 @@ final class Disputes {
 
   /** A round has no majority. */
   private void report(Poll poll, Round round) {
-    List<Option> sure =
-        round.options.stream().filter(each -> !poll.sure(each.hosts).isEmpty()).toList();
+    List<Option> sure = round.options.stream().filter(each -> poll.isSure(each.hosts)).toList();
     if (sure.size() < 2 || poll.isReported) {
       return;
     }
     poll.isReported = true;
     site.output.count(Count.DIFFERING_REPLIES);
     undecided |= Long.lowestOneBit(~undecided);
+    Option one = sure.getFirst();
+    Option two = sure.getLast();
     boolean isVaried = sure.size() > 2;
     if ((isVaried ? ++variations : ++splits) <= REPORTS_MAX) {
-      byte[] one = sure.getFirst().payload;
-      byte[] two = sure.getLast().payload;
-      int at = Arrays.mismatch(format.shown(one, two), format.shown(two, one));
-      String replies =
-          sure.stream()
-              .limit(REPORTS_MAX)
-              .map(
-                  each ->
-                      names(each)
-                          + " "
-                          + Request.excerpt(
-                              format.shown(
-                                  each.payload, Arrays.equals(each.payload, one) ? two : one),
-                              at))
-              .collect(Collectors.joining(", "));
-      site.note(
-          isVaried ? HostEvent.Kind.VARIED : HostEvent.Kind.SPLIT,
-          "",
-          "no majority answered "
-              + poll.describe()
-              + " alike: "
-              + replies
-              + (round.passed == null && site.isByMajority() ? WAITS : "")
-              + (isVaried ? "; " + site.adviceOnDiffering() : ""));
+      List<String> quotes =
+          sure.stream().limit(REPORTS_MAX).map(each -> quote(each, one, two)).toList();
+      String text =
+          "no majority answered " + poll.describe() + " alike: " + String.join(", ", quotes);
+      text += round.passed == null && site.isByMajority() ? WAITS : "";
+      text += isVaried ? "; " + site.adviceOnDiffering() : "";
+      site.note(isVaried ? Kind.VARIED : Kind.SPLIT, "", text);
     }
     if (!hasWarned && polls >= POLLS_MIN && 2 * Long.bitCount(undecided) >= polls) {
       hasWarned = true;
-      site.output.noted(
-          new HostEvent(
-              HostEvent.Kind.UNCHECKED,
-              "",
-              "most replies have no majority, so nothing checks them: "
-                  + site.adviceOnDiffering()
-                  + "; see "
-                  + HostEvent.HELP,
-              format
-                  .difference(sure.getFirst().payload, sure.getLast().payload)
-                  .dump(firstName(sure.getFirst()), firstName(sure.getLast()))));
+      String text =
+          "most replies have no majority, so nothing checks them: %s; see %s"
+              .formatted(site.adviceOnDiffering(), HostEvent.HELP);
+      List<String> dump =
+          difference(one.payload, two.payload).dump(names(one).getFirst(), names(two).getFirst());
+      site.output.noted(new HostEvent(Kind.UNCHECKED, "", text, dump));
     }
   }
 
-  private String firstName(Option option) {
-    return site.hosts.get(option.hosts.nextSetBit(0)).name();
+  /** Names the option's hosts, and shows its bytes where the other two options differ. */
+  private String quote(Option option, Option one, Option two) {
+    int at = Arrays.mismatch(shown(one.payload, two.payload), shown(two.payload, one.payload));
+    byte[] bytes = shown(option.payload, (option == one ? two : one).payload);
+    return String.join(" and ", names(option)) + " " + Request.excerpt(bytes, at);
   }
 
-  private String names(Option option) {
-    return option.hosts.stream()
-        .mapToObj(host -> site.hosts.get(host).name())
-        .collect(Collectors.joining(" and "));
+  private Difference difference(byte[] own, byte[] other) {
+    return Difference.of(shown(own, other), shown(other, own));
+  }
+
+  /** What people are shown of one vote, compared with another. */
+  private byte[] shown(byte[] vote, byte[] other) {
+    return site.isStepped ? Outgoing.shown(vote, other) : vote;
+  }
+
+  private List<String> names(Option option) {
+    return option.hosts.stream().mapToObj(host -> site.hosts.get(host).name()).toList();
   }
 }

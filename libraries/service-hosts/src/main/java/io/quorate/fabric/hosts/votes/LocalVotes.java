@@ -35,14 +35,10 @@ public final class LocalVotes {
 
   private record Group(Reply reply, int viewSize, List<Voter> voters) {}
 
-  private static final class Pending {
-    final long dueNs;
+  private final class Pending {
+    final long dueNs = site.nowNs() + site.patienceNs / HOLDS_PER_PATIENCE;
     final List<Group> groups = new ArrayList<>(1);
     boolean wasEnough;
-
-    Pending(long dueNs) {
-      this.dueNs = dueNs;
-    }
   }
 
   private final Site site;
@@ -74,9 +70,7 @@ public final class LocalVotes {
     latest[voter.host()] = key;
     newest = key.compareTo(newest) > 0 ? key : newest;
     isLate[voter.host()] &= !key.equals(newest);
-    Pending votes =
-        pending.computeIfAbsent(
-            key, _ -> new Pending(site.nowNs() + site.patienceNs / HOLDS_PER_PATIENCE));
+    Pending votes = pending.computeIfAbsent(key, _ -> new Pending());
     Group group = groupOf(votes, reply, viewSize);
     group.voters().add(voter);
     if (!isAnyAwaited(key)) {
@@ -141,9 +135,7 @@ public final class LocalVotes {
 
   /** Sends a vote at once. */
   public void send(Reply reply, List<Voter> voters, int viewSize) {
-    for (long socket : reply.sockets()) {
-      send(reply, voters, viewSize, socket);
-    }
+    reply.sockets().forEach(socket -> send(reply, voters, viewSize, socket));
   }
 
   private void send(Reply reply, List<Voter> voters, int viewSize, long socket) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The votes of the hosts on one request: a round for each datagram of the reply. */
@@ -37,6 +38,10 @@ final class Poll {
       this.payload = payload;
       this.tos = tos;
     }
+
+    boolean is(Option other) {
+      return Arrays.equals(payload, other.payload);
+    }
   }
 
   static final class Round {
@@ -45,16 +50,6 @@ final class Poll {
 
     /** The option that the client has got. */
     @Nullable Option passed;
-
-    /** The datagram that most of so many hosts have sent; null if there is none. */
-    @Nullable Option majority(int allHosts) {
-      for (Option each : options) {
-        if (2 * each.hosts.cardinality() > allHosts) {
-          return each;
-        }
-      }
-      return null;
-    }
   }
 
   /** Tells the frames of one long vote from those of others. */
@@ -96,6 +91,9 @@ final class Poll {
 
   /** True once a round has had no majority, and cannot get one. */
   boolean differs;
+
+  /** True once a round has different datagrams. */
+  boolean hasDissent;
 
   /** When it was opened, or the members were last asked for their votes. */
   long askedNs;
@@ -158,6 +156,7 @@ final class Poll {
     if (option == null) {
       option = new Option(payload, vote.tos());
       round.options.add(option);
+      hasDissent |= round.options.size() > 1;
       bytes += OVERHEAD_BYTES + payload.length;
     }
     round.voted.set(host);
@@ -186,9 +185,7 @@ final class Poll {
   boolean repeats(Option option) {
     for (int index = Math.max(0, passed - LOST_MAX); index < passed; index++) {
       Option earlier = rounds.get(index).passed;
-      if (earlier != null
-          && !earlier.hosts.intersects(option.hosts)
-          && Arrays.equals(earlier.payload, option.payload)) {
+      if (earlier != null && !earlier.hosts.intersects(option.hosts) && earlier.is(option)) {
         return true;
       }
     }
@@ -200,13 +197,11 @@ final class Poll {
     return passed < rounds.size() || (rounds.isEmpty() && abstained.isEmpty());
   }
 
-  boolean hasDissent() {
-    for (Round round : rounds) {
-      if (round.options.size() > 1) {
-        return true;
-      }
-    }
-    return false;
+  /** True if one of the option's servers is an original, and is trusted. */
+  boolean hasOriginal(Option option, Predicate<Note.Voter> isTrusted) {
+    return voters.values().stream()
+        .anyMatch(
+            each -> option.hosts.get(each.host()) && each.isOriginal() && isTrusted.test(each));
   }
 
   /**
@@ -215,50 +210,30 @@ final class Poll {
    * right datagram, or if their datagram has won the vote at another position.
    */
   boolean isShifted(Option option, Option right) {
-    return option.hosts.intersects(senders(right.payload)) || wasAgreed(option.payload);
-  }
-
-  /** True if a majority has sent this datagram in some round. */
-  private boolean wasAgreed(byte[] payload) {
     return rounds.stream()
-        .limit(agreed)
-        .map(each -> each.passed)
-        .anyMatch(each -> each != null && Arrays.equals(each.payload, payload));
+            .flatMap(each -> each.options.stream())
+            .anyMatch(each -> each.is(right) && each.hosts.intersects(option.hosts))
+        || rounds.stream()
+            .limit(agreed)
+            .anyMatch(each -> each.passed != null && each.passed.is(option));
   }
 
-  /** Those of these hosts whose votes can be held against them, or against others. */
-  BitSet sure(BitSet hosts) {
-    BitSet sure = (BitSet) hosts.clone();
-    sure.andNot(unsure);
-    return sure;
-  }
-
-  /** The hosts that have sent this datagram in any round. */
-  private BitSet senders(byte[] payload) {
-    BitSet hosts = new BitSet();
-    for (Round round : rounds) {
-      round.options.stream()
-          .filter(each -> Arrays.equals(each.payload, payload))
-          .forEach(each -> hosts.or(each.hosts));
-    }
-    return hosts;
+  /** True if one of these hosts has a vote that can be held against it, or against others. */
+  boolean isSure(BitSet hosts) {
+    return hosts.stream().anyMatch(host -> !unsure.get(host));
   }
 
   /**
    * The equal datagram that the client has got here, if this host has not sent that one and either
    * datagram may be misplaced; otherwise null.
    */
-  @Nullable Option passedWithout(int host, byte[] payload, boolean mayBeMisplaced) {
-    for (Round round : rounds) {
-      Option got = round.passed;
-      if (got != null
-          && !got.senders.get(host)
-          && (mayBeMisplaced || sure(got.senders).isEmpty())
-          && Arrays.equals(got.payload, payload)) {
-        return got;
-      }
-    }
-    return null;
+  @Nullable Option passedWithout(int host, Option option, boolean mayBeMisplaced) {
+    return rounds.stream()
+        .map(each -> each.passed)
+        .filter(got -> got != null && got.is(option) && !got.senders.get(host))
+        .filter(got -> mayBeMisplaced || !isSure(got.senders))
+        .findFirst()
+        .orElse(null);
   }
 
   String describe() {

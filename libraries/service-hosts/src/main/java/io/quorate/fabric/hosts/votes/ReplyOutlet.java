@@ -3,6 +3,7 @@ package io.quorate.fabric.hosts.votes;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
+import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.site.Streams;
 import io.quorate.fabric.hosts.step.Outgoing;
@@ -13,31 +14,73 @@ import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.stream.Segment;
 import io.quorate.fabric.stream.StreamEdge;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedCollection;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a client of this edge the datagram or the segment that {@link ReplyVotes} has chosen. */
+/** Gives a client the datagram or the segment that {@link ReplyVotes} has chosen, only once. */
 final class ReplyOutlet {
 
   /** Null unless clients of this switch may use TCP. */
   final @Nullable StreamEdge streams;
 
   private final Site site;
-  private final VoteFormat format;
+
   private final Service service;
 
   /** For replies in fragments; it begins where a former process is unlikely to have ended. */
   private long identification;
 
-  ReplyOutlet(Site site, VoteFormat format, int answeredRegister) {
+  /** When a client last got a datagram of a minority, and one from a poll with an unsure vote. */
+  private long minorityNs = Long.MIN_VALUE;
+
+  private long unsureNs = Long.MIN_VALUE;
+
+  ReplyOutlet(Site site, int answeredRegister) {
     this.site = site;
-    this.format = format;
     this.service = site.fabric.service();
     this.identification = site.output.register(answeredRegister);
     this.streams = Streams.edge(site, answeredRegister);
   }
 
+  /**
+   * True if the client has got this datagram from other hosts, which took it for the reply to
+   * another request. That needs an unsure match, or a minority that was enough and a later match.
+   * Each host of the option then counts as a sender of the earlier datagram.
+   */
+  boolean isCopy(Poll poll, Option option, SequencedCollection<Poll> polls) {
+    minorityNs = 2 * option.hosts.cardinality() > site.hosts.size() ? minorityNs : site.nowNs();
+    unsureNs = poll.unsure.isEmpty() ? unsureNs : site.nowNs();
+    long sinceNs = poll.openedNs - site.lateNs; // A poll may get its majority much later.
+    if (minorityNs < sinceNs && unsureNs < sinceNs) {
+      return false;
+    }
+    Map<Integer, Option> earlier = new TreeMap<>();
+    for (Poll each : polls.reversed()) {
+      if (each.openedNs < sinceNs || (each == poll && unsureNs < sinceNs)) {
+        break;
+      } else if (each.socket == poll.socket) {
+        boolean mayBeMisplaced = !poll.isSure(option.hosts) || each.request > poll.request;
+        for (int host : option.hosts.stream().toArray()) {
+          earlier.computeIfAbsent(host, _ -> each.passedWithout(host, option, mayBeMisplaced));
+        }
+      }
+      if (earlier.size() == option.hosts.cardinality()) {
+        earlier.forEach((host, got) -> got.senders.set(host));
+        return true;
+      }
+    }
+    return false;
+  }
+
   void send(Poll poll, Option option) {
-    Outgoing sent = format.outgoing(poll, option.payload);
+    int address = Request.address(poll.socket);
+    int port = Request.port(poll.socket);
+    Outgoing sent =
+        site.isStepped
+            ? Outgoing.decode(option.payload)
+            : new Outgoing(option.payload, address, address, port, service.udpPort(), 0, true);
     Host client = sent == null ? null : site.client(sent.client());
     if (sent == null || client == null || !client.attachedTo().equals(site.switchName)) {
       return; // The step has no datagram, or this one is another edge's.

@@ -1,6 +1,5 @@
 package io.quorate.fabric.hosts.votes;
 
-import io.quorate.fabric.Service;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.log.View;
@@ -15,6 +14,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -31,7 +31,7 @@ public final class ReplyVotes {
 
   private static final int POLLS_MAX = 1 << 12;
   private static final long BYTES_MAX = 32 << 20;
-  private static final int ALARMS_PER_PATIENCE = 4;
+  private static final int ASKS_PER_PATIENCE = 4;
 
   /** Gets the segments among the replies; null unless clients of this switch may use TCP. */
   public final @Nullable StreamEdge streams;
@@ -42,9 +42,6 @@ public final class ReplyVotes {
   public final AnsweredMark mark;
 
   private final Site site;
-  private final VoteFormat format;
-  private final Service service;
-
   private final int firstSize;
   private final Disputes disputes;
   private final ReplyOutlet outlet;
@@ -55,9 +52,7 @@ public final class ReplyVotes {
   /** The hosts that have not voted since a request was overdue. */
   private final BitSet silent = new BitSet();
 
-  /**
-   * When the members were last told of an overdue request, and first since a client got a reply.
-   */
+  /** When the members were last told of an overdue request, and first since the last reply. */
   private long alarmNs = Long.MIN_VALUE;
 
   private long firstAlarmNs = Long.MAX_VALUE;
@@ -80,14 +75,13 @@ public final class ReplyVotes {
 
   public ReplyVotes(Site site, int answeredRegister) {
     this.site = site;
-    this.format = site.isStepped ? new StepFormat(site) : new DatagramFormat(site);
-    this.service = site.fabric.service();
+
     this.firstSize = site.sizeOf(View.FIRST);
     this.latest = new long[site.hosts.size()];
     Arrays.fill(latest, -1);
     this.mark = new AnsweredMark(site, answeredRegister);
-    this.disputes = new Disputes(site, format);
-    this.outlet = new ReplyOutlet(site, format, answeredRegister);
+    this.disputes = new Disputes(site);
+    this.outlet = new ReplyOutlet(site, answeredRegister);
     this.streams = outlet.streams;
     HostSetup.Deterministic sources = site.setup.deterministic();
     this.datagrams =
@@ -96,7 +90,6 @@ public final class ReplyVotes {
 
   /** Takes a vote on the request with this number, of the client at this socket. */
   public void take(Vote vote, long socket, long number) {
-
     Poll poll = polls.get(vote.request());
     if (poll == null
         && (mark.isInherited(vote.request())
@@ -123,7 +116,6 @@ public final class ReplyVotes {
     }
     bytes += poll.bytes;
     decide(poll);
-
     while (polls.size() > POLLS_MAX || bytes > BYTES_MAX) {
       forget(polls.pollFirstEntry().getValue());
     }
@@ -156,7 +148,6 @@ public final class ReplyVotes {
       answered.add(poll.number);
     }
     disputes.close(poll);
-
     if (timed.remove(poll) && poll.isOpen()) {
       site.output.count(Count.UNDECIDED_REPLY);
     }
@@ -189,9 +180,28 @@ public final class ReplyVotes {
         site.output.count(Count.UNDECIDED_REPLY);
       }
     }
-    long dueNs = Math.min(disputes.pump(), Math.min(format.askForVotes(timed), mark.pump()));
-
+    long dueNs = Math.min(disputes.pump(), Math.min(askForVotes(), mark.pump()));
     return timed.isEmpty() ? dueNs : Math.min(dueNs, timed.getFirst().openedNs + site.patienceNs);
+  }
+
+  /**
+   * In deterministic mode, hosts do not vote here on a step that has nothing for this edge. So the
+   * members are asked, or a lone host's datagram would make the others count as silent.
+   */
+  private long askForVotes() {
+    long everyNs = site.patienceNs / ASKS_PER_PATIENCE;
+    long dueNs = Long.MAX_VALUE;
+    for (Poll poll : site.isStepped ? timed : List.<Poll>of()) {
+      if (site.nowNs() - poll.askedNs >= everyNs) {
+        poll.askedNs = site.nowNs();
+        site.toAllMembers(new Note.VotesWanted(poll.request, poll.socket));
+      }
+      dueNs = Math.min(dueNs, poll.askedNs + everyNs);
+      if (site.nowNs() - poll.openedNs < everyNs) {
+        break; // The rest are younger still.
+      }
+    }
+    return dueNs;
   }
 
   /** Tells the members if too few hosts have come to an overdue request. */
@@ -204,7 +214,7 @@ public final class ReplyVotes {
     long nowNs = site.nowNs();
     if (site.isByMajority()
         && present < site.quorumOf(poll.viewSize)
-        && nowNs - site.patienceNs / ALARMS_PER_PATIENCE >= alarmNs) {
+        && nowNs - site.patienceNs / ASKS_PER_PATIENCE >= alarmNs) {
       boolean isRepeated = poll.openedNs > firstAlarmNs || !poll.abstained.isEmpty();
       site.toAllMembers(new Note.Overdue(poll.request, poll.socket, isRepeated));
       alarmNs = nowNs;
@@ -218,8 +228,8 @@ public final class ReplyVotes {
     for (Option next = choice(poll); next != null; next = choice(poll)) {
       pass(poll, next);
     }
-    if (poll.hasDissent()) {
-      disputes.contest(poll);
+    if (poll.hasDissent) {
+      disputes.contested.add(poll);
     }
     if (!poll.isOpen()) {
       timed.remove(poll);
@@ -247,9 +257,12 @@ public final class ReplyVotes {
       }
     }
     return round.options.stream()
-        .filter(each -> each.hosts.cardinality() >= service.agree() && poll.continues(each))
+        .filter(
+            each ->
+                each.hosts.cardinality() >= site.fabric.service().agree() && poll.continues(each))
         .max(
-            Comparator.<Option, Boolean>comparing(each -> poll.differs && hasOriginal(poll, each))
+            Comparator.<Option, Boolean>comparing(
+                    each -> poll.differs && poll.hasOriginal(each, _ -> true))
                 .thenComparingInt(each -> each.hosts.cardinality()))
         .orElse(null);
   }
@@ -274,13 +287,11 @@ public final class ReplyVotes {
     return most + awaited < site.quorumOf(poll.viewSize);
   }
 
-  private static boolean hasOriginal(Poll poll, Option option) {
-    return poll.voters.values().stream()
-        .anyMatch(each -> each.isOriginal() && option.hosts.get(each.host()));
-  }
-
   private void pass(Poll poll, Option option) {
-    boolean isRepeated = format.isRepeated(poll, option, polls.sequencedValues());
+    // A report of deterministic mode names its step and its place.
+    boolean isRepeated =
+        !site.isStepped
+            && (poll.repeats(option) || outlet.isCopy(poll, option, polls.sequencedValues()));
     Round round = poll.rounds.get(poll.passed++);
     assert round.passed == null : "a client gets two datagrams of one round";
     round.passed = option;

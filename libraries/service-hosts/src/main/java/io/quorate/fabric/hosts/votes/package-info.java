@@ -6,8 +6,7 @@
  * majority's datagrams. {@code Disputes} names the hosts that differ. This package does not know
  * how a host is fed.
  *
- * <p>{@code VoteFormat} says what a vote means for each feed. Under load, a {@code
- * DatagramGathering} joins the datagrams of many clients into one request.
+ * <p>Under load, a {@code DatagramGathering} joins the datagrams of many clients into one request.
  *
  * <p>Internal: may change in any version.
  */

@@ -1,0 +1,39 @@
+package io.quorate.fabric.hosts.supervision;
+
+import io.quorate.fabric.Host;
+import io.quorate.fabric.hosts.driver.HostKeeper;
+import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.feed.Phase;
+import io.quorate.fabric.hosts.site.HostRegisters;
+import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.states.SavedStates;
+import io.quorate.fabric.hosts.states.Shelf;
+
+/** What the classes that supervise one host work with. */
+abstract class HostPart {
+  public final Host host;
+  public final Feed feed;
+  final Site site;
+  final HostLife life;
+  final HostRegisters registers;
+  final HostKeeper keeper;
+  final KeeperCalls calls;
+  final Shelf shelf;
+  final SavedStates states;
+
+  HostPart(HostLife life) {
+    this.life = life;
+    this.feed = life.feed;
+    this.host = feed.host;
+    this.site = feed.site;
+    this.registers = feed.registers;
+    this.keeper = site.setup.keeper();
+    this.calls = life.calls;
+    this.shelf = life.shelf;
+    this.states = shelf.states();
+  }
+
+  public final boolean isFed() {
+    return life.phase() == Phase.FED;
+  }
+}
