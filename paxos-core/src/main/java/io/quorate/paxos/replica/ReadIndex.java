@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  *       may deliver a slot before the leader does, and answer for it. A leader that may not give
  *       out its next slot, because a new configuration has still to promise it or votes that it
  *       found there are still to be proposed, does not know what was chosen from there on, and
- *       takes no reads; a read that was taken before the leader had delivered that change is
- *       refused when it has.
+ *       takes no reads. A change that it has not delivered yet cannot govern the index, which is at
+ *       most a window ahead ({@link Epochs}).
  *   <li><em>The round.</em> A round of heartbeats that was begun after the read arrived is answered
  *       by members without whom no later leader can have been elected ({@link Rounds}). So nothing
  *       was chosen in a higher ballot, in the index or above, when the read arrived. All reads that
@@ -61,10 +61,9 @@ final class ReadIndex {
    * A read that waits.
    *
    * @param index every slot below it must be delivered
-   * @param version of the newest configuration that had promised the leader's ballot
    * @param after a later round than this one must be confirmed
    */
-  private record Waiting(Value query, long index, long version, long after) {}
+  private record Waiting(Value query, long index, long after) {}
 
   /** What becomes of a read. */
   private enum Fate {
@@ -127,7 +126,7 @@ final class ReadIndex {
           : "a change that is not delivered yet could govern slot " + leader.nextSlot();
       long after = isLeased(leader) ? NO_ROUND : leader.rounds().begun();
       lastAfter = Math.max(lastAfter, after);
-      waiting.add(new Waiting(query, leader.nextSlot(), leader.version(), after));
+      waiting.add(new Waiting(query, leader.nextSlot(), after));
     }
   }
 
@@ -189,22 +188,10 @@ final class ReadIndex {
     if (read == null) {
       return Fate.WAITS;
     }
-    if (isOfUnaskedMembers(read)) {
-      return Fate.REFUSED;
-    }
     if (isReady(read, leader)) {
       return Fate.ANSWERED;
     }
     return isOfFormerMembers(read) ? Fate.REFUSED : Fate.WAITS;
-  }
-
-  /**
-   * True if the index has turned out to belong to a configuration that had not promised anything
-   * when the read arrived: a change was chosen that the leader had not delivered yet.
-   */
-  private boolean isOfUnaskedMembers(Waiting read) {
-    return read.index() < learner.nextSlot() + windowSlots
-        && configurations.epochAt(read.index()).configuration().version() > read.version();
   }
 
   /** True if the members that would confirm the round have been removed, and may never answer. */
