@@ -36,6 +36,28 @@ final class RepeatedFirstStartTest {
     assertThat(hosts.ask("get k")).isEqualTo("ok first");
   }
 
+  /** Only a running member remembers the earlier start. */
+  @Test
+  void ifAProposalOutlastsARestartOfAllOthersTheNextRestartReportsTheDamage() {
+    hosts.allowDisagreement();
+    hosts.deliver();
+    hosts.delay("ACCEPT", "LEARN");
+    hosts.submit("put k first");
+    hosts.stop(1);
+    hosts.restart(2, 3);
+    hosts.deliver();
+
+    startAsNew(1);
+    hosts.run(10);
+    hosts.submit("put k second");
+    hosts.delay();
+    hosts.deliver();
+    hosts.restart(2);
+    hosts.deliver();
+
+    assertThat(hosts.replica(1).trouble()).contains("log differs");
+  }
+
   @Test
   void aFollowerThatHasSaidNothingTakesPartAgain() {
     hosts.deliver();

@@ -44,6 +44,11 @@ import org.jspecify.annotations.Nullable;
  * member keeps asking these nodes, and {@link StoreCheck} raises the alarm when they return. In an
  * open group a member can ask only the nodes of the configurations that it knows, and those that it
  * learns of or hears from before it has rejoined.
+ *
+ * <p>A copy from before a start also repeats that start's incarnation, so messages of the forgotten
+ * start still count. A running node notices such a copy of a leader's store. If all other nodes
+ * have restarted while a proposal was under way, none does, and members can deliver different
+ * values.
  */
 public final class Rejoin {
 
