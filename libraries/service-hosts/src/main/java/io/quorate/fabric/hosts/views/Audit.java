@@ -236,13 +236,14 @@ public final class Audit {
 
   private boolean passes(long offset, LogEntry entry, boolean isSettled) {
     boolean isRetry = entry.kind() == LogEntry.Kind.RETRY;
-    LogEntry step = isRetry && entry.original() >= marks.base ? log.peek(entry.original()) : entry;
+    boolean hasOriginal = isRetry && entry.original() >= Math.max(marks.base, log.start());
+    LogEntry step = hasOriginal ? log.entryAt(entry.original()) : entry;
     if (views.at(offset).host() == host) {
       answered = offset + entry.length();
       return true;
     }
     if (step == null || !step.isStep()) {
-      return true;
+      return step != null; // A damaged original must be repaired first.
     }
     Request request = Request.of(offset, step);
     if (site.mayDiffer(request)) {
