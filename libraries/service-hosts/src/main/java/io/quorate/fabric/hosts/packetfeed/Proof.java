@@ -60,7 +60,7 @@ final class Proof {
   private final Demands demands;
   private final Feed feed;
   private final LostDatagrams losses;
-  private final SentDatagrams datagrams = new SentDatagrams();
+  private final SentDatagrams datagrams;
 
   /** Oldest first. */
   private final ArrayDeque<Expected> expected = new ArrayDeque<>();
@@ -70,6 +70,7 @@ final class Proof {
     this.demands = feed.demands;
     this.feed = feed;
     this.losses = losses;
+    this.datagrams = new SentDatagrams(site.hosts.size());
   }
 
   void forget() {

@@ -11,9 +11,9 @@ import java.util.List;
  *
  * <p>Each datagram matches only one recorded reply, so one acknowledgement cannot confirm two
  * writes. The exception is a reply that some host {@linkplain ReplyDigest#isMissed saw too late},
- * and may have recorded again for a later request: one datagram may then match both records. The
- * exception does not cover a one-datagram reply that follows an unanswered request, because the
- * server may really have sent that datagram twice.
+ * and may have recorded again for a later request: one datagram may then match as many records as
+ * there are hosts. The exception does not cover a one-datagram reply that follows an unanswered
+ * request, because the server may really have sent that datagram twice.
  */
 final class SentDatagrams {
   private static final int SOCKETS_MAX = 1 << 12;
@@ -45,6 +45,8 @@ final class SentDatagrams {
     /** True if that reply may have been recorded again for a later request. */
     boolean isShared;
 
+    int uses;
+
     Datagram(int hash, long after, boolean beginsReply) {
       this.hash = hash;
       this.after = after;
@@ -55,7 +57,12 @@ final class SentDatagrams {
   /** The server's latest datagrams for each client socket, oldest first. */
   private final LinkedHashMap<Long, List<Datagram>> bySocket = new LinkedHashMap<>();
 
+  private final int hosts;
   private int combinationsLeft;
+
+  SentDatagrams(int hosts) {
+    this.hosts = hosts;
+  }
 
   void clear() {
     bySocket.clear();
@@ -85,7 +92,8 @@ final class SentDatagrams {
     for (Datagram each : all) {
       boolean isInPlace =
           each.after >= number || !digest.isBinding() || (!each.beginsReply && sent.datagrams > 0);
-      if (isInPlace && (each.usedBy == 0 || (each.usedBy < number && mayShare && each.isShared))) {
+      boolean isSpare = each.usedBy < number && mayShare && each.isShared && each.uses < hosts;
+      if (isInPlace && (each.usedBy == 0 || isSpare)) {
         usable.add(each);
       }
     }
@@ -93,6 +101,7 @@ final class SentDatagrams {
     for (Datagram each : reply) {
       each.usedBy = each.isShared ? each.usedBy : number;
       each.isShared |= digest.isMissed();
+      each.uses++;
     }
     if (!reply.isEmpty() && !digest.isMissed()) {
       // Drop the datagrams that have matched the recorded reply, so that they match no other. If
