@@ -137,7 +137,8 @@ public final class ViewChanges {
       propose(View.ALL, 0);
       return true;
     } else if (isOutdated()) {
-      return !proposeSeal(true);
+      var _ = proposeSeal(true);
+      return false;
     }
     if (seats.stream().anyMatch(this::awaitsSeal)) {
       propose(View.SEAL, 0);
