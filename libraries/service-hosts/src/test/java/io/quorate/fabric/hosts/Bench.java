@@ -6,6 +6,7 @@ import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.HostOutput;
 import io.quorate.fabric.hosts.driver.HostSetup;
+import io.quorate.fabric.hosts.driver.MajorityClock;
 import io.quorate.fabric.hosts.driver.MemoryFiles;
 import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.driver.Upkeep;
@@ -23,12 +24,14 @@ import io.quorate.fabric.hosts.site.HostReport;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
+import io.quorate.fabric.hosts.step.JoinedDatagrams;
 import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.views.Seat;
 import io.quorate.fabric.hosts.votes.LocalVotes;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Udp;
+import io.quorate.fabric.stream.Segment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -54,6 +57,16 @@ public final class Bench implements HostOutput {
   /** The frames that the switch wants to have in the log. */
   public final List<byte[]> ordered = new ArrayList<>();
 
+  /** The values that the switch has proposed. Only the test writes the log. */
+  public final List<byte[]> proposed = new ArrayList<>();
+
+  /** The frames that hosts have got, and whether their ports take no more. */
+  public final List<byte[]> toHosts = new ArrayList<>();
+
+  public boolean isPortFull;
+
+  public final List<HostEvent> events = new ArrayList<>();
+
   private final List<Note> notes = new ArrayList<>();
   private final long[] registers = new long[HostRegisters.COUNT];
   private final Host client;
@@ -66,10 +79,28 @@ public final class Bench implements HostOutput {
   }
 
   public Bench(String switchName, String agree, boolean isStepped, @Nullable RequestId requestId) {
-    Rack rack = new Rack(agree, Programs::counter);
+    this(switchName, agree, isStepped, requestId, Revision.NEWEST, null);
+  }
+
+  /**
+   * S1 in deterministic mode, on a machine that runs this revision and may have a clock of its own.
+   */
+  public Bench(int revision, @Nullable MajorityClock clock) {
+    this("S1", "majority", true, RequestId.FIRST_TWO_BYTES, revision, clock);
+  }
+
+  private Bench(
+      String switchName,
+      String agree,
+      boolean isStepped,
+      @Nullable RequestId requestId,
+      int revision,
+      @Nullable MajorityClock clock) {
+    Rack rack = new Rack(agree, Programs::counter, isStepped);
     Rack.Node keeper = rack.new Node(switchName);
     HostSetup.Deterministic sources =
-        new HostSetup.Deterministic(() -> nowNs, () -> new Step.Seed(5, 5), false, Revision.NEWEST);
+        new HostSetup.Deterministic(
+            () -> nowNs, () -> new Step.Seed(5, 5), false, revision, revision, clock);
     HostSetup setup =
         new HostSetup(
             HostSetup.LOG_BYTES_MIN,
@@ -85,7 +116,7 @@ public final class Bench implements HostOutput {
     this.packets = new OrderedPackets(setup, this, () -> {});
     this.digests = new ReplyDigests(site, packets.log);
     if (isStepped) {
-      append(Stamps.firstTick(new LogEntry.Clock(nowNs, sources.seeds().get(), Revision.NEWEST)));
+      append(Stamps.firstTick(new LogEntry.Clock(nowNs, sources.seeds().get(), revision)));
     }
   }
 
@@ -125,7 +156,22 @@ public final class Bench implements HostOutput {
   }
 
   public Request logs(int port, String request) {
-    byte[] frame = site.frameToService(client.ipv4(), port, 7_000, bytes(request));
+    return logs(site.frameToService(client.ipv4(), port, 7_000, bytes(request)));
+  }
+
+  /** Appends one entry with a request from the port 4000 of each of these clients. */
+  public Request logsJoined(String... clients) {
+    List<JoinedDatagrams.Part> parts =
+        Stream.of(clients)
+            .map(
+                name ->
+                    new JoinedDatagrams.Part(site.fabric.host(name).ipv4(), 4_000, bytes("put")))
+            .toList();
+    byte[] joined = new JoinedDatagrams(1, 7_000, parts).encode();
+    return logs(site.frameToService(client.ipv4(), 4_000, Segment.PORT, joined));
+  }
+
+  private Request logs(byte[] frame) {
     byte[] packet = Arrays.copyOfRange(frame, Ethernet.HEADER_BYTES, frame.length);
     long offset = packets.log.end();
     append(site.isStepped ? Stamps.stamped(packet, nowNs) : packet);
@@ -144,7 +190,7 @@ public final class Bench implements HostOutput {
     append(packets.views.latest().proposal(View.ALL, 0, 1 << 1 | 1 << 2));
   }
 
-  private void append(byte[] value) {
+  public void append(byte[] value) {
     packets.delivered(new Position(slot++, 0), true, value);
     var _ = packets.merge();
   }
@@ -206,12 +252,12 @@ public final class Bench implements HostOutput {
 
   @Override
   public boolean toHost(Host host, byte[] frame) {
-    return true;
+    return !isPortFull && toHosts.add(frame);
   }
 
   @Override
   public boolean propose(byte[] value) {
-    throw new AssertionError("only the test writes the log");
+    return proposed.add(value);
   }
 
   @Override
@@ -220,7 +266,9 @@ public final class Bench implements HostOutput {
   }
 
   @Override
-  public void noted(HostEvent event) {}
+  public void noted(HostEvent event) {
+    events.add(event);
+  }
 
   @Override
   public void count(Count what) {}

@@ -157,8 +157,7 @@ final class Rack {
     return new Rack("majority", Programs::counter, true);
   }
 
-  private Rack(
-      String agree, Function<String, Function<String, List<String>>> programs, boolean isStepped) {
+  Rack(String agree, Function<String, Function<String, List<String>>> programs, boolean isStepped) {
     this.isStepped = isStepped;
     this.fabric =
         TestFabrics.parse(

@@ -20,7 +20,7 @@ final class StreamsTest {
 
   private static final List<String> HOSTS = List.of("h1", "h2", "h3");
 
-  private final Rack rack = Rack.stepped();
+  private Rack rack = Rack.stepped();
   private long firstBad = Long.MAX_VALUE;
 
   StreamsTest() {
@@ -103,6 +103,15 @@ final class StreamsTest {
     assertThat(client.ask("add", 3_000)).isEqualTo("2/2");
     assertThat(rack.ask("add")).singleElement().asString().startsWith("3 ");
     rack.assertAllInStep();
+  }
+
+  @Test
+  void aConnectionIsServedIfTheFabricNamesTheNumberOfAgreeingHosts() {
+    rack = new Rack("2", Programs::counter, true);
+    rack.hasStreams = true;
+    rack.started();
+
+    assertThat(new Client().ask("add", 10)).isEqualTo("1/1");
   }
 
   @Test

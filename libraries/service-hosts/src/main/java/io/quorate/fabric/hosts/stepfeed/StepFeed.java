@@ -346,6 +346,7 @@ public final class StepFeed extends Feed {
       foundNs = site.nowNs();
     }
     boolean counts = counts(step.offset());
+    assert failure == null || !counts : "only a replayed step has a proof, and none of those votes";
     votes.cast(outcome, counts);
     // Only a step of its own shows whose request a datagram to another address answers.
     if (counts && !votes.hasSentElsewhere()) {

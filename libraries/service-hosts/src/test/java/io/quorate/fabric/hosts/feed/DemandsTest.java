@@ -96,4 +96,14 @@ final class DemandsTest {
     demands.failAt(1_000);
     assertThat(demands.isSlowAt(1)).isTrue();
   }
+
+  @Test
+  void aTieOfTheOthersDoesNotWaitForTheReplayingHostItself() {
+    member.digests.put(1, 1, digest("refused"));
+    member.digests.put(1, 2, digest("stored"));
+    var _ = demands.knownNs(request);
+    demands.received(member.answer(0, 0, 0, 0));
+
+    assertThat(isKnownAfterAnswersOf(1, 2)).isTrue();
+  }
 }

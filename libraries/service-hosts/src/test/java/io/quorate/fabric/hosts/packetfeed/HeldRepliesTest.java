@@ -135,4 +135,17 @@ final class HeldRepliesTest {
 
     assertThat(votes()).containsExactly(repeated);
   }
+
+  @Test
+  void aReplyIsRecordedAsUnsureIfAnyOfItsDatagramsIs() {
+    SentRequest sent = sent("01 list");
+    replies(sent, "first");
+    sent.isUnsure = true;
+    replies(sent, "second");
+    votesOnceAllIsConfirmed();
+
+    held.keepDigests(Long.MAX_VALUE);
+
+    assertThat(member.digests.of(1, 0).isBinding()).isFalse();
+  }
 }

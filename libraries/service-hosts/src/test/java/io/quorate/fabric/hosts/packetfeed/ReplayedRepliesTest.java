@@ -34,7 +34,11 @@ final class ReplayedRepliesTest {
 
   /** Replays a request, for which the other hosts have recorded this reply. */
   private SentRequest replays(ReplyDigest recorded) {
-    Request request = member.logs("put");
+    return replays(4_000, recorded);
+  }
+
+  private SentRequest replays(int port, ReplyDigest recorded) {
+    Request request = member.logs(port, "put");
     member.digests.put(request.number(), 1, recorded);
     member.digests.put(request.number(), 2, recorded);
     feed.registers.set(SENT_NUMBER, request.number());
@@ -62,6 +66,16 @@ final class ReplayedRepliesTest {
     var _ = feed.demands.knownNs(next);
     IntStream.range(0, 3).forEach(host -> feed.demands.received(member.finalAnswer(host)));
     return proof.allowsNs(next) <= member.nowNs();
+  }
+
+  private static String[] parts(int count) {
+    return IntStream.range(0, count).mapToObj(part -> "part " + part).toArray(String[]::new);
+  }
+
+  /** The record of a host whose link may have lost datagrams. */
+  private static ReplyDigest gapped(String... datagrams) {
+    ReplyDigest sure = digest(datagrams);
+    return new ReplyDigest(sure.source(), sure.first(), sure.sum(), sure.datagrams(), 0, false);
   }
 
   private static ReplyDigest timed(ReplyDigest reply, int overlap, boolean isLate) {
@@ -210,6 +224,15 @@ final class ReplayedRepliesTest {
   }
 
   @Test
+  void aCarefulReplayWaitsAsLongAsAReplyMayTake() {
+    feed.demands.failAt(1);
+    replies(replays(unsure("stored")), "late");
+
+    assertThat(failureAfter(Site.LATE_PATIENCES - 1)).isNull();
+    assertThat(failureAfter(1)).isEqualTo(MISSING);
+  }
+
+  @Test
   void aReplyThatALaterRequestMayCauseIsTimedFromThatRequest() {
     replays(timed(digest("woken"), 1, true));
     member.waits(Site.LATE_PATIENCES - 1);
@@ -252,8 +275,130 @@ final class ReplayedRepliesTest {
     assertThat(allowsNextRequest()).isFalse();
   }
 
-  // ---------------------------------------------------------------- a reply that was recorded
-  // twice
+  @ParameterizedTest
+  @CsvSource({"false, 1, true", "false, 0, false", "true, 1, false"})
+  void onlyTheRestOfAnUnsureReplyMayBelongToALaterRequest(
+      boolean isSure, int datagrams, boolean isAllowed) {
+    replies(replays(isSure ? digest(parts(2)) : unsure(parts(2))), parts(datagrams));
+
+    assertThat(failureAfter(0.5)).isNull();
+
+    assertThat(allowsNextRequest()).isEqualTo(isAllowed);
+  }
+
+  @Test
+  void aCarefulReplayGivesAReplyTimeToComeBeforeARequestThatOverlappedIt() {
+    feed.demands.failAt(1);
+    replays(timed(digest("stored"), 5, false));
+    assertThat(allowsNextRequest()).isFalse();
+
+    member.waits(1);
+
+    assertThat(allowsNextRequest()).isTrue();
+  }
+
+  @Test
+  void theRepliesThatAreStillToComeHaveALimit() {
+    IntStream.range(1, 1 << 10).forEach(_ -> replays(timed(digest("woken"), 1, true)));
+    assertThat(allowsNextRequest()).isTrue();
+
+    replays(timed(digest("woken"), 1, true));
+
+    assertThat(allowsNextRequest()).isFalse();
+  }
+
+  @Test
+  void afterAnUnsureRecordTheServersOwnReplyMayStillGoOn() {
+    SentRequest sent = replays(unsure("ok"));
+
+    replies(sent, "ok");
+
+    assertThat(proof.isOpen() || sent.isComplete).isFalse();
+  }
+
+  // ---------------------------------------------------------------- long replies
+
+  @Test
+  void aReplyOfHundredsOfDatagramsIsProved() {
+    replies(replays(digest(parts(300))), parts(300));
+
+    assertThat(proof.isOpen()).isFalse();
+  }
+
+  @Test
+  void onlyTheLatestSpareDatagramsOfASocketAreKept() {
+    replies(replays(ReplyDigest.NONE), parts(129));
+
+    replays(unsure("part 1"));
+    assertThat(failureAfter(100)).isNull();
+    replays(unsure("part 0"));
+    assertThat(failureAfter(100)).isEqualTo(MISSING);
+  }
+
+  @Test
+  void onlyTheSpareDatagramsOfTheLatestSocketsAreKept() {
+    for (int port = 1; port <= (1 << 12) + 1; port++) {
+      replies(replays(port, ReplyDigest.NONE), "ok");
+    }
+
+    replays(2, unsure("ok"));
+    assertThat(failureAfter(100)).isNull();
+    replays(1, unsure("ok"));
+    assertThat(failureAfter(100)).isEqualTo(MISSING);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, 70, 71, true",
+    "true, 70, 70, false",
+    "false, 70, 71, false",
+    "true, 3, 4, false"
+  })
+  void theFirstDatagramIsEnoughOnlyForALongRecordThatHasLostSome(
+      boolean mayHaveGaps, int recorded, int sent, boolean isProved) {
+    String[] record = parts(recorded);
+    record[1] = "other";
+
+    replies(replays(mayHaveGaps ? gapped(record) : digest(record)), parts(sent));
+
+    assertThat(proof.isOpen()).isEqualTo(!isProved);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aForeignDatagramAmongTheRecordedOnesIsExcusedOnlyAfterAnUnsureMatch(boolean isUnsure) {
+    SentRequest sent = replays(digest("a", "b"));
+    sent.isUnsure = isUnsure;
+
+    replies(sent, "a", "late", "b");
+
+    assertThat(proof.isOpen()).isEqualTo(!isUnsure);
+  }
+
+  /** The hosts took the end of the first reply for the beginning of the second. */
+  @ParameterizedTest
+  @CsvSource({"a, b, true", "b, a, false"})
+  void aSureRecordMayBeginWithALaterDatagramOfThePreviousReply(
+      String first, String second, boolean isProved) {
+    replies(replays(ReplyDigest.NONE), first, second);
+
+    SentRequest sent = replays(gapped("b", "c"));
+    replies(sent, "c");
+
+    assertThat(proof.isOpen()).isEqualTo(!isProved);
+    assertThat(sent.isComplete).as("its own reply may go on").isFalse();
+  }
+
+  @Test
+  void aSureRecordNeedsADatagramForItsOwnRequest() {
+    replies(replays(ReplyDigest.NONE), "a", "b");
+
+    replays(digest("b"));
+
+    assertThat(failureAfter(100)).isEqualTo(WRONG);
+  }
+
+  // ---------------------------------------------------------------- records of the same datagram
 
   /** Some host saw the first reply too late, and may have recorded it for the second request. */
   @ParameterizedTest
@@ -276,5 +421,68 @@ final class ReplayedRepliesTest {
     replays(unsure("old"));
 
     assertThat(failureAfter(100)).isEqualTo(MISSING);
+  }
+
+  @Test
+  void anUnsureReplyLeavesEarlierDatagramsForLaterRecords() {
+    replies(replays(ReplyDigest.NONE), "old");
+    replies(replays(unsure("a")), "a");
+
+    replays(unsure("old"));
+
+    assertThat(failureAfter(100)).isNull();
+  }
+
+  @Test
+  void aSureReplyLeavesTheDatagramsThatAnOpenReplyNeeds() {
+    SentRequest open = replays(timed(digest("a", "b"), 1, false));
+    replies(open, "a");
+    replies(replays(digest("stored")), "stored");
+
+    replies(open, "b");
+
+    assertThat(proof.isOpen()).isFalse();
+  }
+
+  @Test
+  void aDatagramThatWasSeenTooLateProvesNoEarlierRecord() {
+    replays(unsure("ok", "more"));
+    SentRequest second = replays(unsure("ok").merged(ReplyDigest.MISSED));
+
+    replies(second, "ok", "more");
+
+    assertThat(failureAfter(100)).isEqualTo(MISSING);
+  }
+
+  @Test
+  void aLongReplyThatWasSeenTooLateProvesTwoRecordsEvenAfterASilence() {
+    replies(replays(unsure("a", "b").merged(ReplyDigest.MISSED)), "a", "b");
+
+    replays(unsure("a", "b")).doubtfulNs = Long.MAX_VALUE;
+
+    assertThat(failureAfter(100)).isNull();
+  }
+
+  /** Each of the three hosts has recorded the datagram once at most. */
+  @ParameterizedTest
+  @CsvSource({"2, true", "3, false"})
+  void aDatagramThatWasSeenTooLateProvesNoMoreRecordsThanThereAreHosts(
+      int refusals, boolean isProved) {
+    replies(replays(unsure("ok").merged(ReplyDigest.MISSED)), "ok");
+
+    IntStream.range(0, refusals).forEach(_ -> replies(replays(unsure("ok")), "refused"));
+
+    assertThat(failureAfter(100)).isEqualTo(isProved ? null : MISSING);
+  }
+
+  @Test
+  void aLongRecordWithManyGapsIsNotSearchedForEver() {
+    String[] record = parts(30);
+    record[1] = "other";
+    SentRequest sent = replays(gapped(record));
+
+    replies(sent, parts(60));
+
+    assertThat(proof.isOpen()).isFalse();
   }
 }

@@ -82,4 +82,12 @@ final class UnreadRequestsTest {
     assertThat(look(2, false, 0)).isEqualTo(READ);
     assertThat(look(3, false, 0)).as("other traffic of the host").isEqualTo(READ);
   }
+
+  @Test
+  void otherTrafficInTheSocketOfAnIdleServerShowsNothing() {
+    unread.clear();
+    member.waits(1);
+
+    assertThat(look(3, true, 2)).isEqualTo(UNDECIDED);
+  }
 }

@@ -1,80 +1,48 @@
 package io.quorate.fabric.hosts.stepfeed;
 
 import static io.quorate.fabric.hosts.Bench.bytes;
-import static io.quorate.fabric.hosts.site.HostRegisters.Field.COUNTS_FROM;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.Bench;
-import io.quorate.fabric.hosts.driver.HostKeeper;
-import io.quorate.fabric.hosts.driver.RequestId;
+import io.quorate.fabric.hosts.driver.HostKeeper.Look;
+import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.feed.HostPort;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.View;
 import io.quorate.fabric.hosts.site.HostRegisters;
-import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.states.SavedStates;
-import io.quorate.fabric.hosts.step.Outgoing;
+import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.hosts.step.StepReport.State;
 import io.quorate.fabric.packet.Ethernet;
+import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which steps host 0 gets, and which of its reports vote. Step 1 is a tick, and 2 a request. */
+/** Which steps host 0 gets, and which of its reports count. Step 1 is a tick, and 2 a request. */
 final class StepFeedTest {
 
-  private final Bench member = new Bench("S1", "majority", true, RequestId.FIRST_TWO_BYTES);
-  private final StepFeed feed = new StepFeed(member.parts(), new Signs(member.site));
+  private final PlayedServer server = new PlayedServer();
+  private final Bench member = server.member;
+  private final StepFeed feed = server.feed;
   private final Request first = member.logs("01 put");
 
-  /** Sends what may be sent, and returns the number of the last step. */
-  private long sends() {
-    var _ = feed.send();
-    return feed.lastSent();
+  private void logs(int requests, String tail) {
+    IntStream.range(0, requests).forEach(each -> member.logs(5_000 + each, "02 put" + tail));
   }
 
-  private void reports(State state, long step, int index, int port, String datagram) {
-    int client = Request.address(first.socket());
-    StepReport.Datagram sent = new StepReport.Datagram(client, port, 7_000, 0, bytes(datagram));
-    byte[] report = new StepReport(state, index, 0, step, Long.MAX_VALUE, sent).encode();
-    byte[] frame = member.site.frameToService(1, 7_000, 7_000, report);
-    feed.received(frame, Ethernet.HEADER_BYTES, Udp.at(frame), true);
+  private void clientsGot(long step, String reply) {
+    member.digests.put(step, 1, Bench.digest(reply));
+    member.digests.put(step, 2, Bench.digest(reply));
   }
 
-  private void begins(long step, int index, String datagram) {
-    reports(State.RUNNING, step, index, 4_000, datagram);
-  }
-
-  private void ends(long step, int index, String datagram) {
-    reports(State.AT_REST, step, index, 4_000, datagram);
-  }
-
-  private List<String> votes() {
-    feed.seat.release();
-    return member.sent(Note.Vote.class).stream()
-        .map(vote -> Outgoing.decode(vote.bytes()))
-        .map(sent -> sent == null ? "abstains" : new String(sent.payload(), UTF_8))
-        .toList();
-  }
-
-  private List<String> votesOnRetry() {
-    votes();
-    member.logs("01 put");
-    sends();
-    return votes();
-  }
-
-  private void replaysTheLog() {
-    feed.registers.set(COUNTS_FROM, member.packets.log.end());
-    var _ = feed.send();
-    IntStream.range(0, 3).forEach(host -> feed.demands.received(member.finalAnswer(host)));
-    assertThat(sends()).isEqualTo(2);
+  private boolean resumes() {
+    return new StepFeed(member.parts(), new Signs(member.site)).resume();
   }
 
   // ---------------------------------------------------------------- steps
@@ -86,7 +54,16 @@ final class StepFeedTest {
     member.logsView(View.ALL, 0);
     member.logs("02 put");
 
-    assertThat(sends()).isEqualTo(2);
+    assertThat(server.sends()).isEqualTo(2);
+  }
+
+  @Test
+  void aReplayDoesNotWaitForTheViewsOfItsSteps() {
+    member.logsView(View.SEAL, 0);
+    member.logsView(0, 0);
+    member.logs("02 put");
+
+    assertThat(server.replays()).isEqualTo(3);
   }
 
   @Test
@@ -94,23 +71,81 @@ final class StepFeedTest {
     feed.registers.set(HostRegisters.FINISHED, 1);
     feed.registers.set(HostRegisters.PERHAPS_FINISHED, Long.MAX_VALUE);
 
-    assertThat(sends()).isOne();
+    assertThat(server.sends()).isOne();
   }
+
+  @ParameterizedTest
+  @CsvSource({"100, 0, 64", "600, 0, 256", "10, 20000, 5"})
+  void theStepsUnderWayFitTheServersSocket(int requests, int bytes, int sent) {
+    logs(requests, "x".repeat(bytes));
+
+    assertThat(server.sends()).isEqualTo(sent);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 3, QS", "3000, 3, QC", "3000, 2, QS"})
+  void aStepHasAChecksumIfItIsFragmentedAndTheServersRevisionCanReadOne(
+      int bytes, int revision, String mark) {
+    PlayedServer other = new PlayedServer(new Bench(revision, null));
+    other.sends();
+    other.steps();
+
+    other.member.logs("x".repeat(bytes));
+    other.sends();
+
+    int payloadAt = Ethernet.HEADER_BYTES + Ipv4.HEADER_BYTES + Udp.BYTES;
+    assertThat(new String(other.member.toHosts.getFirst(), payloadAt, 2, UTF_8)).isEqualTo(mark);
+  }
+
+  @Test
+  void stepsThatThePortRefusesAreOfferedAgainAndShowNoHang() {
+    member.isPortFull = true;
+    assertThat(feed.send()).isEqualTo(member.nowNs() + HostPort.RETRY_NS);
+    member.logs("02 put");
+    member.waits(1);
+    assertThat(server.shows(Look.NONE)).isNull();
+    assertThat(server.sends()).isEqualTo(2);
+    assertThat(feed.stalledNs()).isZero();
+    assertThat(feed.mustGoOn()).isTrue();
+
+    member.isPortFull = false;
+
+    assertThat(feed.send()).isEqualTo(Long.MAX_VALUE);
+    assertThat(server.steps()).extracting(Step::number).containsExactly(1L, 2L, 3L);
+    assertThat(feed.mustGoOn()).isFalse();
+  }
+
+  @Test
+  void lostStepsAreSentAgainEvenWhileTheServerIsToBecomeIdle() {
+    server.sends();
+    server.steps();
+    member.waits(1);
+
+    assertThat(server.shows(Look.NONE)).isNull();
+    assertThat(feed.mustGoOn()).isTrue();
+
+    server.sends();
+    assertThat(server.steps()).extracting(Step::number).containsExactly(1L, 2L);
+    server.ends(2);
+    assertThat(feed.mustGoOn()).isFalse();
+  }
+
+  // ---------------------------------------------------------------- where a server stands
 
   @Test
   void aReplayGoesOnOverWhatTheSwitchHasYetToCopy() {
     member.packets.reached(new LogEntry.Position(9, 0));
-    replaysTheLog();
+    assertThat(server.replays()).isEqualTo(2);
 
     assertThat(feed.counts(member.logs("02 put").offset())).isFalse();
   }
 
   @Test
   void aServerHasCaughtUpOnlyWithAllThatItsHostHasEverFinishedAndAllThatIsChosen() {
-    sends();
+    server.sends();
     feed.registers.set(HostRegisters.FINISHED, 2);
     assertThat(feed.hasCaughtUp()).isFalse();
-    ends(2, 0, "stored");
+    server.ends(2, 0, "stored");
     assertThat(feed.hasCaughtUp()).isTrue();
 
     member.packets.reached(new LogEntry.Position(9, 0));
@@ -118,15 +153,53 @@ final class StepFeedTest {
   }
 
   @Test
-  void aServerThatBeginsWithASavedStateMustReplay() {
-    assertThat(feed.begin(new SavedStates.State(first.offset(), 1), HostKeeper.Look.NONE)).isTrue();
+  void aServerThatIsFarBehindIsNotInStep() {
+    logs(Feed.BEHIND_MAX - 2, "");
+    assertThat(feed.isInStep()).isTrue();
+
+    member.logs("03 put");
+
+    assertThat(feed.isInStep() || feed.hasCaughtUp()).isFalse();
   }
 
   @Test
-  void aFeedThatIsAheadOfTheLogCannotBeResumed() {
-    feed.registers.set(HostRegisters.Field.READ, member.packets.log.end() + 1);
+  void aServerThatItsAuditHoldsUpIsNotInStep() {
+    member.logsView(View.SEAL, 0);
+    member.logsView(1, 0);
+    member.logsView(View.ALL, 0);
+    server.sends();
 
-    assertThat(new StepFeed(member.parts(), new Signs(member.site)).resume()).isFalse();
+    member.waits(1);
+
+    assertThat(feed.isInStep()).isFalse();
+  }
+
+  @Test
+  void aServerThatBeginsWithASavedStateMustReplay() {
+    assertThat(feed.begin(new SavedStates.State(first.offset(), 1), Look.NONE)).isTrue();
+  }
+
+  @Test
+  void aFirstServerNeedsNoReplayUnlessItComesLate() {
+    logs(Feed.BEHIND_MAX - 2, "");
+    assertThat(feed.begin(new SavedStates.State(0, 0), Look.NONE)).isFalse();
+
+    member.logs("03 put");
+    assertThat(feed.begin(new SavedStates.State(0, 0), Look.NONE)).isTrue();
+  }
+
+  @Test
+  void aFeedIsResumedOnlyWithinTheLog() {
+    long end = member.packets.log.end();
+    assertThat(resumes()).isTrue();
+    feed.registers.set(HostRegisters.Field.READ, end);
+    assertThat(resumes()).isTrue();
+    feed.registers.set(HostRegisters.Field.READ, end + 1);
+    assertThat(resumes()).isFalse();
+
+    feed.registers.set(HostRegisters.Field.READ, 0);
+    member.packets.beginAt(end);
+    assertThat(resumes()).isFalse();
   }
 
   // ---------------------------------------------------------------- reports
@@ -134,72 +207,121 @@ final class StepFeedTest {
   @ParameterizedTest
   @CsvSource({"NOT_STARTED, 2", "FOREIGN, 2", "AT_REST, 3"})
   void aServerThatIsNotTheOneThatWasFedGetsNoStepAndNoVote(State state, long step) {
-    sends();
+    server.sends();
 
-    reports(state, step, 0, 4_000, "odd");
-    ends(2, 0, "stored");
+    server.reports(state, step, 0, "odd");
+    server.ends(2, 0, "stored");
     member.logs("02 put");
 
-    assertThat(votes()).isEmpty();
-    assertThat(sends()).isEqualTo(2);
+    assertThat(server.votes()).isEmpty();
+    assertThat(server.sends()).isEqualTo(2);
     assertThat(feed.isInStep()).isFalse();
+    assertThat(feed.lookNs()).isEqualTo(member.nowNs());
+  }
+
+  /** An idle server may be saved. */
+  @Test
+  void aServerThatHasRestartedIsNotIdle() {
+    server.sends();
+    server.ends(2);
+    assertThat(feed.isIdle()).isTrue();
+
+    server.reports(State.NOT_STARTED, 0, 0, null);
+
+    assertThat(feed.isIdle()).isFalse();
   }
 
   @Test
-  void aDoubledReportCountsOnce() {
-    sends();
-    begins(2, 0, "a");
-    begins(2, 0, "a");
-    ends(2, 1, "b");
+  void aMalformedReportFinishesNoStep() {
+    server.sends();
 
-    assertThat(votes()).containsExactly("a", "b");
-    assertThat(member.digests.of(2, 0).isBinding()).isTrue();
+    server.says(bytes("no report"));
+    server.ends(2, StepReport.DATAGRAMS_MAX, "one too many");
+
+    assertThat(feed.read()).isZero();
   }
 
   @Test
-  void aReplyWithAGapIsOnlyADraftAndAnswersNoRetry() {
-    sends();
-    begins(2, 0, "a");
-    ends(2, 2, "c");
+  void aLateReportIsNotTakenForThatOfALaterStep() {
+    logs(2, "");
+    server.sends();
+    member.waits(1);
+    server.shows(Look.NONE);
+    server.ends(4, 0, "fourth");
+    server.sends();
 
-    assertThat(member.digests.of(2, 0).isDraft()).isTrue();
-    assertThat(votesOnRetry()).containsExactly("abstains");
+    server.ends(2, 0, "second");
+    server.ends(4, 0, "fourth");
+
+    assertThat(server.votes()).containsExactly("abstains", "abstains", "fourth");
   }
 
   @Test
-  void aReplyThatContradictsTheHostsEarlierVoteIsWithheld() {
-    member.digests.put(2, 0, Bench.digest("stored"));
-    sends();
+  void onlyANewReportShowsThatTheServerDoesNotHang() {
+    member.waits(5);
+    assertThat(feed.stalledNs()).isZero();
+    server.sends();
+    assertThat(feed.stalledNs()).isZero();
+    server.ends(1);
+    member.waits(1);
+    server.begins(2, 0, "a");
+    assertThat(feed.stalledNs()).isZero();
 
-    ends(2, 0, "refused");
+    member.waits(1);
+    server.begins(2, 0, "a");
 
-    assertThat(votes()).isEmpty();
+    assertThat(feed.stalledNs()).isEqualTo(member.site.patienceNs);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aReplayedReplyAnswersRetriesAndIsRecordedUnlessTheProofIsWaived(boolean isWaived) {
-    feed.demands.waive(isWaived);
-    replaysTheLog();
-
-    ends(2, 0, "stored");
-
-    assertThat(votes()).isEmpty();
-    assertThat(member.digests.of(2, 0).hasReply()).isEqualTo(!isWaived);
-    assertThat(votesOnRetry()).containsExactly("stored");
-  }
+  // ---------------------------------------------------------------- the proof
 
   @Test
-  void aRetryWaitsForItsOriginalAndGetsOnlyWhatItsSenderGot() {
+  void aServerThatHasFailedItsProofHasNoVoteAndGetsNoFurtherStep() {
+    clientsGot(2, "stored");
+    server.replays();
+    member.logs("02 put");
+    server.sends();
+
+    server.ends(2, 0, "refused");
+    server.ends(3, 0, "stored");
     member.logs("01 put");
-    sends();
-    assertThat(votes()).isEmpty();
-    reports(State.RUNNING, 2, 0, 5_000, "to a watcher");
-    ends(2, 1, "stored");
-    assertThat(votes()).containsExactly("to a watcher", "stored");
+    member.logs("03 put");
 
-    sends();
+    assertThat(server.sends()).isEqualTo(3);
+    assertThat(server.votes()).isEmpty();
+    assertThat(server.failure()).matches(each -> each.kind() == Feed.Failure.Kind.WRONG);
+  }
 
-    assertThat(votes()).containsExactly("stored");
+  @Test
+  void aLaterReportDoesNotCoverUpAFailedStep() {
+    clientsGot(2, "stored");
+    logs(2, "");
+    server.replays();
+
+    server.ends(4);
+
+    assertThat(server.failure()).matches(each -> each.kind() == Feed.Failure.Kind.LOST);
+    assertThat(feed.read()).isEqualTo(2);
+  }
+
+  @Test
+  void aWaivedReplayMayDiffer() {
+    clientsGot(2, "stored");
+    feed.demands.waive(true);
+    server.replays();
+
+    server.ends(2, 0, "refused");
+
+    assertThat(server.failure()).isNull();
+  }
+
+  @Test
+  void aStepThatCountsIsLeftToTheVoteAndTheAudit() {
+    clientsGot(2, "stored");
+    server.sends();
+
+    server.ends(2, 0, "refused");
+
+    assertThat(server.failure()).isNull();
   }
 }

@@ -247,4 +247,20 @@ final class DigestFetchTest {
     hears(member.finalAnswer(1));
     assertThat(judge(REFUSED)).isEqualTo(AGREES);
   }
+
+  @Test
+  void withoutViewsTheRecordOfAHostOutsideTheFirstGroupCountsToo() {
+    Bench fixed = new Bench("S1", "2", false);
+    fixed.logs("put");
+    fixed.logsViewWithoutHost2();
+    Request late = fixed.logs("put");
+    fixed.digests.put(late.number(), 1, STORED);
+    fixed.digests.put(late.number(), 2, STORED);
+
+    Tally tally =
+        new DigestFetch(fixed.site, fixed.packets, fixed.digests)
+            .tally(late.offset(), late.number(), 0);
+
+    assertThat(tally.judge(REFUSED)).isEqualTo(Tally.Outcome.DIFFERS);
+  }
 }

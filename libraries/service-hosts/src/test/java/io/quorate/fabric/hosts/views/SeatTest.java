@@ -7,8 +7,11 @@ import static io.quorate.fabric.hosts.site.HostRegisters.Field.COUNTS_FROM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.Bench;
+import io.quorate.fabric.hosts.driver.HostFiles;
 import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.hosts.log.LogEntry;
+import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.View;
@@ -16,6 +19,7 @@ import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.votes.LocalVotes;
 import io.quorate.fabric.hosts.votes.Reply;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,6 +166,16 @@ final class SeatTest {
   }
 
   @Test
+  void aChangeOfTheMembersCostsNoEarlierRequestItsVote() {
+    Request request = request();
+    replies(request);
+
+    member.logsViewWithoutHost2();
+
+    assertThat(votes()).containsExactly(request.offset());
+  }
+
+  @Test
   void aVoteNamesTheSizeOfItsViewOnceTheMembersHaveChanged() {
     request();
     member.logsViewWithoutHost2();
@@ -184,6 +198,30 @@ final class SeatTest {
     replies(request());
 
     assertThat(votes()).hasSize(votes);
+  }
+
+  @Test
+  void aReplyIsKeptAsLongAsARetryCanNameItsRequest() {
+    long reach = member.packets.retryReachBytes();
+    replies(request());
+    replies(new Request(reach, 2, member.socket(4_000), bytes("02 put"), null, false));
+    assertThat(seat.replyTo(0)).hasSize(1);
+
+    replies(new Request(reach + 1, 3, member.socket(4_000), bytes("03 put"), null, false));
+
+    assertThat(seat.replyTo(0)).isEmpty();
+  }
+
+  @Test
+  void theKeptRepliesHaveALimitThatEvenASingleReplyKeeps() {
+    Request request = request();
+    byte[] megabyte = new byte[1 << 20];
+    IntStream.range(0, 15).forEach(part -> seat.add(new Reply(request, part, 0, megabyte, false)));
+    assertThat(seat.replyTo(request.offset())).hasSize(15);
+
+    seat.add(new Reply(request, 15, 0, megabyte, false));
+
+    assertThat(seat.replyTo(request.offset())).isEmpty();
   }
 
   // ---------------------------------------------------------------- entering a view
@@ -372,6 +410,7 @@ final class SeatTest {
     Request owed = member.logs(5_000, "ab put");
     member.digests.put(owed.number(), 1, STORED);
     member.digests.put(owed.number(), 2, STORED);
+    member.digests.put(member.logs(5_000, "cd put").number(), 0, unsure("stored"));
 
     audits(100, 0, 1, 2);
 
@@ -504,6 +543,32 @@ final class SeatTest {
   }
 
   @Test
+  void whileAllHostsVoteAnyDatagramThatOneOfThemMayOweExcusesAnUnsureReply() {
+    answeredWith(NONE, digest("first"));
+    answeredWith(unsure("same"), unsure("same"), unsure("same"));
+
+    answeredWith(unsure("other"), digest("third"), digest("third"));
+    audits();
+
+    assertThat(seat.audit.verdict()).isNull();
+  }
+
+  @Test
+  void aServerThatCannotShowOneReplyIsStillComparedOnLaterOnes() {
+    assertThat(seat.record(answeredWith(STORED, STORED).number(), REFUSED)).isFalse();
+    audits();
+    Request later = answeredWith(REFUSED);
+    audits(1);
+    assertThat(hasPassedAll()).as("the members have not been asked").isFalse();
+
+    member.digests.put(later.number(), 1, STORED);
+    member.digests.put(later.number(), 2, STORED);
+    audits();
+
+    assertThat(seat.audit.verdict()).isNotNull();
+  }
+
+  @Test
   void aRetryInAnotherHostsViewIsComparedByItsOriginal() {
     answeredWith(REFUSED, STORED);
     audits();
@@ -513,6 +578,192 @@ final class SeatTest {
     audits();
 
     assertThat(seat.audit.verdict()).isNotNull();
+  }
+
+  /** Damages the first entry of the log, and returns it as it was. */
+  private LogEntry damageFirstEntry() {
+    LogEntry entry = Objects.requireNonNull(member.packets.log.peek(0));
+    HostFiles files = member.site.setup.files();
+    String first =
+        files.names().stream().filter(each -> each.startsWith(PacketLog.MAIN)).toList().getFirst();
+    files.write(first, entry.length() - 8, bytes("damage"));
+    var _ = member.packets.log.peek(member.packets.log.end() / 2); // Displaces the cached block.
+    return entry;
+  }
+
+  /** So many requests follow that earlier ones are read from the disk. */
+  private void manyRequestsFollow() {
+    IntStream.range(1, 400).forEach(port -> member.logs(port, "vary"));
+  }
+
+  @Test
+  void aDamagedRequestIsAuditedOnceItIsRepaired() {
+    answeredWith(REFUSED, STORED, STORED);
+    manyRequestsFollow();
+    LogEntry entry = damageFirstEntry();
+    audits(400, 0, 1, 2);
+    assertThat(seat.audit.next()).isZero();
+
+    assertThat(member.packets.repair(entry)).isTrue();
+    audits();
+
+    assertThat(seat.audit.verdict()).isNotNull();
+  }
+
+  @Test
+  void aRetryWhoseOriginalIsDamagedIsAuditedOnceThatIsRepaired() {
+    answeredWith(REFUSED, STORED);
+    manyRequestsFollow();
+    audits();
+    letVoteAlone(1, Long.MAX_VALUE);
+    Request retry = member.logs("01 put");
+    LogEntry original = damageFirstEntry();
+    audits();
+    assertThat(seat.audit.next()).isEqualTo(retry.offset());
+
+    assertThat(member.packets.repair(original)).isTrue();
+    audits();
+
+    assertThat(seat.audit.verdict()).isNotNull();
+  }
+
+  @Test
+  void aRetryOfARequestFromBeforeTheServersStateIsNotCompared() {
+    answeredWith(REFUSED, STORED, STORED);
+    seat.audit.begin(member.packets.log.end());
+    member.logs("01 put");
+
+    audits();
+
+    assertThat(hasPassedAll() && seat.isClean()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void onlyInDeterministicModeAServerThatCannotShowALoneHostsReplyLosesItsVote(boolean isStepped) {
+    start("majority", isStepped);
+    answeredWith(STORED, STORED);
+    letVoteAlone(1, Long.MAX_VALUE);
+    answeredWith(STORED, STORED);
+    audits();
+    assertThat(seat.isClean() && seat.report(0, 0, true, true).isSound()).isTrue();
+    Request lost = answeredWith(NONE, STORED);
+    answeredWith(NONE, STORED);
+    member.logsView(View.ALL, 0);
+    audits();
+
+    replies(request());
+
+    assertThat(votes()).hasSize(isStepped ? 0 : 1);
+    assertThat(seat.audit.missed()).isEqualTo(isStepped ? lost.number() : 0);
+    assertThat(seat.report(0, 0, true, true))
+        .matches(each -> each.isWorking() == !isStepped && each.isSound() == !isStepped);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"first, false", "refused, true"})
+  void afterALoneHostOnlyTheVeryDatagramThatWasLateExcusesAnotherReply(
+      String own, boolean isWrong) {
+    answeredWith(STORED, STORED);
+    letVoteAlone(1, Long.MAX_VALUE);
+    answeredWith(NONE, digest("first"));
+    answeredWith(unsure(own), digest("second"));
+
+    audits();
+
+    assertThat(seat.audit.verdict() != null).isEqualTo(isWrong);
+  }
+
+  /** Host 2 has taken a late datagram for the reply, but it is neither judged nor chosen. */
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true"})
+  void theLoneHostsLateDatagramExcusesAnotherReplyTooButNotAThirdHosts(int late, boolean isWrong) {
+    answeredWith(STORED, STORED);
+    letVoteAlone(1, Long.MAX_VALUE);
+    answeredWith(digest("first"));
+    answeredWith(unsure("second"), late == 1 ? unsure("first") : digest("third"), unsure("first"));
+
+    audits();
+
+    assertThat(seat.audit.verdict() != null).isEqualTo(isWrong);
+  }
+
+  @Test
+  void aServerThatIsContradictedIsNoGoodOriginal() {
+    answeredWith(REFUSED, STORED, STORED);
+
+    audits();
+
+    assertThat(seat.report(0, 0, true, true).isGoodOriginal()).isFalse();
+  }
+
+  @Test
+  void aReplyThatNobodyElseHasRecordedIsNoDebt() {
+    answeredWith(STORED);
+
+    audits();
+
+    assertThat(hasPassedAll() && seat.isClean()).isTrue();
+  }
+
+  @Test
+  void aDebtIsFoundAmongSocketsThatOweNothing() {
+    answeredWith(STORED);
+    Request owed = member.logs(5_000, "ab put");
+    member.digests.put(owed.number(), 1, STORED);
+    member.digests.put(owed.number(), 2, STORED);
+
+    audits();
+
+    assertThat(seat.audit.unshown()).isEqualTo(owed.number());
+  }
+
+  @Test
+  void aRetryPaysNoDebtASecondTime() {
+    answeredWith(NONE, STORED, STORED);
+    answeredWith(NONE, STORED, STORED);
+    answeredWith(unsure("stored"));
+    member.logs("03 put");
+
+    audits();
+
+    assertThat(seat.isClean()).isFalse();
+  }
+
+  @Test
+  void aTieHoldsUpAServerThatWaitsForItsVoteOnlyBriefly() {
+    answeredWith(REFUSED, STORED);
+    letVoteAlone(1, Long.MAX_VALUE);
+    member.logsView(View.ALL, 0);
+    Request next = request();
+    assertThat(seat.mayGet(next.offset())).isFalse();
+
+    audits(20, 0, 1);
+
+    assertThat(seat.mayGet(next.offset())).isTrue();
+  }
+
+  @Test
+  void afterOneTieThatStayedOpenTheNextOnesAreNotWaitedFor() {
+    answeredWith(REFUSED, STORED);
+    answeredWith(REFUSED, STORED);
+
+    audits(400, 0, 1);
+
+    assertThat(hasPassedAll()).isTrue();
+  }
+
+  @Test
+  void aLongLogIsAuditedInSeveralTurns() {
+    IntStream.range(0, 1_500).forEach(port -> member.logs(port + 1, "vary"));
+    long end = member.packets.log.end();
+    assertThat(seat.audit.hasPassed(end)).isFalse();
+
+    assertThat(seat.audit.pump(end, () -> settled)).isEqualTo(member.nowNs());
+    assertThat(hasPassedAll()).isFalse();
+    var _ = seat.audit.pump(end, () -> settled);
+
+    assertThat(hasPassedAll()).isTrue();
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.quorate.fabric.hosts.Bench;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.Note;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Two hosts of one switch vote on a request. */
@@ -54,5 +55,43 @@ final class LocalVotesTest {
     var _ = votes.pump();
 
     assertThat(member.sent(Note.Vote.class)).hasSize(1);
+  }
+
+  @Test
+  void aVoteDoesNotWaitForAHostThatWasLateBefore() {
+    votes.add(new Note.Voter(0, 0), stored, 0);
+    member.waits(0.1);
+    var _ = votes.pump();
+
+    votes.add(new Note.Voter(0, 0), new Reply(request, 1, 0, bytes("more"), false), 0);
+
+    assertThat(member.sent(Note.Vote.class)).hasSize(2);
+  }
+
+  @Test
+  void theEdgeIsToldIfTheUserLetsTheRepliesDiffer() {
+    Request vary = member.logs("vary");
+
+    votes.send(new Reply(vary, 0, 0, bytes("noon"), true), List.of(new Note.Voter(0, 0)), 0);
+
+    assertThat(member.sent(Note.Exempt.class)).containsExactly(new Note.Exempt(vary.offset()));
+  }
+
+  @Test
+  void aReplyToAnAddressWithoutAClientHasNoVote() {
+    votes.send(stored.to(Request.socket(99, 4_000)), List.of(new Note.Voter(0, 0)), 0);
+
+    assertThat(member.sent(Note.Vote.class)).isEmpty();
+  }
+
+  @Test
+  void manyVotersLeaveRoomForTheReplyInEachFrame() {
+    IntStream.range(0, 300).forEach(epoch -> votes.add(new Note.Voter(0, epoch), stored, 0));
+
+    member.waits(0.1);
+    var _ = votes.pump();
+
+    assertThat(member.sent(Note.Vote.class))
+        .allMatch(each -> each.voters().size() <= 32 && each.bytes().length == each.length());
   }
 }

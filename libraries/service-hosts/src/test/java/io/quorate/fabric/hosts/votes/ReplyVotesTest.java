@@ -7,6 +7,7 @@ import io.quorate.fabric.hosts.Bench;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.step.Outgoing;
+import io.quorate.fabric.stream.Segment;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,9 @@ final class ReplyVotesTest {
 
   /** What the next votes say about themselves. */
   private long request = 1;
+
+  /** The number that the votes name, if it is not the offset. */
+  private long number;
 
   private int port = 4_000;
   private int viewSize;
@@ -59,7 +63,16 @@ final class ReplyVotesTest {
     boolean isOfStep = edge.site.isStepped;
     Note.Vote vote =
         new Note.Vote(request, place, isUnsure, viewSize, isOfStep, 0, length, from, voters, part);
-    votes.take(vote, edge.socket(port), request);
+    votes.take(vote, edge.socket(port), number == 0 ? request : number);
+  }
+
+  /** So many later requests are answered that the edge forgets all earlier polls. */
+  private void forgetsItsPolls() {
+    number = 0;
+    for (request = 100; request < 100 + POLLS_KEPT; request++) {
+      vote("answered", 0, 1);
+    }
+    edge.replies.clear();
   }
 
   private void waits(double patiences) {
@@ -243,6 +256,17 @@ final class ReplyVotesTest {
   }
 
   @Test
+  void aHostWhoseFirstVoteIsLostContinuesAReplyThatNobodyContradicts() {
+    start("1", false);
+
+    vote("first", 0);
+    voteAt(1, "second", 0, 1);
+    voteAt(2, "third", 1);
+
+    assertThat(edge.replies).containsExactly("first", "second", "third");
+  }
+
+  @Test
   void aHostThatMayHaveBegunOtherwiseDoesNotContinueAReply() {
     start("1", false);
     vote("first", 0);
@@ -351,6 +375,70 @@ final class ReplyVotesTest {
   }
 
   @Test
+  void aRetryOfAForgottenRequestIsAnswered() {
+    vote("stored", 0, 1);
+    forgetsItsPolls();
+
+    number = 1;
+    vote("stored", 0, 1);
+
+    assertThat(edge.replies).containsExactly("stored");
+  }
+
+  @Test
+  void anOpenPollOnARetryOutlastsTheForgottenPollOfALaterRetry() {
+    number = 1;
+    request = 50;
+    vote("stored", 0, 1);
+    request = 7;
+    vote("stored", 0);
+    for (request = 100; request < 99 + POLLS_KEPT; request++) {
+      number = request;
+      vote("answered", 0, 1);
+    }
+
+    number = 1;
+    request = 7;
+    vote("stored", 1);
+
+    assertThat(edge.replies.getLast()).isEqualTo("stored");
+  }
+
+  /** An abstention names the retry's own number, and a vote that of the original. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aForgottenRetryIsNotAnsweredAgainWhicheverHostAbstained(boolean abstainsFirst) {
+    request = 7;
+    for (boolean abstains : List.of(abstainsFirst, !abstainsFirst)) {
+      number = abstains ? 6 : 1;
+      voteAt(
+          abstains ? Note.Vote.NO_REPLY : 0, "stored", abstains ? new int[] {2} : new int[] {0, 1});
+    }
+    forgetsItsPolls();
+
+    request = 7;
+    number = 1;
+    vote("stored", 0, 1);
+
+    assertThat(edge.replies).isEmpty();
+  }
+
+  @Test
+  void longVotesAreForgottenSoonerThanShortOnes() {
+    vote("first", 0);
+    byte[] longest = new byte[65_000];
+    for (request = 2; request < 600; request++) {
+      take(0, 0, longest.length, 0, longest);
+    }
+
+    request = 1;
+    votes.take(new Note.Exempt(request));
+    vote("first", 1);
+
+    assertThat(edge.replies).isEmpty();
+  }
+
+  @Test
   void aNewProcessRepeatsNoReplyOfTheFormerOne() {
     vote("first", 0, 1);
     restart();
@@ -422,7 +510,127 @@ final class ReplyVotesTest {
     assertThat(edge.replies).containsExactly("new");
   }
 
+  // ---------------------------------------------------------------- who is accused
+
+  private List<Note.Outvoted> accusations() {
+    waits(2);
+    return edge.sent(Note.Outvoted.class);
+  }
+
+  private void voteOf(int host, int ofEpoch, String datagram) {
+    epoch = ofEpoch;
+    vote(datagram, host);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0, true", "0, 1, false", "1, 1, true"})
+  void anOriginalMayBeRestartedOnlyOnTheWordOfAnother(int own, int others, boolean mayRestart) {
+    voteOf(0, own, "refused");
+    voteOf(1, others, "stored");
+    voteOf(2, 1, "stored");
+
+    assertThat(accusations()).extracting(Note.Outvoted::mayRestart).containsExactly(mayRestart);
+  }
+
+  @Test
+  void theWordOfAnOriginalThatWasOutvotedItselfIsNotEnough() {
+    voteOf(0, 0, "refused");
+    voteOf(1, 0, "stored");
+    voteOf(2, 1, "stored");
+    assertThat(accusations()).hasSize(1);
+
+    request = 2;
+    voteOf(0, 0, "none");
+    voteOf(1, 0, "value");
+    voteOf(2, 1, "none");
+
+    assertThat(accusations()).extracting(Note.Outvoted::mayRestart).containsExactly(false);
+  }
+
+  /** Host 2 has lost a datagram, and the others then lose the next one. */
+  @Test
+  void aHostIsNotAccusedIfItHasSentTheMajoritysDatagramInAnotherPlace() {
+    vote("a", 0, 1, 2);
+    voteAt(1, "c", 0, 1);
+    voteAt(1, "b", 2);
+    waits(0.5);
+    voteAt(2, "c", 2);
+
+    assertThat(accusations()).isEmpty();
+  }
+
+  @Test
+  void aLongReplyIsJudgedOnlyAReplyTimeoutAfterItsLastVote() {
+    vote("a", 0, 1, 2);
+    voteAt(1, "b", 0, 1);
+    waits(0.9);
+    voteAt(1, "c", 2);
+    waits(0.5);
+
+    voteAt(2, "c", 0, 1);
+
+    assertThat(accusations()).isEmpty();
+  }
+
+  @Test
+  void aDisputeIsJudgedBeforeItsPollIsForgotten() {
+    vote("stored", 0, 1);
+    vote("refused", 2);
+
+    forgetsItsPolls();
+
+    assertThat(edge.sent(Note.Outvoted.class)).hasSize(1);
+  }
+
   // ---------------------------------------------------------------- too few hosts
+
+  @Test
+  void inDeterministicModeTheMembersAreAskedForTheMissingVotesOfEachPoll() {
+    start("majority", true);
+    vote("news", 0);
+    request = 2;
+    vote("news", 0);
+    waits(0.2);
+    assertThat(edge.sent(Note.VotesWanted.class)).isEmpty();
+
+    waits(0.1);
+
+    assertThat(edge.sent(Note.VotesWanted.class))
+        .extracting(Note.VotesWanted::request)
+        .containsExactly(1L, 1L, 1L, 2L, 2L, 2L);
+  }
+
+  @Test
+  void aHostThatAbstainsHasNotComeToTheRequest() {
+    vote("stored", 0);
+    voteAt(Note.Vote.NO_REPLY, "", 1, 2);
+
+    waits(1);
+
+    assertThat(edge.sent(Note.Overdue.class)).isNotEmpty();
+  }
+
+  @Test
+  void aRetryFromWhichAllAbstainRaisesNoAlarm() {
+    voteAt(Note.Vote.NO_REPLY, "", 0, 1, 2);
+
+    waits(1);
+
+    assertThat(edge.sent(Note.Overdue.class)).isEmpty();
+  }
+
+  @Test
+  void repliesThatMayDifferDoNotWaitForAHostThatIsKnownToBeSilent() {
+    vote("stored", 0);
+    waits(1);
+
+    request = 2;
+    vote("noon", 0);
+    vote("later", 1);
+    votes.take(new Note.Exempt(request));
+
+    assertThat(edge.replies).hasSize(1);
+  }
 
   @Test
   void theMembersAreToldOnlyIfTooFewHostsHaveComeToARequest() {
@@ -443,5 +651,18 @@ final class ReplyVotesTest {
     waits(1);
     assertThat(edge.sent(Note.Overdue.class))
         .contains(new Note.Overdue(3, edge.socket(port), true));
+  }
+
+  @Test
+  void anEdgeWithoutTcpDropsTheSegmentsThatHostsVoteFor() {
+    start("majority", true);
+    int client = Request.address(edge.socket(port));
+    byte[] segment = new Segment(Segment.Kind.DATA, 0, 0, 1, 1, 1, 0, 0, bytes("stored")).encode();
+    byte[] payload = new Outgoing(segment, client, client, port, Segment.PORT, 0, true).encode();
+
+    take(0, 0, payload.length, 0, payload);
+    take(1, 0, payload.length, 0, payload);
+
+    assertThat(edge.replies).isEmpty();
   }
 }
