@@ -156,7 +156,8 @@ public final class HealthyQuorum {
     return at.equals(to) && forwards(at);
   }
 
-  private boolean isPlugged(Host host) {
+  /** True if the host's own links carry frames. */
+  public boolean isPlugged(Host host) {
     return fabric.links().stream()
         .filter(link -> link.a().equals(host.name()) || link.b().equals(host.name()))
         .allMatch(this::carries);

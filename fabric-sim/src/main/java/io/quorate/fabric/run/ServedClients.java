@@ -7,6 +7,7 @@ import io.quorate.fabric.app.Protocol;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.ClientProcesses;
+import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.ServerHabit;
 import io.quorate.fabric.hosts.feed.Feed;
@@ -58,6 +59,9 @@ final class ServedClients {
   /** By member, its last term. */
   private final Map<String, Term> terms = new LinkedHashMap<>();
 
+  /** By service host, when its link was last seen to lose frames. */
+  private final Map<Host, Long> unpluggedNs = new LinkedHashMap<>();
+
   private @Nullable Seen seen;
   private long steadySinceNs;
   private long refusals;
@@ -92,6 +96,9 @@ final class ServedClients {
             || context.saturation.holds()
             || SimulatedKeeper.isOverloaded(context.habits(), nowNs)
             || areLooksTooSlow();
+    if (seen != null && !now.equals(seen)) {
+      noteLosses(seen.conditions(), nowNs);
+    }
     if (!now.equals(seen)
         || isOverloaded
         || isRestarting()
@@ -113,7 +120,7 @@ final class ServedClients {
     HealthyQuorum quorum = new HealthyQuorum(fabric, now.conditions());
     List<Host> servers =
         now.hosts().stream().filter(host -> quorum.canAnswer(host, client)).toList();
-    if (!quorum.serves(client) || !suffice(servers)) {
+    if (!quorum.serves(client) || !suffice(servers) || mayAllLackReply(servers, processes)) {
       return;
     }
     long nowNs = context.simulator.nowNs();
@@ -149,6 +156,22 @@ final class ServedClients {
                       processes.longestPending()))
               .aboutRequest(processes.longestPendingName()));
     }
+  }
+
+  private void noteLosses(HealthyQuorum.Conditions until, long nowNs) {
+    if (RetryIds.of(context.scenario.application()) != null) {
+      HealthyQuorum quorum = new HealthyQuorum(fabric, until);
+      fabric.hosts().stream()
+          .filter(host -> fabric.serves(host) && !quorum.isPlugged(host))
+          .forEach(host -> unpluggedNs.put(host, nowNs));
+    }
+  }
+
+  /** A retry is not executed, so it gets no reply if the link of every server has lost that. */
+  private boolean mayAllLackReply(List<Host> servers, ClientProcesses processes) {
+    return !servers.isEmpty()
+        && servers.stream()
+            .allMatch(each -> unpluggedNs.getOrDefault(each, -1L) >= processes.waitingSinceNs());
   }
 
   private void noteTerm(SimulatedInstance member, long nowNs) {
