@@ -173,7 +173,7 @@ public final class HostsRun {
         .after(
             3 * ServiceHosts.patienceNs(serviceFabric.group()),
             () -> {
-              if (status(server).state() == HostStatus.State.OUT_OF_STEP) {
+              if (status(server).state() == HostStatus.State.OUT_OF_STEP || isBarred(server)) {
                 server.restart();
               }
               attend(server);
@@ -265,12 +265,24 @@ public final class HostsRun {
   /**
    * Returns the hosts that must be serving clients again by the end of the run. A host is exempt if
    * it cannot be expected to recover: the log lacks requests that the host needs, a server was
-   * nondeterministic, or the host's replies to replayed requests cannot be verified.
+   * nondeterministic, or the host's replies to replayed requests cannot be verified. The fabric
+   * then risks no barred server for a replay, so such a host is exempt too.
    */
   private Stream<ServedPort> awaited() {
-    return served()
-        .filter(each -> !(mayBeGivenUp() && isGivenUp(each)) && !isOutrun(each))
-        .filter(each -> !(breaksConditions() && isKeptOut(each)) && !isKeptOutInDoubt(each));
+    boolean isAnyOut = served().anyMatch(this::isOut);
+    return served().filter(each -> !isOut(each) && !(isAnyOut && isBarred(each)));
+  }
+
+  /** True if the host lacks a reply of a lone host, and its status asks for a replay. */
+  private boolean isBarred(ServedPort server) {
+    return warns(server, server.host().name() + " cannot vote,");
+  }
+
+  private boolean isOut(ServedPort server) {
+    return (mayBeGivenUp() && isGivenUp(server))
+        || isOutrun(server)
+        || (breaksConditions() && isKeptOut(server))
+        || isKeptOutInDoubt(server);
   }
 
   /** True if servers have differed, and a short log has left this host behind at each new start. */
@@ -347,10 +359,13 @@ public final class HostsRun {
 
   /** True if the host cannot show what clients have got, and its status names the remedy. */
   public boolean awaitsTrust(String host) {
-    LogStatus log = memberOf(serverOf(host)).logStatus();
+    return warns(serverOf(host), "`quorate live trust " + host + "`");
+  }
+
+  private boolean warns(ServedPort server, String words) {
+    LogStatus log = memberOf(server).logStatus();
     ViewStatus view = log == null ? null : log.view();
-    String remedy = "`quorate live trust " + host + "`";
-    return view != null && view.warnings().stream().anyMatch(each -> each.contains(remedy));
+    return view != null && view.warnings().stream().anyMatch(each -> each.contains(words));
   }
 
   /**

@@ -22,6 +22,9 @@ public final class RefusalFaults {
 
   private static final int EXTRA_ONE_IN = 6;
 
+  /** Late witnesses get further rounds, because they seldom meet a seal at the right moment. */
+  private static final int LATE_ONE_IN = 6;
+
   /** A moment is up to half a reply timeout, or half of that, and so on. */
   private static final int MOMENT_SCALES = 8;
 
@@ -40,7 +43,9 @@ public final class RefusalFaults {
     /** The write waits at the witnesses, which answer after the refusing host was alone. */
     WITNESSES_LATE,
     /** One witness serves alone. The refusing host comes back, and replays or catches up. */
-    REFUSER_LATE
+    REFUSER_LATE,
+    /** The refusing host answers alone. The witnesses lose their replies, and stay to vote. */
+    UNSEEN_WITNESSES
   }
 
   private final Fabric service;
@@ -78,11 +83,15 @@ public final class RefusalFaults {
   public Round addRound(long startNs, Host writer) {
     long writeNs = startNs + timeouts(4, 5);
     victim = pick(witnesses).attachedTo();
-    long overNs = addPlot(pick(List.of(Plot.values())), writeNs, writer);
+    Plot plot =
+        random.nextInt(LATE_ONE_IN) == 0 ? Plot.WITNESSES_LATE : pick(List.of(Plot.values()));
+    long overNs = addPlot(plot, writeNs, writer);
     addExtras(writeNs, writer);
     long aloneNs = overNs + (random.nextInt(3) > 0 ? momentNs() : timeouts(0, 4));
     long healedNs = aloneNs + timeouts(4, 6);
-    silence(witnesses, aloneNs, healedNs);
+    if (plot != Plot.UNSEEN_WITNESSES) {
+      silence(witnesses, aloneNs, healedNs);
+    }
     long endNs = healedNs + timeouts(4, 6);
     List<Long> readsNs =
         List.of(
@@ -127,6 +136,17 @@ public final class RefusalFaults {
           slowDown(one, justBeforeNs, writeNs + timeoutNs);
         }
         yield writeNs + (random.nextBoolean() ? momentNs() : timeouts(0, 2));
+      }
+      case UNSEEN_WITNESSES -> {
+        long backNs = writeNs + timeouts(1, 3);
+        for (Host each : witnesses) {
+          add(longBeforeNs, backNs, new Fault.HostPause(each.name()));
+          add(
+              writeNs,
+              backNs + momentNs(),
+              new Fault.Partition(List.of(each.name()), List.of(each.attachedTo()), true));
+        }
+        yield backNs + timeouts(2, 4);
       }
     };
   }

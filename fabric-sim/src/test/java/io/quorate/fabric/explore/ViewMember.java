@@ -6,8 +6,6 @@ import static io.quorate.fabric.explore.ViewSwitch.text;
 
 import io.quorate.fabric.explore.ViewScope.Fault;
 import io.quorate.fabric.hosts.feed.Demands;
-import io.quorate.fabric.hosts.feed.FatalStepSearch;
-import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.packetfeed.PacketFeed;
@@ -240,13 +238,10 @@ final class ViewMember {
   /** Replays the next request, with these answers and no others within a reply timeout. */
   Replay replay(int host, char letter, List<String> answers) {
     Local local = local(host);
-    FatalStepSearch search = new FatalStepSearch(site, site.hosts.get(host));
-    Feed.Parts parts =
-        new Feed.Parts(site, host, log.packets, local.registers, local.seat, digests, search);
-    Demands demands = new PacketFeed(parts).demands;
+    Demands demands = new PacketFeed(local.seat).demands;
     Request request = log.request(local.replies.size());
     var _ = demands.knownNs(request);
-    copy(answers).forEach(demands::received);
+    copy(answers).forEach(demands.fetch::received);
     node.pass(1);
     if (demands.knownNs(request) > node.nowNs()) {
       return Replay.WAITS;

@@ -69,6 +69,16 @@ final class ViewSearchTest {
 
   @Tag("long")
   @Test
+  void twoLinksLoseTheRepliesThatOneHostHasGivenAlone() {
+    assertSafe(
+        ViewScope.of(AND_BACK, LOST_REPLY, LOST_REPLY),
+        100_000,
+        REPLY_UNSHOWN,
+        PASSED_AFTER_RETURN);
+  }
+
+  @Tag("long")
+  @Test
   void aReplayGivesAThirdReply() {
     ViewScope scope = ViewScope.of(ALONE, NEW_SERVER, THIRD_REPLY).inDeterministicMode();
 

@@ -61,7 +61,14 @@ final class ViewBugs {
               .in(
                   "fabric/hosts/views/Seat",
                   "return audit.hasPassed(views.endOfAlone(offset));",
-                  "return true;"));
+                  "return true;"),
+          named(
+                  "lost-reply-keeps-its-vote",
+                  "A server votes again, although it cannot show its reply to what one host answered alone.")
+              .in(
+                  "fabric/hosts/views/Audit",
+                  "2 * hostsWith(chosen).count() < site.hosts.size()",
+                  "false"));
 
   private ViewBugs() {}
 }

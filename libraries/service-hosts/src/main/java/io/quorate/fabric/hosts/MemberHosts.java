@@ -33,6 +33,7 @@ import io.quorate.fabric.hosts.supervision.HostSupervisor;
 import io.quorate.fabric.hosts.supervision.ReplayWarnings;
 import io.quorate.fabric.hosts.supervision.Restarts;
 import io.quorate.fabric.hosts.supervision.StartingFiles;
+import io.quorate.fabric.hosts.views.Seat;
 import io.quorate.fabric.packet.Ipv4;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,17 +92,8 @@ final class MemberHosts {
     for (int index : indexes) {
       HostRegisters registers =
           new HostRegisters(site.output, firstRegister + index * HostRegisters.COUNT);
-      FatalStepSearch fatalSearch = new FatalStepSearch(site, site.hosts.get(index));
-      Feed.Parts parts =
-          new Feed.Parts(
-              site,
-              index,
-              packets,
-              registers,
-              votes.newSeat(index, registers),
-              votes.digests,
-              fatalSearch);
-      Feed feed = site.isStepped ? new StepFeed(parts, signs) : new PacketFeed(parts);
+      Seat seat = votes.newSeat(index, registers);
+      Feed feed = site.isStepped ? new StepFeed(seat, signs) : new PacketFeed(seat);
       local.add(new HostSupervisor(feed, warnings, shelf, starting, wake));
     }
     this.restarts = new Restarts(site, packets, urgent, shelf, starting, local);

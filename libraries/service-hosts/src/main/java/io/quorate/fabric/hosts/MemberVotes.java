@@ -163,7 +163,7 @@ final class MemberVotes {
   private void copy(Note.Digests part) {
     digests.copy(part.report().voter().host(), part.from(), part.bytes());
     for (HostSupervisor each : local) {
-      each.feed.demands.received(part);
+      each.feed.demands.fetch.received(part);
       each.feed.seat.audit.received(part);
     }
   }
@@ -172,7 +172,7 @@ final class MemberVotes {
     HostSupervisor host = local(verdict.voter().host());
     LogEntry entry = packets.log.peek(verdict.request());
     if (host != null) {
-      host.outvoted(
+      host.wrongReplies.outvoted(
           verdict,
           entry != null && (entry.isStep() || entry.kind() == LogEntry.Kind.RETRY)
               ? Request.of(verdict.request(), entry).describe()

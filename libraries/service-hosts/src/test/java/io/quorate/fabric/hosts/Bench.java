@@ -10,8 +10,6 @@ import io.quorate.fabric.hosts.driver.MajorityClock;
 import io.quorate.fabric.hosts.driver.MemoryFiles;
 import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.driver.Upkeep;
-import io.quorate.fabric.hosts.feed.FatalStepSearch;
-import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.LogEntry.Position;
 import io.quorate.fabric.hosts.log.OrderedPackets;
@@ -195,13 +193,10 @@ public final class Bench implements HostOutput {
     var _ = packets.merge();
   }
 
-  /** What the feed of host 0 is made of. */
-  public Feed.Parts parts() {
-    HostRegisters own = new HostRegisters(this, 0);
+  /** A new seat of host 0. */
+  public Seat seat() {
     LocalVotes votes = new LocalVotes(site, new int[] {0}, _ -> true);
-    Seat seat = new Seat(site, 0, packets, digests, votes, own);
-    FatalStepSearch search = new FatalStepSearch(site, site.hosts.getFirst());
-    return new Feed.Parts(site, 0, packets, own, seat, digests, search);
+    return new Seat(site, 0, packets, digests, votes, new HostRegisters(this, 0));
   }
 
   /** Lets so many reply timeouts pass. */

@@ -147,7 +147,7 @@ class DifferingHostTest {
     assertThat(rack.status("h1").state()).isEqualTo(HostStatus.State.KEPT_OUT);
   }
 
-  /** h1 and h3 store a write that h2 has refused alone, and their links lose the reports on it. */
+  /** h1 and h3 store a write that h2 has refused alone, and their links lose their replies. */
   private void othersDifferUnseen() {
     fullDisks.add("h2");
     pause("h1", "h3");
@@ -160,13 +160,19 @@ class DifferingHostTest {
     Stream.of("h1", "h3").forEach(each -> rack.server(each).loses = _ -> false);
   }
 
-  @Test
-  void hostsWhoseReportsAreLostDoNotOutvoteTheOneThatVotedAlone() {
-    start(Mode.DETERMINISTIC);
+  @ParameterizedTest
+  @CsvSource({"PACKETS,true", "PACKETS,false", "DETERMINISTIC,true", "DETERMINISTIC,false"})
+  void hostsWhoseRepliesAreLostDoNotOutvoteTheOneThatVotedAlone(Mode mode, boolean canRestart) {
+    start(mode);
+    rack.canRestart = canRestart;
 
     othersDifferUnseen();
 
     assertThat(rack.ask("92 get")).containsExactly("92 =none");
+    rack.run(10_000);
+    assertThat(rack.ask("93 get")).containsExactly("93 =none");
+    assertThat(rack.events(HostEvent.Kind.CONTRADICTED)).isEmpty();
+    assertThat(rack.status("h1").state()).isNotEqualTo(HostStatus.State.IN_STEP);
   }
 
   @Test
@@ -176,10 +182,11 @@ class DifferingHostTest {
     rack.canSave = true;
     othersDifferUnseen();
 
-    while (rack.events(HostEvent.Kind.SAVED).size() < 3) {
-      send("ping " + "x".repeat(1_000));
-      rack.run(1);
-    }
+    rack.runUntil(
+        () -> {
+          send("ping " + "x".repeat(1_000));
+          return rack.events(HostEvent.Kind.SAVED).size() >= 3;
+        });
 
     assertThat(rack.events(HostEvent.Kind.SAVED)).allMatch(each -> each.startsWith("h2"));
   }

@@ -386,7 +386,7 @@ class RepliesTest {
   }
 
   @Test
-  void hostsThatLoseDifferentDatagramsOfAReplyKeepTheirPlaces() {
+  void hostsThatLoseDifferentDatagramsOfALoneHostsReplyComeBackWithoutBlame() {
     Rack rack = counters();
     rack.server("h1").loses = "=0.0"::equals;
     rack.server("h3").loses = "=0.1"::equals;
@@ -394,9 +394,13 @@ class RepliesTest {
     rack.ask("parts 2");
 
     List.of("h2", "h3").forEach(each -> rack.server(each).stall(false));
-    rack.run(1_000);
+    rack.run(100);
+    rack.server("h3").loses = _ -> false;
+    rack.run(3_000);
 
     rack.assertAllInStep();
+    assertThat(rack.events(HostEvent.Kind.CONTRADICTED)).isEmpty();
+    assertThat(rack.failedProofs()).isEmpty();
   }
 
   @Test

@@ -2,10 +2,10 @@ package io.quorate.fabric.hosts.feed;
 
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
-import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.views.DigestFetch;
+import io.quorate.fabric.hosts.views.Seat;
 import io.quorate.fabric.hosts.views.Tally;
 
 /** The replies that one host's replay must give, and how carefully the replay must go. */
@@ -14,10 +14,12 @@ public final class Demands {
   /** After a failure, the next replay sends so many requests on either side one at a time. */
   private static final int SLOW_REQUESTS = 64;
 
+  /** Brings the digests that a replay must match. */
+  public final DigestFetch fetch;
+
   private final Site site;
   private final int host;
   private final ReplyDigests digests;
-  private final DigestFetch fetch;
 
   /** When the members are asked again about a request on which hosts have differed. */
   private long againNs = Long.MIN_VALUE;
@@ -32,11 +34,11 @@ public final class Demands {
   /** True if replays have failed at requests that lie far apart. All requests then go alone. */
   private boolean isAllSlow;
 
-  Demands(Feed.Parts parts) {
-    this.site = parts.site();
-    this.host = parts.index();
-    this.digests = parts.digests();
-    this.fetch = new DigestFetch(site, parts.packets(), digests);
+  Demands(Seat seat) {
+    this.site = seat.site;
+    this.host = seat.host;
+    this.digests = seat.digests;
+    this.fetch = new DigestFetch(site, seat.packets, digests);
   }
 
   /** While this is on, no reply fails the proof. */
@@ -71,14 +73,6 @@ public final class Demands {
     failedAt = 0;
     failures = 0;
     isAllSlow = false;
-  }
-
-  public void forget() {
-    fetch.forget();
-  }
-
-  public void received(Note.Digests note) {
-    fetch.received(note);
   }
 
   /** Returns the present time if the request may be replayed, and otherwise when to ask again. */

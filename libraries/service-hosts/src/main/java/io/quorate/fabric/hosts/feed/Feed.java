@@ -15,7 +15,6 @@ import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Note;
-import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.views.Seat;
@@ -47,16 +46,6 @@ public abstract class Feed {
   /** A request without a reply calls for a look after this time. */
   public static final long SUSPECT_NS = 10 * Site.MS;
 
-  /** What a member gives the feed of the service host with this index. */
-  public record Parts(
-      Site site,
-      int index,
-      OrderedPackets packets,
-      HostRegisters registers,
-      Seat seat,
-      ReplyDigests digests,
-      FatalStepSearch fatalSearch) {}
-
   /** A host has not repeated a reply; {@code sent} is its wrong datagram, if it has one. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   public record Failure(Failure.Kind kind, Request request, byte @Nullable [] sent) {
@@ -79,17 +68,8 @@ public abstract class Feed {
     }
   }
 
-  /** What is wrong with the host; {@code why} follows its name in a sentence. */
-  public record Finding(Finding.Kind kind, String why) {
-    public enum Kind {
-      /** It may come back by itself. */
-      SILENT,
-      /** Its server has had other requests than the log's. */
-      GAP,
-      /** Its server is a new one. */
-      RESTARTED
-    }
-  }
+  /** The host is silent, has missed requests or has restarted; {@code why} follows its name. */
+  public record Finding(HostEvent.Kind kind, String why) {}
 
   /** When a look was asked for, and the feed's {@link #read} and {@link #datagrams} then. */
   public record Asked(long timeNs, long read, long datagrams) {}
@@ -111,16 +91,20 @@ public abstract class Feed {
   public final Demands demands;
   public final Seat seat;
 
-  public Feed(Parts parts) {
-    this.site = parts.site();
-    this.host = site.hosts.get(parts.index());
-    this.seat = parts.seat();
-    this.packets = parts.packets();
+  /** When the server last came further, or had nothing to do. */
+  public long progressNs;
+
+  protected Feed(Seat seat) {
+    this.seat = seat;
+    this.site = seat.site;
+    this.host = site.hosts.get(seat.host);
+    this.packets = seat.packets;
     this.log = packets.log;
-    this.registers = parts.registers();
-    this.fatalSearch = parts.fatalSearch();
+    this.registers = seat.registers;
+    this.fatalSearch = new FatalStepSearch(site, host);
     this.port = new HostPort(site, host);
-    this.demands = new Demands(parts);
+    this.demands = new Demands(seat);
+    this.progressNs = site.nowNs();
   }
 
   // ---------------------------------------------------------------- a server's life
@@ -163,9 +147,6 @@ public abstract class Feed {
   /** Goes on with a server that was left alone, and may have read all that it was sent. */
   public abstract void readmit(HostKeeper.Look look);
 
-  /** Call when the switch starts with a host that has had other servers before. */
-  public void distrustReplies() {}
-
   /** The server has ended while it was fed. */
   public abstract void serverEnded(HostKeeper.Look look, Asked asked);
 
@@ -199,9 +180,6 @@ public abstract class Feed {
 
   /** Takes a look at the server's socket, which is still the same. */
   public abstract @Nullable Finding looked(HostKeeper.Look look, Asked asked);
-
-  /** Call after each look at a server that has been fed since this time. */
-  public void survived(long sinceNs) {}
 
   /** Takes a look that has found no gap. */
   public abstract @Nullable Failure prove(HostKeeper.Look look, Asked asked);
@@ -293,7 +271,7 @@ public abstract class Feed {
 
   /** True if its replies vote, and it is not far behind. */
   public boolean isInStep() {
-    return hasCounted() && log.requests() - read() <= BEHIND_MAX && seat.heldAt() < 0;
+    return hasCounted() && log.requests() - read() <= BEHIND_MAX && !seat.isHeld();
   }
 
   /** The offset at which the server's starting files were saved; 0 for the initial files. */
@@ -310,9 +288,6 @@ public abstract class Feed {
   public boolean isAtCut() {
     return false;
   }
-
-  /** When the server last came further, or had nothing to do. */
-  public abstract long progressNs();
 
   /** True if the server cannot become idle unless more is sent. */
   public boolean mustGoOn() {

@@ -58,6 +58,12 @@ public final class Views {
     return end;
   }
 
+  /** True if another host votes alone on an entry from {@code from} on and below {@code to}. */
+  public boolean hasOtherAlone(int host, long from, long to) {
+    return byFrom.subMap(at(from).from(), to).values().stream()
+        .anyMatch(each -> each.isAlone() && each.host() != host);
+  }
+
   /** The first entry that views from this offset on have given to another host alone. */
   public long takenFrom(long since, int host) {
     return byFrom.values().stream()

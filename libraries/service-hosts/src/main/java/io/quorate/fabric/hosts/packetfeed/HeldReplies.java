@@ -1,6 +1,5 @@
 package io.quorate.fabric.hosts.packetfeed;
 
-
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.feed.Feed;
@@ -188,7 +187,6 @@ final class HeldReplies {
   void clear() {
     seat.forget();
     keepDigests(Long.MAX_VALUE); // Clients may have got these replies.
-
     held.forEach(_ -> site.output.count(Count.WITHHELD_REPLY));
     held.clear();
     retries.forEach(_ -> site.output.count(Count.RETRY_UNANSWERED));

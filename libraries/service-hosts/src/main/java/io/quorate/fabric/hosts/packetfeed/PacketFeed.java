@@ -1,11 +1,10 @@
 package io.quorate.fabric.hosts.packetfeed;
 
-import static io.quorate.fabric.hosts.feed.Feed.Finding.Kind.GAP;
-import static io.quorate.fabric.hosts.feed.Feed.Finding.Kind.SILENT;
+import static io.quorate.fabric.hosts.driver.HostEvent.Kind.MISSED;
+import static io.quorate.fabric.hosts.driver.HostEvent.Kind.SILENT;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.COUNTS_FROM;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.HAS_LONG_REPLIES;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ;
-import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ_NUMBER;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.SENT;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.SENT_NUMBER;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.SOCKET;
@@ -20,10 +19,10 @@ import io.quorate.fabric.hosts.feed.HostPort;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
-import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.views.Seat;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
 import java.util.Arrays;
@@ -49,7 +48,7 @@ public final class PacketFeed extends Feed {
   private static final int LATE_REQUESTS = 256;
 
   private final LostDatagrams losses = new LostDatagrams();
-  private final ReplyDigests digests;
+
   private final Proof proof;
   private final HeldReplies held;
   private final ReplyMatcher matcher;
@@ -74,18 +73,20 @@ public final class PacketFeed extends Feed {
   private long waitingAt;
   private boolean isBlocked;
   private long readAtLook;
+  private long begunNs = site.nowNs();
 
-  public PacketFeed(Parts parts) {
-    super(parts);
-    this.digests = parts.digests();
+  public PacketFeed(Seat seat) {
+    super(seat);
     this.proof = new Proof(this, losses);
     this.matcher = new ReplyMatcher(site, registers);
-    this.unread = new UnreadRequests(site, host, registers);
-    this.drain = new Probes(site, host, registers);
+    this.unread = new UnreadRequests(this);
+    this.drain = new Probes(this);
     this.held = new HeldReplies(this, losses);
-
     this.answeredAt = readAt();
-    this.answered = registers.get(READ_NUMBER);
+    this.answered = read();
+    if (voter().epoch() > 0) {
+      matcher.expectUnknownReplies(); // They may come from the host's earlier servers.
+    }
   }
 
   @Override
@@ -121,7 +122,7 @@ public final class PacketFeed extends Feed {
 
   /** Records that the server's reply to this request, if any, may be taken for a later one's. */
   private void markIfMissed(long number) {
-    if (!digests.of(number, voter().host()).hasReply()) {
+    if (!seat.digests.of(number, seat.host).hasReply()) {
       var _ = seat.record(number, ReplyDigest.MISSED);
     }
   }
@@ -156,6 +157,7 @@ public final class PacketFeed extends Feed {
     answeredAt = offset;
     answered = number;
     readAtLook = number;
+    begunNs = site.nowNs();
     unread.begin(look);
     registers.set(UNANSWERED, Long.MAX_VALUE);
     registers.set(COUNTS_FROM, countsFrom);
@@ -174,11 +176,6 @@ public final class PacketFeed extends Feed {
     if (first != null) {
       fatalSearch.add(first, first.number(), false);
     }
-  }
-
-  @Override
-  public void distrustReplies() {
-    matcher.expectUnknownReplies();
   }
 
   @Override
@@ -208,7 +205,7 @@ public final class PacketFeed extends Feed {
   @Override
   public long settled() {
     return Math.min(
-        Math.min(super.settled(), held.heldFrom()), Math.min(matcher.openFrom(), proof.openFrom()));
+        Math.min(readAt(), held.heldFrom()), Math.min(matcher.openFrom(), proof.openFrom()));
   }
 
   @Override
@@ -233,11 +230,6 @@ public final class PacketFeed extends Feed {
   @Override
   public long lookNs() {
     return Math.min(held.unverifiedNs(), Math.min(doubtNs(), proof.doubtNs()));
-  }
-
-  @Override
-  public long progressNs() {
-    return unread.progressNs();
   }
 
   /** The time from which a look must show what the server has read before more is sent. */
@@ -267,7 +259,7 @@ public final class PacketFeed extends Feed {
     extendReplayOverGap();
     long nowNs = site.nowNs();
     if (unread.isEmpty() && !port.isFull()) {
-      unread.progress();
+      progressNs = nowNs;
     }
     if (nowNs >= doubtNs()) {
       return Long.MAX_VALUE;
@@ -453,6 +445,11 @@ public final class PacketFeed extends Feed {
   @Override
   public @Nullable Failure prove(HostKeeper.Look look, Asked asked) {
     long askedNs = asked.timeNs();
+    if (fatalSearch.hasSuspects()) { // A request may need no reply, which living on shows.
+      Request first = unfinished();
+      boolean livesOn = site.nowNs() - begunNs >= site.lateNs && isIdle();
+      fatalSearch.passed(first == null || livesOn ? read() : first.number() - 1);
+    }
     if (isIdle() && askedNs >= quietNs() && !registers.isReplaying()) {
       losses.writeOff(losses.recent());
     }
@@ -469,7 +466,7 @@ public final class PacketFeed extends Feed {
   @Override
   public @Nullable Finding looked(HostKeeper.Look look, Asked asked) {
     losses.looked(look.sent(), asked.datagrams(), site.nowNs());
-    return switch (unread.looked(look, asked, quietNs(), held.isAnyAhead())) {
+    return switch (unread.looked(look, asked, held.isAnyAhead())) {
       case UNDECIDED -> null;
       case READ -> {
         registers.set(UNANSWERED, matcher.isAnyReplyDue() ? 0 : Long.MAX_VALUE);
@@ -485,7 +482,8 @@ public final class PacketFeed extends Feed {
         yield unreached(look);
       }
       case GAP ->
-          new Finding(GAP, "has missed or repeated " + unread.describeFirst() + " or a later one");
+          new Finding(
+              MISSED, "has missed or repeated " + unread.describeFirst() + " or a later one");
     };
   }
 
@@ -503,16 +501,6 @@ public final class PacketFeed extends Feed {
     moveTo(readAt(), read());
     unread.clear();
     port.clear();
-  }
-
-  /** A request may need no reply, which a server shows by living on. */
-  @Override
-  public void survived(long sinceNs) {
-    if (fatalSearch.hasSuspects()) {
-      Request first = unfinished();
-      boolean livesOn = site.nowNs() - sinceNs >= site.lateNs && isIdle();
-      fatalSearch.passed(first == null || livesOn ? read() : first.number() - 1);
-    }
   }
 
   @Override

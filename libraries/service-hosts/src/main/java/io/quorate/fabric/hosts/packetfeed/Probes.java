@@ -3,6 +3,7 @@ package io.quorate.fabric.hosts.packetfeed;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.hosts.driver.HostKeeper;
+import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.packet.Icmp;
@@ -41,10 +42,10 @@ final class Probes {
 
   private long arrivedNs;
 
-  Probes(Site site, Host host, HostRegisters registers) {
-    this.site = site;
-    this.host = host;
-    this.registers = registers;
+  Probes(Feed feed) {
+    this.site = feed.site;
+    this.host = feed.host;
+    this.registers = feed.registers;
     mayBeUnderWay();
   }
 

@@ -76,7 +76,7 @@ final class Proof {
   void forget() {
     expected.clear();
     datagrams.clear();
-    demands.forget();
+    demands.fetch.forget();
   }
 
   /** The requests from this offset on were lost, and will be sent again. */

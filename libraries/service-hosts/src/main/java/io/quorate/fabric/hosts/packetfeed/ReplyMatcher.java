@@ -10,6 +10,7 @@ import io.quorate.fabric.hosts.site.Site;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
@@ -208,16 +209,13 @@ final class ReplyMatcher {
 
   /** Forgets the requests from this offset on, which the server has not got. */
   void forgetFrom(long offset) {
-    ArrayDeque<SentRequest> kept = new ArrayDeque<>(overdue);
-    kept.addAll(recent);
+    List<SentRequest> kept = remembered().filter(each -> each.request.offset() < offset).toList();
     clear();
     int before = silences;
     for (SentRequest each : kept) {
-      if (each.request.offset() < offset) {
-        add(each);
-        if (each.datagrams > 0) {
-          answered(each);
-        }
+      add(each);
+      if (each.datagrams > 0) {
+        answered(each);
       }
     }
     silences = before;
@@ -234,18 +232,20 @@ final class ReplyMatcher {
 
   /** True if the reply to a request that the server has read may still come. */
   boolean isAnyReplyDue() {
-    for (SentRequest each : recent) {
-      if (each.isRead && isDue(each)) {
-        return true;
-      }
-    }
-    return expectsUnknownReplies() || (!overdue.isEmpty() && isDue(overdue.getLast()));
+    return expectsUnknownReplies()
+        || (!overdue.isEmpty() && isDue(overdue.getLast()))
+        || recent.stream().anyMatch(each -> each.isRead && isDue(each));
+  }
+
+  /** Oldest first. */
+  private Stream<SentRequest> remembered() {
+    return Stream.concat(overdue.stream(), recent.stream());
   }
 
   /** The offset of the first request whose reply may still begin or go on, or the longest. */
   long openFrom() {
     boolean mayGoOn = registers.get(HAS_LONG_REPLIES) != 0;
-    return Stream.concat(overdue.stream(), recent.stream())
+    return remembered()
         .filter(each -> isDue(each) || (mayGoOn && site.nowNs() - each.activeNs < site.patienceNs))
         .mapToLong(each -> each.request.offset())
         .findFirst()
@@ -254,11 +254,8 @@ final class ReplyMatcher {
 
   /** True if more than so many requests without a digest are read, and may still get a reply. */
   boolean hasMoreSilences(long count) {
-    return Stream.concat(recent.stream(), overdue.stream())
-        .filter(each -> each.lacksDigest && each.isRead && isDue(each))
-        .skip(count)
-        .findAny()
-        .isPresent();
+    return remembered().filter(each -> each.lacksDigest && each.isRead && isDue(each)).count()
+        > count;
   }
 
   /** Until when a request that has had no reply may still get one. */

@@ -4,7 +4,6 @@ import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ_NUMBER;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.SENT_NUMBER;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.SURPLUS;
 
-import io.quorate.fabric.Host;
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.log.Request;
@@ -43,6 +42,7 @@ final class UnreadRequests {
   private static final int CAUTION_MIN = 1 << 8;
   private static final int CAUTION_MAX = 1 << 20;
 
+  private final Feed feed;
   private final Site site;
   private final HostRegisters registers;
   private final Probes probes;
@@ -51,7 +51,6 @@ final class UnreadRequests {
   private final ArrayDeque<SentRequest> requests = new ArrayDeque<>();
 
   private int bytes;
-  private long progressNs;
 
   /** True if the server may read the requests that wait in any order, so that only one may wait. */
   private boolean isUnordered;
@@ -70,12 +69,12 @@ final class UnreadRequests {
 
   private int caution = CAUTION_MIN;
 
-  UnreadRequests(Site site, Host host, HostRegisters registers) {
-    this.site = site;
-    this.registers = registers;
-    this.probes = new Probes(site, host, registers);
-    this.progressNs = site.nowNs();
-    this.resentNs = progressNs;
+  UnreadRequests(Feed feed) {
+    this.feed = feed;
+    this.site = feed.site;
+    this.registers = feed.registers;
+    this.probes = new Probes(feed);
+    this.resentNs = site.nowNs();
   }
 
   /** Takes the first look at a server that has read all that it was sent. */
@@ -83,7 +82,7 @@ final class UnreadRequests {
     ignoreTrafficSoFar(look);
     isUnordered |= look.isConnected();
     probes.mayBeUnderWay();
-    progress();
+    feed.progressNs = site.nowNs();
   }
 
   void ignoreTrafficSoFar(HostKeeper.Look look) {
@@ -129,7 +128,7 @@ final class UnreadRequests {
   void dropRead() {
     while (!isEmpty() && requests.element().isRead) {
       bytes -= requests.remove().request.payload().length;
-      progress();
+      feed.progressNs = site.nowNs();
     }
     assert bytes >= 0 && (bytes == 0 || !isEmpty()) : "the window has lost count of its bytes";
   }
@@ -145,22 +144,12 @@ final class UnreadRequests {
     cautious = Math.max(cautious, isEmpty() ? 0 : 1);
   }
 
-  /** The server has come further, or has nothing to do. */
-  void progress() {
-    progressNs = site.nowNs();
-  }
-
-  long progressNs() {
-    return progressNs;
-  }
-
   /**
    * Compares the host's count of datagrams with the requests that were sent.
    *
-   * @param quietNs the time after which no request is still under way
    * @param isAnyAnswered true if one of the unread requests has a reply
    */
-  Fate looked(HostKeeper.Look look, Feed.Asked asked, long quietNs, boolean isAnyAnswered) {
+  Fate looked(HostKeeper.Look look, Feed.Asked asked, boolean isAnyAnswered) {
     isUnordered |= look.isConnected();
     probes.passedBy(asked.read());
     long count = look.received() - registers.get(SURPLUS);
@@ -174,7 +163,7 @@ final class UnreadRequests {
       markAllRead(look, asked.timeNs());
       return Fate.READ;
     }
-    if (isEmpty() || asked.timeNs() < Math.max(quietNs, progressNs + site.patienceNs)) {
+    if (isEmpty() || asked.timeNs() < Math.max(feed.quietNs(), feed.progressNs + site.patienceNs)) {
       return Fate.UNDECIDED;
     }
     if (look.hasQueue()) {

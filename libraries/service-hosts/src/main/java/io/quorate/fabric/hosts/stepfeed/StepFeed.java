@@ -7,6 +7,7 @@ import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ_NUMBER;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.SENT_NUMBER;
 import static io.quorate.fabric.hosts.site.HostRegisters.TIMER;
 
+import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.driver.HostKeeper;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.feed.Feed;
@@ -22,6 +23,7 @@ import io.quorate.fabric.hosts.site.Streams;
 import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.step.Bundle;
 import io.quorate.fabric.hosts.step.StepReport;
+import io.quorate.fabric.hosts.views.Seat;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
 import java.util.ArrayDeque;
@@ -69,9 +71,6 @@ public final class StepFeed extends Feed {
   /** The latest step on which the server has reported. */
   private long reported;
 
-  /** When the server last reported something new, or had nothing to do. */
-  private long progressNs;
-
   /** When the open steps were last sent again. */
   private long resentNs;
 
@@ -86,16 +85,15 @@ public final class StepFeed extends Feed {
   private @Nullable Failure failure;
   private long foundNs = Long.MAX_VALUE;
 
-  public StepFeed(Parts parts, Signs signs) {
-    super(parts);
+  public StepFeed(Seat seat, Signs signs) {
+    super(seat);
     this.signs = signs;
     this.steps = new StepPort(site, host, port);
-
     this.start = new StepStart(site, signs, host, log, steps);
     this.joins = new JoinNotes(site);
     this.votes = new StepVotes(site, signs, host, seat);
     this.next = registers.get(READ);
-    this.progressNs = site.nowNs();
+
     this.resentNs = progressNs;
   }
 
@@ -153,8 +151,7 @@ public final class StepFeed extends Feed {
   public void forget() {
     goBack();
     start.forget();
-    demands.forget();
-
+    demands.fetch.forget();
     votes.forget();
     reported = 0;
     finding = null;
@@ -281,17 +278,17 @@ public final class StepFeed extends Feed {
     } else if (!isFed || foundNs != Long.MAX_VALUE) {
       start.take(report);
     } else if (report.state() == StepReport.State.NOT_STARTED) {
-      found(Finding.Kind.RESTARTED, "has restarted its server");
+      found(Kind.RESTARTED, "has restarted its server");
     } else if (report.state() == StepReport.State.FOREIGN) {
-      found(Finding.Kind.GAP, "has a server that another fabric has started");
+      found(Kind.MISSED, "has a server that another fabric has started");
     } else if (report.number() > lastSent()) {
-      found(Finding.Kind.GAP, "has had steps that its switch has not sent");
+      found(Kind.MISSED, "has had steps that its switch has not sent");
     } else if (report.number() > read() && !packets.consents.holdsBack(report)) {
       take(report);
     }
   }
 
-  private void found(Finding.Kind kind, String why) {
+  private void found(Kind kind, String why) {
     finding = new Finding(kind, why);
     foundNs = site.nowNs();
   }
@@ -379,7 +376,7 @@ public final class StepFeed extends Feed {
     }
     String step = Request.of(oldest.offset(), oldest.entry()).describe();
     return new Finding(
-        Finding.Kind.SILENT,
+        Kind.SILENT,
         look.hasQueue()
             ? "does not come to rest, or was stopped, at " + step
             : "does not come to rest, or cannot be reached, at " + step);
@@ -447,11 +444,6 @@ public final class StepFeed extends Feed {
   @Override
   public boolean mustGoOn() {
     return port.isFull() || (open.isEmpty() && !isIdle());
-  }
-
-  @Override
-  public long progressNs() {
-    return progressNs;
   }
 
   @Override

@@ -56,9 +56,6 @@ final class HostLife {
       reason = "it was kept out before its switch started";
       tries.refeedFails = true; // That may have been the cause.
     }
-    if (registers.get(EPOCH) > 0) {
-      feed.distrustReplies();
-    }
   }
 
   Phase phase() {
@@ -72,11 +69,6 @@ final class HostLife {
 
   String reason() {
     return reason;
-  }
-
-  /** True if the host needs a new server, or has one that is not fed yet. */
-  boolean awaitsState() {
-    return phase != Phase.FED && phase != Phase.KEPT;
   }
 
   boolean isSilent() {
@@ -94,7 +86,7 @@ final class HostLife {
 
   /** Takes the feed's progress. */
   void follow() {
-    if (feed.port.isFull() && site.nowNs() - feed.progressNs() >= site.patienceNs) {
+    if (feed.port.isFull() && site.nowNs() - feed.progressNs >= site.patienceNs) {
       fallSilent("cannot be sent anything: its port is down or full, or has no flow");
     } else if (isSilent() && feed.confirmedRead() > silentAt) {
       silentAt = -1;

@@ -19,6 +19,7 @@ abstract class HostPart {
   final HostKeeper keeper;
   final KeeperCalls calls;
   final Shelf shelf;
+  final StartingFiles starting;
   final SavedStates states;
 
   HostPart(HostLife life) {
@@ -30,10 +31,16 @@ abstract class HostPart {
     this.keeper = site.setup.keeper();
     this.calls = life.calls;
     this.shelf = life.shelf;
+    this.starting = life.starting;
     this.states = shelf.states();
   }
 
   public final boolean isFed() {
     return life.phase() == Phase.FED;
+  }
+
+  /** True if the host needs a new server, or has one that is not fed yet. */
+  public final boolean awaitsState() {
+    return !isFed() && life.phase() != Phase.KEPT;
   }
 }

@@ -73,7 +73,6 @@ final class HostSaves extends HostPart {
             && states.canSave()
             && isOfPresentServers()
             && !life.isSilent()
-            && feed.seat.audit.missed() == 0
             && backoff.isOver();
     boolean isDue = isFit && shelf.times().isDue(feed.sent());
     if (site.hasStreams && !states.areImages()) {
@@ -167,7 +166,6 @@ final class HostSaves extends HostPart {
 
   /** Call often. */
   void finish() {
-    isDistrusted |= feed.seat.audit.missed() > 0;
     State state = unchecked;
     if (state != null && (isDistrusted || feed.seat.audit.hasPassed(state.offset()))) {
       unchecked = null;

@@ -11,7 +11,6 @@ import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.HostReport;
-import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Note.Health;
 import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.states.Shelf;
@@ -24,15 +23,13 @@ import org.jspecify.annotations.Nullable;
  * the server ends or diverges, the host is taken out of service and normally gets a new server.
  */
 public final class HostSupervisor extends HostPart {
-
   public final Shortcut shortcut;
+  public final WrongReplies wrongReplies;
   final FatalStepSearch fatalSearch;
   final Replacement replacement;
   private final PacketLog log;
   private final LookTimes looks = new LookTimes();
   private final HostSaves saves;
-  private final StartingFiles starting;
-  private final WrongReplies wrongReplies;
 
   /** The sockets of the last server that has caught up, and of the last that was trusted. */
   private long caughtUpSocket;
@@ -51,7 +48,7 @@ public final class HostSupervisor extends HostPart {
   public HostSupervisor(
       Feed feed, ReplayWarnings warnings, Shelf shelf, StartingFiles starting, Runnable wake) {
     super(new HostLife(feed, warnings, shelf, starting, wake));
-    this.starting = starting;
+
     this.log = feed.log;
     this.fatalSearch = feed.fatalSearch;
     this.replacement = new Replacement(life);
@@ -68,11 +65,6 @@ public final class HostSupervisor extends HostPart {
   /** True while it reads or writes one of the saved states. */
   public boolean usesStates() {
     return saves.isUnderWay() || life.phase() == Phase.LOADING;
-  }
-
-  /** True if it needs a new server, or has one that is not fed yet. */
-  public boolean awaitsState() {
-    return life.awaitsState();
   }
 
   /** True if its server takes requests. */
@@ -213,11 +205,6 @@ public final class HostSupervisor extends HostPart {
     return saves.hasFailed();
   }
 
-  /** An edge has found the host's reply to this request wrong. */
-  public void outvoted(Note.Outvoted verdict, String request) {
-    wrongReplies.outvoted(verdict, request);
-  }
-
   /** The host may have had packets that the group, or the switch's registers, no longer know of. */
   public void distrust() {
     life.discard(Kind.MISSED, "gets a new server after a restart of its machine or a rebuild");
@@ -273,11 +260,11 @@ public final class HostSupervisor extends HostPart {
     if (finding != null) {
       switch (finding.kind()) {
         case SILENT -> life.fallSilent(finding.why());
-        case GAP -> life.spoilOrKeep(Kind.MISSED, finding.why(), true);
         case RESTARTED -> {
           feed.serverEnded(look, asked);
           life.spoil(Kind.RESTARTED, finding.why());
         }
+        default -> life.spoilOrKeep(finding.kind(), finding.why(), true);
       }
     }
     Request hung = hangsAt();
@@ -285,9 +272,7 @@ public final class HostSupervisor extends HostPart {
       namedHang = hung.number();
       site.note(Kind.FATAL, "", describeHang(hung));
     }
-    if (isFed()) {
-      feed.survived(life.phaseNs());
-    }
+
     Feed.Failure failure = isFed() ? feed.prove(look, asked) : null;
     if (failure != null) {
       wrongReplies.failed(failure);
@@ -349,8 +334,7 @@ public final class HostSupervisor extends HostPart {
             && feed.read() == log.requests()
             && !calls.isBusy()
             && !saves.isPaused()
-            && feed.seat.audit.hasPassed(starting.point())
-            && feed.seat.audit.missed() == 0;
+            && feed.seat.audit.hasPassed(starting.point());
     if (isReady) {
       filesKeeper.saveFiles(host, feed.socket(), starting.point(), file, calls.answer(done));
     }
@@ -378,7 +362,6 @@ public final class HostSupervisor extends HostPart {
     fatalSearch.tryAgain();
     forgive();
     life.warnings.keptFiles().forget(); // Hosts that are still kept out repeat the warning.
-
     if (!keeper.canRestart() && life.phase() != Phase.LOADING) {
       life.enter(Phase.EMPTY);
     }

@@ -21,7 +21,6 @@ final class Replacement extends HostPart {
   private static final long LISTEN_NS = 30_000 * Site.MS;
 
   final FileWatch files;
-  private final StartingFiles starting;
 
   /** The state with which the present server began; after a restart of the switch, a guess. */
   State loaded;
@@ -46,7 +45,7 @@ final class Replacement extends HostPart {
 
   Replacement(HostLife life) {
     super(life);
-    this.starting = life.starting;
+
     this.loaded = states.newest();
     this.files = new FileWatch(life);
   }

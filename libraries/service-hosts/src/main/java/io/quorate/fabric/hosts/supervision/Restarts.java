@@ -51,10 +51,7 @@ public final class Restarts {
   private final StartingFiles starting;
   private final List<HostSupervisor> local;
 
-  /**
-   * The restart that the operator has requested and Paxos has not yet ordered, or null. The request
-   * is given up at {@code expiresNs}.
-   */
+  /** The operator's order until Paxos has ordered it, or until {@code expiresNs}. */
   private @Nullable Plan order;
 
   private long expiresNs;
@@ -62,10 +59,7 @@ public final class Restarts {
   /** The log offset at which the current restart of all servers was announced. */
   private long point;
 
-  /**
-   * The local host whose files all servers will restart from. Set only in the switch process that
-   * received the operator's command.
-   */
+  /** The host whose files are saved; null except in the process that got the order. */
   private @Nullable HostSupervisor source;
 
   private boolean areFilesChosen;
@@ -73,10 +67,7 @@ public final class Restarts {
   private boolean isCancelled;
   private long savedNs;
 
-  /**
-   * When some member last worked on the restart of all servers. A restart on which no member works
-   * is cancelled.
-   */
+  /** When some member last worked on the restart. */
   private long workedNs;
 
   private String failure = "";
@@ -222,10 +213,7 @@ public final class Restarts {
     }
   }
 
-  /**
-   * The name of the temporary archive of a server's files. Each restart has its own name, since the
-   * archiving may still be running after its restart was cancelled.
-   */
+  /** Each restart has its own draft, since a cancelled restart may still be writing. */
   private static String draft(long point) {
     return DRAFT + "-" + point;
   }

@@ -7,10 +7,7 @@ import io.quorate.fabric.hosts.states.ServerFiles;
 
 /** Decides which archive of saved data files a switch's new servers start from, and when. */
 public final class StartingFiles {
-  /**
-   * How long a server restart that is planned for the fabric's next start waits for the fabric to
-   * stop. After this time, the new servers start anyway.
-   */
+  /** A restart at the fabric's next start waits so long for the fabric to stop. */
   private static final long HELD_NS = 60_000 * Site.MS;
 
   final ServerFiles stored;
@@ -20,10 +17,7 @@ public final class StartingFiles {
   /** The offset at which the packet log ended when this switch's process started. */
   private final long openedAt;
 
-  /**
-   * The time at which enough switches had stored the data files that all servers will restart from;
-   * {@code Long.MAX_VALUE} until then.
-   */
+  /** Since when enough members have the files of the restart; the longest until then. */
   private long storedNs = Long.MAX_VALUE;
 
   public StartingFiles(Site site, PacketLog log, ServerFiles stored) {
@@ -33,10 +27,7 @@ public final class StartingFiles {
     this.openedAt = log.end();
   }
 
-  /**
-   * Records the time at which enough members have stored the data files that all servers will
-   * restart from. Call whenever the log has grown.
-   */
+  /** Call whenever the log has grown. */
   void follow() {
     Restart restart = log.restart();
     storedNs =
@@ -49,10 +40,7 @@ public final class StartingFiles {
     return restart == null ? log.base() : restart.point();
   }
 
-  /**
-   * True if new servers may start: this switch has their files, and the restart is not deferred to
-   * the fabric's next start.
-   */
+  /** True if this switch has the new servers' files, and the restart is not held back. */
   boolean areReady() {
     Restart restart = log.restart();
     boolean isHeld =

@@ -50,9 +50,9 @@ final class StatusReport extends HostPart {
   private String awaited() {
     if (feed.packets.hasGap()) {
       return "its switch lacks packets";
-    } else if (feed.seat.heldAt() >= 0) {
+    } else if (feed.seat.isHeld()) {
       return "it must first show that it agrees with the host that has voted alone";
-    } else if (life.awaitsState() && !life.starting.areReady()) {
+    } else if (awaitsState() && !starting.areReady()) {
       return "it waits for the files of a restart";
     }
     return life.phase() == Phase.EMPTY && !feed.awaited().isEmpty()
@@ -66,7 +66,7 @@ final class StatusReport extends HostPart {
       return life.isSilent() ? State.SILENT : isBehind ? State.CATCHING_UP : State.IN_STEP;
     } else if (life.phase() == Phase.KEPT) {
       return State.KEPT_OUT;
-    } else if (!life.starting.areReady() || feed.log.restart() != null) {
+    } else if (!starting.areReady() || feed.log.restart() != null) {
       return State.CATCHING_UP;
     } else if (seen.socket() == 0) {
       return State.DOWN;

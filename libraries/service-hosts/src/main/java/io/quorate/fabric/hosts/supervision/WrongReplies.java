@@ -10,7 +10,7 @@ import io.quorate.fabric.hosts.views.Audit;
  * Takes a host out of service after a wrong or missing reply, and decides whether its server may be
  * restarted. Saved states that may hold the same error are not used again.
  */
-final class WrongReplies extends HostPart {
+public final class WrongReplies extends HostPart {
 
   /** How many failed replays are retried without backoff, if packet loss is the cause. */
   private static final int QUICK_REPEATS = 20;
@@ -28,7 +28,7 @@ final class WrongReplies extends HostPart {
   }
 
   /** Handles a report from a client's switch that this host's reply was outvoted. */
-  void outvoted(Note.Outvoted verdict, String request) {
+  public void outvoted(Note.Outvoted verdict, String request) {
     if (!isFed() || !feed.voter().equals(verdict.voter())) {
       life.tries.show(verdict.request(), verdict.replies());
       return;

@@ -1,7 +1,8 @@
 package io.quorate.fabric.hosts.views;
 
+import static io.quorate.fabric.hosts.site.HostRegisters.Field.READ;
+
 import io.quorate.fabric.hosts.log.LogEntry;
-import io.quorate.fabric.hosts.log.OrderedPackets;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
@@ -71,14 +72,17 @@ public final class Audit {
 
   private @Nullable Verdict found;
 
-  Audit(Site site, int host, OrderedPackets packets, ReplyDigests digests, long read) {
-    this.site = site;
-    this.host = host;
-    this.log = packets.log;
-    this.views = packets.views;
-    this.digests = digests;
-    this.fetch = new DigestFetch(site, packets, digests);
-    this.marks = new AuditMarks(site.setup.files(), host, read, log.requests());
+  /** True if it is stuck because the server lacks a reply that another host has given alone. */
+  private boolean isBarred;
+
+  Audit(Seat seat) {
+    this.site = seat.site;
+    this.host = seat.host;
+    this.log = seat.packets.log;
+    this.views = seat.packets.views;
+    this.digests = seat.digests;
+    this.fetch = new DigestFetch(site, seat.packets, digests);
+    this.marks = new AuditMarks(site.setup.files(), host, seat.registers.get(READ), log.requests());
     this.followed = marks.next;
   }
 
@@ -86,7 +90,6 @@ public final class Audit {
   public void begin(long offset) {
     marks.base = offset;
     marks.unshown = 0;
-    marks.missed = 0;
     followed = offset;
     wanted = 0;
     shifts.clear();
@@ -99,6 +102,7 @@ public final class Audit {
     marks.audited = Math.max(marks.audited, offset);
     stuckNs = Long.MAX_VALUE;
     found = null;
+    isBarred = false;
   }
 
   /** The offset of the next entry to check. */
@@ -115,16 +119,17 @@ public final class Audit {
 
   /** A request for which the server cannot show its reply; 0 for none. */
   public long unshown() {
-    return marks.unshown == 0 ? shifts.owed() : marks.unshown;
+    return isBarred ? Math.max(1, number) : marks.unshown == 0 ? shifts.owed() : marks.unshown;
   }
 
-  /**
-   * A step that another host has answered alone, and whose report from this server is lost; 0 for
-   * none. The server may differ from what clients got, so it has no vote and is not saved before a
-   * replay.
-   */
-  public long missed() {
-    return marks.missed;
+  /** True if the audit has waited so many reply timeouts at a reply that the server lacks. */
+  boolean isBarredFor(int patiences) {
+    return isBarred && stuckNs <= site.nowNs() - patiences * site.patienceNs;
+  }
+
+  private void bar() {
+    stuckNs = isBarred ? stuckNs : site.nowNs();
+    isBarred = true;
   }
 
   void cannotShow(long request) {
@@ -135,7 +140,7 @@ public final class Audit {
     return found == null;
   }
 
-  /** The request that has been undecided for a reply timeout or longer; 0 for none. */
+  /** The request that has held up the audit for a reply timeout or longer; 0 for none. */
   long undecided() {
     return found == null && stuckNs <= site.nowNs() - site.patienceNs ? number : 0;
   }
@@ -174,6 +179,9 @@ public final class Audit {
     followViews();
     if (site.isUnchecked) {
       marks.next = read; // Any host's reply is good.
+    } else if (marks.next < log.start() && views.hasOtherAlone(host, marks.next, log.start())) {
+      bar();
+      return Long.MAX_VALUE;
     } else if (marks.next < log.start()) {
       cannotShow(Math.max(1, number));
       moveTo(log.start());
@@ -188,7 +196,7 @@ public final class Audit {
       hasNews = walk(read, settled.getAsLong());
       marks.store(shifts.owed());
     }
-    if (!hasNews && stuckNs != Long.MAX_VALUE && site.nowNs() >= roundNs(read)) {
+    if (stuckNs != Long.MAX_VALUE && site.nowNs() >= roundNs(read)) {
       ask();
     }
     return hasNews ? site.nowNs() : roundNs(read);
@@ -271,8 +279,11 @@ public final class Audit {
       return false;
     }
     boolean isOwed = outcome != Outcome.AGREES;
-    if (isOwed && site.isStepped && views.at(offset).isAlone() && marks.missed == 0) {
-      marks.missed = number;
+    // Unless half of the hosts have a lone host's reply, those that lack it could outvote that
+    // host.
+    if (isOwed && views.at(offset).isAlone() && 2 * hostsWith(chosen).count() < site.hosts.size()) {
+      bar();
+      return false;
     }
     answered = !isOwed && !isRetry && chosen.hasReply() ? offset + entry.length() : answered;
     boolean isFollowed =
@@ -284,6 +295,11 @@ public final class Audit {
     return true;
   }
 
+  private IntStream hostsWith(ReplyDigest reply) {
+    return IntStream.range(0, site.hosts.size())
+        .filter(each -> digests.of(number, each).isSameReply(reply));
+  }
+
   /**
    * True if a late reply may explain why the server's reply is not the chosen one. After a host has
    * voted alone, agreement lets the server vote again, so there the digests must also show which
@@ -293,9 +309,8 @@ public final class Audit {
     // A restart of the switch forgets which socket is owed a reply, but not that one is.
     return (marks.unshown > 0 || shifts.mayExplain(request.socket()))
         && (views.at(request.offset()).isAll()
-            || IntStream.range(0, site.hosts.size())
-                .filter(each -> each == host || digests.of(number, each).isSameReply(chosen))
-                .anyMatch(each -> digests.mayBeLate(number, each)));
+            || digests.mayBeLate(number, host)
+            || hostsWith(chosen).anyMatch(each -> digests.mayBeLate(number, each)));
   }
 
   /** False if there is no room to follow a reply that may be shifted. */
@@ -326,12 +341,11 @@ public final class Audit {
   private Verdict verdictOn(Request request, ReplyDigest chosen, boolean isSure) {
     View view = views.at(request.offset());
     if (view.isAlone()) {
-      return new Verdict(
-          request, site.hosts.get(view.host()).name() + ", which voted alone", isSure, false);
+      String alone = site.hosts.get(view.host()).name();
+      return new Verdict(request, alone + ", which voted alone", isSure, false);
     }
     boolean hasOriginal =
-        IntStream.range(0, site.hosts.size())
-            .filter(other -> digests.of(number, other).isSameReply(chosen))
+        hostsWith(chosen)
             .mapToObj(other -> fetch.report(other, number))
             .anyMatch(report -> report != null && report.isGoodOriginal());
     return new Verdict(request, "a majority", isSure, hasOriginal);

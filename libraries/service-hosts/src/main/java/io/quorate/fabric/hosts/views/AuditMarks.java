@@ -7,7 +7,7 @@ import java.util.Arrays;
 
 /** How far one host's audit has come. A small file keeps that across a restart of the switch. */
 final class AuditMarks {
-  private static final int FIELDS = 6;
+  private static final int FIELDS = 5;
 
   /** The offset at which the present server has begun, and that of its next entry to check. */
   long base;
@@ -22,9 +22,6 @@ final class AuditMarks {
 
   long lostUpTo;
 
-  /** As {@link Audit#missed}. */
-  long missed;
-
   private final HostFiles files;
   private final String name;
   private byte[] stored;
@@ -37,19 +34,18 @@ final class AuditMarks {
     long[] fields = new long[FIELDS];
     ByteBuffer.wrap(Arrays.copyOf(stored, FIELDS * Long.BYTES)).asLongBuffer().get(fields);
     if (!Arrays.equals(stored, encode(fields))) {
-      fields = new long[] {read, read, stored.length == 0 ? 0 : requests, 0, requests, 0};
+      fields = new long[] {read, read, stored.length == 0 ? 0 : requests, 0, requests};
     }
     base = fields[0];
     next = fields[1];
     unshown = fields[2];
     audited = fields[3];
     lostUpTo = fields[4];
-    missed = fields[5];
   }
 
   /** {@code owed} is stored as unshown, since a later process could not pay that debt. */
   void store(long owed) {
-    byte[] bytes = encode(base, next, unshown == 0 ? owed : unshown, audited, lostUpTo, missed);
+    byte[] bytes = encode(base, next, unshown == 0 ? owed : unshown, audited, lostUpTo);
     if (!Arrays.equals(bytes, stored) && files.write(name, 0, bytes)) {
       stored = bytes;
     }

@@ -102,7 +102,7 @@ public final class RollCall {
 
   /** Null unless the host's member has answered within a reply timeout. */
   @Nullable HostReport of(int host) {
-    return host >= 0 && host < reports.length && site.nowNs() - heardNs[host] < site.patienceNs
+    return host < reports.length && site.nowNs() - heardNs[host] < site.patienceNs
         ? reports[host]
         : null;
   }

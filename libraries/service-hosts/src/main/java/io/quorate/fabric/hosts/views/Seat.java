@@ -39,11 +39,12 @@ public final class Seat {
   /** The index of the host among the service's hosts. */
   public final int host;
 
-  private final Site site;
+  public final Site site;
+  public final OrderedPackets packets;
+  public final ReplyDigests digests;
+  public final HostRegisters registers;
   private final Views views;
-  private final ReplyDigests digests;
   private final LocalVotes votes;
-  private final HostRegisters registers;
   private final FirstReplies recent;
   private final List<Reply> unsent = new ArrayList<>();
 
@@ -65,11 +66,12 @@ public final class Seat {
       HostRegisters registers) {
     this.site = site;
     this.host = host;
+    this.packets = packets;
     this.views = packets.views;
     this.digests = digests;
     this.votes = votes;
     this.registers = registers;
-    this.audit = new Audit(site, host, packets, digests, registers.get(READ));
+    this.audit = new Audit(this);
     this.recent =
         new FirstReplies(site.setup.requestId() == null ? REACH_BYTES : packets.retryReachBytes());
     this.entered = views.latest();
@@ -97,8 +99,13 @@ public final class Seat {
   }
 
   /** The entry before which the feed has waited for a reply timeout or longer; otherwise -1. */
-  public long heldAt() {
+  long heldAt() {
     return heldNs <= site.nowNs() - site.patienceNs ? heldAt : -1;
+  }
+
+  /** True if the server cannot vote again until the audit gets further. */
+  public boolean isHeld() {
+    return heldAt() >= 0 || audit.isBarredFor(0);
   }
 
   /** True unless the audit has found a reason why the server must not vote alone. */
@@ -180,7 +187,7 @@ public final class Seat {
     View view = views.at(offset);
     boolean isIn =
         view.isAll()
-            ? (site.isIn(view, host) && audit.missed() == 0) || !site.isByMajority()
+            ? site.isIn(view, host) || !site.isByMajority()
             : hasEntered(offset) && isClean();
     return views.mayVote(host, offset) && isIn;
   }
@@ -193,9 +200,7 @@ public final class Seat {
   /** Repeats the votes on an entry for the edge of this socket. Call after {@link #release}. */
   public void again(long offset, long socket) {
     if (!holdsVotes && offset >= registers.get(COUNTS_FROM) && mayVote(offset)) {
-      recent
-          .to(offset)
-          .forEach(each -> votes.send(each.to(socket), List.of(voter()), viewSize(offset)));
+      replyTo(offset).forEach(each -> votes.send(each, List.of(voter()), viewSize(offset), socket));
     }
   }
 
@@ -232,7 +237,7 @@ public final class Seat {
   /** The host votes on no entry below {@code done} any more, even without a seal. */
   public HostReport report(long logEnd, long done, boolean isFed, boolean isWorking) {
     audit.followViews();
-    boolean isBarred = audit.missed() > 0 || (views.latest().host() == host && !isClean());
+    boolean isBarred = audit.isBarredFor(0) || (views.latest().host() == host && !isClean());
     return new HostReport(
         voter(),
         logEnd,
@@ -242,6 +247,6 @@ public final class Seat {
         audit.marks.lostUpTo,
         isFed,
         isWorking && !isBarred,
-        audit.isSound() && audit.missed() == 0);
+        audit.isSound());
   }
 }

@@ -12,7 +12,7 @@ import io.quorate.fabric.hosts.site.Site;
 import io.quorate.paxos.Configuration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 public final class ViewChanges {
   private static final int PROPOSALS_PER_PATIENCE = 10;
 
-  /** After so long without service, a server that cannot show a reply should replay the log. */
+  /** A server that cannot show a reply waits so long for other hosts, and then replays the log. */
   private static final int REPLAY_PATIENCES = 10;
 
   public final RollCall roll;
@@ -124,7 +124,7 @@ public final class ViewChanges {
 
   private boolean isAnyHeld() {
     for (Seat each : seats) {
-      if (each.heldAt() >= 0 || each.audit.missed() > 0) {
+      if (each.isHeld()) {
         return true;
       }
     }
@@ -242,20 +242,19 @@ public final class ViewChanges {
    * service waits. The last original is not given up for that.
    */
   public boolean needsReplay(Seat seat) {
-    if (seat.audit.missed() > 0) {
-      return mayReplay(seat, other -> other != seat.host);
+    if (seat.audit.isBarredFor(REPLAY_PATIENCES)) { // Of barred originals, the first one stays.
+      return mayReplay(seat, each -> each.isWorking() || each.voter().host() < seat.host);
     }
     return unservedNs <= site.nowNs() - REPLAY_PATIENCES * site.patienceNs
         && doAllRead()
         && seat.audit.unshown() > 0
         && roll.keepsUp(seat.host)
-        && mayReplay(seat, other -> !roll.keepsUp(other));
+        && mayReplay(seat, each -> !roll.keepsUp(each.voter().host()));
   }
 
-  private boolean mayReplay(Seat seat, IntPredicate isSpare) {
+  private boolean mayReplay(Seat seat, Predicate<HostReport> isSpare) {
     return !seat.voter().isOriginal()
-        || roll.fresh()
-            .anyMatch(each -> each.isGoodOriginal() && isSpare.test(each.voter().host()));
+        || roll.fresh().filter(HostReport::isGoodOriginal).anyMatch(isSpare);
   }
 
   /** All members use the same words, so that a run can show the change once. */
@@ -282,13 +281,13 @@ public final class ViewChanges {
   private String warning(Seat seat) {
     String name = site.hosts.get(seat.host).name();
     String trust = "accept %s as it is with `quorate live trust %s`".formatted(name, name);
+    boolean isBarred = seat.audit.isBarredFor(0);
     boolean waits = unservedNs != Long.MAX_VALUE || seat.heldAt() >= 0;
     if (waits && !doAllRead()) {
       return name + " cannot vote alone until every member has run release 0.8.0 or later";
-    } else if (site.isByMajority() && seat.audit.unshown() > 0) {
+    } else if (isBarred || (site.isByMajority() && seat.audit.unshown() > 0)) {
       return "%s cannot vote%s, because its reply to request %s is lost or unchecked. Replay the log with `quorate live resync %s`, or %s"
-          .formatted(
-              name, seat.audit.missed() > 0 ? "" : " alone", seat.audit.unshown(), name, trust);
+          .formatted(name, isBarred ? "" : " alone", seat.audit.unshown(), name, trust);
     } else if (waits && seat.audit.undecided() > 0) {
       return "%s cannot show that it agrees with what clients got for request %s. Bring the other hosts' switches back, or %s"
           .formatted(name, seat.audit.undecided(), trust);

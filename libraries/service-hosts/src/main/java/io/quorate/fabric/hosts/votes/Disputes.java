@@ -101,7 +101,7 @@ final class Disputes {
         return;
       }
       for (Option each : round.options) {
-        if (each != right && poll.isSure(right.hosts) && !poll.isShifted(each, right)) {
+        if (poll.isSure(right.hosts) && !poll.isShifted(each, right)) {
           Difference replies = difference(each.payload, right.payload);
           each.hosts.stream().forEach(host -> accuse(poll, host, right, replies));
         }

@@ -138,7 +138,8 @@ public final class LocalVotes {
     reply.sockets().forEach(socket -> send(reply, voters, viewSize, socket));
   }
 
-  private void send(Reply reply, List<Voter> voters, int viewSize, long socket) {
+  /** The same, to the edge of this socket alone. */
+  public void send(Reply reply, List<Voter> voters, int viewSize, long socket) {
     Request request = reply.request();
     Host client = site.client(Request.address(socket));
     if (client == null) {

@@ -19,9 +19,4 @@ public record Reply(
   public Reply(Request request, int datagram, int tos, byte[] payload, boolean mayDiffer) {
     this(request, datagram, tos, payload, mayDiffer, List.of(request.socket()));
   }
-
-  /** The same vote, for the edge of this socket alone. */
-  public Reply to(long socket) {
-    return new Reply(request, datagram, tos, payload, mayDiffer, List.of(socket));
-  }
 }

@@ -26,7 +26,6 @@ final class ReplyOutlet {
   final @Nullable StreamEdge streams;
 
   private final Site site;
-
   private final Service service;
 
   /** For replies in fragments; it begins where a former process is unlikely to have ended. */

@@ -75,7 +75,6 @@ public final class ReplyVotes {
 
   public ReplyVotes(Site site, int answeredRegister) {
     this.site = site;
-
     this.firstSize = site.sizeOf(View.FIRST);
     this.latest = new long[site.hosts.size()];
     Arrays.fill(latest, -1);
@@ -148,7 +147,7 @@ public final class ReplyVotes {
       answered.add(poll.number);
     }
     disputes.close(poll);
-    if (timed.remove(poll) && poll.isOpen()) {
+    if (timed.remove(poll)) {
       site.output.count(Count.UNDECIDED_REPLY);
     }
   }

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 final class DemandsTest {
 
   private final Bench member = new Bench("S1", "majority", false);
-  private final Demands demands = new Demands(member.parts());
+  private final Demands demands = new Demands(member.seat());
   private final Request request = member.logs("put");
 
   /** True if the request may be replayed, a reply timeout after these members have answered. */
   private boolean isKnownAfterAnswersOf(int... hosts) {
     var _ = demands.knownNs(request);
-    IntStream.of(hosts).forEach(host -> demands.received(member.finalAnswer(host)));
+    IntStream.of(hosts).forEach(host -> demands.fetch.received(member.finalAnswer(host)));
     member.waits(1);
     return demands.knownNs(request) <= member.nowNs();
   }
@@ -62,7 +62,7 @@ final class DemandsTest {
   void aTieThatALostRecordLeavesOpenForGoodHoldsNothingUp() {
     tie();
     var _ = demands.knownNs(request);
-    demands.received(member.answer(2, member.packets.log.end(), 0, 1));
+    demands.fetch.received(member.answer(2, member.packets.log.end(), 0, 1));
 
     assertThat(isKnownAfterAnswersOf(0, 1)).isTrue();
   }
@@ -102,7 +102,7 @@ final class DemandsTest {
     member.digests.put(1, 1, digest("refused"));
     member.digests.put(1, 2, digest("stored"));
     var _ = demands.knownNs(request);
-    demands.received(member.answer(0, 0, 0, 0));
+    demands.fetch.received(member.answer(0, 0, 0, 0));
 
     assertThat(isKnownAfterAnswersOf(1, 2)).isTrue();
   }

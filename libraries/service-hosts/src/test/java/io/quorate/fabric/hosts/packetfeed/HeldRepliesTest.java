@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class HeldRepliesTest {
 
   private final Bench member = new Bench("S1", "majority", false, RequestId.FIRST_TWO_BYTES);
-  private final Feed feed = new PacketFeed(member.parts());
+  private final Feed feed = new PacketFeed(member.seat());
   private final HeldReplies held = new HeldReplies(feed, new LostDatagrams());
   private long datagrams;
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PacketFeedTest {
 
   private Bench member = new Bench("S1", "majority", false, RequestId.FIRST_TWO_BYTES);
-  private PacketFeed feed = new PacketFeed(member.parts());
+  private PacketFeed feed = new PacketFeed(member.seat());
   private final Request first = member.logs("put");
 
   /** Sends what may be sent, and returns the number of the last request. */
@@ -66,7 +66,7 @@ final class PacketFeedTest {
   }
 
   private boolean resumes() {
-    feed = new PacketFeed(member.parts());
+    feed = new PacketFeed(member.seat());
     return feed.resume();
   }
 
@@ -90,7 +90,7 @@ final class PacketFeedTest {
   }
 
   private void membersAnswer() {
-    IntStream.range(0, 3).forEach(host -> feed.demands.received(member.finalAnswer(host)));
+    IntStream.range(0, 3).forEach(host -> feed.demands.fetch.received(member.finalAnswer(host)));
   }
 
   @Test
@@ -167,10 +167,10 @@ final class PacketFeedTest {
   @Test
   void aReplayIsNotResumedAfterARestartOfTheSwitch() {
     replays(digest("stored"));
-    assertThat(new PacketFeed(member.parts()).resume()).isFalse();
+    assertThat(new PacketFeed(member.seat()).resume()).isFalse();
 
     feed.registers.setReplaying(false);
-    assertThat(new PacketFeed(member.parts()).resume()).as("as an older release left it").isFalse();
+    assertThat(new PacketFeed(member.seat()).resume()).as("as an older release left it").isFalse();
   }
 
   @Test
@@ -358,7 +358,7 @@ final class PacketFeedTest {
   @Test
   void withoutIdsAReplayEndsWithAWaitForLateReplies() {
     member = new Bench("S1", "majority", false);
-    feed = new PacketFeed(member.parts());
+    feed = new PacketFeed(member.seat());
     member.logs("quiet");
     replays(ReplyDigest.NONE);
     assertThat(feed.awaitsLateReply()).isFalse();
@@ -456,14 +456,13 @@ final class PacketFeedTest {
       boolean isAnswered, int patiences, boolean isSuspect) {
     sends();
     feed.serverEnded(HostKeeper.Look.NONE, asked());
-    long sinceNs = member.nowNs();
     counts(1, 0);
     if (isAnswered) {
       replies("stored", 1, true);
     }
     member.waits(patiences);
 
-    feed.survived(sinceNs);
+    assertThat(isSeen()).isNull();
 
     assertThat(feed.fatalSearch.hasSuspects()).isEqualTo(isSuspect);
   }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReplayedRepliesTest {
 
   private final Bench member = new Bench("S1", "majority", false);
-  private final Feed feed = new PacketFeed(member.parts());
+  private final Feed feed = new PacketFeed(member.seat());
   private final LostDatagrams losses = new LostDatagrams();
   private final Proof proof = new Proof(feed, losses);
 
@@ -64,7 +64,7 @@ final class ReplayedRepliesTest {
   private boolean allowsNextRequest() {
     Request next = member.logs("put");
     var _ = feed.demands.knownNs(next);
-    IntStream.range(0, 3).forEach(host -> feed.demands.received(member.finalAnswer(host)));
+    IntStream.range(0, 3).forEach(host -> feed.demands.fetch.received(member.finalAnswer(host)));
     return proof.allowsNs(next) <= member.nowNs();
   }
 

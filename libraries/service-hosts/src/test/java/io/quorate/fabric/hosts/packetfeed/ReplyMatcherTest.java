@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReplyMatcherTest {
 
   private final Bench member = new Bench("S1", "majority", false);
-  private final ReplyMatcher matcher = new ReplyMatcher(member.site, member.parts().registers());
+  private final ReplyMatcher matcher = new ReplyMatcher(member.site, member.seat().registers);
   private boolean isInherited;
 
   private SentRequest sends(String request) {

@@ -20,9 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class UnreadRequestsTest {
 
   private final Bench member = new Bench("S1", "majority", false);
-  private final HostRegisters registers = member.parts().registers();
-  private final UnreadRequests unread =
-      new UnreadRequests(member.site, member.site.hosts.getFirst(), registers);
+  private final Feed feed = new PacketFeed(member.seat());
+  private final HostRegisters registers = feed.registers;
+  private final UnreadRequests unread = new UnreadRequests(feed);
   private long probes;
   private boolean isAnyAnswered;
 
@@ -34,7 +34,7 @@ final class UnreadRequestsTest {
 
   private UnreadRequests.Fate look(long received, boolean hasQueue, long answered) {
     HostKeeper.Look look = new HostKeeper.Look(1, hasQueue, received, 0, probes, false, false, "");
-    return unread.looked(look, new Feed.Asked(member.nowNs(), answered, 0), 0, isAnyAnswered);
+    return unread.looked(look, new Feed.Asked(member.nowNs(), answered, 0), isAnyAnswered);
   }
 
   private UnreadRequests.Fate lookUntilProbesHaveArrived(long received) {

@@ -44,7 +44,7 @@ final class PlayedServer {
 
   PlayedServer(Bench member) {
     this.member = member;
-    this.feed = new StepFeed(member.parts(), new Signs(member.site));
+    this.feed = new StepFeed(member.seat(), new Signs(member.site));
     this.address = Request.address(member.socket(0));
   }
 
@@ -58,7 +58,7 @@ final class PlayedServer {
   long replays() {
     feed.registers.set(HostRegisters.Field.COUNTS_FROM, member.packets.log.end());
     sends();
-    IntStream.range(0, 3).forEach(host -> feed.demands.received(member.finalAnswer(host)));
+    IntStream.range(0, 3).forEach(host -> feed.demands.fetch.received(member.finalAnswer(host)));
     return sends();
   }
 

@@ -42,7 +42,7 @@ final class StepFeedTest {
   }
 
   private boolean resumes() {
-    return new StepFeed(member.parts(), new Signs(member.site)).resume();
+    return new StepFeed(member.seat(), new Signs(member.site)).resume();
   }
 
   // ---------------------------------------------------------------- steps

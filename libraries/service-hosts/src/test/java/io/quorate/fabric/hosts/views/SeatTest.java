@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.hosts.Bench;
 import io.quorate.fabric.hosts.driver.HostFiles;
 import io.quorate.fabric.hosts.driver.RequestId;
-import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.ReplyDigest;
@@ -34,21 +33,15 @@ final class SeatTest {
   private static final ReplyDigest NONE = ReplyDigest.NONE;
 
   private Bench member = new Bench("S1", "majority", false, RequestId.FIRST_TWO_BYTES);
-  private Feed.Parts parts = member.parts();
-  private Seat seat = parts.seat();
+  private Seat seat = member.seat();
   private int requests;
 
   /** All of the server's replies below this offset are recorded. */
   private long settled = Long.MAX_VALUE;
 
-  private Seat newSeat() {
-    parts = member.parts();
-    return parts.seat();
-  }
-
   private void start(String agree, boolean isStepped) {
     member = new Bench("S1", agree, isStepped, RequestId.FIRST_TWO_BYTES);
-    seat = newSeat();
+    seat = member.seat();
   }
 
   private Request request() {
@@ -108,7 +101,7 @@ final class SeatTest {
   void aReplayedReplyDoesNotVoteEvenWhenAnEdgeAsksForIt() {
     Request replayed = request();
     Request next = request();
-    parts.registers().set(COUNTS_FROM, next.offset());
+    seat.registers.set(COUNTS_FROM, next.offset());
     replies(replayed);
     replies(next);
     assertThat(votes()).containsExactly(next.offset());
@@ -193,7 +186,7 @@ final class SeatTest {
     request();
     member.logsViewWithoutHost2();
     LocalVotes local = new LocalVotes(member.site, new int[] {2}, _ -> true);
-    seat = new Seat(member.site, 2, member.packets, member.digests, local, parts.registers());
+    seat = new Seat(member.site, 2, member.packets, member.digests, local, seat.registers);
 
     replies(request());
 
@@ -640,24 +633,36 @@ final class SeatTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void onlyInDeterministicModeAServerThatCannotShowALoneHostsReplyLosesItsVote(boolean isStepped) {
+  void aServerThatCannotShowALoneHostsReplyGetsNoRequestToVoteOn(boolean isStepped) {
     start("majority", isStepped);
     answeredWith(STORED, STORED);
     letVoteAlone(1, Long.MAX_VALUE);
     answeredWith(STORED, STORED);
     audits();
-    assertThat(seat.isClean() && seat.report(0, 0, true, true).isSound()).isTrue();
+    assertThat(seat.isClean()).isTrue();
     Request lost = answeredWith(NONE, STORED);
     answeredWith(NONE, STORED);
     member.logsView(View.ALL, 0);
+
     audits();
 
-    replies(request());
+    assertThat(seat.mayGet(request().offset())).isFalse();
+    assertThat(seat.audit.unshown()).isEqualTo(lost.number());
+    assertThat(seat.report(0, 0, true, true)).matches(each -> !each.isWorking() && each.isSound());
+  }
 
-    assertThat(votes()).hasSize(isStepped ? 0 : 1);
-    assertThat(seat.audit.missed()).isEqualTo(isStepped ? lost.number() : 0);
-    assertThat(seat.report(0, 0, true, true))
-        .matches(each -> each.isWorking() == !isStepped && each.isSound() == !isStepped);
+  @ParameterizedTest
+  @CsvSource({"stored, true", "refused, false"})
+  void aLoneHostsReplyMayBeLostIfHalfOfTheHostsShowIt(String third, boolean mayVote) {
+    answeredWith(STORED, STORED);
+    letVoteAlone(1, Long.MAX_VALUE);
+    answeredWith(NONE, STORED, digest(third));
+    member.logsView(View.ALL, 0);
+
+    audits();
+
+    assertThat(seat.mayGet(request().offset())).isEqualTo(mayVote);
+    assertThat(seat.isClean()).isFalse();
   }
 
   @ParameterizedTest
@@ -666,7 +671,7 @@ final class SeatTest {
       String own, boolean isWrong) {
     answeredWith(STORED, STORED);
     letVoteAlone(1, Long.MAX_VALUE);
-    answeredWith(NONE, digest("first"));
+    answeredWith(NONE, digest("first"), digest("first"));
     answeredWith(unsure(own), digest("second"));
 
     audits();
@@ -783,7 +788,7 @@ final class SeatTest {
     answeredWith(NONE, STORED, STORED);
     audits();
 
-    seat = newSeat();
+    seat = member.seat();
 
     assertThat(hasPassedAll()).isTrue();
     assertThat(seat.isClean()).isFalse();
@@ -795,7 +800,7 @@ final class SeatTest {
     audits();
     member.site.setup.files().write("verified1-0", 0, bytes("damage"));
 
-    seat = newSeat();
+    seat = member.seat();
 
     assertThat(seat.isClean()).isFalse();
     assertThat(seat.report(0, 0, true, true).audited()).isZero();
@@ -809,7 +814,7 @@ final class SeatTest {
     seat.mayHaveLost(5);
     seat.mayHaveLost(3);
 
-    assertThat(newSeat().report(0, 0, true, true))
+    assertThat(member.seat().report(0, 0, true, true))
         .matches(each -> each.lostUpTo() == 5 && each.audited() == 0);
   }
 
@@ -817,7 +822,7 @@ final class SeatTest {
   void aServerThatAnOlderReleaseHasFedCountsAsChecked() {
     request();
 
-    assertThat(newSeat().isClean()).isTrue();
+    assertThat(member.seat().isClean()).isTrue();
   }
 
   @Test
@@ -825,6 +830,6 @@ final class SeatTest {
     assertThat(seat.record(answeredWith(STORED, STORED).number(), REFUSED)).isFalse();
     audits();
 
-    assertThat(newSeat().isClean()).isFalse();
+    assertThat(member.seat().isClean()).isFalse();
   }
 }

@@ -5,7 +5,6 @@ import static io.quorate.fabric.hosts.Bench.digest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.Bench;
-import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.View;
 import io.quorate.fabric.hosts.site.HostRegisters;
@@ -43,9 +42,8 @@ final class ViewProposalsTest {
 
   private void start(String agree, boolean isStepped) {
     member = new Bench("S1", agree, isStepped);
-    Feed.Parts parts = member.parts();
-    registers = parts.registers();
-    seat = parts.seat();
+    seat = member.seat();
+    registers = seat.registers;
     changes = new ViewChanges(member.site, member.packets, List.of(seat));
     request = member.logs("put");
   }
@@ -77,7 +75,8 @@ final class ViewProposalsTest {
   private HostReport report(int host, long end) {
     Note.Voter voter = new Note.Voter(host, host == 0 || areOriginals ? 0 : 1);
     long at = Math.min(end, read[host]);
-    return new HostReport(voter, end + othersAhead, at, done, 0, 0, true, true, true);
+    boolean isWorking = host > 0 || !seat.audit.isBarredFor(0);
+    return new HostReport(voter, end + othersAhead, at, done, 0, 0, true, isWorking, true);
   }
 
   /** Orders the member's proposals, and returns the view's host. */

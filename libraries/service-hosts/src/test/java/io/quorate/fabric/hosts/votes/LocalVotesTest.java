@@ -24,6 +24,10 @@ final class LocalVotesTest {
     return member.sent(Note.Vote.class);
   }
 
+  private Reply storedFor(long socket) {
+    return new Reply(stored.request(), 0, 0, stored.payload(), false, List.of(socket));
+  }
+
   @Test
   void equalRepliesShareAFrame() {
     assertThat(framesFor(stored)).singleElement().matches(each -> each.voters().size() == 2);
@@ -44,7 +48,7 @@ final class LocalVotesTest {
 
   @Test
   void aReplyForOtherEdgesGetsItsOwnFrame() {
-    assertThat(framesFor(stored.to(member.socket(4_001)))).hasSize(2);
+    assertThat(framesFor(storedFor(member.socket(4_001)))).hasSize(2);
   }
 
   @Test
@@ -79,7 +83,7 @@ final class LocalVotesTest {
 
   @Test
   void aReplyToAnAddressWithoutAClientHasNoVote() {
-    votes.send(stored.to(Request.socket(99, 4_000)), List.of(new Note.Voter(0, 0)), 0);
+    votes.send(storedFor(Request.socket(99, 4_000)), List.of(new Note.Voter(0, 0)), 0);
 
     assertThat(member.sent(Note.Vote.class)).isEmpty();
   }
