@@ -65,10 +65,7 @@ final class ViewBugs {
           named(
                   "lost-reply-keeps-its-vote",
                   "A server votes again, although it cannot show its reply to what one host answered alone.")
-              .in(
-                  "fabric/hosts/views/Audit",
-                  "2 * hostsWith(chosen).count() < site.hosts.size()",
-                  "false"));
+              .in("fabric/hosts/views/Audit", "&& !doHalfShow(chosen)", "&& false"));
 
   private ViewBugs() {}
 }

@@ -1,6 +1,7 @@
 package io.quorate.fabric.hosts.log;
 
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link View}s of a member's log, by the entries that they cover. */
@@ -58,10 +59,9 @@ public final class Views {
     return end;
   }
 
-  /** True if another host votes alone on an entry from {@code from} on and below {@code to}. */
-  public boolean hasOtherAlone(int host, long from, long to) {
-    return byFrom.subMap(at(from).from(), to).values().stream()
-        .anyMatch(each -> each.isAlone() && each.host() != host);
+  /** The views of one host that cover an entry from {@code from} on and below {@code to}. */
+  public Stream<View> aloneIn(long from, long to) {
+    return byFrom.subMap(at(from).from(), to).values().stream().filter(View::isAlone);
   }
 
   /** The first entry that views from this offset on have given to another host alone. */

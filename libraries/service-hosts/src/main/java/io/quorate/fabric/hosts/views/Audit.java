@@ -179,10 +179,11 @@ public final class Audit {
     followViews();
     if (site.isUnchecked) {
       marks.next = read; // Any host's reply is good.
-    } else if (marks.next < log.start() && views.hasOtherAlone(host, marks.next, log.start())) {
-      bar();
-      return Long.MAX_VALUE;
     } else if (marks.next < log.start()) {
+      if (views.aloneIn(marks.next, log.start()).anyMatch(each -> each.host() != host)) {
+        bar();
+        return Long.MAX_VALUE;
+      }
       cannotShow(Math.max(1, number));
       moveTo(log.start());
     }
@@ -264,24 +265,20 @@ public final class Audit {
     ReplyDigest own = digests.of(number, host);
     ReplyDigest chosen = tally.chosen();
     Outcome outcome = tally.judge(own);
+
     if (outcome != Outcome.AGREES && (!isSettled || (outcome == Outcome.UNDECIDED && !givesUp()))) {
       return false;
     }
     boolean isSure = site.isStepped || (own.isBinding() && chosen.isBinding());
     // Links may have lost different datagrams of a longer reply.
-    boolean mayBePart =
-        !site.isStepped
-            && outcome == Outcome.DIFFERS
-            && digests.merged(number).datagrams() > own.datagrams();
+    boolean mayBePart = !site.isStepped && digests.merged(number).datagrams() > own.datagrams();
     if (outcome == Outcome.DIFFERS && !mayBePart && (isSure || !mayBeShifted(request, chosen))) {
       found = verdictOn(request, chosen, isSure);
       stuckNs = wasFound ? stuckNs : site.nowNs();
       return false;
     }
     boolean isOwed = outcome != Outcome.AGREES;
-    // Unless half of the hosts have a lone host's reply, those that lack it could outvote that
-    // host.
-    if (isOwed && views.at(offset).isAlone() && 2 * hostsWith(chosen).count() < site.hosts.size()) {
+    if (isOwed && views.at(offset).isAlone() && !doHalfShow(chosen)) {
       bar();
       return false;
     }
@@ -293,6 +290,13 @@ public final class Audit {
             && follow(request, own, chosen, isOwed);
     cannotShow(isOwed && !isFollowed ? number : 0);
     return true;
+  }
+
+  /** Otherwise the servers that lack this reply of a lone host could outvote that host. */
+  private boolean doHalfShow(ReplyDigest reply) {
+    View view = views.latest();
+    return view.isAll()
+        && 2 * hostsWith(reply).filter(each -> site.isIn(view, each)).count() >= site.sizeOf(view);
   }
 
   private IntStream hostsWith(ReplyDigest reply) {
