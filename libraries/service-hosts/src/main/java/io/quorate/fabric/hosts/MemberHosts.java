@@ -218,7 +218,7 @@ final class MemberHosts {
     boolean savesItself = false;
     boolean wantsFresh = false;
     for (HostSupervisor each : local) {
-      isAwaited |= isServing && each.awaitsState();
+      isAwaited |= isServing && (each.awaitsState() || each.feed.seat.isHeld()); // It may replay.
       savesItself |= isServing && each.isWorking();
       wantsFresh |= isServing && each.isWorking() && each.shortcut.isWanted();
     }

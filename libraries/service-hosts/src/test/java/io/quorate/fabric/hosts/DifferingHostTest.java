@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.site.Note;
+import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,9 @@ class DifferingHostTest {
 
   private void start(Mode mode) {
     if (mode == Mode.DETERMINISTIC) {
+      RequestId id = rack.requestId;
       rack = Rack.stepped();
+      rack.requestId = id;
       rack.logBytes = 1 << 20;
       for (String host : HOSTS) {
         Server server = rack.server(host);
@@ -189,6 +192,39 @@ class DifferingHostTest {
         });
 
     assertThat(rack.events(HostEvent.Kind.SAVED)).allMatch(each -> each.startsWith("h2"));
+  }
+
+  @Test
+  void aHostThatMayDifferUnseenHoldsUpNoSaveOfItsMember() {
+    start(Mode.DETERMINISTIC);
+    rack.canRestart = false;
+    rack.canSave = true;
+    othersDifferUnseen();
+
+    for (int i = 0; i < 1_000; i++) {
+      send("ping " + "x".repeat(1_000));
+      rack.run(1);
+    }
+
+    assertThat(rack.node("S1").files.names())
+        .doesNotContain(SavedStates.draft(rack.fabric.host("h1")));
+  }
+
+  @Test
+  void aHostThatMayDifferUnseenGetsAnotherHostsStateForItsReplay() {
+    start(Mode.DETERMINISTIC);
+    rack.canRestart = false;
+    rack.canSave = true;
+    othersDifferUnseen();
+    for (int i = 0; i < 2_000; i++) {
+      send("ping " + "x".repeat(1_000));
+      rack.run(1);
+    }
+
+    rack.canRestart = true;
+    rack.runUntil(() -> HOSTS.stream().allMatch(each -> rack.status(each).hasAll()));
+
+    assertThat(rack.ask("93 get")).containsExactly("93 =none");
   }
 
   private void whileAlone(String host, Runnable action) {
@@ -469,5 +505,25 @@ class DifferingHostTest {
     }
     assertThat(last).as("the reply to the last read").isNotEmpty();
     assertThat(Stream.concat(owners.stream(), last.stream())).containsOnly("=ann");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aLoneHostMustReplayTheReplyThatItHasGivenToARetry(Mode mode) {
+
+    rack.requestId = RequestId.FIRST_TWO_BYTES;
+    start(mode);
+    end("h1", "h2", "h3");
+    rack.run(200);
+    String write = send("put blue");
+    rack.run(200);
+    startAgain("h2");
+    rack.runUntil(() -> !rack.ask(write + " put blue").isEmpty());
+
+    fullDisks.add("h2");
+    rack.server("h2").restart();
+    rack.run(2_000);
+
+    assertThat(rack.ask("90 get")).isEmpty();
   }
 }

@@ -73,6 +73,7 @@ final class HostSaves extends HostPart {
             && states.canSave()
             && isOfPresentServers()
             && !life.isSilent()
+            && !feed.seat.isHeld()
             && backoff.isOver();
     boolean isDue = isFit && shelf.times().isDue(feed.sent());
     if (site.hasStreams && !states.areImages()) {
@@ -156,17 +157,18 @@ final class HostSaves extends HostPart {
     keeper.finishSave(host, draft, calls.answerBeside(failure -> after(failure, sync)));
   }
 
-  /** Call before the host can get a new server. An ended server's unchecked state is given up. */
+  /** Call before the host can get a new server. A state that no audit will pass is given up. */
   void follow() {
     if (!isFed() || life.isSilent()) {
       cancel();
     }
-    isDistrusted |= !isFed() && !feed.seat.audit.hasPassed(takenAt);
+    isDistrusted |= (!isFed() || feed.seat.isHeld()) && !feed.seat.audit.hasPassed(takenAt);
   }
 
   /** Call often. */
   void finish() {
     State state = unchecked;
+
     if (state != null && (isDistrusted || feed.seat.audit.hasPassed(state.offset()))) {
       unchecked = null;
       keep(state);

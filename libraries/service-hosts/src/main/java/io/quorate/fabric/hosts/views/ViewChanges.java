@@ -281,13 +281,14 @@ public final class ViewChanges {
   private String warning(Seat seat) {
     String name = site.hosts.get(seat.host).name();
     String trust = "accept %s as it is with `quorate live trust %s`".formatted(name, name);
-    boolean isBarred = seat.audit.isBarredFor(0);
+
     boolean waits = unservedNs != Long.MAX_VALUE || seat.heldAt() >= 0;
     if (waits && !doAllRead()) {
       return name + " cannot vote alone until every member has run release 0.8.0 or later";
-    } else if (isBarred || (site.isByMajority() && seat.audit.unshown() > 0)) {
+    } else if (site.isByMajority() && seat.audit.unshown() > 0) {
+      String how = seat.audit.isBarredFor(0) ? "" : " alone";
       return "%s cannot vote%s, because its reply to request %s is lost or unchecked. Replay the log with `quorate live resync %s`, or %s"
-          .formatted(name, isBarred ? "" : " alone", seat.audit.unshown(), name, trust);
+          .formatted(name, how, seat.audit.unshown(), name, trust);
     } else if (waits && seat.audit.undecided() > 0) {
       return "%s cannot show that it agrees with what clients got for request %s. Bring the other hosts' switches back, or %s"
           .formatted(name, seat.audit.undecided(), trust);
