@@ -99,6 +99,7 @@ final class PaxosRun implements Simulation {
     context.serviceRuns.forEach(ServiceRun::drain);
     context.fabric.readers().forEach(ProtocolReaders::drain);
     long sinceNs = context.drainingSinceNs();
+    long outageNs = 0;
     while (loop.goesOn() && isPending()) {
       if (!context.saturation.allowsAnswers()) {
         return;
@@ -107,7 +108,11 @@ final class PaxosRun implements Simulation {
         sinceNs = context.progressNs();
         limitFrames();
       }
-      boolean isOverdue = context.simulator.nowNs() >= context.setbacks.after(sinceNs) + patienceNs;
+      long dueNs = context.setbacks.after(sinceNs) + patienceNs;
+      if (context.simulator.nowNs() >= dueNs && outageNs == 0) {
+        outageNs = context.serviceRuns.stream().mapToLong(each -> each.hosts.outageNs()).sum();
+      }
+      boolean isOverdue = context.simulator.nowNs() >= dueNs + outageNs;
       if (isOverdue && context.serviceRuns.stream().anyMatch(each -> each.hosts.trustAHost())) {
         sinceNs = context.simulator.nowNs();
         limitFrames();

@@ -262,6 +262,12 @@ public final class HostsRun {
     return status(server).state() == HostStatus.State.GIVEN_UP;
   }
 
+  /** True if only a replay would give the host its vote back, and the log has overflowed. */
+  private boolean isBarredForGood(ServedPort server) {
+    LogStatus log = memberOf(server).logStatus();
+    return isBarred(server) && log != null && !log.canReplay();
+  }
+
   /**
    * Returns the hosts that must be serving clients again by the end of the run. A host is exempt if
    * it cannot be expected to recover: the log lacks requests that the host needs, a server was
@@ -279,7 +285,7 @@ public final class HostsRun {
   }
 
   private boolean isOut(ServedPort server) {
-    return (mayBeGivenUp() && isGivenUp(server))
+    return (mayBeGivenUp() && (isGivenUp(server) || isBarredForGood(server)))
         || isOutrun(server)
         || (breaksConditions() && isKeptOut(server))
         || isKeptOutInDoubt(server);
@@ -326,12 +332,20 @@ public final class HostsRun {
    * until that can no longer be late.
    */
   public long doubtNs() {
-    long patienceNs = ServiceHosts.patienceNs(serviceFabric.group());
+    long lateNs = Site.LATE_PATIENCES * ServiceHosts.patienceNs(serviceFabric.group());
+    return Math.max(repeatedReplaysNs(), count(HostEvent.Kind.VIEW) > 0 ? lateNs : 0);
+  }
+
+  /** The extra time for clients: none while a host is in step, or else that of repeated replays. */
+  public long outageNs() {
+    return count(HostStatus.State.IN_STEP) > 0 ? 0 : repeatedReplaysNs();
+  }
+
+  private long repeatedReplaysNs() {
     long failures = count(HostEvent.Kind.UNPROVEN) + count(HostEvent.Kind.IN_DOUBT);
-    if ((mayLeaveDoubt() || ofHosts.replays.hasSpoiled()) && failures > 0) {
-      return DOUBT_PATIENCES * patienceNs;
-    }
-    return count(HostEvent.Kind.VIEW) > 0 ? Site.LATE_PATIENCES * patienceNs : 0;
+    return (mayLeaveDoubt() || ofHosts.replays.hasSpoiled()) && failures > 0
+        ? DOUBT_PATIENCES * ServiceHosts.patienceNs(serviceFabric.group())
+        : 0;
   }
 
   private boolean isKeptOutInDoubt(ServedPort server) {
@@ -377,7 +391,8 @@ public final class HostsRun {
       return false;
     }
     for (ServedPort each : served().toList()) {
-      if (status(each).state() == HostStatus.State.IN_STEP && awaitsTrust(each.host().name())) {
+      boolean works = status(each).state() == HostStatus.State.IN_STEP || isBarred(each);
+      if (works && awaitsTrust(each.host().name())) {
         memberOf(each).trust(each.host().name());
         hasTrusted = true;
         break;
