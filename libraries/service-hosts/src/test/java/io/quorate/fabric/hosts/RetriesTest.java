@@ -30,6 +30,18 @@ class RetriesTest {
   }
 
   @Test
+  void aRetryGetsItsReplyAfterAMegabyteOfOtherRequests() {
+    Rack rack = withRequestIds();
+    rack.ask("01add");
+    for (int i = 0; i < 1_000; i++) {
+      rack.send("02" + i + "x".repeat(1_000));
+      rack.run(1);
+    }
+
+    assertThat(rack.ask("01add")).containsExactly("01=1");
+  }
+
+  @Test
   void oneSlowLookServesManyRetries() {
     Rack rack = withRequestIds();
     rack.ask("00add");

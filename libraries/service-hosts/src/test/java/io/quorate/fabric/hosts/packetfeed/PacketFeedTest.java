@@ -522,4 +522,22 @@ final class PacketFeedTest {
     assertThat(member.digests.of(2, 0).isBinding()).isEqualTo(isSure);
     assertThat(member.digests.of(1, 0).isMissed()).isEqualTo(datagrams == 0);
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aNewProcessDoubtsRepliesIfTheHostHasHadEarlierServers(int epoch) {
+    feed.registers.set(HostRegisters.Field.EPOCH, epoch);
+    feed.registers.set(HostRegisters.Field.UNANSWERED, Long.MAX_VALUE);
+    assertThat(resumes()).isTrue();
+    sends();
+
+    replies("stored", 1, true);
+    counts(1, 1);
+    assertThat(isSeen()).isNull();
+
+    feed.seat.release();
+    assertThat(member.sent(Note.Vote.class))
+        .extracting(Note.Vote::mayDiffer)
+        .containsExactly(epoch > 0);
+  }
 }

@@ -17,7 +17,10 @@ import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.Site;
+import java.util.Arrays;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -477,11 +480,12 @@ final class ReplayedRepliesTest {
 
   @Test
   void aLongRecordWithManyGapsIsNotSearchedForEver() {
-    String[] record = parts(30);
-    record[1] = "other";
-    SentRequest sent = replays(gapped(record));
+    Predicate<String> isEven = each -> digest(each).sum() % 2 == 0;
+    String[] even = Stream.of(parts(200)).filter(isEven).limit(60).toArray(String[]::new);
+    String[] record = Arrays.copyOf(even, 30);
+    record[1] = Stream.of(parts(200)).filter(isEven.negate()).findFirst().orElseThrow();
 
-    replies(sent, parts(60));
+    replies(replays(gapped(record)), even); // No subset of even hashes has an odd sum.
 
     assertThat(proof.isOpen()).isFalse();
   }

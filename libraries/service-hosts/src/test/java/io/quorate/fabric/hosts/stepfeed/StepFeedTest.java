@@ -8,6 +8,7 @@ import io.quorate.fabric.hosts.Bench;
 import io.quorate.fabric.hosts.driver.HostKeeper.Look;
 import io.quorate.fabric.hosts.feed.Feed;
 import io.quorate.fabric.hosts.feed.HostPort;
+import io.quorate.fabric.hosts.feed.Phase;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.View;
@@ -290,6 +291,18 @@ final class StepFeedTest {
     assertThat(server.sends()).isEqualTo(3);
     assertThat(server.votes()).isEmpty();
     assertThat(server.failure()).matches(each -> each.kind() == Feed.Failure.Kind.WRONG);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, KEPT", "1, WRONG"})
+  void aFailedProofOutlastsTheSwitchButCostsNoOriginalItsData(int epoch, Phase stored) {
+    feed.registers.set(HostRegisters.Field.EPOCH, epoch);
+    clientsGot(2, "stored");
+    server.replays();
+
+    server.ends(2, 0, "refused");
+
+    assertThat(feed.registers.get(HostRegisters.Field.PHASE)).isEqualTo(stored.stored);
   }
 
   @Test

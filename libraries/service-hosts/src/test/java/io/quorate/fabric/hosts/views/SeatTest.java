@@ -169,6 +169,14 @@ final class SeatTest {
   }
 
   @Test
+  void aVoteInTheFirstViewHasTheLayoutThatOlderEdgesRead() {
+    replies(request());
+    seat.release();
+
+    assertThat(member.sent(Note.Vote.class)).extracting(Note.Vote::viewSize).containsExactly(0);
+  }
+
+  @Test
   void aVoteNamesTheSizeOfItsViewOnceTheMembersHaveChanged() {
     request();
     member.logsViewWithoutHost2();
@@ -350,6 +358,22 @@ final class SeatTest {
     audits();
 
     assertThat(seat.isClean()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "1, false"})
+  void aServerLosesItsVoteIfAnotherHostsLoneRepliesLeaveTheLogUnchecked(
+      int alone, boolean mayVote) {
+    request();
+    letVoteAlone(alone, Long.MAX_VALUE);
+    request();
+    member.logsView(View.ALL, 0);
+    member.packets.beginAt(member.packets.log.end());
+
+    audits();
+
+    assertThat(seat.mayGet(member.packets.log.end())).isEqualTo(mayVote);
+    assertThat(seat.isHeld()).isEqualTo(!mayVote);
   }
 
   @Test

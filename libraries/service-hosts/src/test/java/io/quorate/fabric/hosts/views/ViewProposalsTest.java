@@ -473,5 +473,9 @@ final class ViewProposalsTest {
     losesItsReplyTo(lost, 1);
 
     assertThat(changes.needsReplay(seat)).isEqualTo(replays);
+    assertThat(changes.status().warnings())
+        .singleElement()
+        .asString()
+        .startsWith("h1 cannot vote,");
   }
 }
