@@ -697,6 +697,7 @@ final class SeatTest {
     letVoteAlone(1, Long.MAX_VALUE);
     answeredWith(NONE, digest("first"), digest("first"));
     answeredWith(unsure(own), digest("second"));
+    member.logsView(View.ALL, 0);
 
     audits();
 
