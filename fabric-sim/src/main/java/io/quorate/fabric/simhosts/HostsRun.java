@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,9 @@ public final class HostsRun {
   private final List<HostEvent> events = new ArrayList<>();
 
   private final Map<String, Integer> missesInARow = new TreeMap<>();
+
+  /** The hosts whose new servers may have got requests before their switch saw the restart. */
+  private final Set<String> restartedWhileFed = new TreeSet<>();
 
   private boolean hasTrusted;
 
@@ -173,7 +177,10 @@ public final class HostsRun {
         .after(
             3 * ServiceHosts.patienceNs(serviceFabric.group()),
             () -> {
-              if (status(server).state() == HostStatus.State.OUT_OF_STEP || isBarred(server)) {
+              if (status(server).state() == HostStatus.State.OUT_OF_STEP) {
+                server.restart();
+              } else if (isBarred(server)) {
+                restartedWhileFed.add(server.host().name());
                 server.restart();
               }
               attend(server);
@@ -198,7 +205,7 @@ public final class HostsRun {
       Excuse harmed = new Excuse(context::faults, fault -> harms(fault, host, links));
       server.watch(
           (port, _, _, payload) -> {
-            if (!harmed.holds()) {
+            if (!harmed.holds() && !restartedWhileFed.contains(host)) {
               agreement.handed(host, port.receivedCount() - 1, payload);
             }
           });
