@@ -48,7 +48,6 @@ public final class PacketFeed extends Feed {
   private static final int LATE_REQUESTS = 256;
 
   private final LostDatagrams losses = new LostDatagrams();
-
   private final Proof proof;
   private final HeldReplies held;
   private final ReplyMatcher matcher;

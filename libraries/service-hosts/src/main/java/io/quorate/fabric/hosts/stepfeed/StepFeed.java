@@ -93,7 +93,6 @@ public final class StepFeed extends Feed {
     this.joins = new JoinNotes(site);
     this.votes = new StepVotes(site, signs, host, seat);
     this.next = registers.get(READ);
-
     this.resentNs = progressNs;
   }
 

@@ -168,7 +168,6 @@ final class HostSaves extends HostPart {
   /** Call often. */
   void finish() {
     State state = unchecked;
-
     if (state != null && (isDistrusted || feed.seat.audit.hasPassed(state.offset()))) {
       unchecked = null;
       keep(state);

@@ -48,7 +48,6 @@ public final class HostSupervisor extends HostPart {
   public HostSupervisor(
       Feed feed, ReplayWarnings warnings, Shelf shelf, StartingFiles starting, Runnable wake) {
     super(new HostLife(feed, warnings, shelf, starting, wake));
-
     this.log = feed.log;
     this.fatalSearch = feed.fatalSearch;
     this.replacement = new Replacement(life);
@@ -272,7 +271,6 @@ public final class HostSupervisor extends HostPart {
       namedHang = hung.number();
       site.note(Kind.FATAL, "", describeHang(hung));
     }
-
     Feed.Failure failure = isFed() ? feed.prove(look, asked) : null;
     if (failure != null) {
       wrongReplies.failed(failure);

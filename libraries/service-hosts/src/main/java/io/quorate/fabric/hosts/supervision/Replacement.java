@@ -45,7 +45,6 @@ final class Replacement extends HostPart {
 
   Replacement(HostLife life) {
     super(life);
-
     this.loaded = states.newest();
     this.files = new FileWatch(life);
   }

@@ -265,7 +265,6 @@ public final class Audit {
     ReplyDigest own = digests.of(number, host);
     ReplyDigest chosen = tally.chosen();
     Outcome outcome = tally.judge(own);
-
     if (outcome != Outcome.AGREES && (!isSettled || (outcome == Outcome.UNDECIDED && !givesUp()))) {
       return false;
     }

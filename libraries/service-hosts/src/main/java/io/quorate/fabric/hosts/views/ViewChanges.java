@@ -281,7 +281,6 @@ public final class ViewChanges {
   private String warning(Seat seat) {
     String name = site.hosts.get(seat.host).name();
     String trust = "accept %s as it is with `quorate live trust %s`".formatted(name, name);
-
     boolean waits = unservedNs != Long.MAX_VALUE || seat.heldAt() >= 0;
     if (waits && !doAllRead()) {
       return name + " cannot vote alone until every member has run release 0.8.0 or later";
