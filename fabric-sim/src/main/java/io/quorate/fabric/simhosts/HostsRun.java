@@ -278,8 +278,8 @@ public final class HostsRun {
   /**
    * Returns the hosts that must be serving clients again by the end of the run. A host is exempt if
    * it cannot be expected to recover: the log lacks requests that the host needs, a server was
-   * nondeterministic, or the host's replies to replayed requests cannot be verified. While such a host
-   * is out, no barred server is restarted, so a barred host is exempt too.
+   * nondeterministic, or the host's replies to replayed requests cannot be verified. While such a
+   * host is out, no barred server is restarted, so a barred host is exempt too.
    */
   private Stream<ServedPort> awaited() {
     boolean isAnyOut = served().anyMatch(this::isOut);
