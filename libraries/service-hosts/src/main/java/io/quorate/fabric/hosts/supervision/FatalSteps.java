@@ -155,8 +155,7 @@ public final class FatalSteps {
       } else if (step <= finished.perhaps()) {
         return Stance.UNSURE;
       } else if (!site.setup.upkeep().skips()
-          && failed.stream()
-              .noneMatch(each -> each.fatal() instanceof Request fatal && fatal.isJoined())) {
+          && failed.stream().noneMatch(each -> each.fatal() != null && each.fatal().isJoined())) {
         return Stance.TURNED_OFF;
       } else if (fed.stream().anyMatch(each -> each.mayYetFinish(step))) {
         return Stance.UNDECIDED;
