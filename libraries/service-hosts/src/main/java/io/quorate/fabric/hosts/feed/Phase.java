@@ -1,5 +1,7 @@
 package io.quorate.fabric.hosts.feed;
 
+import java.util.stream.Stream;
+
 /** The stages of a host. The package {@code supervision} has the diagram. */
 public enum Phase {
   /** The server, once it listens, has had no request. */
@@ -18,6 +20,11 @@ public enum Phase {
 
   Phase(int stored) {
     this.stored = stored;
+  }
+
+  /** Returns the first stage with this number. */
+  public static Phase ofStored(long stored) {
+    return Stream.of(values()).filter(each -> each.stored == stored).findFirst().orElseThrow();
   }
 
   public boolean mayBecome(Phase next) {

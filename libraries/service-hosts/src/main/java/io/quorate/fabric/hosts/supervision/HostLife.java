@@ -46,7 +46,7 @@ final class HostLife {
     this.starting = starting;
     this.warnings = warnings;
     this.tries = new FailedTries(site);
-    this.phase = Phase.values()[(int) registers.get(PHASE)];
+    this.phase = Phase.ofStored(registers.get(PHASE));
     this.phaseNs = site.nowNs();
     if (phase == Phase.WRONG || (phase == Phase.FED && !feed.resume())) {
       endEpoch(); // The former process may have died before it came to that.
