@@ -48,7 +48,6 @@
     <module>services/controller-sim</module>
     <module>services/controller-redis</module>
     <module>services/controller-zookeeper</module>
-    <module>build/fabric-module</module>
     <module>build/bom</module>
   </modules>
 
@@ -96,7 +95,7 @@
   -->
   <properties>
     <!-- Quorate's version. The manual and examples/starter spell it too, which LibrariesTest checks. -->
-    <revision>0.8.0</revision>
+    <revision>0.9.0</revision>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -757,58 +756,6 @@
                 <goals>
                   <goal>jar</goal>
                 </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Installs a POM that leads from the version former.revision to the current one; build/install uses it. -->
-    <profile>
-      <id>former-version</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-resources-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>former-version</id>
-                <phase>validate</phase>
-                <goals>
-                  <goal>copy-resources</goal>
-                </goals>
-                <configuration>
-                  <resources>
-                    <resource>
-                      <directory>${quorate.root}/build/former-version</directory>
-                      <filtering>true</filtering>
-                    </resource>
-                  </resources>
-                  <outputDirectory>${project.build.directory}/former-${former.revision}</outputDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-install-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>former-version</id>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>install-file</goal>
-                </goals>
-                <configuration>
-                  <file>${project.build.directory}/former-${former.revision}/for-${project.packaging}.xml</file>
-                  <groupId>${project.groupId}</groupId>
-                  <artifactId>${project.artifactId}</artifactId>
-                  <version>${former.revision}</version>
-                  <packaging>pom</packaging>
-                  <extension>pom</extension>
-                  <generatePom>false</generatePom>
-                </configuration>
               </execution>
             </executions>
           </plugin>

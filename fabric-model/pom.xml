@@ -15,11 +15,6 @@
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>fabric-module</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
       <artifactId>fabric-description</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -92,7 +87,7 @@
         <configuration>
           <archive>
             <manifestEntries>
-              <Automatic-Module-Name>io.quorate.fabric.model</Automatic-Module-Name>
+              <Automatic-Module-Name>io.quorate.fabric</Automatic-Module-Name>
             </manifestEntries>
           </archive>
         </configuration>

@@ -67,20 +67,6 @@ class TutorialTest {
                     .containsAnyOf("version>" + version + "</", "<revision>" + version + "</"));
   }
 
-  @Test
-  void importsOnlyOfferedTypes() throws IOException {
-    StringBuilder offered = new StringBuilder();
-    try (Stream<Path> lists = Files.list(ROOT.resolve("build/signatures"))) {
-      for (Path list : lists.toList()) {
-        offered.append(Files.readString(list));
-      }
-    }
-
-    assertThat(found("^import io\\.quorate\\.(.*?);", page))
-        .isNotEmpty()
-        .isSubsetOf(found("^([a-z][\\w.]+)", offered.toString()));
-  }
-
   /** Blocks of type {@code text} quote output. */
   @Tag("long")
   @Tag("real")

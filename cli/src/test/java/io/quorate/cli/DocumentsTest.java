@@ -49,8 +49,12 @@ final class DocumentsTest {
 
   @Test
   void onlyThePageOnCompatibilityNamesCommits() throws IOException {
-    String releases = Files.readString(Invocation.ROOT.resolve("build/signatures/released.sha256"));
-    List<String> commits = releases.lines().map(line -> line.replaceAll(".* |\\.txt", "")).toList();
+    List<String> commits =
+        Pattern.compile("\\b\\p{XDigit}{7,9}\\b")
+            .matcher(Files.readString(DOCS.resolve("guarantees/releases.md")))
+            .results()
+            .map(MatchResult::group)
+            .toList();
 
     assertThat(pages())
         .filteredOn(page -> !page.endsWith("releases.md"))

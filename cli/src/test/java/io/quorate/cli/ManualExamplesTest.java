@@ -30,6 +30,12 @@ import org.junit.jupiter.params.provider.CsvSource;
  * tests of their own, most of them named after their page.
  */
 final class ManualExamplesTest {
+  private static final Pattern COMMAND =
+      Pattern.compile("(?m)^ {4}(?:sudo )?(?:\\./)?quorate (.*?)(?: +[#|>&].*|  .*)?$");
+  private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|\\S+");
+
+  /** What the reader has to fill in, or the shell would. */
+  private static final Pattern PLACEHOLDER = Pattern.compile("[A-Z]{3}|[\\[…$|]| N\\b|\\.\\.\\.");
 
   /** Pages whose commands need programs that their own tests compile. */
   private static final List<String> WITH_PROGRAMS =
@@ -57,14 +63,14 @@ final class ManualExamplesTest {
   void everyCommandLineIsUnderstood() throws IOException {
     List<String> lines = new ArrayList<>();
     for (Path page : DocumentsTest.writtenPages()) {
-      lines.addAll(ReleasedExamplesTest.commandLines(page));
+      lines.addAll(commandLines(page));
     }
     OutputStream nowhere = OutputStream.nullOutputStream();
     Console console = Console.of(nowhere, nowhere, Invocation.ROOT);
 
     assertThat(lines).hasSizeGreaterThan(80);
     for (String line : lines) {
-      String[] words = ReleasedExamplesTest.words(line);
+      String[] words = words(line);
       assertThatCode(() -> CommandTree.forCall(console, words).parseArgs(words))
           .as(line)
           .doesNotThrowAnyException();
@@ -149,7 +155,7 @@ final class ManualExamplesTest {
         assertThat(parts.matches()).isTrue();
         System.out.println(line);
         Invocation call =
-            Invocation.of((Object[]) ReleasedExamplesTest.words(shortened(parts.group(1))));
+            Invocation.of((Object[]) words(shortened(parts.group(1))));
         assertThat(call.exitCode())
             .as("%s%n%s%s", line, call.out(), call.err())
             .isEqualTo(line.contains("exit code 1") ? ExitCode.VIOLATION : ExitCode.FINE);
@@ -235,5 +241,21 @@ final class ManualExamplesTest {
             List.of(java, "-cp", Invocation.ROOT + "/paxos-core/target/classes", "One.java"));
 
     assertThat(run.out()).as(run.err()).isEqualTo("ok\n");
+  }
+
+  private static List<String> commandLines(Path page) throws IOException {
+    return COMMAND
+        .matcher(Files.readString(page).replaceAll(" *\\\\\n *", " "))
+        .results()
+        .map(each -> each.group(1))
+        .filter(line -> !PLACEHOLDER.matcher(line).find())
+        .toList();
+  }
+
+  private static String[] words(String line) {
+    return WORD.matcher(line)
+        .results()
+        .map(each -> each.group(each.start(1) >= 0 ? 1 : each.start(2) >= 0 ? 2 : 0))
+        .toArray(String[]::new);
   }
 }

@@ -80,8 +80,7 @@ final class ModulesTest {
   private static Stream<MatchResult> declarations(String module) throws IOException {
     return OWN_DEPENDENCY
         .matcher(Files.readString(folder(module).resolve("pom.xml")))
-        .results()
-        .filter(each -> !each.group(1).equals("fabric-module")); // That jar has no code.
+        .results();
   }
 
   private static List<String> dependencies(String module, boolean optional) throws IOException {

@@ -1,5 +1,7 @@
 package io.quorate.cli.api;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,13 +54,14 @@ public record Sources(List<Path> roots, List<Path> offered) {
     return new Sources(roots, offered);
   }
 
-  /** The offered files as Javadoc wants them: {@code io/quorate/paxos/Replica.java}. */
-  List<String> offeredBelowRoots() {
-    return roots.stream()
-        .flatMap(
-            root -> offered.stream().filter(each -> each.startsWith(root)).map(root::relativize))
-        .map(Path::toString)
-        .toList();
+  /** {@code build/api}: prints the files as Javadoc wants them, below their modules' sources. */
+  static void main() throws IOException {
+    Sources sources = of(Path.of("."));
+    IO.println(
+        sources.offered.stream()
+            .flatMap(file -> sources.roots.stream().filter(file::startsWith).map(root -> root.relativize(file)))
+            .map(Path::toString)
+            .collect(joining(",")));
   }
 
   private static List<Path> offeredBeside(Path info) throws IOException {

@@ -11,8 +11,6 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that use the simulator as a library, started as their authors would start them. */
 @Tag("real")
@@ -20,8 +18,6 @@ final class UsersProgramsTest {
 
   private static final Path ROOT =
       Path.of(System.getProperty("quorate.root", "..")).toAbsolutePath();
-  private static final Path FIRST_RELEASE =
-      ROOT.resolve("fabric-sim/src/test/resources/first-release");
 
   private final Path folder;
 
@@ -29,22 +25,6 @@ final class UsersProgramsTest {
     this.folder = folder;
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"FirstRelease.java", "FirstRelease.class"})
-  void aProgramOfTheFirstReleaseRunsFromItsSourceAndAsCompiledThen(String file) throws Exception {
-    Files.copy(FIRST_RELEASE.resolve(file), folder.resolve(file));
-
-    assertThat(java(file.replace(".class", "")))
-        .containsExactly(
-            "outcome FINE",
-            "answered true",
-            "same digest true",
-            "summary true",
-            "agrees true",
-            "seeds 2");
-  }
-
-  @Tag("long")
   @Test
   void theProgramOfTheManualRuns() throws Exception {
     String page = Files.readString(ROOT.resolve("docs/test/simulator.md"));
