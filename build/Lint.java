@@ -26,11 +26,18 @@ public final class Lint {
           "-XDcompilePolicy=simple",
           "--should-stop=ifError=FLOW",
           "--should-stop=ifNoError=FLOW",
-          "-Xplugin:ErrorProne -Xep:NullAway:ERROR -Xep:StringCaseLocaleUsage:ERROR"
-              + " -Xep:DefaultCharset:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate"
-              + " -XepOpt:NullAway:AssertsEnabled=true"
-              + " -XepOpt:NullAway:KnownInitializers=io.quorate.spi.OrderingProtocol.start,"
-              + "io.quorate.spi.TimedService.start");
+          "-Xmaxerrs",
+          "1000");
+
+  private static final String ERROR_PRONE =
+      "-Xplugin:ErrorProne -Xep:NullAway:ERROR -Xep:StringCaseLocaleUsage:ERROR"
+          + " -Xep:DefaultCharset:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate"
+          + " -XepOpt:NullAway:AssertsEnabled=true"
+          + " -XepOpt:NullAway:KnownInitializers=io.quorate.spi.OrderingProtocol.start,"
+          + "io.quorate.spi.TimedService.start";
+
+  /** Main code runs in users' own JVMs, in whose language {@code %d} may write other digits. */
+  private static final String IN_ANY_LANGUAGE = " -Xep:DefaultLocale:ERROR";
 
   public static void main(String[] modules) throws InterruptedException {
     Queue<String> left = new ConcurrentLinkedQueue<>(List.of(modules));
@@ -74,15 +81,16 @@ public final class Lint {
             module + "/target/classes",
             module + "/target/test-classes",
             Files.readString(classPath));
-    return isClean(module.resolve("src/main/java"), path)
-        & isClean(module.resolve("src/test/java"), path);
+    return isClean(module.resolve("src/main/java"), path, ERROR_PRONE + IN_ANY_LANGUAGE)
+        & isClean(module.resolve("src/test/java"), path, ERROR_PRONE);
   }
 
-  private static boolean isClean(Path sources, String classPath) throws IOException {
+  private static boolean isClean(Path sources, String classPath, String plugin) throws IOException {
     if (Files.notExists(sources)) {
       return true;
     }
     List<String> arguments = new ArrayList<>(OPTIONS);
+    arguments.add(plugin);
     // Error Prone looks for NullAway only on a processor path.
     arguments.addAll(
         List.of("-cp", classPath, "-processorpath", System.getProperty("java.class.path")));

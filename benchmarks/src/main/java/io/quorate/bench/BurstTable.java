@@ -22,6 +22,6 @@ public final class BurstTable {
       cluster.request(Load.value(session, 0));
     }
     int roundTrips = cluster.roundTripsUntilAnswered(COMMANDS);
-    System.out.printf("| %s | %d | %d |%n", row, roundTrips, cluster.slots());
+    System.out.printf("| %s | %s | %s |%n", row, roundTrips, cluster.slots());
   }
 }

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -106,7 +107,8 @@ public final class CollectorRate {
 
     /** Waits until its socket's queue is empty and has never overflowed. */
     void awaitIdle() {
-      String idle = ":%04X 00000000:0000 07 00000000:00000000".formatted(at.port());
+      String idle =
+          String.format(Locale.ROOT, ":%04X 00000000:0000 07 00000000:00000000", at.port());
       Wait.until(
           "the collector does not run, or lost datagrams: raise net.core.rmem_max",
           () ->

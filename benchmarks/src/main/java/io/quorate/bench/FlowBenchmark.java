@@ -18,6 +18,7 @@ import io.quorate.fabric.switchprogram.PaxosFrame;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -107,7 +108,8 @@ public class FlowBenchmark {
           switch (i % 8) {
             case 0 -> "priority=80,in_port=" + (i + 10);
             case 1 ->
-                "priority=70,dl_dst=" + String.format("02:00:00:00:%02x:%02x", i >> 8, i & 255);
+                "priority=70,dl_dst="
+                    + String.format(Locale.ROOT, "02:00:00:00:%02x:%02x", i >> 8, i & 255);
             case 2 -> "priority=60,ip,nw_src=10.9." + (i >> 8) + "." + (i & 255);
             case 3 -> "priority=50,ip,nw_dst=10.8." + (i >> 8) + ".0/24";
             case 4 -> "priority=40,dl_vlan=" + (i & 0xfff) + ",in_port=" + i;

@@ -55,7 +55,7 @@ public record WholeCommand(List<String> words, int exitCode, String expected) {
     String output = Files.readString(directory.resolve("output"));
     if (process.exitValue() != exitCode || !Pattern.compile(expected).matcher(output).find()) {
       throw new IllegalStateException(
-          "%s %s should exit with %d and print \"%s\", but exited with %d:%n%s"
+          "%s %s should exit with %s and print \"%s\", but exited with %s:%n%s"
               .formatted(launcher, words, exitCode, expected, process.exitValue(), output));
     }
     double[] seconds =

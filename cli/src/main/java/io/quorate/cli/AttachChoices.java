@@ -75,7 +75,7 @@ final class AttachChoices {
   }
 
   private String address() {
-    return "%s:%d (--service)"
+    return "%s:%s (--service)"
         .formatted(Ipv4Address.format(fabric.service().ipv4()), fabric.service().udpPort());
   }
 

@@ -105,7 +105,7 @@ final class AttachSession implements AttachListener, AutoCloseable {
             ? ""
             : " --workload " + ShellText.word(ran.workload().toString());
     String run =
-        "%s run %s --faults %s --duration %s --seed %d%s"
+        "%s run %s --faults %s --duration %s --seed %s%s"
             .formatted(quorate, fabric, faults, Units.time(ran.durationNs()), ran.seed(), workload);
     String soak = "%s soak %s --seeds 1..1000".formatted(quorate, fabric);
     return List.of(
@@ -146,7 +146,7 @@ final class AttachSession implements AttachListener, AutoCloseable {
       Service service = attachment.fabric().service();
       StringBuilder text = new StringBuilder();
       text.append(
-          "attached: clients %s; udp %s:%d is run by %s%n"
+          "attached: clients %s; udp %s:%s is run by %s%n"
               .formatted(
                   hosts(Host.Role.CLIENT),
                   Ipv4Address.format(service.ipv4()),

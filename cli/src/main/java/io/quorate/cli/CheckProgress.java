@@ -38,7 +38,7 @@ final class CheckProgress implements AutoCloseable {
 
   private synchronized void show() {
     if (total > 0 && !closed && !file.isEmpty() && line.isDue()) {
-      String count = total == 1 ? "" : String.format(Locale.ROOT, "%d of %d  ", done + 1, total);
+      String count = total == 1 ? "" : String.format(Locale.ROOT, "%s of %s  ", done + 1, total);
       double seconds = (System.nanoTime() - beganNs) / NS_PER_S;
       line.show(String.format(Locale.ROOT, "%s%s  %.1f s", count, file, seconds));
     }

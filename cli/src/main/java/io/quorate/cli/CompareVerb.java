@@ -69,7 +69,7 @@ final class CompareVerb implements Callable<Integer> {
     int requests = found.entries(Counting.REQUESTS);
     int both = found.entries(Counting.BOTH);
     text.append(
-        "flows          %d entries that count requests; %d that count heartbeats too, %s%n"
+        "flows          %s entries that count requests; %s that count heartbeats too, %s%n"
             .formatted(
                 requests,
                 both,
@@ -77,10 +77,10 @@ final class CompareVerb implements Callable<Integer> {
                     ? "all compared, because the heartbeat counts are equal"
                     : "not compared, because the heartbeat counts differ"));
     text.append(
-        "not compared   %d for heartbeats only, %d for ARP and ping%n"
+        "not compared   %s for heartbeats only, %s for ARP and ping%n"
             .formatted(found.entries(Counting.BEATS), found.entries(Counting.HOSTS)));
     text.append(
-        "slots          %d %s the same%n"
+        "slots          %s %s the same%n"
             .formatted(found.slots(), found.slots() == 1 ? "value" : "values"));
     found.differences().forEach(each -> text.append("DIFFERS        ").append(each).append('\n'));
     text.append("runs           ").append(found.agrees() ? "agree\n" : "DIFFER\n");

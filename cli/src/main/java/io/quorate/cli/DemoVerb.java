@@ -49,7 +49,7 @@ final class DemoVerb implements Callable<Integer> {
     Fabric fabric = scenario.fabric();
     long clients = fabric.hosts().stream().filter(host -> host.role() == Host.Role.CLIENT).count();
     return String.format(
-        "%s: %d clients, %d switches (%s order packets), %d service hosts; %d faults to come%n",
+        "%s: %s clients, %s switches (%s order packets), %s service hosts; %s faults to come%n",
         FABRIC,
         clients,
         fabric.switches().size(),

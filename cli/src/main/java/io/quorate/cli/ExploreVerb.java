@@ -96,7 +96,7 @@ final class ExploreVerb implements Callable<Integer> {
   private static String text(Explorer.Extent extent) {
     return String.format(
         Locale.ROOT,
-        "%,d states  all runs of %d steps checked  %,d MiB  %.0f s",
+        "%,d states  all runs of %s steps checked  %,d MiB  %.0f s",
         extent.states(),
         extent.depth(),
         extent.bytes() >> 20,

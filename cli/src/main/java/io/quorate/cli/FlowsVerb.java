@@ -141,7 +141,7 @@ final class FlowsVerb implements Callable<Integer> {
     if (!fabric.hasPaxos()) {
       return "# %s: ports %s\n".formatted(of.name(), ports);
     }
-    return "# %s: %s; ports %s %d=paxos\n".formatted(of.name(), role, ports, FlowPlan.PAXOS_PORT);
+    return "# %s: %s; ports %s %s=paxos\n".formatted(of.name(), role, ports, FlowPlan.PAXOS_PORT);
   }
 
   /** The Paxos node id in the first group; 0 for a switch that is not a member. */

@@ -56,7 +56,7 @@ final class LiveBackupVerb implements Callable<Integer> {
     console
         .out()
         .print(
-            "live: %s has the files of %s after request %d%s%n"
+            "live: %s has the files of %s after request %s%s%n"
                 .formatted(
                     out,
                     source.name(),

@@ -125,7 +125,7 @@ final class NodeReport implements Document {
           .fact("members", "members", group.members())
           .line(
               "slots",
-              "%d in the snapshot, %d applied, %d more voted for"
+              "%s in the snapshot, %s applied, %s more voted for"
                   .formatted(group.snapshotSlot(), group.appliedSlot(), group.votedSlots()))
           .put("snapshotSlot", group.snapshotSlot())
           .put("appliedSlot", group.appliedSlot())
@@ -154,7 +154,7 @@ final class NodeReport implements Document {
   private void details(GroupReport report) {
     fact("cluster", "clusterId", hex(report.clusterId()));
     fact("ballot", "ballot", report.ballot().toString());
-    line("slots", "%d chosen, %d applied".formatted(report.chosenSlot(), report.appliedSlot()));
+    line("slots", "%s chosen, %s applied".formatted(report.chosenSlot(), report.appliedSlot()));
     put("chosenSlot", report.chosenSlot()).put("appliedSlot", report.appliedSlot());
     sizes(report.logBytes(), report.snapshotBytes());
     put("members", report.members().stream().map(this::member).toList());
@@ -217,7 +217,7 @@ final class NodeReport implements Document {
   }
 
   private static String hex(int id) {
-    return "%08x".formatted(id);
+    return String.format(Locale.ROOT, "%08x", id);
   }
 
   private static String word(Enum<?> constant) {

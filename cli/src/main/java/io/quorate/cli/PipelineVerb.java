@@ -95,7 +95,7 @@ final class PipelineVerb implements Callable<Integer> {
     for (App app : design.apps()) {
       rows.add(
           List.of(
-              "%5d".formatted(app.table()),
+              "%5s".formatted(app.table()),
               app.name().equals(app.kind()) ? app.name() : app.name() + " (" + app.kind() + ")",
               then(app),
               String.join(", ", app.lookups()),

@@ -307,7 +307,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
             .toList();
     if (!late.isEmpty()) {
       console.complain(
-          "warning: %s: %d of %d faults never happen, the first at %s; the run is healed at --duration %s"
+          "warning: %s: %s of %s faults never happen, the first at %s; the run is healed at --duration %s"
               .formatted(
                   name,
                   late.size(),

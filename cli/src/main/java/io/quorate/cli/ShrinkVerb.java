@@ -22,6 +22,7 @@ import io.quorate.ovs.run.LiveScenario;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -174,7 +175,7 @@ final class ShrinkVerb implements Callable<Integer> {
             .with("shrunk-to", shrunk.describe().strip()),
         Line.format(
                 Label.FAILS,
-                "with %s seeds and election time-outs; %d runs%s",
+                "with %s seeds and election time-outs; %s runs%s",
                 shrunk.odds(),
                 shrunk.runs(),
                 more)
@@ -209,11 +210,12 @@ final class ShrinkVerb implements Callable<Integer> {
             int number = made.incrementAndGet();
             told.accept(
                 () ->
-                    "%4.0f s  run %d, with %d faults"
-                        .formatted(
-                            (System.nanoTime() - beganNs) / NS_PER_S,
-                            number,
-                            Disturbances.others(scenario.faults()).size()));
+                    String.format(
+                        Locale.ROOT,
+                        "%4.0f s  run %s, with %s faults",
+                        (System.nanoTime() - beganNs) / NS_PER_S,
+                        number,
+                        Disturbances.others(scenario.faults()).size()));
             return simulator.apply(scenario);
           },
           Objects.requireNonNullElse(

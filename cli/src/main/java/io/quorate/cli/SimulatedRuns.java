@@ -149,7 +149,7 @@ final class SimulatedRuns {
             : "healed";
     return String.format(
         Locale.ROOT,
-        "%6.2f s %s  %d answered  %s%s now",
+        "%6.2f s %s  %s answered  %s%s now",
         status.nowNs() / NS_PER_S,
         phase,
         status.answered(),

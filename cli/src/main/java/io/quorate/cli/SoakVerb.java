@@ -205,7 +205,7 @@ final class SoakVerb implements Callable<Integer> {
     double leftS = status.done() == 0 ? 0 : seconds / share - seconds;
     return String.format(
         Locale.ROOT,
-        "[%s%s] %d of %d seeds  %.2f a second  %.0f s left",
+        "[%s%s] %s of %s seeds  %.2f a second  %.0f s left",
         "#".repeat(filled),
         ".".repeat(BAR_CELLS - filled),
         status.done(),

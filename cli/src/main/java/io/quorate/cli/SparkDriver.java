@@ -111,7 +111,7 @@ final class SparkDriver implements AutoCloseable {
       if (++silentSeconds == SILENCE_S_MAX) {
         keepsLog = true;
         console.complain(
-            "warning: no result from %s for %d s; check that it has workers with free cores, and see %s"
+            "warning: no result from %s for %s s; check that it has workers with free cores, and see %s"
                 .formatted(master, SILENCE_S_MAX, log));
       }
       return null;

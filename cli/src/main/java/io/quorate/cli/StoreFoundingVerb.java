@@ -259,7 +259,7 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
           ? report
           : report.line(
               "WARNING",
-              "etcd was written during the import; the copy lacks its revisions from %d on"
+              "etcd was written during the import; the copy lacks its revisions from %s on"
                   .formatted(copy.revision() + 1));
     }
   }

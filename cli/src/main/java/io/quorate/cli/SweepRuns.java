@@ -119,7 +119,7 @@ final class SweepRuns {
 
   private String status(String noun, int done, int all, PlannedRun next) {
     long failed = samples.stream().filter(each -> each.verdict() != Sample.Verdict.FINE).count();
-    return "%s %d of %d%s: %s, seed %d"
+    return "%s %s of %s%s: %s, seed %s"
         .formatted(
             noun,
             done + 1,

@@ -64,7 +64,7 @@ final class TrainingHistories {
     Map<Integer, String> texts = new HashMap<>();
     Map<Integer, String> completions = new HashMap<>();
     StringBuilder edn = new StringBuilder();
-    String line = "{:process %d, :type :%s, :f :%s, :key \"%d\", :value %s}\n";
+    String line = "{:process %s, :type :%s, :f :%s, :key \"%s\", :value %s}\n";
     for (int op = 0; op < SOME; op++) {
       int process = random.nextInt(CLIENTS);
       int key = random.nextInt(VALUES);

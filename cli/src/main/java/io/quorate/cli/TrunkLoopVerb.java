@@ -49,7 +49,7 @@ final class TrunkLoopVerb implements Callable<Integer> {
 
   private static final String JSON =
       """
-      {"payload-bytes":%d,"round-trips":%d,"median-us":%.1f,"p99-us":%.1f,"max-us":%.1f,\
+      {"payload-bytes":%s,"round-trips":%s,"median-us":%.1f,"p99-us":%.1f,"max-us":%.1f,\
       "messages-per-second":%.0f,"megabytes-per-second":%.3f,"messages-per-frame":%.1f,\
       "compression-ratio":%.2f}
       """;

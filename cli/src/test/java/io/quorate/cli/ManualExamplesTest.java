@@ -154,8 +154,7 @@ final class ManualExamplesTest {
         Matcher parts = LINE.matcher(line);
         assertThat(parts.matches()).isTrue();
         System.out.println(line);
-        Invocation call =
-            Invocation.of((Object[]) words(shortened(parts.group(1))));
+        Invocation call = Invocation.of((Object[]) words(shortened(parts.group(1))));
         assertThat(call.exitCode())
             .as("%s%n%s%s", line, call.out(), call.err())
             .isEqualTo(line.contains("exit code 1") ? ExitCode.VIOLATION : ExitCode.FINE);

@@ -78,9 +78,7 @@ final class ModulesTest {
   }
 
   private static Stream<MatchResult> declarations(String module) throws IOException {
-    return OWN_DEPENDENCY
-        .matcher(Files.readString(folder(module).resolve("pom.xml")))
-        .results();
+    return OWN_DEPENDENCY.matcher(Files.readString(folder(module).resolve("pom.xml"))).results();
   }
 
   private static List<String> dependencies(String module, boolean optional) throws IOException {

@@ -488,7 +488,7 @@ public final class Raft implements OrderingProtocol {
   @Override
   public String state() {
     int last = storage.lastIndex();
-    return "term %d, vote %d, last index %d of term %d"
+    return "term %s, vote %s, last index %s of term %s"
         .formatted(storage.term(), storage.votedFor(), last, storage.termAt(last));
   }
 }

@@ -118,7 +118,7 @@ public record Configuration(
   /** {@code version 1: acceptors [1, 2, 4], learners [1, 2, 4], quorums 2 and 2}. */
   @Override
   public String toString() {
-    return "version %d: acceptors %s, learners %s, quorums %d and %d"
+    return "version %s: acceptors %s, learners %s, quorums %s and %s"
         .formatted(version, acceptors, learners, quorums.phase1(), quorums.phase2());
   }
 }

@@ -49,12 +49,12 @@ public record Lease(int ticks, int driftPpm) {
   public Lease {
     if (ticks < 0 || ticks > TICKS_MOST || driftPpm < 0 || driftPpm > DRIFT_PPM_MOST) {
       throw new IllegalArgumentException(
-          "a lease of %d ticks with a clock drift of %d ppm is out of range: ticks must be 0 to %d, and drift 0 to %d"
+          "a lease of %s ticks with a clock drift of %s ppm is out of range: ticks must be 0 to %s, and drift 0 to %s"
               .formatted(ticks, driftPpm, TICKS_MOST, DRIFT_PPM_MOST));
     }
     if (ticks > 0 && worth(ticks, driftPpm) < 1) {
       throw new IllegalArgumentException(
-          "a lease of %d ticks is too short for a clock drift of %d ppm"
+          "a lease of %s ticks is too short for a clock drift of %s ppm"
               .formatted(ticks, driftPpm));
     }
   }

@@ -68,12 +68,12 @@ public record Limits(
   public Limits {
     if (messageBytesMax < MESSAGE_BYTES_LEAST || messageBytesMax > LONG_MESSAGE_BYTES_MOST) {
       throw new IllegalArgumentException(
-          "the message size is %d bytes, but must be %d to %d"
+          "the message size is %s bytes, but must be %s to %s"
               .formatted(messageBytesMax, MESSAGE_BYTES_LEAST, LONG_MESSAGE_BYTES_MOST));
     }
     if (windowSlots < 1 || windowSlots > WINDOW_SLOTS_MOST) {
       throw new IllegalArgumentException(
-          "the window is %d slots, but must be 1 to %d".formatted(windowSlots, WINDOW_SLOTS_MOST));
+          "the window is %s slots, but must be 1 to %s".formatted(windowSlots, WINDOW_SLOTS_MOST));
     }
     if (sessionsMax < 1 || snapshotBytesMax < 1) {
       throw new IllegalArgumentException("sessionsMax and snapshotBytesMax must be at least 1");
@@ -83,7 +83,7 @@ public record Limits(
     }
     if (inFlightSlots < 1 || batchValues < 1 || batchValues > BATCH_VALUES_MOST) {
       throw new IllegalArgumentException(
-          "%d slots in flight with %d values each: slots must be at least 1, and values 1 to %d"
+          "%s slots in flight with %s values each: slots must be at least 1, and values 1 to %s"
               .formatted(inFlightSlots, batchValues, BATCH_VALUES_MOST));
     }
   }

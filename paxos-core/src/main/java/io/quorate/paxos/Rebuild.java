@@ -176,7 +176,7 @@ public final class Rebuild {
     // Sessions keep only the start of a result that was too long; a longer message would carry it.
     if (has.messageBytesMax() != had.messageBytesMax()) {
       throw new IllegalArgumentException(
-          "the new group must keep messages of %d bytes".formatted(had.messageBytesMax()));
+          "the new group must keep messages of %s bytes".formatted(had.messageBytesMax()));
     }
   }
 

@@ -153,7 +153,7 @@ public final class Replica {
   private void requireWhole() {
     if (broken != null) {
       throw new IllegalStateException(
-          "this replica has stopped at slot %d, make a new one from its store: %s"
+          "this replica has stopped at slot %s, make a new one from its store: %s"
               .formatted(nextSlot(), broken),
           broken);
     }

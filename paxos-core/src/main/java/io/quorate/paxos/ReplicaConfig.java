@@ -61,7 +61,7 @@ public record ReplicaConfig(
         && MessageSizes.HEADER + MessageSizes.ofIncarnations(members.size())
             > limits.messageBytesMax()) {
       throw new IllegalArgumentException(
-          "messages of %d bytes are too short for the incarnations of %d members"
+          "messages of %s bytes are too short for the incarnations of %s members"
               .formatted(limits.messageBytesMax(), members.size()));
     }
     if ((succession.preferred() != 0 && !members.contains(succession.preferred()))

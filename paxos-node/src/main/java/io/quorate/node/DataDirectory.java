@@ -28,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -168,7 +169,7 @@ public final class DataDirectory {
                     + " are lost",
                 group,
                 node,
-                "%08x".formatted(recovered.clusterId()),
+                String.format(Locale.ROOT, "%08x", recovered.clusterId()),
                 recovered.source().slot());
             return recovered;
           }
@@ -182,7 +183,9 @@ public final class DataDirectory {
   private NewGroup recover(LockedDirectory directory, String group) throws IOException {
     SnapshotFiles files = directory.snapshots();
     StoredMember member = member(directory.log(), files, group);
-    String saved = "%s.recovery-%08x".formatted(GroupName.of(group).fileName(), member.clusterId());
+    String saved =
+        String.format(
+            Locale.ROOT, "%s.recovery-%08x", GroupName.of(group).fileName(), member.clusterId());
     try (SnapshotFiles.Writer out = files.create(saved)) {
       member.backup(out);
       out.commit();

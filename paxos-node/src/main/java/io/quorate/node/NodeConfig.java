@@ -358,7 +358,7 @@ public final class NodeConfig {
   public NodeConfig withFormat(int format) {
     if (format < Formats.OLDEST || format > Formats.NEWEST) {
       throw new IllegalArgumentException(
-          "format must be %d to %d, not %d".formatted(Formats.OLDEST, Formats.NEWEST, format));
+          "format must be %s to %s, not %s".formatted(Formats.OLDEST, Formats.NEWEST, format));
     }
     return with(next -> next.format = format);
   }
@@ -372,7 +372,7 @@ public final class NodeConfig {
   static Duration requireTimeout(String name, Duration timeout, int minMs) {
     if (timeout.isNegative() || timeout.compareTo(TIMEOUT_MAX) > 0 || timeout.toMillis() < minMs) {
       throw new IllegalArgumentException(
-          "%s must be between %d ms and a year".formatted(name, minMs));
+          "%s must be between %s ms and a year".formatted(name, minMs));
     }
     return timeout;
   }

@@ -45,7 +45,7 @@ final class DeterminismCheck {
                 : "";
     if (once.digest() != again.digest() || !difference.isEmpty()) {
       throw new AssertionError(
-          "Seed %d does not repeat: run twice, %s.%n%s%s"
+          "Seed %s does not repeat: run twice, %s.%n%s%s"
               .formatted(
                   scenario.seed(),
                   difference.isEmpty() ? "its frames were not the same" : difference,

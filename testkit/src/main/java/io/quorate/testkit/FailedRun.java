@@ -70,14 +70,14 @@ final class FailedRun {
     if (result.outcome() != RunResult.Outcome.VIOLATION) {
       saved.remove(place);
       return error(
-          "Seed %d does not repeat: it failed once, but not when it ran again.%n%s The model must be a pure function too."
+          "Seed %s does not repeat: it failed once, but not when it ran again.%n%s The model must be a pure function too."
               .formatted(scenario.seed(), DeterminismCheck.CAUSES));
     }
     String original =
         """
-        %s on %s failed with seed %d:
+        %s on %s failed with seed %s:
           %s
-        Run it alone with -D%s=%d; it is saved in %s."""
+        Run it alone with -D%s=%s; it is saved in %s."""
             .formatted(
                 trial.name,
                 scenario.fabric().name(),

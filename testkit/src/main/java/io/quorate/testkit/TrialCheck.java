@@ -158,7 +158,7 @@ final class TrialCheck {
       return work.get();
     } catch (ModelFailure e) {
       throw new InconclusiveTrial(
-          "%s cannot check seed %d: %s".formatted(trial.name, scenario.seed(), e.getMessage()),
+          "%s cannot check seed %s: %s".formatted(trial.name, scenario.seed(), e.getMessage()),
           e.getCause());
     }
   }
@@ -244,7 +244,7 @@ final class TrialCheck {
             ? "a fault does not begin if its event does not come before the run ends"
             : "clients stop if the faults destroy the service for good";
     String had =
-        "%d of %d in %s; %s"
+        "%s of %s in %s; %s"
             .formatted(
                 report.total(figure), each * report.done(), counted(report.done(), "run"), why);
     if (!anyRun(report, run -> run.count(figure) >= each)) {
@@ -273,7 +273,7 @@ final class TrialCheck {
     }
     long answered = result.count(Figure.ANSWERED);
     String text =
-        "%s got no reply in %s; a further run without faults had replies to %d of %d"
+        "%s got no reply in %s; a further run without faults had replies to %s of %s"
             .formatted(
                 counted(unanswered, "listed request"),
                 counted(report.done(), "run"),
@@ -313,7 +313,7 @@ final class TrialCheck {
       List<String> unsent = all.stream().filter(each -> !sent.contains(each)).toList();
       if (!unsent.isEmpty()) {
         note(
-            "no run sent %d of the file's %s, such as \"%s\"; use more runs, or raise longestRun"
+            "no run sent %s of the file's %s, such as \"%s\"; use more runs, or raise longestRun"
                 .formatted(
                     unsent.size(),
                     counted(all.size(), "distinct request"),

@@ -7,6 +7,7 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.PriorityQueue;
 
 /**
@@ -52,7 +53,8 @@ public final class VirtualClock extends Clock {
   public void runDueTasks() {
     for (int count = 0; !tasks.isEmpty() && !tasks.element().due().isAfter(now); count++) {
       if (count == TASKS_AT_ONCE_MAX) {
-        throw new IllegalStateException("%,d tasks ran while no time passed".formatted(count));
+        throw new IllegalStateException(
+            String.format(Locale.ROOT, "%,d tasks ran while no time passed", count));
       }
       tasks.remove().action().run();
     }

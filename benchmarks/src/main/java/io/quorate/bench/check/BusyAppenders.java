@@ -88,7 +88,7 @@ final class BusyAppenders {
     edn.append(
         String.format(
             Locale.ROOT,
-            "{:process %d, :type :%s, :f :%s, :key \"%d\", :value %s}\n",
+            "{:process %s, :type :%s, :f :%s, :key \"%s\", :value %s}\n",
             client.process,
             type,
             client.f,

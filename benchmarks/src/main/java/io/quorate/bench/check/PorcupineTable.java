@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -58,7 +59,7 @@ public final class PorcupineTable {
     add("40 clients, 2 keys", written(BusyAppenders.history(40, 2, false)), true);
     Path logs = Files.createDirectory(folder.resolve("etcd"));
     for (int number = 0; number <= ETCD_LAST; number += 2) {
-      String name = "etcd_%03d.log".formatted(number);
+      String name = String.format(Locale.ROOT, "etcd_%03d.log", number);
       Files.copy(shipped.resolve("jepsen").resolve(name), logs.resolve(name));
     }
     rows.put(

@@ -3,6 +3,7 @@ package io.quorate.bench.control;
 import io.quorate.operations.lab.LabSwitch;
 import io.quorate.operations.lab.SwitchLab;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,13 +35,14 @@ record Cloud(int networks, int pluggedPerNetwork) {
     }
 
     String mac() {
-      return "02:00:00:%02x:%02x:%02x".formatted(network >> 8, network & 0xff, number);
+      return String.format(
+          Locale.ROOT, "02:00:00:%02x:%02x:%02x", network >> 8, network & 0xff, number);
     }
   }
 
   /** The first three bytes of a network's addresses. */
   static String prefix(int network) {
-    return "10.%d.%d.".formatted(network >> 8, network & 0xff);
+    return "10.%s.%s.".formatted(network >> 8, network & 0xff);
   }
 
   int routers() {

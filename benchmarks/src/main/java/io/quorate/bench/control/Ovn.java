@@ -82,14 +82,14 @@ final class Ovn implements NetworkController {
   private static String network(int router, int network) {
     String routed =
         """
-         -- ls-add n%1$d -- lrp-add r%2$d r2n%1$d %3$s %4$s1/24 -- lsp-add n%1$d n2r%1$d \
-        -- lsp-set-type n2r%1$d router -- lsp-set-addresses n2r%1$d router \
-        -- lsp-set-options n2r%1$d router-port=r2n%1$d"""
+         -- ls-add n%1$s -- lrp-add r%2$s r2n%1$s %3$s %4$s1/24 -- lsp-add n%1$s n2r%1$s \
+        -- lsp-set-type n2r%1$s router -- lsp-set-addresses n2r%1$s router \
+        -- lsp-set-options n2r%1$s router-port=r2n%1$s"""
             .formatted(network, router, new Vm(network, 0xff).mac(), Cloud.prefix(network));
     return Cloud.portsOf(network)
         .map(
             port ->
-                " -- lsp-add n%1$d %2$s -- lsp-set-addresses %2$s '%3$s %4$s' -- lsp-set-port-security %2$s '%3$s %4$s'"
+                " -- lsp-add n%1$s %2$s -- lsp-set-addresses %2$s '%3$s %4$s' -- lsp-set-port-security %2$s '%3$s %4$s'"
                     .formatted(network, port.name(), port.mac(), port.ip()))
         .collect(Collectors.joining("", routed, ""));
   }
@@ -112,7 +112,7 @@ final class Ovn implements NetworkController {
         """
         {"op":"insert","table":"Logical_Switch_Port","uuid-name":"p",
          "row":{"name":"%s","addresses":"%s","port_security":"%<s"}},
-        {"op":"mutate","table":"Logical_Switch","where":[["name","==","n%d"]],
+        {"op":"mutate","table":"Logical_Switch","where":[["name","==","n%s"]],
          "mutations":[["ports","insert",["named-uuid","p"]]]}"""
             .formatted(port.name(), port.mac() + " " + port.ip(), port.network()));
   }

@@ -94,10 +94,10 @@ final class Members implements AutoCloseable {
   private List<String> quorate(int i) throws IOException {
     StringBuilder text =
         new StringBuilder(
-            "id: %d\nlisten: %s\nclients: %s\ndata: data-%d\npeers:\n"
+            "id: %s\nlisten: %s\nclients: %s\ndata: data-%s\npeers:\n"
                 .formatted(i + 1, peerAddress(i), clientAddress(i), i));
     for (int peer = 0; peer < COUNT; peer++) {
-      text.append("  - {id: %d, address: \"%s\"}\n".formatted(peer + 1, peerAddress(peer)));
+      text.append("  - {id: %s, address: \"%s\"}\n".formatted(peer + 1, peerAddress(peer)));
     }
     Path file = Files.writeString(folder.resolve(i + ".yaml"), text);
     return List.of(System.getProperty("bench.quorate", "./quorate"), "store", file.toString());

@@ -21,7 +21,7 @@ final class BareServers {
     StringBuilder text =
         new StringBuilder(fabric.replace("heartbeat: 10 ticks", "heartbeat: 500 ticks"));
     text.append("\nflows:\n");
-    String flow = "  - add-flow %s priority=350,in_port=%s,dl_type=%d,actions=goto_table:2\n";
+    String flow = "  - add-flow %s priority=350,in_port=%s,dl_type=%s,actions=goto_table:2\n";
     for (int i = 1; i <= 3; i++) {
       text.append(flow.formatted("S" + i, "h" + (3 * i - 2), Ethernet.TYPE_IPV4));
       text.append(flow.formatted("WAN0", "c" + i, Ethernet.TYPE_IPV4));

@@ -69,7 +69,7 @@ final class FailoverTrial {
       worst[i] = seen.latencies().getMaxValue() / 1e6;
       System.err.printf(
           Locale.ROOT,
-          "kill %d, of %s: %.1f ms without an answer, longest request %.1f ms, %d answers%n",
+          "kill %s, of %s: %.1f ms without an answer, longest request %.1f ms, %s answers%n",
           i + 1,
           leader,
           silence[i],

@@ -51,7 +51,7 @@ final class RedisBenchmark {
   }
 
   private String command(Load load, long requests) {
-    return "%s redis-benchmark %s -t set -d 64 -r 100000 --csv -c %d -P %d -n %d"
+    return "%s redis-benchmark %s -t set -d 64 -r 100000 --csv -c %s -P %s -n %s"
         .formatted(onClient, address, load.clients, load.pipeline, requests);
   }
 

@@ -144,7 +144,7 @@ final class RedisTable implements AutoCloseable {
     for (int i = 0; i <= replicas; i++) {
       String name = "redis-" + replicas + "-" + i;
       String command =
-          "%s --port %d --dir '%s' --dbfilename %s.rdb%s"
+          "%s --port %s --dir '%s' --dbfilename %s.rdb%s"
               .formatted(PEER, primary.port(), folder, name, i == 0 ? "" : follow);
       var _ = live.startOn(hosts.get(i).name(), name, List.of("sh", "-c", command));
     }
@@ -201,7 +201,7 @@ final class RedisTable implements AutoCloseable {
     firstRates.forEach(
         (row, first) ->
             System.out.printf(
-                "%s: %.0f answers/s in the first %d s, which is %.2f of the warm rate%n",
+                "%s: %.0f answers/s in the first %s s, which is %.2f of the warm rate%n",
                 row.title,
                 first,
                 FIRST_TIME.toSeconds(),

@@ -160,7 +160,7 @@ public final class NodeTable {
     settings.forEach(
         (system, peers) ->
             System.out.printf(
-                "%d callers, beside %s: rate %s; p50 %s; mean %s; p99 %s%n",
+                "%s callers, beside %s: rate %s; p50 %s; mean %s; p99 %s%n",
                 callers,
                 system,
                 ratio(peers, callers, RATE),

@@ -156,11 +156,11 @@ final class ChangeCost {
     StringJoiner gateways = new StringJoiner(", ");
     for (int i = 0; i < switches; i++) {
       names.add("s" + i);
-      links.add("{between: [s%d, s%d]}".formatted(i, (i + 1) % switches));
+      links.add("{between: [s%s, s%s]}".formatted(i, (i + 1) % switches));
     }
     for (int i = 0; i < hosts; i++) {
-      places.add("{host: h%d, on: s%d, ip: dhcp}".formatted(i, i % switches));
-      access.add("h%d: %d".formatted(i, 2 + i / HOSTS_PER_VLAN));
+      places.add("{host: h%s, on: s%s, ip: dhcp}".formatted(i, i % switches));
+      access.add("h%s: %s".formatted(i, 2 + i / HOSTS_PER_VLAN));
     }
     for (int vlan = 2; vlan < 2 + hosts / HOSTS_PER_VLAN; vlan++) {
       pools.add("{vlan: #, server: 10.0.#.1/24, range: 10.0.#.100-250}".replace("#", "" + vlan));

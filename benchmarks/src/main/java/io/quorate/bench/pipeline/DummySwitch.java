@@ -41,7 +41,7 @@ final class DummySwitch implements AutoCloseable {
             .formatted(each.name()));
     for (Switch.Port port : each.ports()) {
       run(
-          "ovs-vsctl add-port %1$s %1$s-%2$d -- set interface %1$s-%2$d type=dummy ofport_request=%2$d"
+          "ovs-vsctl add-port %1$s %1$s-%2$s -- set interface %1$s-%2$s type=dummy ofport_request=%2$s"
               .formatted(each.name(), port.number()));
     }
   }

@@ -47,7 +47,7 @@ final class Forwarding implements Datapath {
     Controller apps = new Controller(campus, Store.inMemory(), 0);
     apps.sync(EAST, FlowBook.Entries.NONE).applyTo(simulated, 0);
     String bypass =
-        "priority=65535,dl_dst=%s,actions=output:%d"
+        "priority=65535,dl_dst=%s,actions=output:%s"
             .formatted(MacAddress.format(BYPASS_MAC), port("h2"));
     simulated.add(FlowSyntax.flow(bypass, Names.NONE), 0);
     teach("h2", 0, "h2");

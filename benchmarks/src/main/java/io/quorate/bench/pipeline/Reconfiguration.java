@@ -63,7 +63,7 @@ final class Reconfiguration {
     switches: [ours]
     hosts: [{hosts: [h1, h2], on: ours}]
     pipeline:
-      Blocklist: {table: 0, config: {first: %d, count: %d}}
+      Blocklist: {table: 0, config: {first: %s, count: %s}}
     """
             .formatted(first, ENTRIES);
     return FabricFile.parse(new TextFile("large.yaml", text));

@@ -138,7 +138,7 @@ public final class PortPeer {
   }
 
   private static void print(long frames, long ns, long processorNs, long drops) {
-    System.out.printf(Locale.ROOT, "%d %.6f %d %d%n", frames, ns / 1e9, processorNs, drops);
+    System.out.printf(Locale.ROOT, "%s %.6f %s %s%n", frames, ns / 1e9, processorNs, drops);
   }
 
   private void ping(int warm, int rounds) {

@@ -130,7 +130,7 @@ public final class EventCost {
     Fabric fabric = FabricFile.parse(new TextFile("tree.yaml", text));
     Workload load =
         Workload.parse(
-            "kv:keys=1000,think=0,askers=%d,clients=%d"
+            "kv:keys=1000,think=0,askers=%s,clients=%s"
                 .formatted(busyEdges, PROCESSES / busyEdges));
     return new Scenario(fabric, load, FaultSchedule.NONE, 1, RUN_NS);
   }

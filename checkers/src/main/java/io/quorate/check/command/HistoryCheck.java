@@ -73,7 +73,7 @@ public final class HistoryCheck {
       throw new CannotCheck(
           file,
           String.format(
-              "event %d is earlier than the one before it, and the verdict depends on that: %s in"
+              "event %s is earlier than the one before it, and the verdict depends on that: %s in"
                   + " file order, %s in time order",
               order.stepBack(), result.verdict(), other.verdict()),
           "number the events by :index as they happened, or remove the times if they are wrong");

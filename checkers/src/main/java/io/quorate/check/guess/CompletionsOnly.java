@@ -84,7 +84,7 @@ final class CompletionsOnly {
             file,
             each.line(),
             String.format(
-                "process %d completes %s (%s) but has none pending, and the history has no"
+                "process %s completes %s (%s) but has none pending, and the history has no"
                     + " invocations; only transactions can be checked without them",
                 event.process(), event.f(), event.type().word()));
       }

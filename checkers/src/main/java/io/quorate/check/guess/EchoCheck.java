@@ -232,7 +232,7 @@ final class EchoCheck {
           file,
           HistoryInternals.lineOf(history, wrong),
           String.format(
-              "%s does not repeat its invocation on line %d; if the system replies this way, pass"
+              "%s does not repeat its invocation on line %s; if the system replies this way, pass"
                   + " --answers %s=ok, or =new or =old for a sum or size",
               wrong, HistoryInternals.lineOfInvocation(history, wrong), wrong.f()));
     }

@@ -242,9 +242,9 @@ public final class EventSink {
           file,
           HistoryInternals.lineOf(history, contradiction),
           String.format(
-              "process %d completes %s of %s, which it invoked with %s; an ok must repeat the"
+              "process %s completes %s of %s, which it invoked with %s; an ok must repeat the"
                   + " argument or be nil; if the system replies this way, pass --answers %s=ok"
-                  + " (invoked on line %d)",
+                  + " (invoked on line %s)",
               history.processOf(operation),
               contradiction.f(),
               Edn.print(contradiction.output()),

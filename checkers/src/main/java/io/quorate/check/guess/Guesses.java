@@ -46,19 +46,19 @@ public final class Guesses {
     Object key = KeyCandidates.keyOf(event.key());
     if (key != null && !key.equals(KeyCandidates.keyOf(invokedKey))) {
       return String.format(
-          "process %d completes %s of key %s, which it invoked for key %s",
+          "process %s completes %s of key %s, which it invoked for key %s",
           event.process(), event.f(), Edn.print(key), Edn.print(KeyCandidates.keyOf(invokedKey)));
     }
     if (EchoCheck.contradicts(event.type(), event.f(), input, event.value())) {
       return String.format(
-          "process %d completes %s of %s, which it invoked with %s; an ok must repeat the"
+          "process %s completes %s of %s, which it invoked with %s; an ok must repeat the"
               + " argument or be nil",
           event.process(), event.f(), Edn.print(event.value()), Edn.print(input));
     }
     String mismatch = TransactionEcho.mismatch(event.f(), input, event.value(), event.type());
     if (mismatch != null) {
       return String.format(
-          "process %d completes the %s that it invoked at event %d with %s; a completion must"
+          "process %s completes the %s that it invoked at event %s with %s; a completion must"
               + " repeat everything but the values read",
           event.process(), event.f(), invokedAt, mismatch);
     }

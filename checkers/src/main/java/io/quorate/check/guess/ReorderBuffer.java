@@ -93,7 +93,7 @@ final class ReorderBuffer {
             file,
             other.line(),
             String.format(
-                "index %d is also on line %d, and the lines are not in index order; number the"
+                "index %s is also on line %s, and the lines are not in index order; number the"
                     + " events as they happened, or leave :index out",
                 one.event().index(), one.line()));
       }

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -100,7 +101,7 @@ public final class Edn {
         case '\r' -> out.append("\\r");
         default -> {
           if (Character.isISOControl(c) || (Character.isSurrogate(c) && !paired(s, i))) {
-            out.append(String.format("\\u%04x", (int) c));
+            out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
           } else {
             out.append(c);
           }
@@ -123,7 +124,7 @@ public final class Edn {
       case ' ' -> "\\space";
       case '\t' -> "\\tab";
       case '\r' -> "\\return";
-      default -> c > ' ' && c < 0x7f ? "\\" + c : String.format("\\u%04x", (int) c);
+      default -> c > ' ' && c < 0x7f ? "\\" + c : String.format(Locale.ROOT, "\\u%04x", (int) c);
     };
   }
 }

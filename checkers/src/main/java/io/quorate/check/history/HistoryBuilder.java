@@ -201,7 +201,7 @@ public final class HistoryBuilder {
     PendingCalls.Pending open = pending.of(event.process());
     if (open != null) {
       return String.format(
-          "process %d invokes %s while its %s is pending; complete that first, or give each client"
+          "process %s invokes %s while its %s is pending; complete that first, or give each client"
               + " its own process",
           event.process(), event.f(), open.f());
     }
@@ -217,13 +217,13 @@ public final class HistoryBuilder {
     PendingCalls.Pending open = pending.of(event.process());
     if (open == null) {
       return String.format(
-          "process %d completes %s (%s) but has none pending; the line that invokes it is missing"
+          "process %s completes %s (%s) but has none pending; the line that invokes it is missing"
               + " or comes later",
           event.process(), event.f(), event.type().word());
     }
     if (!open.f().equals(event.f())) {
       return String.format(
-          "process %d completes %s while its pending operation is %s; each completion must repeat"
+          "process %s completes %s while its pending operation is %s; each completion must repeat"
               + " the function of its invocation",
           event.process(), event.f(), open.f());
     }

@@ -24,7 +24,7 @@ public record Operation(
   /** Identifies the operation in an error message. */
   public String introduction() {
     return String.format(
-        "operation %d of process %d, %s with value %s",
+        "operation %s of process %s, %s with value %s",
         id, process, call.f(), Edn.print(call.output() == null ? call.input() : call.output()));
   }
 
@@ -36,7 +36,7 @@ public record Operation(
   /** As {@link #row()}, with this name for its process. */
   public String row(String client) {
     return String.format(
-        "  operation %-5d %-12s events %d..%s  %s",
+        "  operation %-5s %-12s events %s..%s  %s",
         id, client, invokedAt, returnedAt == History.NEVER ? "" : returnedAt, call);
   }
 }

@@ -56,7 +56,7 @@ public record FailingStretch(
   public String explanation() {
     StringBuilder text = new StringBuilder("the shortest stretch that fails by itself");
     text.append(partition == null ? "" : " (key " + Edn.print(partition) + ")");
-    text.append(String.format(": events %d to %d. ", firstEvent, lastEvent));
+    text.append(String.format(": events %s to %s. ", firstEvent, lastEvent));
     text.append(
         fromStart
             ? "From the initial state"

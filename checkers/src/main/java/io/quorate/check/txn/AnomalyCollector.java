@@ -83,7 +83,7 @@ final class AnomalyCollector {
         report(
             AnomalyKind.LOST_UPDATE,
             group,
-            "%d transactions read the same version of key %s, and each then %s it"
+            "%s transactions read the same version of key %s, and each then %s it"
                 .formatted(group.size(), key, verb));
       }
     }

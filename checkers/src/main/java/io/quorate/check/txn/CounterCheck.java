@@ -122,7 +122,7 @@ final class CounterCheck {
           AnomalyKind.OUT_OF_BOUNDS,
           List.of(op),
           String.format(
-              "%d was read, but only %d to %d was possible", seen, possible.lower, possible.upper));
+              "%s was read, but only %s to %s was possible", seen, possible.lower, possible.upper));
     }
   }
 

@@ -57,7 +57,7 @@ record Cycle(List<Hop> hops) {
       steps.add(new Step(hop.from(), hop.to(), hop.dependency(), account));
       text.append(
           String.format(
-              "\n  T%d < T%d, because %s (%s)",
+              "\n  T%s < T%s, because %s (%s)",
               hop.from(), hop.to(), account, hop.dependency().word()));
     }
     return new Anomaly(kind(), operations, steps, text.toString());

@@ -20,7 +20,7 @@ record Descriptions(TxnTable txns) {
       boolean open = operation.returnedAt() == History.NEVER;
       text.append(
           String.format(
-              "%n  T%d: process %d, events %d..%s  %s",
+              "%n  T%s: process %s, events %s..%s  %s",
               id,
               operation.process(),
               operation.invokedAt(),
@@ -38,14 +38,14 @@ record Descriptions(TxnTable txns) {
       case WW -> written(hop);
       case WR ->
           String.format(
-              "T%d read %s of key %s, which T%d %s",
+              "T%s read %s of key %s, which T%s %s",
               to, txns.value(hop.before()), key(hop.before()), from, wrote());
       case RW -> overwritten(hop);
       case PROCESS ->
-          String.format("process %d ran T%d before T%d", history.processOf(from), from, to);
+          String.format("process %s ran T%s before T%s", history.processOf(from), from, to);
       case REALTIME ->
           String.format(
-              "T%d returned at event %d, before T%d was invoked at event %d",
+              "T%s returned at event %s, before T%s was invoked at event %s",
               from, history.returnedAt(from), to, history.invokedAt(to));
     };
   }
@@ -60,7 +60,7 @@ record Descriptions(TxnTable txns) {
 
   private String written(Cycle.Hop hop) {
     return String.format(
-        "T%d %s %s %s key %s before T%d %s %s",
+        "T%s %s %s %s key %s before T%s %s %s",
         hop.from(),
         wrote(),
         txns.value(hop.before()),
@@ -75,14 +75,14 @@ record Descriptions(TxnTable txns) {
     String key = key(hop.after());
     String what =
         lists()
-            ? String.format("T%d read key %s without %s", hop.from(), key, txns.value(hop.after()))
+            ? String.format("T%s read key %s without %s", hop.from(), key, txns.value(hop.after()))
             : String.format(
-                "T%d read %s of key %s before %s",
+                "T%s read %s of key %s before %s",
                 hop.from(),
                 txns.value(txns.keyOf(hop.after()), hop.before()),
                 key,
                 txns.value(hop.after()));
-    return String.format("%s, which T%d %s", what, hop.to(), wrote());
+    return String.format("%s, which T%s %s", what, hop.to(), wrote());
   }
 
   private String wrote() {

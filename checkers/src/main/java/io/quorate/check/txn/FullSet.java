@@ -143,7 +143,7 @@ final class FullSet {
       findings.report(
           AnomalyKind.DUPLICATED_ELEMENT,
           List.of(read),
-          String.format("T%d read an element more than once", read));
+          String.format("T%s read an element more than once", read));
     }
     int returnedAt = history.returnedAt(read);
     int invokedAt = history.invokedAt(read);
@@ -171,7 +171,7 @@ final class FullSet {
         lost ? AnomalyKind.LOST_ELEMENT : AnomalyKind.STALE_ELEMENT,
         both,
         String.format(
-            "%s was in the set by event %d, and T%d, invoked at event %d, does not have it%s",
+            "%s was in the set by event %s, and T%s, invoked at event %s, does not have it%s",
             Edn.print(element.value),
             element.knownAt,
             element.lastAbsentOp,

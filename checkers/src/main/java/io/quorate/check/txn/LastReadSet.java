@@ -72,7 +72,7 @@ record LastReadSet(History history, KeyGroup group, AnomalyCollector findings, B
             AnomalyKind.UNEXPECTED_ELEMENT,
             List.of(read),
             String.format(
-                "the last read, T%d, has %s, which no client had tried to add",
+                "the last read, T%s, has %s, which no client had tried to add",
                 read, Edn.print(element)));
       }
     }
@@ -85,7 +85,7 @@ record LastReadSet(History history, KeyGroup group, AnomalyCollector findings, B
             AnomalyKind.LOST_ELEMENT,
             List.of(op, read),
             String.format(
-                "%s was added by T%d and is not in the last read, T%d%s",
+                "%s was added by T%s and is not in the last read, T%s%s",
                 Edn.print(element), op, read, Descriptions.list(history, List.of(op))));
       }
     }

@@ -142,7 +142,7 @@ final class ListAppend {
         AnomalyKind.INCOMPATIBLE_ORDER,
         List.of(op),
         String.format(
-            "T%d read %s of key %s, which began with %s",
+            "T%s read %s of key %s, which began with %s",
             op,
             txns.elements(step.elements()),
             txns.key(step.key),
@@ -168,7 +168,7 @@ final class ListAppend {
         AnomalyKind.INTERNAL,
         List.of(op),
         String.format(
-            "T%d read %s of key %s, but its own steps require %s%s",
+            "T%s read %s of key %s, but its own steps require %s%s",
             op,
             txns.list(step.key, list),
             txns.key(step.key),
@@ -191,7 +191,7 @@ final class ListAppend {
             version,
             List.of(op),
             String.format(
-                "T%d read key %s with %s, which nobody appended",
+                "T%s read key %s with %s, which nobody appended",
                 op, txns.key(step.key), txns.value(version)));
       } else if (writer >= 0 && txns.outcome(writer) == Outcome.FAIL) {
         report(
@@ -199,7 +199,7 @@ final class ListAppend {
             version,
             List.of(op, writer),
             String.format(
-                "T%d read key %s with %s, which T%d appended and which was aborted",
+                "T%s read key %s with %s, which T%s appended and which was aborted",
                 op, txns.key(step.key), txns.value(version), writer));
       }
     }
@@ -208,7 +208,7 @@ final class ListAppend {
       findings.report(
           AnomalyKind.DUPLICATE_ELEMENTS,
           List.of(op),
-          String.format("T%d read key %s with an element more than once", op, txns.key(step.key)));
+          String.format("T%s read key %s with an element more than once", op, txns.key(step.key)));
     }
   }
 
@@ -233,7 +233,7 @@ final class ListAppend {
             AnomalyKind.INCOMPATIBLE_ORDER,
             List.of(read.op, other),
             String.format(
-                "T%d read %s of key %s and T%d read %s, and neither is a prefix of the other",
+                "T%s read %s of key %s and T%s read %s, and neither is a prefix of the other",
                 read.op, txns.list(key, list), txns.key(key), other, txns.list(key, most)));
       }
     }
@@ -253,7 +253,7 @@ final class ListAppend {
       findings.report(
           AnomalyKind.G1C,
           List.of(op),
-          String.format("T%d read key %s with %s, which it had yet to append", op, key, value));
+          String.format("T%s read key %s with %s, which it had yet to append", op, key, value));
     } else if (writer != TxnTable.NOBODY && writer != op) {
       edges.add(writer, op, Edges.WR, last, last);
       if (!txns.isFinal(last)) {
@@ -261,7 +261,7 @@ final class ListAppend {
             AnomalyKind.G1B,
             List.of(op, writer),
             String.format(
-                "T%d read key %s up to %s, after which T%d appended more to it",
+                "T%s read key %s up to %s, after which T%s appended more to it",
                 op, key, value, writer));
       }
     }
@@ -309,7 +309,7 @@ final class ListAppend {
             AnomalyKind.INCOMPATIBLE_ORDER,
             both,
             String.format(
-                "T%d read %s of key %s, where %s is not in the order in which T%d appended",
+                "T%s read %s of key %s, where %s is not in the order in which T%s appended",
                 longestBy[key],
                 txns.list(key, versions),
                 txns.key(key),
@@ -338,7 +338,7 @@ final class ListAppend {
             AnomalyKind.DIRTY_UPDATE,
             both,
             String.format(
-                "T%d appended %s to key %s after %s, which T%d appended and which was aborted",
+                "T%s appended %s to key %s after %s, which T%s appended and which was aborted",
                 writer,
                 txns.value(version),
                 txns.key(txns.keyOf(version)),

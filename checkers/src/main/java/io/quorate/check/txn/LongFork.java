@@ -105,14 +105,14 @@ final class LongFork {
       findings.report(
           AnomalyKind.G1A,
           List.of(op, writer),
-          "T%d read the aborted write of T%d".formatted(op, writer));
+          "T%s read the aborted write of T%s".formatted(op, writer));
     }
     if (written[step.key] && writer == TxnTable.NOBODY) {
       findings.report(
           AnomalyKind.GARBAGE_READ,
           List.of(op),
           String.format(
-              "T%d read %s of key %s, to which only another value was written",
+              "T%s read %s of key %s, to which only another value was written",
               op, txns.value(step.version), txns.key(step.key)));
     }
   }
@@ -144,7 +144,7 @@ final class LongFork {
         AnomalyKind.FORKED_READS,
         both,
         String.format(
-            "T%d saw the write of key %s and not that of %s, and T%d that of %s and not that of"
+            "T%s saw the write of key %s and not that of %s, and T%s that of %s and not that of"
                 + " %s",
             op, txns.key(key), txns.key(otherKey), other, txns.key(otherKey), txns.key(key)));
   }

@@ -100,7 +100,7 @@ final class OrderCheck {
         required.broken(),
         few,
         String.format(
-            "no order of %s %d transactions%s explains what they read%s%s",
+            "no order of %s %s transactions%s explains what they read%s%s",
             many ? "all" : "these",
             few.size(),
             words.kept(required.session()),

@@ -124,7 +124,7 @@ final class RwRegister {
         AnomalyKind.INTERNAL,
         List.of(op),
         String.format(
-            "T%d read %s of key %s, but its own steps require %s",
+            "T%s read %s of key %s, but its own steps require %s",
             op,
             txns.value(step.key, step.version),
             txns.key(step.key),
@@ -141,11 +141,11 @@ final class RwRegister {
     if (writer == TxnTable.NOBODY) {
       nobodyWrote(op, step);
     } else if (txns.isOwnLater(op, at, version)) {
-      found(AnomalyKind.G1C, "T%d read %s of key %s, which it had yet to write", step, op);
+      found(AnomalyKind.G1C, "T%s read %s of key %s, which it had yet to write", step, op);
     } else if (writer >= 0 && writer != op && txns.outcome(writer) == Outcome.FAIL) {
       found(
           AnomalyKind.G1A,
-          "T%d read %s of key %s, which T%d wrote and which was aborted",
+          "T%s read %s of key %s, which T%s wrote and which was aborted",
           step,
           op,
           writer);
@@ -154,7 +154,7 @@ final class RwRegister {
       if (!txns.isFinal(version)) {
         found(
             AnomalyKind.G1B,
-            "T%d read %s of key %s, which T%d then overwrote itself",
+            "T%s read %s of key %s, which T%s then overwrote itself",
             step,
             op,
             writer);
@@ -165,7 +165,7 @@ final class RwRegister {
   private void nobodyWrote(int op, MicroOp step) {
     boolean first = unwritten.add(step.version);
     if (first && terms.closedWorld()) {
-      found(AnomalyKind.GARBAGE_READ, "T%d read %s of key %s, which nobody wrote", step, op);
+      found(AnomalyKind.GARBAGE_READ, "T%s read %s of key %s, which nobody wrote", step, op);
     }
   }
 

@@ -145,8 +145,8 @@ record VersionOrder(TxnTable txns, KeyOrder order, AnomalyCollector findings, Bu
       account.add(
           String.format(
               pair.earlier() == pair.later()
-                  ? "T%d accessed %s and left %4$s"
-                  : "T%d accessed %s before T%d accessed %s",
+                  ? "T%s accessed %s and left %4$s"
+                  : "T%s accessed %s before T%s accessed %s",
               pair.earlier(),
               txns.value(pair.before()),
               pair.later(),

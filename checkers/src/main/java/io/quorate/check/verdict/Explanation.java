@@ -51,7 +51,7 @@ final class Explanation {
             : ": no order explains it up to the return of ");
     text.append(
         String.format(
-            "%s (operation %d, %s)\n", first.call(), first.id(), clients.apply(first.process())));
+            "%s (operation %s, %s)\n", first.call(), first.id(), clients.apply(first.process())));
     text.append(prefix(end, isRecorded ? "before it, the log has" : "the longest order places"));
     text.append("the state is then ").append(end.state());
     text.append(next(end));
@@ -75,13 +75,13 @@ final class Explanation {
     }
     text.append(
         String.format(
-            "; %d of %d independent parts are linearizable",
+            "; %s of %s independent parts are linearizable",
             v.effort().decided(), v.effort().partitions()));
     DeadEnd end = v.furthest();
     if (end != null) {
       text.append(
           String.format(
-              "\nin an undecided part%s, %d of %d completed operations were placed\n",
+              "\nin an undecided part%s, %s of %s completed operations were placed\n",
               about(end), end.placed(), end.total()));
       text.append(prefix(end, "the furthest order that was reached places"));
       text.append("the state is then ").append(end.state());

@@ -56,7 +56,7 @@ public final class ServiceFailure extends RuntimeException {
             .filter(each -> !each.getClassName().matches(OTHERS))
             .map(
                 each ->
-                    "%s.%s(%s:%d)"
+                    "%s.%s(%s:%s)"
                         .formatted(
                             each.getClassName(),
                             each.getMethodName(),

@@ -324,7 +324,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
         ? name + ": nothing pending"
         : String.format(
             Locale.ROOT,
-            "%s: request %d, %s, pending since %.6f s, sent %d times",
+            "%s: request %s, %s, pending since %.6f s, sent %s times",
             name,
             requestId,
             pending.command(),

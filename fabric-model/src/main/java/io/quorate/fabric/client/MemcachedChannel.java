@@ -74,7 +74,7 @@ final class MemcachedChannel extends NumberedChannel {
   }
 
   private static String store(String command, String key, String value, String version) {
-    return "%s %s 0 0 %d%s\r\n%s\r\n".formatted(command, key, value.length(), version, value);
+    return "%s %s 0 0 %s%s\r\n%s\r\n".formatted(command, key, value.length(), version, value);
   }
 
   private String version(String key, String expected) {

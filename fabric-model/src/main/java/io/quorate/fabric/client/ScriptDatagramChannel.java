@@ -4,6 +4,7 @@ import io.quorate.fabric.app.RealServer;
 import io.quorate.fabric.script.Mark;
 import io.quorate.fabric.script.ScriptLine;
 import io.quorate.fabric.time.Agenda;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,8 @@ final class ScriptDatagramChannel implements RequestChannel {
     byte[] datagram = server.bytes(line);
     if (!host.send(port, service.ipv4(), service.port(), datagram)) {
       throw new IllegalArgumentException(
-          "a request of %,d bytes does not fit in a packet".formatted(datagram.length));
+          String.format(
+              Locale.ROOT, "a request of %,d bytes does not fit in a packet", datagram.length));
     }
     if (!isAwaited) {
       agenda.after(

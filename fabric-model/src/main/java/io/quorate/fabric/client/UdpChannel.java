@@ -3,6 +3,7 @@ package io.quorate.fabric.client;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +46,8 @@ final class UdpChannel implements RequestChannel, DatagramHandler {
     byte[] datagram = (prefix + requestId + " " + command).getBytes(StandardCharsets.UTF_8);
     if (!host.send(port, service.ipv4(), service.port(), datagram)) {
       throw new IllegalArgumentException(
-          "a request of %,d bytes does not fit in a packet".formatted(datagram.length));
+          String.format(
+              Locale.ROOT, "a request of %,d bytes does not fit in a packet", datagram.length));
     }
   }
 

@@ -76,7 +76,7 @@ public final class Agreement implements Observer {
       report.violation(
           Invariant.EQUAL_EXECUTION
               .broken(
-                  "slot %d holds a batch: node %d ends it after value number %d, but node %d delivers more of it"
+                  "slot %s holds a batch: node %s ends it after value number %s, but node %s delivers more of it"
                       .formatted(
                           slot,
                           delivery.last() ? node : first.node(),
@@ -89,7 +89,7 @@ public final class Agreement implements Observer {
       report.violation(
           Invariant.EQUAL_EXECUTION
               .broken(
-                  "slot %d: node %d %s, but node %d %s"
+                  "slot %s: node %s %s, but node %s %s"
                       .formatted(
                           slot,
                           first.node(),

@@ -220,7 +220,7 @@ public final class HostAgreement implements Observer {
   }
 
   private String misplaced(String host, long index, byte[] payload) {
-    String received = "%s received as packet %d '%s'".formatted(host, index, text(payload));
+    String received = "%s received as packet %s '%s'".formatted(host, index, text(payload));
     int place =
         IntStream.range(0, log.size())
             .filter(each -> Arrays.equals(log.get(each), payload))
@@ -239,7 +239,7 @@ public final class HostAgreement implements Observer {
     String bytes =
         place >= 0
             ? ""
-            : " (%d bytes for %d, the first other one is byte %d)"
+            : " (%s bytes for %s, the first other one is byte %s)"
                 .formatted(payload.length, right.length, Arrays.mismatch(right, payload));
     return received + known + "; the log has '" + text(right) + "'" + bytes;
   }

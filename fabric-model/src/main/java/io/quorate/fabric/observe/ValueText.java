@@ -6,6 +6,7 @@ import io.quorate.paxos.machine.Execution;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Values as people know them: a client's datagram by what it says. */
@@ -25,7 +26,7 @@ public final class ValueText {
             .collect(Collectors.joining("' + '"));
     return text.isEmpty()
         ? value.toString()
-        : "'%s' (%x:%d)".formatted(text, value.session(), value.sequence());
+        : String.format(Locale.ROOT, "'%s' (%x:%s)", text, value.session(), value.sequence());
   }
 
   /** How the second of two unequal values with the same name or text differs; else empty. */
@@ -41,7 +42,7 @@ public final class ValueText {
     int at = Arrays.mismatch(one.bytes(), other.bytes());
     return at < 0
         ? ""
-        : "; it is the same request with altered bytes: from byte %d on, %s (of %d bytes) has become %s (of %d)"
+        : "; it is the same request with altered bytes: from byte %s on, %s (of %s bytes) has become %s (of %s)"
             .formatted(
                 at, excerpt(one, at), one.bytes().length, excerpt(other, at), other.bytes().length);
   }

@@ -114,7 +114,7 @@ public record DnsMessage(int id, int flags, Question question, List<Answer> answ
     return (code < CODES.size() ? CODES.get(code) : "RCODE" + code)
         + answers.stream().map(each -> ", " + each).collect(Collectors.joining())
         + (isRelevant ? "" : ", for the question " + question)
-        + (oddFlags == 0 ? "" : ", with the flags 0x%04x".formatted(oddFlags));
+        + (oddFlags == 0 ? "" : String.format(Locale.ROOT, ", with the flags 0x%04x", oddFlags));
   }
 
   /** Parses a datagram; returns null if it is malformed, or has not exactly one question. */

@@ -306,7 +306,7 @@ public final class Journal {
     switch (LogReader.read(disk.start(), bytes, disk.salt())) {
       case LogReader.Intact(Recovered _, long sound, int _) when sound < durableBefore -> {
         damage =
-            "the log is intact up to byte %d, but was durable up to byte %d"
+            "the log is intact up to byte %s, but was durable up to byte %s"
                 .formatted(sound, durableBefore);
         return null;
       }

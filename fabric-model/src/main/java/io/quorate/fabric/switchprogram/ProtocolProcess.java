@@ -18,6 +18,7 @@ import io.quorate.spi.Traceable;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
@@ -281,7 +282,7 @@ public final class ProtocolProcess implements MemberProgram {
       int most = isCut ? MessageParts.MESSAGE_BYTES_MAX : frameBytesMax();
       if (frame.length > most) {
         throw new IllegalArgumentException(
-            "a frame of %,d bytes; at most %,d".formatted(frame.length, most)
+            String.format(Locale.ROOT, "a frame of %,d bytes; at most %,d", frame.length, most)
                 + (isCut ? "" : ", unless features() names LONG_MESSAGES"));
       }
     }
@@ -302,8 +303,11 @@ public final class ProtocolProcess implements MemberProgram {
         framesBefore = framesSent;
       } else if (framesSent - framesBefore >= FRAMES_A_SECOND_MAX) {
         throw new IllegalStateException(
-            "member %d floods the fabric: it has sent %,d frames within a second"
-                .formatted(place.node(), FRAMES_A_SECOND_MAX));
+            String.format(
+                Locale.ROOT,
+                "member %s floods the fabric: it has sent %,d frames within a second",
+                place.node(),
+                FRAMES_A_SECOND_MAX));
       }
       Message message = nextFrame(content);
       framesSent++;

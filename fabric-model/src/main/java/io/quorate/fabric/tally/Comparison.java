@@ -128,7 +128,7 @@ public record Comparison(
             };
         if (demanded && !pair.isEqual()) {
           differ(
-              "%s %s: packet counts %d and %d"
+              "%s %s: packet counts %s and %s"
                   .formatted(
                       pair.switchName(),
                       pair.one().flow(),
@@ -190,7 +190,7 @@ public record Comparison(
 
     private void slots(String group, List<String> one, List<String> other) {
       if (one.size() != other.size()) {
-        differ("group %s: value counts %d and %d".formatted(group, one.size(), other.size()));
+        differ("group %s: value counts %s and %s".formatted(group, one.size(), other.size()));
       }
       for (int at = 0; at < Math.min(one.size(), other.size()); at++) {
         if (one.get(at).equals(other.get(at))) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -74,7 +75,7 @@ public final class SlotsFile implements SlotLog, AutoCloseable {
       // Escape a trailing space, which an editor might strip.
       boolean last = at == to - 1 && bytes[at] == ' ';
       if (last || bytes[at] < ' ' || bytes[at] > '~' || bytes[at] == '\\') {
-        text.append(String.format("\\x%02x", bytes[at]));
+        text.append(String.format(Locale.ROOT, "\\x%02x", bytes[at]));
       } else {
         text.append((char) bytes[at]);
       }

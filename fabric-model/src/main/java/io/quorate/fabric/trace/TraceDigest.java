@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 
 /**
  * A running, machine-independent digest of everything observable in a run. Equal digests mean equal
@@ -89,7 +90,7 @@ public final class TraceDigest {
   /** The value as 16 hexadecimal digits. */
   @Override
   public String toString() {
-    return String.format("%016x", value());
+    return String.format(Locale.ROOT, "%016x", value());
   }
 
   private static long round(long lane, long word) {

@@ -74,7 +74,7 @@ final class EarlierVotes {
                     .add(member));
     return alike.isEmpty()
         ? ""
-        : "A new leader must propose the vote of the highest ballot among its quorum's promises. In slot %d, %s."
+        : "A new leader must propose the vote of the highest ballot among its quorum's promises. In slot %s, %s."
             .formatted(
                 slot,
                 alike.entrySet().stream()

@@ -28,7 +28,7 @@ final class FaultSentence {
           : "The failure needs each of the run's " + count + " faults" + faults;
     }
     String enough =
-        "The failure needs just %d of the run's %d faults".formatted(count, needed.among());
+        "The failure needs just %s of the run's %s faults".formatted(count, needed.among());
     return enough + (needed.isMinimal() ? "" : ", or perhaps fewer") + faults;
   }
 

@@ -197,7 +197,7 @@ final class Lapses {
     String remark =
         ", although it has stored no entry from %s, the leader since %s"
                 .formatted(won.node(), Words.seconds(won.timeNs()))
-            + (byLeader ? "; on this answer %s delivers slot %d".formatted(won.node(), slot) : "");
+            + (byLeader ? "; on this answer %s delivers slot %s".formatted(won.node(), slot) : "");
     return Optional.of(
         Blame.probable(suspect, remark, delivery, won, lastEntry(suspect), suspect.parent));
   }
@@ -251,7 +251,7 @@ final class Lapses {
                 new Blame(
                     "It has gone wrong by",
                     won,
-                    "; its log replaces the value that %s delivered in slot %d at %s, so either this election or that delivery is wrong"
+                    "; its log replaces the value that %s delivered in slot %s at %s, so either this election or that delivery is wrong"
                         .formatted(first.node(), slot, Words.seconds(first.timeNs())),
                     Stream.concat(
                             Stream.of(won.parent, first, first.parent).flatMap(Stream::ofNullable),

@@ -101,7 +101,7 @@ final class Outline {
     List<String> sorted = nodes.stream().sorted().toList();
     return types.isEmpty()
         ? exchange.size() + " steps without messages"
-        : "%s %s %s (%d steps%s)"
+        : "%s %s %s (%s steps%s)"
             .formatted(
                 Words.list(sorted),
                 sorted.size() == 1 ? "handles" : "exchange",

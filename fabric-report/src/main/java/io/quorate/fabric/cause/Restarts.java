@@ -122,7 +122,7 @@ final class Restarts {
         parts.add(records.getFirst().record());
       } else if (!records.isEmpty()) {
         parts.add(
-            "%d %s in slots %d to %d (last: %s)"
+            "%s %s in slots %s to %s (last: %s)"
                 .formatted(
                     records.size(),
                     kind == Stored.VOTE ? "votes" : "decisions",

@@ -65,7 +65,7 @@ final class ServiceCause {
     if (skipped > 0) {
       long firstNs = history.operation(earlier.getFirst()).invokedNs();
       String text =
-          "The service runs %s%d requests that are not shown."
+          "The service runs %s%s requests that are not shown."
               .formatted(graph.isCut ? "more than " : "", skipped);
       story.sentences.add(new Cause.Sentence(firstNs, text, List.of()));
     }

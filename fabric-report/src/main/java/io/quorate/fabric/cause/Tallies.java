@@ -159,7 +159,7 @@ final class Tallies {
             || hasChanged
             || !step.has(each -> each.kind() == Kind.SEND && !each.event.ballot().isEmpty())
         ? ""
-        : "; with its own, it needs %d from %s"
+        : "; with its own, it needs %s from %s"
             .formatted(group.quorums().phase1(), Words.list(group.acceptors()));
   }
 }

@@ -33,7 +33,7 @@ final class Traffic {
             .toList();
     return heard.isEmpty()
         ? ""
-        : "All that %s has received about slot %d: %s.".formatted(node, slot, counted(heard));
+        : "All that %s has received about slot %s: %s.".formatted(node, slot, counted(heard));
   }
 
   /** What became of the last proposal for the first slot that no member has delivered. */
@@ -53,7 +53,7 @@ final class Traffic {
                 each ->
                     each.kind() == Kind.DROP ? "lost: " + each.mishap() : "reached " + each.node())
             .toList();
-    return "No member delivers slot %d. %s sent %s %s at %s (%s), and nobody has proposed for that slot since."
+    return "No member delivers slot %s. %s sent %s %s at %s (%s), and nobody has proposed for that slot since."
         .formatted(
             slot,
             last.node(),
@@ -162,7 +162,7 @@ final class Traffic {
                 each ->
                     each.size() == 1
                         ? each.getLast().label()
-                        : "%d %s (last: %s)"
+                        : "%s %s (last: %s)"
                             .formatted(each.size(), each.getLast().type(), last(each.getLast())))
             .toList();
     return parts.isEmpty() ? "nothing" : "only " + Words.list(parts);

@@ -203,7 +203,7 @@ public final class MeasuredLines {
     boolean isCut = answers.size() * intervalNs < of.load.durationNs();
     return Line.format(
             Label.OVER_TIME,
-            "%d to %d answers in each of %s%s of %s; the JSON lists them",
+            "%s to %s answers in each of %s%s of %s; the JSON lists them",
             Collections.min(answers),
             Collections.max(answers),
             isCut ? "the first " : "",

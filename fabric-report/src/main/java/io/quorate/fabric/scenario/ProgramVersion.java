@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -89,7 +90,7 @@ public final class ProgramVersion {
     }
     CRC32 all = new CRC32();
     classes.forEach((name, sum) -> all.update((name + "=" + sum + "\n").getBytes(UTF_8)));
-    return String.format("%08x", all.getValue());
+    return String.format(Locale.ROOT, "%08x", all.getValue());
   }
 
   private static Set<Path> places(List<String> named) throws URISyntaxException {

@@ -3,6 +3,7 @@ package io.quorate.fabric.traffic;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 
 /**
  * A UDP datagram between a client and the service, as seen at the client's port.
@@ -38,7 +39,7 @@ public record Datagram(boolean request, String socket, long timeNs, String paylo
                 shown.append(
                     each >= ' ' && each <= '~'
                         ? Character.toString(each)
-                        : "\\x%02x".formatted(each)));
+                        : String.format(Locale.ROOT, "\\x%02x", each)));
     return shown.append(text.length() > SHOWN_CHARS_MAX ? "...\"" : "\"").toString();
   }
 }

@@ -142,7 +142,7 @@ final class Transcript {
     if (entries.stream().noneMatch(each -> each.outcome == Outcome.OK)) {
       abandon("no request was seen to succeed");
     }
-    skipped.forEach((kind, count) -> unchecked.add("replies %s (%d)".formatted(kind, count)));
+    skipped.forEach((kind, count) -> unchecked.add("replies %s (%s)".formatted(kind, count)));
     if (!unreadable.isEmpty()) {
       unchecked.add("the history: " + unreadable);
     }

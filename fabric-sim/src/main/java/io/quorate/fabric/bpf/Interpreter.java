@@ -3,6 +3,7 @@ package io.quorate.fabric.bpf;
 import io.quorate.fabric.fastpath.Bytecode;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Locale;
 
 /**
  * One run of BPF instructions (RFC 9669), which may stop after any of them and go on later. An
@@ -159,12 +160,14 @@ final class Interpreter {
   ByteBuffer region(long address) {
     long start = address & ~LOW;
     if (start != STACK && start != Bytecode.MEMORY) {
-      throw new IllegalStateException("instruction %d uses address %x".formatted(next, address));
+      throw new IllegalStateException(
+          String.format(Locale.ROOT, "instruction %s uses address %x", next, address));
     }
     return start == STACK ? stack : memory;
   }
 
   private IllegalStateException unknown() {
-    return new IllegalStateException("instruction %d is unknown: %x".formatted(next, code[next]));
+    return new IllegalStateException(
+        String.format(Locale.ROOT, "instruction %s is unknown: %x", next, code[next]));
   }
 }

@@ -59,7 +59,7 @@ public final class SoakSummary {
             RunLines.leftOut(0, 0, scheduled(soak), soak.total(Figure.FAULTS)),
             Line.format(
                 Label.SIMULATOR,
-                "%d events, %.1f s of virtual time",
+                "%s events, %.1f s of virtual time",
                 soak.total(Figure.EVENTS),
                 soak.total(Figure.END_NS) / NS_PER_S),
             Line.field("totals", byWord(soak.totals(), Figure::word)),
@@ -77,7 +77,7 @@ public final class SoakSummary {
   private static Line seeds(SoakReport soak) {
     return Line.format(
             Label.SEEDS,
-            "%d of %s in %.1f s, %.2f a second; slowest %d, %.2f s",
+            "%s of %s in %.1f s, %.2f a second; slowest %s, %.2f s",
             soak.done(),
             soak.seeds(),
             soak.elapsedNs() / NS_PER_S,
@@ -155,7 +155,7 @@ public final class SoakSummary {
   private static Line verdicts(SoakReport soak) {
     return Line.format(
             Label.VERDICTS,
-            "%d fine, %s, %d unknown",
+            "%s fine, %s, %s unknown",
             soak.count(RunResult.Outcome.FINE),
             Line.counted(soak.count(RunResult.Outcome.VIOLATION), "violation"),
             soak.count(RunResult.Outcome.UNKNOWN))

@@ -160,7 +160,7 @@ public final class ShortestRun {
       timeline.add(TraceEvent.at(atNs, member, Kind.FAULT, "has lost its disk"));
     } else if (stimulus.kind() == Stimulus.Kind.ROLLBACK) {
       String text =
-          "has lost the last %d of %d records on its disk"
+          "has lost the last %s of %s records on its disk"
               .formatted(records - stimulus.argument(), records);
       timeline.add(TraceEvent.at(atNs, member, Kind.FAULT, text));
     }

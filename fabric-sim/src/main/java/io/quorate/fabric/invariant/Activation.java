@@ -72,7 +72,7 @@ public final class Activation implements Observer {
       String chosen =
           term == null
               ? "no such version was chosen"
-              : "what was chosen in slot %d governs from slot %d%s"
+              : "what was chosen in slot %s governs from slot %s%s"
                   .formatted(
                       term.chosenIn(),
                       term.fromSlot(),
@@ -82,7 +82,7 @@ public final class Activation implements Observer {
       report.violation(
           Invariant.ACTIVATION_RULE
               .broken(
-                  "node %d takes a configuration (%s) to govern from slot %d, but %s"
+                  "node %s takes a configuration (%s) to govern from slot %s, but %s"
                       .formatted(node, told.configuration(), told.fromSlot(), chosen))
               .by(node)
               .inSlot(told.fromSlot())
@@ -92,7 +92,7 @@ public final class Activation implements Observer {
       report.violation(
           Invariant.ACTIVATION_RULE
               .broken(
-                  "node %d treats a configuration (%s) as in force, which governs from slot %d, but its next slot is %d"
+                  "node %s treats a configuration (%s) as in force, which governs from slot %s, but its next slot is %s"
                       .formatted(node, told.configuration(), told.fromSlot(), next.of(node)))
               .by(node)
               .inSlot(told.fromSlot())
@@ -152,7 +152,7 @@ public final class Activation implements Observer {
       report.violation(
           Invariant.PHASE_1_BEFORE_PHASE_2
               .broken(
-                  "node %d proposes in slot %d with ballot %s; the slot's configuration is %s, and besides its own it has complete promises only from %s"
+                  "node %s proposes in slot %s with ballot %s; the slot's configuration is %s, and besides its own it has complete promises only from %s"
                       .formatted(ballot.node(), slot, ballot, there, promisers))
               .by(ballot.node())
               .inSlot(slot));

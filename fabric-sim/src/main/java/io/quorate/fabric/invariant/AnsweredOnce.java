@@ -79,7 +79,7 @@ public final class AnsweredOnce implements Observer {
   private String excess(Asked request, Count count) {
     String client = Ipv4Address.format(request.client()) + ":" + request.port();
     if (count.asked > 0) {
-      return "%s gets answer number %d to request %s, but has sent it only %s"
+      return "%s gets answer number %s to request %s, but has sent it only %s"
           .formatted(
               client,
               count.answered,

@@ -90,8 +90,8 @@ public final class BoundedMemory implements Observer {
         report.violation(
             Invariant.WATERMARK
                 .broken(
-                    ("node %d says that slots below %d may be forgotten, but too few members have delivered"
-                            + " them: %d must have, of %s; %s")
+                    ("node %s says that slots below %s may be forgotten, but too few members have delivered"
+                            + " them: %s must have, of %s; %s")
                         .formatted(
                             node,
                             below,
@@ -129,7 +129,7 @@ public final class BoundedMemory implements Observer {
       report.violation(
           Invariant.BOUNDED_MEMORY
               .broken(
-                  "node %d votes for slot %d, which in a window of %d slots overwrites slot %d, although %s"
+                  "node %s votes for slot %s, which in a window of %s slots overwrites slot %s, although %s"
                       .formatted(
                           node,
                           slot,

@@ -245,7 +245,7 @@ public final class ChosenValues implements Observer {
     return "it has "
         + votes
         + (changes.isKnown(slot)
-            ? ", and needs %d in one ballot from the acceptors %s"
+            ? ", and needs %s in one ballot from the acceptors %s"
                 .formatted(changes.at(slot).quorums().phase2(), changes.at(slot).acceptors())
             : ", and its configuration is not chosen yet");
   }

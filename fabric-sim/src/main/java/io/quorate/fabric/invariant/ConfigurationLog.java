@@ -90,7 +90,7 @@ public final class ConfigurationLog implements Observer {
       report.violation(
           Invariant.ONE_CHANGE_AT_A_TIME
               .broken(
-                  "node %d accepts in slot %d a change of the group to (%s), but the last configuration is (%s), which governs from slot %d"
+                  "node %s accepts in slot %s a change of the group to (%s), but the last configuration is (%s), which governs from slot %s"
                       .formatted(node, slot, read, last.configuration(), last.fromSlot()))
               .by(node)
               .inSlot(slot)

@@ -150,7 +150,7 @@ public final class ConfirmedReads implements Observer {
       report.violation(
           Invariant.CONFIRMED_READS
               .broken(
-                  "node %d answers a read without slot %d, which was delivered before the read arrived"
+                  "node %s answers a read without slot %s, which was delivered before the read arrived"
                       .formatted(node, next.of(node)))
               .by(node)
               .inSlot(next.of(node)));
@@ -163,7 +163,7 @@ public final class ConfirmedReads implements Observer {
       report.violation(
           Invariant.CONFIRMED_READS
               .broken(
-                  "node %d answers a read, but that it led when the read arrived is confirmed only by nodes %s; it needs %d acceptors, itself included, whose lease still ran then or who answer a heartbeat sent after the read arrived"
+                  "node %s answers a read, but that it led when the read arrived is confirmed only by nodes %s; it needs %s acceptors, itself included, whose lease still ran then or who answer a heartbeat sent after the read arrived"
                       .formatted(node, confirming, now.quorums().meetingPhase1()))
               .by(node)
               .by(confirming));

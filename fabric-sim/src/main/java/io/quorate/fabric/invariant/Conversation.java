@@ -154,7 +154,7 @@ public final class Conversation implements SimulatedConnection.Watcher {
     }
     if (!isDue && !mayLackVotes()) {
       String difference = difference(openings.isEmpty() ? "" : openings.getLast().output, got);
-      broken(Invariant.RIGHT_BYTES, "gets after %d bytes %s".formatted(delivered, difference));
+      broken(Invariant.RIGHT_BYTES, "gets after %s bytes %s".formatted(delivered, difference));
     }
     delivered += bytes.length;
   }
@@ -165,7 +165,7 @@ public final class Conversation implements SimulatedConnection.Watcher {
         && !mayLackVotes()) {
       broken(
           Invariant.RIGHT_BYTES,
-          "ends in order after %d bytes, where the server has not ended it".formatted(delivered));
+          "ends in order after %s bytes, where the server has not ended it".formatted(delivered));
     }
   }
 
@@ -177,7 +177,7 @@ public final class Conversation implements SimulatedConnection.Watcher {
     if (!mayBreak && !isRefused && !isServers && !mayLackVotes()) {
       broken(
           Invariant.CONNECTIONS_HOLD,
-          "is reset after %d bytes, although its edge runs and was heard, and no save has cut it"
+          "is reset after %s bytes, although its edge runs and was heard, and no save has cut it"
               .formatted(delivered));
     }
   }

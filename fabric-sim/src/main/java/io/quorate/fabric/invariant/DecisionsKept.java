@@ -69,9 +69,9 @@ public final class DecisionsKept implements Observer {
           Invariant.STORED_WHAT_WAS_DELIVERED
               .broken(
                   value == null || before == null
-                      ? "node %d stores its own vote as the decision of slot %d, but has stored no vote there"
+                      ? "node %s stores its own vote as the decision of slot %s, but has stored no vote there"
                           .formatted(node, slot)
-                      : "node %d stores %s as the decision of slot %d, but others have stored %s%s"
+                      : "node %s stores %s as the decision of slot %s, but others have stored %s%s"
                           .formatted(
                               node,
                               ValueText.of(value),

@@ -41,7 +41,7 @@ public final class EqualCheckpoints implements Observer {
       report.violation(
           Invariant.EQUAL_CHECKPOINTS
               .broken(
-                  "nodes %d and %d have stored different states before slot %d (%d and %d bytes, which differ from byte %d on)"
+                  "nodes %s and %s have stored different states before slot %s (%s and %s bytes, which differ from byte %s on)"
                       .formatted(
                           first.node(),
                           node,

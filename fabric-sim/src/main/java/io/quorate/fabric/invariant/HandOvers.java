@@ -92,7 +92,7 @@ public final class HandOvers implements Observer {
       report.violation(
           Invariant.DRAINED_BEFORE_HANDED_OVER
               .broken(
-                  "node %d hands over to node %d, which has not delivered slot %d; node %d has proposed up to slot %d, and has itself delivered the slots below %d"
+                  "node %s hands over to node %s, which has not delivered slot %s; node %s has proposed up to slot %s, and has itself delivered the slots below %s"
                       .formatted(
                           node,
                           heir,
@@ -113,7 +113,7 @@ public final class HandOvers implements Observer {
       report.violation(
           Invariant.HANDED_BACK_WHEN_EARNED
               .broken(
-                  "node %d hands back to the preferred leader, node %d, after %d of the %d heartbeats for which it must wait"
+                  "node %s hands back to the preferred leader, node %s, after %s of the %s heartbeats for which it must wait"
                       .formatted(node, heir, term.heartbeats, heartbeatsLeast.getAsInt()))
               .by(node)
               .by(heir));

@@ -103,7 +103,7 @@ public final class LeaseRules implements Observer {
       report.violation(
           Invariant.PLEDGE
               .broken(
-                  "node %d %s %s, %d ticks before the lease that it granted to %s ends; that lease lasts %d ticks, and its holder, node %d, has not handed over"
+                  "node %s %s %s, %s ticks before the lease that it granted to %s ends; that lease lasts %s ticks, and its holder, node %s, has not handed over"
                       .formatted(
                           node,
                           does,

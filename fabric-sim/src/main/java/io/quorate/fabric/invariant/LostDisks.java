@@ -133,7 +133,7 @@ public final class LostDisks implements Observer {
       report.violation(
           Invariant.NO_VOTE_AFTER_A_LOST_DISK
               .broken(
-                  "node %d knows that it has lost its promises, but sends %s"
+                  "node %s knows that it has lost its promises, but sends %s"
                       .formatted(node, PaxosLabels.describe(message)))
               .by(node)
               .inSlot(PaxosLabels.slot(message)));

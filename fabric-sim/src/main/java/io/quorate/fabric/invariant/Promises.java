@@ -91,7 +91,7 @@ public final class Promises implements Observer {
       report.violation(
           Invariant.ONE_VALUE_A_BALLOT
               .broken(
-                  "node %d proposes %s for slot %d in ballot %s, where it has already proposed %s%s"
+                  "node %s proposes %s for slot %s in ballot %s, where it has already proposed %s%s"
                       .formatted(
                           node,
                           ValueText.of(accept.value()),

@@ -121,7 +121,7 @@ public final class ReportedStreams {
       if (offset < taken || offset > offered) {
         conversation.broken(
             Invariant.INPUT_ONCE,
-            "is at byte %d of its input, but the server had taken %d and was offered up to %d"
+            "is at byte %s of its input, but the server had taken %s and was offered up to %s"
                 .formatted(offset, taken, offered));
       }
       taken = offset;
@@ -135,7 +135,7 @@ public final class ReportedStreams {
       if (before != null && !Arrays.equals(before.bytes(), parcel.bytes())) {
         conversation.broken(
             Invariant.RIGHT_BYTES,
-            "has '%s' in parcel %d, which was '%s' before"
+            "has '%s' in parcel %s, which was '%s' before"
                 .formatted(
                     ScriptLine.escaped(parcel.bytes(), EXCERPT_BYTES),
                     parcel.parcel(),

@@ -137,7 +137,7 @@ public final class RightAnswers implements Observer {
     if (!due.isEmpty()) {
       report.violation(
           Invariant.NOTHING_LOST.broken(
-              "clients never got %d of the servers' datagrams; the first is %s"
+              "clients never got %s of the servers' datagrams; the first is %s"
                   .formatted(due.size(), due.keySet().iterator().next().text(service))));
     }
   }
@@ -177,7 +177,7 @@ public final class RightAnswers implements Observer {
               .broken(
                   String.format(
                       Locale.ROOT,
-                      "%s:%d got %s, which a single server would not have sent it, or not so often%s",
+                      "%s:%s got %s, which a single server would not have sent it, or not so often%s",
                       Ipv4Address.format(client),
                       port,
                       answer.text(service),

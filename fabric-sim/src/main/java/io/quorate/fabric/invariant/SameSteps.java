@@ -19,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -216,7 +217,7 @@ public final class SameSteps implements HostAgreement.Listener {
       report.violation(
           Invariant.TIME_RUNS_FORWARD
               .broken(
-                  "%s gets %s, but the time is between %d and %d ns"
+                  "%s gets %s, but the time is between %s and %s ns"
                       .formatted(
                           host, text(step), sinceStart(leastNs), sinceStart(clocks.latestNs())))
               .at(host));
@@ -270,8 +271,13 @@ public final class SameSteps implements HostAgreement.Listener {
                   .map(each -> "'" + HostAgreement.text(each.payload()) + "'")
                   .collect(Collectors.joining(" + "));
         };
-    return "as step %d %s at %d ns with the seed %x"
-        .formatted(step.number(), what, sinceStart(step.timeNs()), step.seed().low());
+    return String.format(
+        Locale.ROOT,
+        "as step %s %s at %s ns with the seed %x",
+        step.number(),
+        what,
+        sinceStart(step.timeNs()),
+        step.seed().low());
   }
 
   private static long sinceStart(long timeNs) {

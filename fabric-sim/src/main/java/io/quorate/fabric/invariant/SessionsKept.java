@@ -63,8 +63,8 @@ public final class SessionsKept implements Observer {
       report.violation(
           Invariant.SESSIONS_KEPT
               .broken(
-                  ("node %d %s: %s; but its session must still be known, since the table has room for %d"
-                          + " sessions, %d should be in it, and only %d of them were used since this one")
+                  ("node %s %s: %s; but its session must still be known, since the table has room for %s"
+                          + " sessions, %s should be in it, and only %s of them were used since this one")
                       .formatted(
                           node,
                           ValueText.fate(delivery.outcome()),

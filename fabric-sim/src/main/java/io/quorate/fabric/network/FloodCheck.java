@@ -63,7 +63,7 @@ final class FloodCheck implements Tap {
           (_, streak) -> new Streak(streak.rounds(), streak.lastNs(), true));
     } else if (countFlood(new Direction(source, destination)) == ROUNDS_MAX) {
       onFlooding.accept(
-          "%s got the packets from %s to %s %d times in a row, although %3$s answered each time"
+          "%s got the packets from %s to %s %s times in a row, although %3$s answered each time"
               .formatted(
                   lane.to().name(), Ipv4Address.format(source), addressee.name(), ROUNDS_MAX));
     }

@@ -89,7 +89,7 @@ final class IsolationCheck implements Tap {
     leak.found(
         from,
         to,
-        "a frame of %s reached %s in VLAN %d: %s"
+        "a frame of %s reached %s in VLAN %s: %s"
             .formatted(from, to, packet.vlan(), PacketText.of(frame)));
   }
 }

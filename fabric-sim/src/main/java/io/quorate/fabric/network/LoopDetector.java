@@ -63,7 +63,7 @@ final class LoopDetector implements Tap {
     }
     if (rounds == ROUNDS_MAX) {
       onLoop.accept(
-          "one frame went from %s to %s %d times: %s"
+          "one frame went from %s to %s %s times: %s"
               .formatted(lane.from().name(), lane.to().name(), rounds, PacketText.of(frame)));
     }
   }

@@ -241,7 +241,7 @@ public final class Network {
         () -> {
           int hosts = fabric.hosts().size();
           int waiting = hostsWithoutAddress().size();
-          progress.accept(() -> "%d of %d hosts have an address".formatted(hosts - waiting, hosts));
+          progress.accept(() -> "%s of %s hosts have an address".formatted(hosts - waiting, hosts));
           return channels.isIdle() && waiting == 0;
         },
         SETTLE_NS_MAX);
@@ -291,7 +291,7 @@ public final class Network {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       long sendingNs = send(List.copyOf(unanswered), unanswered::remove);
       String of =
-          " of %d probes answered, try %d of %d".formatted(probes.size(), attempt + 1, ATTEMPTS);
+          " of %s probes answered, try %s of %s".formatted(probes.size(), attempt + 1, ATTEMPTS);
       runUntil(
           () -> {
             progress.accept(() -> (probes.size() - unanswered.size()) + of);

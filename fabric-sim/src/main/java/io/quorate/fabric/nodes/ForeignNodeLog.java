@@ -13,6 +13,7 @@ import io.quorate.paxos.ReplicaConfig;
 import io.quorate.paxos.store.StoreRecord;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -49,7 +50,8 @@ final class ForeignNodeLog {
 
   /** True if a node's problem says that the node's own disk belongs to such an earlier group. */
   static boolean isReportedBy(String problem) {
-    return problem.contains("its cluster id is %06x".formatted(CLUSTER_ID >> Byte.SIZE));
+    return problem.contains(
+        String.format(Locale.ROOT, "its cluster id is %06x", CLUSTER_ID >> Byte.SIZE));
   }
 
   private static void fail(String why) {

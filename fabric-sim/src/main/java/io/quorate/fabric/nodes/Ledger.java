@@ -81,7 +81,7 @@ final class Ledger {
         member.toString(),
         TraceEvent.Kind.DELIVERED,
         () ->
-            "applies command %d, %s, with result %s"
+            "applies command %s, %s, with result %s"
                 .formatted(member.commands(), show(command), show(result)));
     int index = member.commands() - 1;
     if (index == entries.size()) {

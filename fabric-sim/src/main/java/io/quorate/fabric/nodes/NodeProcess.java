@@ -89,7 +89,7 @@ final class NodeProcess {
 
   static String describe(GroupStatus status) {
     String problem = status.problem().map(text -> "; " + text).orElse("");
-    return "leader %d, voters %s, learners %s%s"
+    return "leader %s, voters %s, learners %s%s"
         .formatted(status.leader(), status.voters(), status.learners(), problem);
   }
 

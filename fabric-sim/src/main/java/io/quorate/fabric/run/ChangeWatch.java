@@ -60,7 +60,7 @@ final class ChangeWatch {
 
   /** {@code version 1: S1 S3 S4 vote, S1 S3 S4 learn, quorums 2 and 2}. */
   private String describe(Configuration each) {
-    return "version %d: %s vote, %s learn, quorums %d and %d"
+    return "version %s: %s vote, %s learn, quorums %s and %s"
         .formatted(
             each.version(),
             names(each.acceptors()),

@@ -43,12 +43,12 @@ final class FirstStates {
     }
     if (own.version != first.version) {
       parts.add(
-          "its newest configuration is version %d instead of %d"
+          "its newest configuration is version %s instead of %s"
               .formatted(own.version, first.version));
     }
     return parts.isEmpty()
         ? ""
-        : "%s had before the same slot %d: %s"
+        : "%s had before the same slot %s: %s"
             .formatted(first.member, slot, String.join("; ", parts));
   }
 

@@ -106,7 +106,7 @@ public final class RealServerRuns {
     if (result.count(Figure.SERVER_REFUSALS) > 0) {
       return BadFile.whole(
           command,
-          "the server does not listen on %s port %d"
+          "the server does not listen on %s port %s"
               .formatted(server.hasStreams() ? "TCP" : "UDP", fabric.service().udpPort()),
           "make it use $SERVICE_PORT on 0.0.0.0, or "
               + (server.hasStreams() ? "leave out" : "add")
@@ -224,7 +224,7 @@ public final class RealServerRuns {
     }
     if (figures.containsKey(Figure.FILE_REQUESTS)) {
       text +=
-          "; the file has %s, and %s sent %d"
+          "; the file has %s, and %s sent %s"
               .formatted(
                   Line.counted(count.applyAsLong(Figure.FILE_REQUESTS) / runs, "distinct request"),
                   runs == 1 ? "clients" : "the average run",

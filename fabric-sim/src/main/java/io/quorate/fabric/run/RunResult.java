@@ -12,6 +12,7 @@ import io.quorate.fabric.tally.SwitchTally;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -230,6 +231,6 @@ public record RunResult(
 
   /** The digest as people compare it: 16 hexadecimal digits. */
   public String digestText() {
-    return String.format("%016x", digest);
+    return String.format(Locale.ROOT, "%016x", digest);
   }
 }

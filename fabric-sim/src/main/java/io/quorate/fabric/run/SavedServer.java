@@ -120,7 +120,7 @@ public record SavedServer(
     Entry format = fields.need("format", "format: " + FORMAT);
     String number = format.text("a number");
     boolean hasStart = !number.equals(Integer.toString(FORMAT));
-    if (!number.matches("[%d-%d]".formatted(FORMAT, FORMAT_WITH_REVISION))) {
+    if (!number.matches("[%s-%s]".formatted(FORMAT, FORMAT_WITH_REVISION))) {
       throw format.bad("unknown format", "use the version of Quorate that made the run");
     }
     boolean isTcp = fields.need("tcp", "tcp: true").yesOrNo();

@@ -72,7 +72,7 @@ final class ScenarioFile {
     return """
         # Everything that decides this run; `quorate replay` reads it.
         version: "%s"
-        seed: %d
+        seed: %s
         duration: %s
         workload: "%s"
         fabric: %s

@@ -149,7 +149,7 @@ final class ServedClients {
               .broken(
                   String.format(
                       Locale.ROOT,
-                      "%s has had a way to a healthy quorum%s for more than %d ms, and is not answered: %s",
+                      "%s has had a way to a healthy quorum%s for more than %s ms, and is not answered: %s",
                       client.name(),
                       isLed ? " and its leader" : "",
                       (isLed ? bound.withLeaderNs() : bound.ns()) / 1_000_000,

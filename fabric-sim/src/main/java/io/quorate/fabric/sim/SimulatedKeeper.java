@@ -313,7 +313,7 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
       throw new BrokenRule(
           Invariant.NOTHING_LOST
               .broken(
-                  "the last files of %s have %d steps, and are deleted while its server has only %d"
+                  "the last files of %s have %s steps, and are deleted while its server has only %s"
                       .formatted(host.name(), port.lastFiles, port.receivedCount()))
               .at(host.name()));
     }

@@ -350,7 +350,7 @@ public final class ClockedHosts {
     if (lateNs > boundNs) {
       report.violation(
           Invariant.TIMERS_FIRE.broken(
-              "the timer after step %d has been due for more than %d ms, and no server has a tick"
+              "the timer after step %s has been due for more than %s ms, and no server has a tick"
                   .formatted(steps.count(), boundNs / 1_000_000)));
     }
   }
@@ -364,7 +364,7 @@ public final class ClockedHosts {
     if (added > IDLE_TICKS_MAX) {
       report.violation(
           Invariant.IDLE_LOG.broken(
-              "the servers got %d ticks that fired no timer, in %d ms without clients"
+              "the servers got %s ticks that fired no timer, in %s ms without clients"
                   .formatted(added, IDLE_NS / 1_000_000)));
     }
     if (context.isUndisturbed()

@@ -18,6 +18,7 @@ import io.quorate.fabric.trace.TraceDigest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -74,8 +75,13 @@ final class EqualAnswers {
       report.violation(
           Invariant.ANSWERS_FIT_A_PACKET
               .broken(
-                  "to '%s' %s answered %,d bytes; at most %,d are passed on"
-                      .formatted(text(request), host, answer.length, ANSWER_BYTES_MAX))
+                  String.format(
+                      Locale.ROOT,
+                      "to '%s' %s answered %,d bytes; at most %,d are passed on",
+                      text(request),
+                      host,
+                      answer.length,
+                      ANSWER_BYTES_MAX))
               .at(host)
               .aboutRequest(DuplicateRequestCache.request(request)));
       return;
@@ -112,8 +118,12 @@ final class EqualAnswers {
     if (hasDropped) {
       breach =
           Invariant.ANSWERS_FIT_A_PACKET.broken(
-              "%s %s sent too many datagrams, or one of more than %,d bytes"
-                  .formatted(cause, host, StepReport.PAYLOAD_BYTES_MAX));
+              String.format(
+                  Locale.ROOT,
+                  "%s %s sent too many datagrams, or one of more than %,d bytes",
+                  cause,
+                  host,
+                  StepReport.PAYLOAD_BYTES_MAX));
     } else if (!effects(expected).equals(effects(reports))) {
       breach =
           Invariant.COPIES_ANSWER_ALIKE.broken(
@@ -151,7 +161,7 @@ final class EqualAnswers {
   }
 
   private static String text(Segment of) {
-    return "'%s' (%s, flags %d, input %d, parcel %d)"
+    return "'%s' (%s, flags %s, input %s, parcel %s)"
         .formatted(text(of.bytes()), of.kind(), of.flags(), of.offset(), of.parcel());
   }
 

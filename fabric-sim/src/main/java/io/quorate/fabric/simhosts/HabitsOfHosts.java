@@ -283,7 +283,7 @@ final class HabitsOfHosts implements Observer {
           report.violation(
               Invariant.FED_AS_FIRST
                   .broken(
-                      "%s was fed again, and committed %d of %d requests together that the first servers had one by one"
+                      "%s was fed again, and committed %s of %s requests together that the first servers had one by one"
                           .formatted(host, overlaps, apart))
                   .at(host));
           overlaps = 0;

@@ -99,7 +99,7 @@ final class WrongReplays implements Observer {
             report.violation(
                 Invariant.PROVEN_HOSTS
                     .broken(
-                        "%s counts again, although its replay of request %d has not given '%.200s', which a client got at %d ms"
+                        "%s counts again, although its replay of request %s has not given '%.200s', which a client got at %s ms"
                             .formatted(
                                 host,
                                 number,

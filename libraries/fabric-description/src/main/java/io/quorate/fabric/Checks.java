@@ -12,7 +12,7 @@ final class Checks {
   static void within(String what, long value, long min, long max) {
     if (value < min || value > max) {
       throw new IllegalArgumentException(
-          "%s: %d is not in %d..%d".formatted(what, value, min, max));
+          "%s: %s is not in %s..%s".formatted(what, value, min, max));
     }
   }
 

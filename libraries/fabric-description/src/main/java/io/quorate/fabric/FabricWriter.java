@@ -19,7 +19,7 @@ final class FabricWriter {
   static String write(Fabric fabric) {
     FabricWriter writer = new FabricWriter();
     writer.line("fabric: %s", fabric.name());
-    writer.line("mtu: %d bytes", fabric.mtuBytes());
+    writer.line("mtu: %s bytes", fabric.mtuBytes());
     if (fabric.baseline() != Baseline.SWITCHES) {
       writer.line("%s: %s", Baseline.KEY, fabric.baseline().word());
     }
@@ -127,7 +127,7 @@ final class FabricWriter {
     line("%nservice:");
     line("  ip: %s", Ipv4Address.format(service.ipv4()));
     line("  mac: \"%s\"", MacAddress.format(service.mac()));
-    line("  port: %d", service.udpPort());
+    line("  port: %s", service.udpPort());
     line(
         "  delivery: %s",
         switch (service.delivery()) {
@@ -144,7 +144,7 @@ final class FabricWriter {
 
   private void group(PaxosGroup group) {
     line("%npaxos:");
-    line("  group: %d", group.id());
+    line("  group: %s", group.id());
     line("  members: [%s]", String.join(", ", group.members()));
     if (!group.roles().learners().isEmpty()) {
       line("  learners: [%s]", String.join(", ", group.roles().learners()));
@@ -154,19 +154,19 @@ final class FabricWriter {
     }
     line("  leader: %s", group.leader());
     line("  tick: %s", Units.time(group.tickNs()));
-    line("  heartbeat: %d ticks", group.heartbeatTicks());
-    line("  election: %d..%d ticks", group.electionTicksMin(), group.electionTicksMax());
-    line("  retransmit: %d ticks", group.retransmitTicks());
-    line("  window: %d slots", group.windowSlots());
-    line("  phase1: %d members", group.quorums().phase1());
-    line("  phase2: %d members", group.quorums().phase2());
-    line("  sessions: %d sessions", group.limits().sessionsMax());
-    line("  in-flight: %d slots", group.limits().inFlightSlots());
-    line("  batch: %d values", group.limits().batchValues());
+    line("  heartbeat: %s ticks", group.heartbeatTicks());
+    line("  election: %s..%s ticks", group.electionTicksMin(), group.electionTicksMax());
+    line("  retransmit: %s ticks", group.retransmitTicks());
+    line("  window: %s slots", group.windowSlots());
+    line("  phase1: %s members", group.quorums().phase1());
+    line("  phase2: %s members", group.quorums().phase2());
+    line("  sessions: %s sessions", group.limits().sessionsMax());
+    line("  in-flight: %s slots", group.limits().inFlightSlots());
+    line("  batch: %s values", group.limits().batchValues());
     line("  durability: %s", group.durability().name().toLowerCase(Locale.ROOT));
     if (group.durability() == Durability.DURABLE) {
       line(
-          "  disk: {sync: %s, capacity: %d bytes}",
+          "  disk: {sync: %s, capacity: %s bytes}",
           latency(group.disk().sync()), group.disk().capacityBytes());
     }
     if (!group.backup().isEmpty()) {
@@ -210,7 +210,7 @@ final class FabricWriter {
     line("    between: [%s, %s]", link.a(), link.b());
     line("    latency: %s", latency(link.latency()));
     line("    bandwidth: %s", Units.bandwidth(link.bitsPerSecond()));
-    line("    queue: %d frames", link.queueFrames());
+    line("    queue: %s frames", link.queueFrames());
     line("    loss: %s", Units.probability(link.loss()));
     if (link.backup()) {
       line("    backup: yes");

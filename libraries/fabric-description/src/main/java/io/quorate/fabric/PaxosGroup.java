@@ -80,7 +80,7 @@ public record PaxosGroup(
     }
     if (quorums.members() != voters.size()) {
       throw new IllegalArgumentException(
-          "the quorums are for a group of %d, but the number of acceptors is %d"
+          "the quorums are for a group of %s, but the number of acceptors is %s"
               .formatted(quorums.members(), voters.size()));
     }
     Checks.within("nanoseconds in a tick", tickNs, 1, Long.MAX_VALUE);

@@ -63,7 +63,7 @@ final class ReadsReader {
     int worth = Lease.worth(ticks, driftPpm);
     if (worth <= heartbeatTicks) {
       throw given.bad(
-          ("after clock drift, a %d-tick lease leaves the leader %d, which does not outlast the"
+          ("after clock drift, a %s-tick lease leaves the leader %s, which does not outlast the"
                   + " heartbeat interval")
               .formatted(ticks, Math.max(0, worth)),
           "write a longer one, such as " + 4 * heartbeatTicks + " ticks");

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
@@ -49,13 +50,14 @@ public record Grid(List<Variable> variables) {
     if (points > POINTS_MAX) {
       throw BadFile.whole(
           "--vary",
-          "%.0f points are too many".formatted(points),
+          String.format(Locale.ROOT, "%.0f points are too many", points),
           "a sweep has at most " + POINTS_MAX);
     }
     if (points * seeds > RUNS_MAX) {
       throw BadFile.whole(
           "sweep",
-          "%.0f points with %d seeds each are too many runs".formatted(points, seeds),
+          String.format(
+              Locale.ROOT, "%.0f points with %s seeds each are too many runs", points, seeds),
           "a sweep has at most " + RUNS_MAX);
     }
     List<Variable> others = given.stream().filter(each -> !each.isBaseline()).toList();

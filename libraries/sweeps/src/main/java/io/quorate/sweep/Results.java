@@ -87,7 +87,7 @@ public final class Results {
     long failed = samples().stream().filter(each -> each.verdict() != Sample.Verdict.FINE).count();
     return failed == 0
         ? "every run passed its checks"
-        : "%s: %d of %d runs did not pass".formatted(verdict().word(), failed, samples().size());
+        : "%s: %s of %s runs did not pass".formatted(verdict().word(), failed, samples().size());
   }
 
   /** The worst run of each point that is not fine. */

@@ -114,7 +114,7 @@ final class Handshake {
     if (ours != null && !theirs.isEmpty() && !theirs.equals(ours)) {
       throw new RefusalException(
           Refusal.WRONG_CLUSTER,
-          "trunk %d is in cluster %s, but trunk %d is in cluster %s; check the peers' addresses"
+          "trunk %s is in cluster %s, but trunk %s is in cluster %s; check the peers' addresses"
               .formatted(peer, theirs, config.id(), ours));
     }
   }

@@ -210,7 +210,7 @@ final class Peer implements Connection.Owner {
     if (ended.equals(connection)) {
       connection = null;
       if (reason.contains(Refusal.WRONG_CERTIFICATE.label() + ":")) {
-        certificateProblem = "no connection to peer %d at %s: %s".formatted(id(), dialed, reason);
+        certificateProblem = "no connection to peer %s at %s: %s".formatted(id(), dialed, reason);
       }
       endSession(reason);
       retry(reason);

@@ -11,7 +11,7 @@ public record SwitchStatus(
     String name, boolean connected, boolean synced, long packetIns, long changes, String error) {
   public String describe() {
     String state = synced ? "synchronised" : connected ? "not synchronised" : "disconnected";
-    return "%s: %s, %d %s sent, %d %s%s"
+    return "%s: %s, %s %s sent, %s %s%s"
         .formatted(
             name,
             state,

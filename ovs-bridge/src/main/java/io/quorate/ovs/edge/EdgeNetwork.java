@@ -76,7 +76,7 @@ final class EdgeNetwork {
         shell.attemptIn(
             NetworkNamespace.ofProcess(ProcessHandle.current().pid()),
             "",
-            "ip link add link %s name %s mtu %d netns %s type macvlan mode source"
+            "ip link add link %s name %s mtu %s netns %s type macvlan mode source"
                 .formatted(
                     site.processInterface(switchName),
                     OUT,

@@ -77,7 +77,7 @@ public final class KernelProber {
 
   /** The JDK gives all its pings one identifier, which source NAT allows to only one host. */
   private static boolean ping(Deployment live, Path namespace, String to, int timeoutMs) {
-    String command = "ping -n -c1 -W%d %s".formatted(Math.ceilDiv(timeoutMs, 1000), to);
+    String command = "ping -n -c1 -W%s %s".formatted(Math.ceilDiv(timeoutMs, 1000), to);
     return new Shell(live.runDirectory()).attemptIn(namespace, "", command).exit() == 0;
   }
 

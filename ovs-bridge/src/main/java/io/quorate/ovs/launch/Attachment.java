@@ -72,7 +72,7 @@ public final class Attachment implements AutoCloseable {
     List<String> taken = serviceHosts(true);
     if (!taken.isEmpty()) {
       throw new TopologyException(
-          "%s has a server on UDP port %d already; add --own-servers, or stop it"
+          "%s has a server on UDP port %s already; add --own-servers, or stop it"
               .formatted(taken.getFirst(), fabric().service().udpPort()));
     }
   }

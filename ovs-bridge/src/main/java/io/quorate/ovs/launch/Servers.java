@@ -158,7 +158,7 @@ final class Servers {
     StartOptions start = options.hosts().start();
     return host.revision() == 0 || start.revisionUpTo(host.revision()) == host.revision()
         ? start.adviceOnRevision()
-        : "; this log keeps revision %d, so --revision needs a new folder for --data"
+        : "; this log keeps revision %s, so --revision needs a new folder for --data"
             .formatted(host.revision());
   }
 

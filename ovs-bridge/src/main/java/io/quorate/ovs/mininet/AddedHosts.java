@@ -68,7 +68,7 @@ final class AddedHosts {
   private static void refuseTaken(Mininet found, String node, String... interfaces) {
     if (node.length() > NAME_CHARS_MAX) {
       throw new TopologyException(
-          "a baseline needs names of at most %d characters, unlike %s"
+          "a baseline needs names of at most %s characters, unlike %s"
               .formatted(NAME_CHARS_MAX, node));
     }
     AttachedPorts.refuseTaken(found, List.of(interfaces));
@@ -172,7 +172,7 @@ final class AddedHosts {
     run(
         ovs.namespace(),
         AttachedPorts.vethScript(port(server), farEnd(server), fabric.mtuBytes())
-            + "ip link set %s netns %d\n".formatted(farEnd(server), pid));
+            + "ip link set %s netns %s\n".formatted(farEnd(server), pid));
     run(
         end.namespace(),
         """

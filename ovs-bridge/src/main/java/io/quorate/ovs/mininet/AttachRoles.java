@@ -286,7 +286,7 @@ final class AttachRoles {
       boolean routed = found.nextHop(client, serviceAddress).isPresent();
       if (!entry.end().isInNetwork(serviceAddress) && (!routed || !entry.equals(client))) {
         throw new TopologyException(
-            "the subnet of %s (%s/%d) does not contain %s; give --service an address in that subnet"
+            "the subnet of %s (%s/%s) does not contain %s; give --service an address in that subnet"
                 .formatted(
                     entry.name(), entry.end().ipv4(), entry.end().prefixBits(), serviceAddress));
       } else if (!routed) {

@@ -144,7 +144,7 @@ public final class AttachedFabric implements Deployment {
     boolean own = state.owner().pid() == ProcessHandle.current().pid();
     if (!own && state.owner().isAlive()) {
       throw new TopologyException(
-          "quorate attach is still running as process %d; stop it first"
+          "quorate attach is still running as process %s; stop it first"
               .formatted(state.owner().pid()));
     }
     try (FileLocks.Held held = FileLocks.ofRun(directory, "is attaching or detaching")) {

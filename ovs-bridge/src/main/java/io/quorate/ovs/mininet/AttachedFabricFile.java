@@ -113,7 +113,7 @@ final class AttachedFabricFile {
             ? options.electionNs() / MS
             : Math.max(ELECTION_MS_MIN, ROUND_TRIPS_PER_ELECTION * roundTripMs);
     return """
-        service: {ip: %s, port: %d, delivery: packets}
+        service: {ip: %s, port: %s, delivery: packets}
         paxos:
           members: %s
           learners: %s
@@ -121,9 +121,9 @@ final class AttachedFabricFile {
           leader: %s
           durability: %s
           tick: 1ms
-          heartbeat: %d ticks
-          election: %d..%d ticks
-          retransmit: %d ticks
+          heartbeat: %s ticks
+          election: %s..%s ticks
+          retransmit: %s ticks
         """
         .formatted(
             roles.serviceAddress(),
@@ -144,7 +144,7 @@ final class AttachedFabricFile {
     List<Trunk> trunks =
         delaysNs.keySet().stream().filter(each -> switches.containsAll(each.switches())).toList();
     StringBuilder text = new StringBuilder("fabric: " + name + "\n");
-    text.append("mtu: %d bytes\nswitches:\n".formatted(mtuBytes(trunks)));
+    text.append("mtu: %s bytes\nswitches:\n".formatted(mtuBytes(trunks)));
     switches.forEach(each -> text.append(ports(each, trunks)));
     text.append("hosts:\n");
     roles.clients().forEach(each -> text.append(host("client", each)));
@@ -187,7 +187,7 @@ final class AttachedFabricFile {
         .filter(each -> each.switchName().equals(switchName))
         .forEach(each -> ports.put(each.planned(), each.name()));
     StringBuilder text = new StringBuilder("  - name: " + switchName + "\n    ports:\n");
-    ports.forEach((number, to) -> text.append("      %d: %s\n".formatted(number, to)));
+    ports.forEach((number, to) -> text.append("      %s: %s\n".formatted(number, to)));
     return text.toString();
   }
 

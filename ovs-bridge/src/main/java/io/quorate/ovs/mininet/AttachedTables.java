@@ -1,6 +1,7 @@
 package io.quorate.ovs.mininet;
 
 import io.quorate.ovs.topology.TopologyException;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Our share of an existing switch: two unused tables, marked cookies and marked group ids. */
@@ -36,14 +37,16 @@ public final class AttachedTables {
     for (int table = FIRST_TABLE; table <= LAST_TABLE; table++) {
       if (ovs.ofctl("dump-flows", bridge, "table=" + table).contains("actions=")) {
         throw new TopologyException(
-            "%s has flows in table %d, which Quorate needs; move them to another table"
+            "%s has flows in table %s, which Quorate needs; move them to another table"
                 .formatted(bridge, table));
       }
     }
   }
 
   void clear(String bridge) {
-    String cookie = "cookie=0x%x/0x%x".formatted(MARK << COOKIE_SHIFT, 0xffffL << COOKIE_SHIFT);
+    String cookie =
+        String.format(
+            Locale.ROOT, "cookie=0x%x/0x%x", MARK << COOKIE_SHIFT, 0xffffL << COOKIE_SHIFT);
     ovs.ofctl("del-flows", bridge, cookie);
     GROUP
         .matcher(ovs.ofctl("dump-groups", bridge))

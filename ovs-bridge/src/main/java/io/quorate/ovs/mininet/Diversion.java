@@ -55,8 +55,8 @@ public record Diversion(String host, String device, int index, int mtuBytes, boo
             + """
             tc qdisc add dev %2$s clsact
             tc filter add dev %2$s ingress u32 match u32 0 0 action mirred egress redirect dev %1$s
-            tc filter add dev %1$s egress prio %3$d u32 match u32 0 0 indev %2$s classid 1:1
-            tc filter add dev %1$s egress prio %3$d u32 match ether dst 01:80:c2:00:00:00 classid 1:1
+            tc filter add dev %1$s egress prio %3$s u32 match u32 0 0 indev %2$s classid 1:1
+            tc filter add dev %1$s egress prio %3$s u32 match ether dst 01:80:c2:00:00:00 classid 1:1
             """
                 .formatted(device, nearEnd(), PRIORITY),
         Shell.in(namespace, "sh -e -s"));
@@ -64,7 +64,7 @@ public record Diversion(String host, String device, int index, int mtuBytes, boo
 
   /** Fails silently, like all below: the user may have deleted the link meanwhile. */
   void set(Shell shell, Path namespace, boolean on) {
-    String filter = " dev %s egress prio %d".formatted(device, PRIORITY + 1);
+    String filter = " dev %s egress prio %s".formatted(device, PRIORITY + 1);
     String action = " u32 match u32 0 0 action mirred egress redirect dev " + nearEnd();
     var _ =
         shell.attemptIn(
@@ -74,8 +74,8 @@ public record Diversion(String host, String device, int index, int mtuBytes, boo
   void remove(Shell shell, Path namespace) {
     String script =
         """
-        tc filter del dev %1$s egress prio %2$d
-        tc filter del dev %1$s egress prio %3$d
+        tc filter del dev %1$s egress prio %2$s
+        tc filter del dev %1$s egress prio %3$s
         %4$s
         ip link del %5$s
         """

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -69,7 +70,8 @@ final class LinkProbe {
     LinkProbe probe = new LinkProbe(ports, loose.stream().filter(ports::contains).toList());
     List<String> bridges = ports.stream().map(Port::switchName).distinct().toList();
     String match =
-        "priority=65535,dl_type=0x%x,dl_dst=%s".formatted(TYPE, MacAddress.format(ADDRESS));
+        String.format(
+            Locale.ROOT, "priority=65535,dl_type=0x%x,dl_dst=%s", TYPE, MacAddress.format(ADDRESS));
     // The timeout removes the flow if this process is killed.
     ovs.flowMod(bridges, "add " + match + ",hard_timeout=20,actions=drop");
     try {

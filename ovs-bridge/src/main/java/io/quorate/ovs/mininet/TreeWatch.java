@@ -88,7 +88,7 @@ public final class TreeWatch implements AutoCloseable {
       throw new TopologyException("interrupted before the replicas were started");
     } else if (!isSettled()) {
       throw new TopologyException(
-          "the spanning tree has not settled within %d s; ovs-appctl stp/show and rstp/show list its ports"
+          "the spanning tree has not settled within %s s; ovs-appctl stp/show and rstp/show list its ports"
               .formatted(SETTLE_TIMEOUT.toSeconds()));
     }
   }

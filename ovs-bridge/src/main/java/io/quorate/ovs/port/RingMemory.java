@@ -40,7 +40,7 @@ final class RingMemory {
     MemorySegment mapped = Libc.mmap(state, bytes, descriptor);
     if (mapped.address() == -1) {
       throw new PortException(
-          "mapping a receive ring of %d bytes failed: %s%s"
+          "mapping a receive ring of %s bytes failed: %s%s"
               .formatted(bytes, Native.describe(Native.errno(state)), TOO_LARGE));
     }
     return mapped.reinterpret(bytes, arena, RingMemory::unmap);

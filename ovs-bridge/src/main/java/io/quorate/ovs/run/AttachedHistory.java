@@ -44,7 +44,7 @@ final class AttachedHistory {
     problems.addAll(traffic.violations());
     keyValue = List.of("kv", "memcached").contains(traffic.protocol());
     operations =
-        "%d sent, %d received, %d with unknown outcome; protocol %s"
+        "%s sent, %s received, %s with unknown outcome; protocol %s"
             .formatted(
                 requests,
                 recorded.datagrams().size() - requests,
@@ -61,7 +61,7 @@ final class AttachedHistory {
     unchecked.addAll(traffic.unchecked());
     if (!recorded.cut().isEmpty()) {
       unchecked.add(
-          "datagrams after the first %d: %s"
+          "datagrams after the first %s: %s"
               .formatted(recorded.datagrams().size(), recorded.cut()));
     }
   }

@@ -165,7 +165,7 @@ public final class AttachedRun {
             "your servers to listen",
             () -> attachment.serviceHosts(false).isEmpty())) {
       throw new TopologyException(
-          "no server listens on UDP port %d of %s; start yours first, or leave out --own-servers"
+          "no server listens on UDP port %s of %s; start yours first, or leave out --own-servers"
               .formatted(
                   attachment.fabric().service().udpPort(),
                   String.join(", ", attachment.serviceHosts(false))));
@@ -360,7 +360,7 @@ public final class AttachedRun {
   private String members(ReplayedRun replayed) {
     int members = attached.fabric().group().members().size();
     long slots = replayed.instances().stream().mapToLong(ReplayReport::nextSlot).max().orElse(0);
-    return "%d %s on the recorded slots (%d)"
+    return "%s %s on the recorded slots (%s)"
         .formatted(members, replayed.violations().isEmpty() ? "agree" : "DO NOT agree", slots);
   }
 }

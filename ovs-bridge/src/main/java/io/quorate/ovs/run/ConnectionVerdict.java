@@ -41,7 +41,7 @@ record ConnectionVerdict(
     return List.of(
         String.format(
             Locale.ROOT,
-            "no fault of their edge explains %d of the broken connections, such as that of %s at"
+            "no fault of their edge explains %s of the broken connections, such as that of %s at"
                 + " %.1f s: %s",
             unexplained.size(),
             first.process(),

@@ -132,7 +132,7 @@ public record HostLogs(
       return differs + ": it has " + own.size() + " packets";
     }
     return own.size() < log.claim().packets()
-        ? "%s has %d packets, but its switch has sent it %d"
+        ? "%s has %s packets, but its switch has sent it %s"
             .formatted(log.host(), own.size(), log.claim().packets())
         : "";
   }

@@ -143,7 +143,7 @@ public final class LiveOperators {
     int pending = pending().size();
     return inForce + impossible + pending == 0
         ? ""
-        : "%d in force, %d impossible, %d not settled".formatted(inForce, impossible, pending);
+        : "%s in force, %s impossible, %s not settled".formatted(inForce, impossible, pending);
   }
 
   private final class GroupOperator {

@@ -154,7 +154,7 @@ public final class LiveReport {
     return List.of(
         Line.format(
                 Label.HOSTS,
-                "%d received %s, %s%s%s",
+                "%s received %s, %s%s%s",
                 logs.hosts().size(),
                 counted(logs.packets(), "packet"),
                 logs.differences().isEmpty() ? "all the same in the same order" : "not the same",
@@ -257,12 +257,14 @@ public final class LiveReport {
   private static String row(ReplayReport log) {
     return String.format(
         Locale.ROOT,
-        "%-22s %,12d inputs, digest %016x, next slot %d%s%s",
+        "%-22s %,12d inputs, digest %016x, next slot %s%s%s",
         log.instance(),
         log.inputs(),
         log.digest(),
         log.nextSlot(),
-        log.stateDigest() == 0 ? "" : ", state %016x".formatted(log.stateDigest()),
+        log.stateDigest() == 0
+            ? ""
+            : String.format(Locale.ROOT, ", state %016x", log.stateDigest()),
         log.agrees() ? "" : "  DIFFERS");
   }
 
@@ -274,9 +276,9 @@ public final class LiveReport {
     return Line.object(
         "log", log.instance(),
         "inputs", log.inputs(),
-        "digest", "%016x".formatted(log.digest()),
+        "digest", String.format(Locale.ROOT, "%016x", log.digest()),
         "next-slot", log.nextSlot(),
         "difference", log.difference(),
-        "state-digest", "%016x".formatted(log.stateDigest()));
+        "state-digest", String.format(Locale.ROOT, "%016x", log.stateDigest()));
   }
 }

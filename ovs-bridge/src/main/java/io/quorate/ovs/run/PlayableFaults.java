@@ -56,7 +56,7 @@ public final class PlayableFaults {
             .toList();
     if (kept.size() < drawn.faults().size()) {
       logger.accept(
-          "%d of the %d drawn faults cannot be played here, and are left out: %s"
+          "%s of the %s drawn faults cannot be played here, and are left out: %s"
               .formatted(
                   drawn.faults().size() - kept.size(),
                   drawn.faults().size(),

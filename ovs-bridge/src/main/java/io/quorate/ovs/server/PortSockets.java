@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -90,7 +91,7 @@ public final class PortSockets implements AutoCloseable {
   }
 
   private PortSockets open(Path tables, ServicePort of) {
-    String port = ":%04X".formatted(of.port());
+    String port = String.format(Locale.ROOT, ":%04X", of.port());
     String any = word(0);
     String own = word(of.host().ipv4());
     counters = openIfThere(tables.resolve("snmp"));
@@ -111,7 +112,7 @@ public final class PortSockets implements AutoCloseable {
   /** The tables print four bytes of an address as a number of this machine. */
   static String word(int bytes) {
     ByteBuffer word = ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes);
-    return "%08X".formatted(word.order(ByteOrder.nativeOrder()).getInt(0));
+    return String.format(Locale.ROOT, "%08X", word.order(ByteOrder.nativeOrder()).getInt(0));
   }
 
   private @Nullable FileChannel openIfThere(Path file) {

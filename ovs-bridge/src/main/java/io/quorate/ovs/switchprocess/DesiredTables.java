@@ -30,6 +30,7 @@ import io.quorate.ovs.topology.Deployment;
 import io.quorate.paxos.wire.EtherType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the tables of one live switch for given leaders and link states. */
@@ -145,13 +146,14 @@ final class DesiredTables {
     List<Flow> flows = new ArrayList<>(entries.flows());
     flows.add(
         FlowSyntax.flow(
-            "table=%s,cookie=%#x,priority=200,dl_type=%#x,dl_dst=%s,actions=run_code:%s"
-                .formatted(
-                    book.plan().orderingTable(),
-                    FlowPlan.COOKIE_PAXOS,
-                    EtherType.REFUSAL.code(),
-                    mac,
-                    Programs.INGRESS),
+            String.format(
+                Locale.ROOT,
+                "table=%s,cookie=%#x,priority=200,dl_type=%#x,dl_dst=%s,actions=run_code:%s",
+                book.plan().orderingTable(),
+                FlowPlan.COOKIE_PAXOS,
+                EtherType.REFUSAL.code(),
+                mac,
+                Programs.INGRESS),
             Names.NONE));
     return new FlowBook.Entries(entries.groups(), flows, entries.meters());
   }

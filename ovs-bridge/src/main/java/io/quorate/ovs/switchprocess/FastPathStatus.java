@@ -37,7 +37,7 @@ public record FastPathStatus(long messages, @JsonKey("by-kernel") long byKernel,
     }
     return String.format(
         Locale.ROOT,
-        "the kernel sent %d%% of %,d proposals and votes%s",
+        "the kernel sent %s%% of %,d proposals and votes%s",
         100 * byKernel / messages,
         messages,
         obstacle.isEmpty() ? "" : "; some members have none (" + obstacle + ")");

@@ -141,10 +141,10 @@ public record InstanceStatus(
       return "no replica, " + stamped + " packets stamped";
     }
     if (!refused.isEmpty()) {
-      return "node %d cannot start: %s".formatted(node, refused);
+      return "node %s cannot start: %s".formatted(node, refused);
     }
     String role = leads ? "leads" : "trusts node " + trusts;
-    return "node %d %s, next slot %d%s%s%s"
+    return "node %s %s, next slot %s%s%s%s"
         .formatted(
             node,
             newest().isMember(node) ? role : "stands by",
@@ -158,7 +158,7 @@ public record InstanceStatus(
     long counting = hosts.stream().filter(each -> each.state() == HostStatus.State.IN_STEP).count();
     int revision = hosts.getFirst().revision();
     boolean isNamed = revision != 0 && revision != Revision.NEWEST;
-    return "%d of %s in step%s"
+    return "%s of %s in step%s"
         .formatted(
             counting,
             Line.counted(hosts.size(), "host"),

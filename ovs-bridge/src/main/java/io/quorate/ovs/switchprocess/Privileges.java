@@ -109,7 +109,7 @@ public final class Privileges {
     String closed = user.closed(jars(changed));
     if (!closed.isEmpty() && user.closed(needed(site)).isEmpty()) {
       throw new TopologyException(
-          "the controller runs as user %d and cannot open %s; run chmod o+rX on it"
+          "the controller runs as user %s and cannot open %s; run chmod o+rX on it"
               .formatted(user.user(), closed));
     }
   }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -136,7 +137,7 @@ final class Bridges {
     commands.add("datapath_type=" + (datapath == DatapathKind.KERNEL ? "system" : "netdev"));
     commands.add("fail-mode=secure");
     commands.add("protocols=OpenFlow10,OpenFlow13,OpenFlow14");
-    commands.add("other-config:datapath-id=%016x".formatted(datapathId(each)));
+    commands.add(String.format(Locale.ROOT, "other-config:datapath-id=%016x", datapathId(each)));
     commands.add("other-config:disable-in-band=true");
     if (fabric.sampling() != null) {
       // For bursts of copied frames. The default is 100; ovs-vswitchd.conf.db(5) allows 512.
@@ -216,7 +217,7 @@ final class Bridges {
           return refusal(port.getValue(), row[2]);
         }
         if (!number.equals(port.getKey().toString())) {
-          return "%s should be port %d of %s, but is %s"
+          return "%s should be port %s of %s, but is %s"
               .formatted(port.getValue(), port.getKey(), each.name(), number);
         }
       }

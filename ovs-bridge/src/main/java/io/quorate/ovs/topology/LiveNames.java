@@ -66,7 +66,7 @@ public final class LiveNames {
   /** Named by the host's address, which stays while other hosts come and go. */
   private void nameBond(Host of) {
     String host = of.name();
-    String bridge = take("bond%08x".formatted((int) of.mac()), "bond");
+    String bridge = take(String.format(Locale.ROOT, "bond%08x", (int) of.mac()), "bond");
     Map<Integer, String> names = new LinkedHashMap<>();
     for (int port = 1; port <= HostBonds.HOST_PORT; port++) {
       names.put(port, take(bridge + "-" + port, "p"));

@@ -78,7 +78,7 @@ public final class OuterEnds {
         .filter(lan -> lan.mtuBytes() > mostBytes)
         .map(
             lan ->
-                "%s has an MTU of %d, but longer packets than %d bytes are lost; give the clients' route to the service that MTU"
+                "%s has an MTU of %s, but longer packets than %s bytes are lost; give the clients' route to the service that MTU"
                     .formatted(lan.name(), lan.mtuBytes(), mostBytes))
         .distinct()
         .toList();
@@ -94,7 +94,7 @@ public final class OuterEnds {
       return "%s has no interface %s; `ip link` lists them".formatted(part.name(), name);
     }
     if (found.mtuBytes() < fabric.mtuBytes()) {
-      return "%s of %s has an MTU of %d; raise it to the fabric's %d"
+      return "%s of %s has an MTU of %s; raise it to the fabric's %s"
           .formatted(name, part.name(), found.mtuBytes(), fabric.mtuBytes());
     }
     if (outsideClient(link).isEmpty() && !found.ipv4().isEmpty()) {
@@ -120,7 +120,7 @@ public final class OuterEnds {
             part.mtuBytes(fabric, link),
             below(link).map(NetworkInterface::mtuBytes).orElse(Integer.MAX_VALUE));
     String[] command =
-        "ip link add name %s netns %s mtu %d %s"
+        "ip link add name %s netns %s mtu %s %s"
             .formatted(DRAFT, namespace, mtuBytes, kind(link))
             .split(" ", -1);
     if (!Wait.atMost(RELEASE_TIMEOUT, () -> shell.attempt("", command).exit() == 0)) {
@@ -143,7 +143,7 @@ public final class OuterEnds {
     }
     List<Machine> ends = part.machines().of(link);
     Machine other = ends.getFirst().equals(own) ? ends.getLast() : ends.getFirst();
-    return "type vxlan id %d local %s remote %s dstport %d nolearning"
+    return "type vxlan id %s local %s remote %s dstport %s nolearning"
         .formatted(
             fabric.links().indexOf(link) + 1,
             own.address(),

@@ -167,7 +167,7 @@ record RunState(
       long format = fields.number("format");
       if (format != FORMAT && format != FORMAT_ON_DEMAND) {
         throw new IllegalArgumentException(
-            "format %d, but this version reads format %d or %d"
+            "format %s, but this version reads format %s or %s"
                 .formatted(format, FORMAT, FORMAT_ON_DEMAND));
       }
       return JsonRecords.of(RunState.class, fields);

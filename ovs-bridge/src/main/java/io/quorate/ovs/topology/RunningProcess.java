@@ -41,7 +41,7 @@ public record RunningProcess(String name, long pid, long startTicks) {
       return;
     }
     if (signal(true) && !awaitEnd()) {
-      throw new TopologyException("%s, process %d, did not exit".formatted(name, pid));
+      throw new TopologyException("%s, process %s, did not exit".formatted(name, pid));
     }
   }
 

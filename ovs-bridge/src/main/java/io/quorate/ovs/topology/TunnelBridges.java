@@ -7,6 +7,7 @@ import io.quorate.fabric.packet.MacAddress;
 import io.quorate.fabric.packet.Vxlan;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 
 /**
@@ -35,11 +36,11 @@ final class TunnelBridges {
 
   /** No switch's name begins with an underscore. */
   private static String bridge(VxlanPort tunnel) {
-    return "_phy%08x".formatted(tunnel.address());
+    return String.format(Locale.ROOT, "_phy%08x", tunnel.address());
   }
 
   static String portName(VxlanPort tunnel) {
-    return "_vx%08x".formatted(tunnel.address());
+    return String.format(Locale.ROOT, "_vx%08x", tunnel.address());
   }
 
   void create(Switch of, Switch.Port port) {
@@ -57,9 +58,9 @@ final class TunnelBridges {
             "other-config:hwaddr=" + MacAddress.format(tunnel.mac()),
             "-- add-port %s %s -- set interface %<s ofport_request=1 type=%s"
                 .formatted(bridge(tunnel), link, portType.word()),
-            "-- add-port %s %s -- set interface %<s ofport_request=%d type=vxlan"
+            "-- add-port %s %s -- set interface %<s ofport_request=%s type=vxlan"
                 .formatted(names.bridge(of.name()), portName(tunnel), port.number()),
-            "options:dst_port=%d options:egress_pkt_mark=%<d".formatted(number),
+            "options:dst_port=%s options:egress_pkt_mark=%<s".formatted(number),
             "options:remote_ip="
                 + (tunnel.remote() == VxlanPort.ANY_REMOTE
                     ? "flow"
@@ -106,9 +107,9 @@ final class TunnelBridges {
   /** Port 1 is the link. Open vSwitch decapsulates, and learns from ARP, at the local port. */
   private static String flows(VxlanPort tunnel, String number) {
     return """
-        in_port=LOCAL,udp,tp_dst=%1$s,actions=mod_tp_dst:%2$d,output:1
+        in_port=LOCAL,udp,tp_dst=%1$s,actions=mod_tp_dst:%2$s,output:1
         in_port=LOCAL,arp,actions=output:1
-        in_port=1,vlan_tci=0,dl_dst=%3$s,udp,nw_dst=%4$s,tp_dst=%2$d,actions=mod_tp_dst:%1$s,LOCAL
+        in_port=1,vlan_tci=0,dl_dst=%3$s,udp,nw_dst=%4$s,tp_dst=%2$s,actions=mod_tp_dst:%1$s,LOCAL
         in_port=1,vlan_tci=0,arp,arp_op=2,arp_tpa=%4$s,actions=LOCAL
         in_port=1,vlan_tci=0,arp,arp_op=1,arp_tpa=%4$s,actions=set_field:2->arp_op,\
         move:eth_src->eth_dst,move:arp_sha->arp_tha,move:arp_spa->arp_tpa,\

@@ -205,7 +205,7 @@ public final class CatchUp {
   public @Nullable String objection() {
     Refused last = refused;
     if (last != null && last.slot() > learner.nextSlot()) {
-      return "it stays behind at slot %d: %s".formatted(learner.nextSlot(), last.reason());
+      return "it stays behind at slot %s: %s".formatted(learner.nextSlot(), last.reason());
     }
     return lag.isLasting()
         ? "it does not catch up: the group orders values faster than it can fetch them; reduce the"
@@ -319,7 +319,7 @@ public final class CatchUp {
       refused =
           new Refused(
               name.slot(),
-              "the snapshot of %d bytes exceeds its limit of %d"
+              "the snapshot of %s bytes exceeds its limit of %s"
                   .formatted(name.totalBytes(), config.limits().snapshotBytesMax()));
       return;
     }

@@ -151,7 +151,7 @@ public final class Proposer {
       if (learner.chosen(slot) == null) {
         Value value = acceptor.votedValue(slot);
         assert value != null
-            : "a leader must propose in every open slot below %d, but has no proposal to repeat in slot %d"
+            : "a leader must propose in every open slot below %s, but has no proposal to repeat in slot %s"
                 .formatted(leader.repeatEnd(), slot);
         out.add(new Effect.Broadcast(new Accept(leader.ballot(), slot, value)));
         counts.acceptsRepeated++;

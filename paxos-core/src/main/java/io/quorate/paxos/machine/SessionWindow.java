@@ -78,7 +78,7 @@ final class SessionWindow extends Chain.Link<SessionWindow> {
 
   void remember(long sequence, byte[] result) {
     assert look(sequence) == Sessions.Admission.REPEATED
-        : "request %d of a session was just executed, so it must count as used, but the session takes it for %s; its highest request is %d"
+        : "request %s of a session was just executed, so it must count as used, but the session takes it for %s; its highest request is %s"
             .formatted(sequence, look(sequence), highest);
     if (results == null) {
       results = new byte @Nullable [SIZE][];

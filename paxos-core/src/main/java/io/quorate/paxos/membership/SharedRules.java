@@ -152,7 +152,7 @@ public final class SharedRules {
   public @Nullable String objection() {
     for (int index = 0; index < differingIn.length; index++) {
       if (differingIn[index] != 0) {
-        return "member %d has different settings: %s must be the same on all"
+        return "member %s has different settings: %s must be the same on all"
             .formatted(members.node(index), WHAT);
       }
     }

@@ -1,5 +1,6 @@
 package io.quorate.paxos.message;
 
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ public final class Envelope {
   public Envelope(int group, int clusterId, int sender, int incarnation, Message message) {
     if ((group & ID_MAX) != group || (sender & ID_MAX) != sender) {
       throw new IllegalArgumentException(
-          "group %d, sender %d: both are 0 to %d".formatted(group, sender, ID_MAX));
+          "group %s, sender %s: both are 0 to %s".formatted(group, sender, ID_MAX));
     }
     this.group = (char) group;
     this.sender = (char) sender;
@@ -83,10 +84,12 @@ public final class Envelope {
 
   @Override
   public String toString() {
-    return "Envelope[group=%d%s, sender=%d, incarnation=%s, message=%s]"
+    return "Envelope[group=%s%s, sender=%s, incarnation=%s, message=%s]"
         .formatted(
             group(),
-            clusterId == NO_CLUSTER_ID ? "" : ", cluster=%08x".formatted(clusterId),
+            clusterId == NO_CLUSTER_ID
+                ? ""
+                : String.format(Locale.ROOT, ", cluster=%08x", clusterId),
             sender(),
             Integer.toUnsignedString(incarnation),
             message);

@@ -6,6 +6,7 @@ import io.quorate.paxos.message.Message;
 import io.quorate.paxos.state.MemberIndex;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,7 +139,11 @@ public final class ClusterIdentity {
     int index = foreign.nextSetBit(0);
     return isOpen || index < 0
         ? null
-        : "its cluster id is %08x and that of member %d is %08x: one of the two stores belongs to another group"
-            .formatted(id, members.node(index), foreignIds[index]);
+        : String.format(
+            Locale.ROOT,
+            "its cluster id is %08x and that of member %s is %08x: one of the two stores belongs to another group",
+            id,
+            members.node(index),
+            foreignIds[index]);
   }
 }

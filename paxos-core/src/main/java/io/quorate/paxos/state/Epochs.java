@@ -179,11 +179,11 @@ public final class Epochs {
   public @Nullable String objection(Configuration next, long slot) {
     Epoch newest = newest();
     if (newest.fromSlot() > slot) {
-      return "version %d, chosen before, is in force only from slot %d on"
+      return "version %s, chosen before, is in force only from slot %s on"
           .formatted(newest.configuration().version(), newest.fromSlot());
     }
     if (next.version() != newest.configuration().version() + 1) {
-      return "version %d does not follow version %d"
+      return "version %s does not follow version %s"
           .formatted(next.version(), newest.configuration().version());
     }
     if (isVolatile && next.quorums().recovery() >= next.acceptors().size()) {

@@ -44,7 +44,7 @@ public final class Encoder {
     int valueBytes = valueBytes(message);
     if (valueBytes > MessageSizes.LONG_VALUE_MAX) {
       throw new IllegalArgumentException(
-          "a value of %d bytes, at most %d fit a message"
+          "a value of %s bytes, at most %s fit a message"
               .formatted(valueBytes, MessageSizes.LONG_VALUE_MAX));
     }
     Arrays.fill(bytes, at, at + Layout.HEADER_BYTES, (byte) 0);

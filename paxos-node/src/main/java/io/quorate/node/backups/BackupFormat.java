@@ -121,7 +121,7 @@ public final class BackupFormat {
     int version = new ByteReader(take(Integer.BYTES)).getInt();
     if (version != VERSION) {
       throw new IOException(
-          "the backup has version %d, but this build reads only version %d"
+          "the backup has version %s, but this build reads only version %s"
               .formatted(version, VERSION));
     }
     next();

@@ -55,7 +55,7 @@ public final class Founding {
     this.slot = Math.max(1, source.header().slot()); // No member fetches a snapshot of slot 0.
     if (format < Formats.THIRD && (!isPlain() || source.header().timeMs() != 0)) {
       throw new IllegalArgumentException(
-          "this backup needs format %d, but the configuration has format: %d"
+          "this backup needs format %s, but the configuration has format: %s"
               .formatted(Formats.THIRD, format));
     }
   }

@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,7 @@ public final class Restoration {
     List<Integer> founders = foundersOf(nodes);
     if (token == null && nodes.stream().noneMatch(node -> node.id() == founders.getFirst())) {
       throw new IllegalArgumentException(
-          "restore node %d first, and pass its token to the other founders"
+          "restore node %s first, and pass its token to the other founders"
               .formatted(founders.getFirst()));
     }
     if (token != null && !TOKEN.matcher(token).matches()) {
@@ -79,12 +80,12 @@ public final class Restoration {
     for (NodeConfig node : nodes) {
       if (!node.founders().equals(founders)) {
         throw new IllegalArgumentException(
-            "the founders are %s at node %d, but %s at node %d"
+            "the founders are %s at node %s, but %s at node %s"
                 .formatted(founders, nodes.getFirst().id(), node.founders(), node.id()));
       }
       if (!founders.contains(node.id())) {
         throw new IllegalArgumentException(
-            "node %d is not among the founders %s; start it with an empty directory, and add it"
+            "node %s is not among the founders %s; start it with an empty directory, and add it"
                 .formatted(node.id(), founders));
       }
     }
@@ -125,8 +126,11 @@ public final class Restoration {
 
   private NewGroup describe(Backup backup) {
     String own =
-        "%08x-%08x"
-            .formatted(clusterId, Objects.hash(clusterId, backup.checksum(), format, founders));
+        String.format(
+            Locale.ROOT,
+            "%08x-%08x",
+            clusterId,
+            Objects.hash(clusterId, backup.checksum(), format, founders));
     if (token != null && !token.equals(own)) {
       throw new IllegalArgumentException(
           "the token does not fit: it is mistyped, or the first founder had another backup, other founders or another format");

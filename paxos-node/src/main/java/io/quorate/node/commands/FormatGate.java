@@ -49,7 +49,7 @@ public final class FormatGate {
   private void refuse(int node) {
     int culprit = lacksFormat(group.self()) ? group.self() : node;
     String message =
-        "this needs format 3, which node %d does not use; upgrade it, or raise its format"
+        "this needs format 3, which node %s does not use; upgrade it, or raise its format"
             .formatted(culprit);
     while (!held.isEmpty()) {
       held.remove().request().fail(Reason.INVALID_CHANGE, message);

@@ -181,7 +181,7 @@ public final class Proposals implements ReplicatedState.Observer {
       if (request.bytes() > limit) {
         request.fail(
             Reason.TOO_LARGE,
-            "commands are limited to %d bytes until all members support format %d"
+            "commands are limited to %s bytes until all members support format %s"
                 .formatted(limit, Formats.SECOND));
       } else if (!request.isDone()) {
         requests.add(request);

@@ -30,7 +30,7 @@ public final class Formats {
   public static int require(int format, int supported) {
     if (format < OLDEST || format > supported) {
       throw new IllegalArgumentException(
-          "format %d is in use, but this node supports only formats %d to %d"
+          "format %s is in use, but this node supports only formats %s to %s"
               .formatted(format, OLDEST, supported));
     }
     return format;

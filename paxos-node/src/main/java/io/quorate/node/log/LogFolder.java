@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
@@ -114,7 +115,9 @@ final class LogFolder {
       }
       long number = new SecureRandom().nextLong();
       String text =
-          identity + "log %016x\nsegment-bytes %d\n".formatted(number, segmentBytesWanted);
+          identity
+              + String.format(
+                  Locale.ROOT, "log %016x\nsegment-bytes %s\n", number, segmentBytesWanted);
       make(file, StandardCharsets.UTF_8.encode(text));
     }
     LogIdentity.check(folder.toString(), identity, identify());
@@ -266,7 +269,7 @@ final class LogFolder {
 
   /** Creates a segment. A failure leaves no file. */
   Segment makeSegment(long base) throws IOException {
-    Path file = folder.resolve("%020d.seg".formatted(base));
+    Path file = folder.resolve(String.format(Locale.ROOT, "%020d.seg", base));
     Path half = folder.resolve(file.getFileName() + NEW);
     FileChannel channel = create(half);
     try {

@@ -49,7 +49,7 @@ public final class CreationGuard {
     if (wouldOverlook(members)) {
       request.fail(
           Reason.INVALID_CHANGE,
-          "with an empty disk this node would create a second group: list node %d under its peers, or set auto-create: no"
+          "with an empty disk this node would create a second group: list node %s under its peers, or set auto-create: no"
               .formatted(newcomer));
       return false;
     }

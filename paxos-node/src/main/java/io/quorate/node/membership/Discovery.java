@@ -227,7 +227,7 @@ public final class Discovery {
       if (theirs == null) {
         missing.add(founder);
       } else if (!theirs.founders().equals(own.founders())) {
-        return "the founders are %s here, but %s at node %d"
+        return "the founders are %s here, but %s at node %s"
             .formatted(own.founders(), theirs.founders(), founder);
       }
     }

@@ -47,7 +47,7 @@ public record Roster(
     }
     if (sorted.isEmpty() || sorted.size() > NODES_MAX) {
       throw new IllegalArgumentException(
-          "a group needs 1 to %d founders, not %d".formatted(NODES_MAX, sorted.size()));
+          "a group needs 1 to %s founders, not %s".formatted(NODES_MAX, sorted.size()));
     }
     return sorted;
   }

@@ -6,6 +6,7 @@ import io.quorate.node.spi.Transport;
 import io.quorate.paxos.message.Envelope;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -92,8 +93,12 @@ public final class PeerChecks {
       if (doubt.foreignClusterId != Envelope.NO_CLUSTER_ID) {
         transport.reject(
             peer,
-            "node %d has shown the cluster id %08x, and none of node %d; check the peers' addresses and data directories"
-                .formatted(peer, doubt.foreignClusterId, self));
+            String.format(
+                Locale.ROOT,
+                "node %s has shown the cluster id %08x, and none of node %s; check the peers' addresses and data directories",
+                peer,
+                doubt.foreignClusterId,
+                self));
       } else if (!isVerified(peer)) {
         report(peer, doubt);
         routes.tryNext(peer);

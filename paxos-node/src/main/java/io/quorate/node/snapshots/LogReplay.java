@@ -69,7 +69,7 @@ public final class LogReplay {
   private void restartFrom(StoreRecord.Checkpoint checkpoint) {
     if (checkpoint.nextSlot() > state.nextSlot()) {
       throw new DamagedStateException(
-          "its snapshot is missing or too old: the log lacks slots %d to %d"
+          "its snapshot is missing or too old: the log lacks slots %s to %s"
               .formatted(state.nextSlot(), checkpoint.nextSlot() - 1),
           null);
     }

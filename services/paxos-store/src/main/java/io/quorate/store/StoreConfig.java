@@ -352,7 +352,7 @@ public final class StoreConfig {
   public StoreConfig withRequestBytes(int bytes) {
     if (bytes < 1 || bytes > requestBytesMax()) {
       throw new IllegalArgumentException(
-          "with this heap, the limit on a write must be 1 to %d bytes, not %d"
+          "with this heap, the limit on a write must be 1 to %s bytes, not %s"
               .formatted(requestBytesMax(), bytes));
     }
     return with(next -> next.requestBytes = bytes);
@@ -392,7 +392,7 @@ public final class StoreConfig {
   public StoreConfig withPasswordCost(int cost) {
     if (cost < Passwords.COST_MIN || cost > Passwords.COST_MAX) {
       throw new IllegalArgumentException(
-          "the cost of passwords must be %d to %d, not %d"
+          "the cost of passwords must be %s to %s, not %s"
               .formatted(Passwords.COST_MIN, Passwords.COST_MAX, cost));
     }
     return with(next -> next.passwordCost = cost);
@@ -485,7 +485,7 @@ public final class StoreConfig {
     long heapBytes = Runtime.getRuntime().maxMemory();
     if (settings.memoryBytes > heapBytes / 3 * 2) {
       throw new IllegalArgumentException(
-          "a store of %d MiB does not fit into two thirds of Java's heap of %d MiB; lower its memory, or raise -Xmx"
+          "a store of %s MiB does not fit into two thirds of Java's heap of %s MiB; lower its memory, or raise -Xmx"
               .formatted(settings.memoryBytes >> 20, heapBytes >> 20));
     }
     return new StoreLimits(

@@ -189,7 +189,7 @@ final class SyntaxCause {
                     spaces(own),
                     keyOnLine(lines, at),
                     keyOnLine(lines, inner)),
-            "indent it by %d, like the latter, or by %d"
+            "indent it by %s, like the latter, or by %s"
                 .formatted(indentation(lines.get(inner - 1)), level));
       }
     }

@@ -1,5 +1,6 @@
 package io.quorate.fabric.file;
 
+import java.util.Locale;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -106,7 +107,8 @@ public final class YamlFile {
     String before = file.text().substring(0, end);
     int line = 1 + (int) before.chars().filter(c -> c == '\n').count();
     int column = before.length() - before.lastIndexOf('\n');
-    String what = String.format("character U+%04X is not allowed in YAML", e.getCodePoint());
+    String what =
+        String.format(Locale.ROOT, "character U+%04X is not allowed in YAML", e.getCodePoint());
     return BadFile.at(file.name(), line, column, what, "remove it");
   }
 

@@ -474,7 +474,7 @@ public sealed interface Fault {
 
     @Override
     public String settings() {
-      return "{on: %s, %s: %d ticks}"
+      return "{on: %s, %s: %s ticks}"
           .formatted(node, ticks > 0 ? "ahead" : "back", Math.abs(ticks));
     }
 
@@ -587,7 +587,7 @@ public sealed interface Fault {
 
     @Override
     public String settings() {
-      return "{on: %s, times: %d}".formatted(node, times);
+      return "{on: %s, times: %s}".formatted(node, times);
     }
 
     @Override
@@ -608,7 +608,7 @@ public sealed interface Fault {
 
     @Override
     public String settings() {
-      return "{group: %d, %s}".formatted(group, change.fields());
+      return "{group: %s, %s}".formatted(group, change.fields());
     }
 
     @Override

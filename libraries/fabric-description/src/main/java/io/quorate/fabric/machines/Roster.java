@@ -168,7 +168,7 @@ public final class Roster {
     MachineReport report = reports.get(other.name());
     if (report == null) {
       return Optional.of(
-          "%s does not answer %s at %s:%d (%s); check that `quorate live join` runs there with keys of the same set, and that the TCP port is open"
+          "%s does not answer %s at %s:%s (%s); check that `quorate live join` runs there with keys of the same set, and that the TCP port is open"
               .formatted(
                   other.name(),
                   part.name(),
@@ -227,9 +227,9 @@ public final class Roster {
     }
     return Optional.of(
         longest == null
-            ? "no datagram of %s reaches UDP port %d of %s; open that port for the tunnels"
+            ? "no datagram of %s reaches UDP port %s of %s; open that port for the tunnels"
                 .formatted(other.name(), part.machines().tunnelPort(), part.name())
-            : "the network from %s to %s does not carry packets of %d bytes; raise its MTU, or set the fabric's \"mtu\" %d bytes below it"
+            : "the network from %s to %s does not carry packets of %s bytes; raise its MTU, or set the fabric's \"mtu\" %s bytes below it"
                 .formatted(
                     other.name(),
                     part.name(),

@@ -48,7 +48,7 @@ public record App(
 
   /** The app as one line of YAML, with all defaults written out. */
   public String yaml() {
-    return "%s: {kind: \"%s\", %stable: %d, terminates: %s, config: %s, goto: %s, lookup: %s}"
+    return "%s: {kind: \"%s\", %stable: %s, terminates: %s, config: %s, goto: %s, lookup: %s}"
         .formatted(
             name,
             kind,

@@ -256,14 +256,14 @@ final class AppGraph {
             ? step.edge()
                 .where()
                 .bad(
-                    "%s (table %d) looks up in %s (table %d), which is not lower"
+                    "%s (table %s) looks up in %s (table %s), which is not lower"
                         .formatted(
                             Entry.quoted(step.higher()), higher, Entry.quoted(step.lower()), lower),
                     "write it under \"goto\", or change the tables")
             : step.edge()
                 .where()
                 .bad(
-                    "%s (table %d) goes to %s (table %d), but a goto must lead to a higher table"
+                    "%s (table %s) goes to %s (table %s), but a goto must lead to a higher table"
                         .formatted(
                             Entry.quoted(step.lower()), lower, Entry.quoted(step.higher()), higher),
                     "change the tables, or write it under \"lookup\", which returns");

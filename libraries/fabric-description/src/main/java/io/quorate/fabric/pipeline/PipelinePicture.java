@@ -67,7 +67,7 @@ public final class PipelinePicture {
     int height = layers.layers().size() * LAYER_HEIGHT - LAYER_HEIGHT + BOX_HEIGHT + 2 * MARGIN;
     out.append(
         """
-        <svg xmlns="http://www.w3.org/2000/svg" width="%1$d" height="%2$d" viewBox="0 0 %1$d %2$d" font-family="monospace" font-size="13" text-anchor="middle">
+        <svg xmlns="http://www.w3.org/2000/svg" width="%1$s" height="%2$s" viewBox="0 0 %1$s %2$s" font-family="monospace" font-size="13" text-anchor="middle">
         <defs><marker id="tip" viewBox="0 0 8 8" refX="8" refY="4" markerWidth="8" markerHeight="8" orient="auto-start-reverse"><path d="M0 0L8 4L0 8z"/></marker></defs>
         <rect width="100%%" height="100%%" fill="white"/>
         """
@@ -101,11 +101,11 @@ public final class PipelinePicture {
           middles.getOrDefault(place, 0) + (line.lookup() && place.app != null ? LOOKUP_ASIDE : 0);
       int top = top(place);
       if (path.isEmpty()) {
-        path.append("M%d %d".formatted(x, top + BOX_HEIGHT));
+        path.append("M%s %s".formatted(x, top + BOX_HEIGHT));
       } else {
-        path.append("C%d %d %d %d %d %d".formatted(from, top - bend, x, top - bend, x, top));
+        path.append("C%s %s %s %s %s %s".formatted(from, top - bend, x, top - bend, x, top));
         if (place.app == null) {
-          path.append("V%d".formatted(top + BOX_HEIGHT));
+          path.append("V%s".formatted(top + BOX_HEIGHT));
         }
       }
       from = x;
@@ -127,17 +127,17 @@ public final class PipelinePicture {
     int top = top(place);
     StringBuilder box = new StringBuilder();
     box.append(
-        "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" rx=\"4\" fill=\"#eef3fa\" stroke=\"black\"/>\n"
+        "<rect x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\" rx=\"4\" fill=\"#eef3fa\" stroke=\"black\"/>\n"
             .formatted(left, top, width(place), BOX_HEIGHT));
     if (app.terminates()) {
       box.append(
-          "<path d=\"M%d %dh%d\" stroke=\"black\"/>\n"
+          "<path d=\"M%s %sh%s\" stroke=\"black\"/>\n"
               .formatted(left + 4, top + BOX_HEIGHT - 4, width(place) - 8));
     }
     box.append(
-        "<text x=\"%d\" y=\"%d\" font-weight=\"bold\">%s</text>\n"
+        "<text x=\"%s\" y=\"%s\" font-weight=\"bold\">%s</text>\n"
             .formatted(middle, top + 18, escaped(app.name())));
-    box.append("<text x=\"%d\" y=\"%d\">%d</text>\n".formatted(middle, top + 34, app.table()));
+    box.append("<text x=\"%s\" y=\"%s\">%s</text>\n".formatted(middle, top + 34, app.table()));
     return box.toString();
   }
 
@@ -148,7 +148,7 @@ public final class PipelinePicture {
             point ->
                 escaped.append(
                     point < ' ' || point > '~' || "&<>\"'".indexOf(point) >= 0
-                        ? String.format(Locale.ROOT, "&#%d;", point)
+                        ? String.format(Locale.ROOT, "&#%s;", point)
                         : Character.toString(point)));
     return escaped.toString();
   }

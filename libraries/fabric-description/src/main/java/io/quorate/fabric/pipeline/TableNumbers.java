@@ -134,7 +134,7 @@ final class TableNumbers {
           .app(app)
           .where()
           .bad(
-              "no table is free for %s after table %d".formatted(Entry.quoted(app), above),
+              "no table is free for %s after table %s".formatted(Entry.quoted(app), above),
               "write \"table:\" for the apps around it, leaving a larger gap");
     }
     return table.getAsInt();

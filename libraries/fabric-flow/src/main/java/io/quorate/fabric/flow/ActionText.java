@@ -3,6 +3,7 @@ package io.quorate.fabric.flow;
 import io.quorate.fabric.flow.LearnTemplate.Part;
 import io.quorate.fabric.packet.Bits128;
 import java.util.List;
+import java.util.Locale;
 import java.util.StringJoiner;
 
 /**
@@ -37,7 +38,7 @@ record ActionText(String transport, Names names) {
               + "->"
               + FieldSyntax.text(field, transport);
       case Action.Move(Subfield from, Subfield to) -> "move:" + part(from) + "->" + part(to);
-      case Action.PushVlan(int type) -> String.format("push_vlan:0x%04x", type);
+      case Action.PushVlan(int type) -> String.format(Locale.ROOT, "push_vlan:0x%04x", type);
       case Action.PopVlan _ -> "pop_vlan";
       case Action.ModVlanVid(int vid) -> "mod_vlan_vid:" + vid;
       case Action.ModVlanPcp(int pcp) -> "mod_vlan_pcp:" + pcp;
@@ -69,7 +70,7 @@ record ActionText(String transport, Names names) {
       case Action.Conjunction(long id, int clause, int clauses) ->
           "conjunction(" + id + "," + clause + "/" + clauses + ")";
       case Action.Multipath link ->
-          "multipath(%s,%d,%s,%d,%d,%s)"
+          "multipath(%s,%s,%s,%s,%s,%s)"
               .formatted(
                   link.fields(),
                   link.basis(),

@@ -108,7 +108,7 @@ final class FlowReader {
     }
     List<Match> matches = new ArrayList<>();
     for (Map.Entry<String, Integer> type : names.etherTypes().entrySet()) {
-      String number = String.format("0x%04x", type.getValue());
+      String number = String.format(Locale.ROOT, "0x%04x", type.getValue());
       if (number.matches(digits.replace('?', '.'))) {
         matches.add(whole.with(Field.ETH_TYPE, type.getValue()));
       }

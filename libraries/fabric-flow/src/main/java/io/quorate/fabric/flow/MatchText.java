@@ -1,5 +1,6 @@
 package io.quorate.fabric.flow;
 
+import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
@@ -112,7 +113,7 @@ final class MatchText {
         text.add("dl_vlan_pcp=" + (value >>> 13));
       }
     } else if (mask != 0) {
-      text.add(String.format("vlan_tci=0x%04x/0x%04x", value, mask));
+      text.add(String.format(Locale.ROOT, "vlan_tci=0x%04x/0x%04x", value, mask));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.quorate.fabric.flow;
 
 import java.util.Collections;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -93,6 +94,6 @@ public record Names(
         return named.getKey();
       }
     }
-    return String.format("0x%04x", type);
+    return String.format(Locale.ROOT, "0x%04x", type);
   }
 }

@@ -123,7 +123,7 @@ record WriteSyntax(Names names, Match match, boolean inGroup, MarkedActions anyw
         long vid = FieldValue.number("vlan_vid", text, 13);
         if ((vid & Prerequisite.VLAN_PRESENT) == 0) {
           throw new FlowSyntaxException(
-              "'set_field:%s->vlan_vid' lacks the bit that marks a tag as present; write %d or"
+              "'set_field:%s->vlan_vid' lacks the bit that marks a tag as present; write %s or"
                       .formatted(text, vid | Prerequisite.VLAN_PRESENT)
                   + " mod_vlan_vid:"
                   + vid);

@@ -1,6 +1,7 @@
 package io.quorate.fabric.packet;
 
 import java.math.BigInteger;
+import java.util.Locale;
 
 /**
  * 128 bits, such as an IPv6 address; {@code high} holds the first eight bytes.
@@ -88,6 +89,8 @@ public record Bits128(long high, long low) {
 
   /** In hexadecimal, with 0x in front. */
   public String hex() {
-    return high == 0 ? "0x" + Long.toHexString(low) : String.format("0x%x%016x", high, low);
+    return high == 0
+        ? "0x" + Long.toHexString(low)
+        : String.format(Locale.ROOT, "0x%x%016x", high, low);
   }
 }

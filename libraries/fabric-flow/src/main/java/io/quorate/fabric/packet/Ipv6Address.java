@@ -1,5 +1,6 @@
 package io.quorate.fabric.packet;
 
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** IPv6 addresses as text (RFC 4291 to read, RFC 5952 to write). */
@@ -40,7 +41,9 @@ public final class Ipv6Address {
     int tail = side.lastIndexOf(':') + 1;
     if (isEnd && side.indexOf('.') >= 0) {
       int ipv4 = ipv4(address, side.substring(tail));
-      hexadecimal = "%s%x:%x".formatted(side.substring(0, tail), ipv4 >>> 16, ipv4 & 0xffff);
+      hexadecimal =
+          String.format(
+              Locale.ROOT, "%s%x:%x", side.substring(0, tail), ipv4 >>> 16, ipv4 & 0xffff);
     }
     String[] groups = hexadecimal.split(":", -1);
     int[] values = new int[groups.length];

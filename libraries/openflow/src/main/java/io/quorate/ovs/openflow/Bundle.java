@@ -107,7 +107,7 @@ final class Bundle {
     }
     Change change = changes.get(place);
     throw new ChangeRefusedException(
-        "the switch refused change %d of %d, %s: %s"
+        "the switch refused change %s of %s, %s: %s"
             .formatted(place + 1, changes.size(), change, error),
         change,
         worst.error().type(),

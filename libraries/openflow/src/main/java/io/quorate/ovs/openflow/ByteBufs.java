@@ -14,7 +14,7 @@ final class ByteBufs {
   static ByteBuf slice(ByteBuf in, int length, String what) {
     if (length < 0 || length > in.readableBytes()) {
       throw new MalformedMessageException(
-          "%s has a length of %d, but the remaining length is %d"
+          "%s has a length of %s, but the remaining length is %s"
               .formatted(what, length, in.readableBytes()));
     }
     return in.readSlice(length);

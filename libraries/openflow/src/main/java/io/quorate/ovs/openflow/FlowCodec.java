@@ -42,7 +42,7 @@ final class FlowCodec {
     int type = in.readUnsignedShort();
     int length = in.readUnsignedShort();
     if (type != OXM_MATCH || length < 4) {
-      throw new MalformedMessageException("a match of type %d, length %d".formatted(type, length));
+      throw new MalformedMessageException("a match of type %s, length %s".formatted(type, length));
     }
     SwitchMatch match = MatchCodec.read(ByteBufs.slice(in, length - 4, "a match"));
     ByteBufs.slice(in, (8 - length % 8) % 8, "a match's padding");

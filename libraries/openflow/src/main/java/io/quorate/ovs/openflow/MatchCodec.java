@@ -9,6 +9,7 @@ import io.quorate.fabric.packet.Bits128;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv6;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 
 /** Extended matches: Nicira's names in 1.0, OpenFlow's in 1.3. */
@@ -142,9 +143,12 @@ final class MatchCodec {
     boolean tagged = (match.value(Field.VLAN_TCI) & match.mask(Field.VLAN_TCI) & 0x1000) != 0;
     if (priority != 0 && !(priority == PRIORITY && tagged)) {
       throw new InexpressibleException(
-          ("OpenFlow 1.3 can match a VLAN priority only without a mask and together with a tag:"
-                  + " vlan_tci=0x%04x/0x%04x")
-              .formatted(match.value(Field.VLAN_TCI), mask));
+          String.format(
+              Locale.ROOT,
+              "OpenFlow 1.3 can match a VLAN priority only without a mask and together with a tag:"
+                  + " vlan_tci=0x%04x/0x%04x",
+              match.value(Field.VLAN_TCI),
+              mask));
     }
     if ((mask & VLAN_ID_AND_PRESENT) != 0) {
       field(out, match, Field.VLAN_VID);

@@ -49,7 +49,7 @@ final class MessageCodec {
     int length = out.writerIndex() - start;
     if (length > 0xffff) {
       throw new InexpressibleException(
-          "a message of %d bytes; OpenFlow allows at most 65535".formatted(length));
+          "a message of %s bytes; OpenFlow allows at most 65535".formatted(length));
     }
     out.setByte(start + 1, type).setShort(start + 2, length);
   }

@@ -280,7 +280,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
     boolean mine = envelope.version() == version().wire();
     if (!mine && !(envelope.message() instanceof OpenFlowMessage.Hello)) {
       throw new MalformedMessageException(
-          "a message of version %d on an %s connection".formatted(envelope.version(), version()));
+          "a message of version %s on an %s connection".formatted(envelope.version(), version()));
     }
     hear(envelope);
   }
@@ -328,7 +328,7 @@ final class OpenFlowConnection extends SimpleChannelInboundHandler<ByteBuf> {
       }
       case OpenFlowMessage.ErrorReply(int type, int code, Bytes _) ->
           throw new OpenFlowException(
-              "the switch refused the versions %s (type %d, code %d); add one to the bridge's"
+              "the switch refused the versions %s (type %s, code %s); add one to the bridge's"
                       .formatted(versions, type, code)
                   + " protocols column");
       default -> throw new MalformedMessageException("the first message is not a hello");

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -146,7 +147,7 @@ public final class OpenFlowListener implements AutoCloseable {
     if (before != null) {
       return before;
     }
-    Events events = new Events("openflow %016x".formatted(datapathId));
+    Events events = new Events(String.format(Locale.ROOT, "openflow %016x", datapathId));
     Connector connector = Connector.waiting(settings, events);
     OpenFlowSwitch arrived = new OpenFlowSwitch(settings, events, connector);
     Known made = new Known(arrived, connector, events, new AtomicBoolean());

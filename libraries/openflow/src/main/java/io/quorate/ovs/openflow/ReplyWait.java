@@ -18,7 +18,7 @@ final class ReplyWait {
     } catch (TimeoutException e) {
       OpenFlowException late =
           new OpenFlowException(
-              "no answer to %s within %d ms".formatted(what, timeout.toMillis()), e);
+              "no answer to %s within %s ms".formatted(what, timeout.toMillis()), e);
       answer.completeExceptionally(late);
       throw late;
     } catch (ExecutionException e) {

@@ -45,7 +45,7 @@ public record SwitchGroup(long id, Group.Type type, List<Bucket> buckets) {
   public static SwitchGroup of(Group group) {
     if (!group.hashFields().isEmpty()) {
       throw new InexpressibleException(
-          "group %d: OpenFlow 1.3 has no selection_method=hash,fields(…); remove it"
+          "group %s: OpenFlow 1.3 has no selection_method=hash,fields(…); remove it"
               .formatted(group.id()));
     }
     List<Bucket> buckets = new ArrayList<>();

@@ -325,7 +325,7 @@ public final class Ovsdb implements AutoCloseable {
     boolean done = follower.await(view -> view.carriedOut() >= number, timeout);
     if (!done) {
       throw new OvsdbException(
-          "%s is in the database, but ovs-vswitchd has not applied it within %d ms; is it running?"
+          "%s is in the database, but ovs-vswitchd has not applied it within %s ms; is it running?"
               .formatted(what, timeout.toMillis()));
     }
   }
@@ -369,7 +369,7 @@ public final class Ovsdb implements AutoCloseable {
       return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw new OvsdbException(
-          "%s: no answer from the database within %d ms".formatted(what, timeout.toMillis()), e);
+          "%s: no answer from the database within %s ms".formatted(what, timeout.toMillis()), e);
     } catch (ExecutionException e) {
       Throwable cause = e.getCause();
       throw new OvsdbException(what + ": " + (cause == null ? e : cause).getMessage(), e);

@@ -202,7 +202,7 @@ final class MemberHosts {
     LogEntry.Clock clock = packets.log.clock();
     HostSetup.Deterministic sources = site.setup.deterministic();
     if (clock != null && sources != null && clock.revision() > sources.revision()) {
-      return "the packet log has revision %d, but this machine runs only revision %d"
+      return "the packet log has revision %s, but this machine runs only revision %s"
           .formatted(clock.revision(), sources.revision());
     }
     if (packets.log.requests() == 0 || site.isStepped == (clock != null)) {
@@ -274,7 +274,7 @@ final class MemberHosts {
       site.note(
           HostEvent.Kind.OTHER_PORT,
           "",
-          "%s has sent a datagram from port %d, which is dropped: only replies from the service's port %d reach clients"
+          "%s has sent a datagram from port %s, which is dropped: only replies from the service's port %s reach clients"
               .formatted(from.host.name(), port, site.fabric.service().udpPort()));
     }
   }

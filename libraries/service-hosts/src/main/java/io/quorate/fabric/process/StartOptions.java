@@ -43,7 +43,7 @@ public record StartOptions(
   public StartOptions withRevision(int number) {
     if (number < Revision.SECOND || number > Revision.NEWEST) {
       throw new IllegalArgumentException(
-          "a revision is from %d to %d".formatted(Revision.SECOND, Revision.NEWEST));
+          "a revision is from %s to %s".formatted(Revision.SECOND, Revision.NEWEST));
     }
     return new StartOptions(timeoutSeconds, ignoresSeccomp, number);
   }
@@ -81,7 +81,7 @@ public record StartOptions(
 
   /** The message for a start that has timed out. The caller puts the server's name in front. */
   public String overdue() {
-    return "has not finished its start within %d s (%s raises that limit)"
+    return "has not finished its start within %s s (%s raises that limit)"
         .formatted(timeoutSeconds, TIMEOUT_OPTION);
   }
 }

@@ -224,7 +224,7 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
         && !vlansOfSubnet.contains(pool.vlan())
         && gateways.stream().anyMatch(gateway -> gateway.vlan() == pool.vlan())) {
       throw new IllegalArgumentException(
-          "the pool of %s is in VLAN %d, but that subnet's gateway is not; give both the same VLAN"
+          "the pool of %s is in VLAN %s, but that subnet's gateway is not; give both the same VLAN"
               .formatted(pool.server(), pool.vlan()));
     }
     return pool;

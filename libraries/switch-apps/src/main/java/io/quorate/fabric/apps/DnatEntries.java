@@ -47,7 +47,7 @@ record DnatEntries(Table own, SwitchView now, DnatApp.Config config, Router rout
           200,
           in(NEW, errors),
           stage().set(ERROR + router.id()),
-          "ct(table=%d,zone=%d,nat)".formatted(own.number(), router.dnatZone()));
+          "ct(table=%s,zone=%s,nat)".formatted(own.number(), router.dnatZone()));
     }
     if (outside) {
       String toServer = "ct_state=+trk+rel-rpl,ip,nw_dst=" + rule.to().ip();
@@ -91,7 +91,7 @@ record DnatEntries(Table own, SwitchView now, DnatApp.Config config, Router rout
     String virtual = in(NEW, rule.requestsTo(rule.from()) + ",dl_dst=" + FabricView.MAC);
     String translate =
         Table.join(
-            "clone(ct(commit,zone=%d,nat(dst=%s)))".formatted(router.dnatZone(), server),
+            "clone(ct(commit,zone=%s,nat(dst=%s)))".formatted(router.dnatZone(), server),
             "set_field:" + server.ip() + "->ip_dst",
             "set_field:" + server.port() + "->" + rule.protocol().word() + "_dst",
             admit);

@@ -176,7 +176,7 @@ public class L2App implements SwitchApp<L2App.Config> {
       StringBuilder group = new StringBuilder("group_id=" + id + ",type=ff");
       order.forEach(
           port ->
-              group.append(",bucket=watch_port:%1$d,actions=output:%1$d".formatted(port.number())));
+              group.append(",bucket=watch_port:%1$s,actions=output:%1$s".formatted(port.number())));
       own.addGroup(group.toString());
       own.add(300, PICK_LINK.in(own) + "," + choice.is(i << Short.SIZE | first), "group:" + id);
       own.add(310, to + ",in_port=" + order.getFirst().number(), nothing(own));

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
@@ -62,7 +63,7 @@ final class LeaseTable {
     byte[] identifier = request.bytes(Dhcp.CLIENT_ID);
     this.client =
         identifier.length == 0
-            ? "01%012x".formatted(mac.bits())
+            ? String.format(Locale.ROOT, "01%012x", mac.bits())
             : HexFormat.of().formatHex(identifier);
   }
 

@@ -267,7 +267,7 @@ record RouterEntries(Table own, SwitchView now, L3App.Config config, List<Router
   }
 
   private String track(int next, int zone, String arguments) {
-    return stage().set(next) + ",ct(table=%d,zone=%d,%s)".formatted(own.number(), zone, arguments);
+    return stage().set(next) + ",ct(table=%s,zone=%s,%s)".formatted(own.number(), zone, arguments);
   }
 
   private String to(Router router, Record destination) {

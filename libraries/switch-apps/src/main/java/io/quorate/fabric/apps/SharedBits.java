@@ -2,6 +2,7 @@ package io.quorate.fabric.apps;
 
 import io.quorate.fabric.switchapp.Snapshot;
 import io.quorate.fabric.switchapp.Table;
+import java.util.Locale;
 
 /**
  * Some bits of the one register that the shipped apps share. It leaves the other registers, and all
@@ -36,6 +37,6 @@ enum SharedBits {
   }
 
   private String bits(int value) {
-    return "0x%x/0x%x".formatted(value << shift, mask);
+    return String.format(Locale.ROOT, "0x%x/0x%x", value << shift, mask);
   }
 }

@@ -160,7 +160,7 @@ public class VlanApp implements SwitchApp<VlanApp.Config> {
         int vlan = now.port(host.name()).untagged();
         if (now.port(other).untagged() == vlan) {
           throw new IllegalArgumentException(
-              "hosts %s and %s both have %s in VLAN %d; change an address or a VLAN"
+              "hosts %s and %s both have %s in VLAN %s; change an address or a VLAN"
                   .formatted(other, host.name(), host.ip(), vlan));
         }
       }

@@ -4,6 +4,7 @@ import io.quorate.fabric.pipeline.App;
 import io.quorate.fabric.switchapp.FabricView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Flow text for VLANs, where VLAN 0 stands for a network without them. */
 final class Vlans {
@@ -36,7 +37,8 @@ final class Vlans {
       matches.add(
           size == 1
               ? match(first)
-              : "vlan_tci=0x%x/0x%x".formatted(PRESENT | first, 2 * PRESENT - size));
+              : String.format(
+                  Locale.ROOT, "vlan_tci=0x%x/0x%x", PRESENT | first, 2 * PRESENT - size));
     }
     return matches;
   }

@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
@@ -184,7 +185,7 @@ final class DiskStore implements Store {
                 found
                     .group()
                     .chars()
-                    .mapToObj(c -> "%%%04x".formatted(c))
+                    .mapToObj(c -> String.format(Locale.ROOT, "%%%04x", c))
                     .collect(Collectors.joining()));
   }
 

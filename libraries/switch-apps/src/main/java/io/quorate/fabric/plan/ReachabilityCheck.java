@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -155,13 +156,17 @@ public final class ReachabilityCheck {
     if (ns > patienceNs) {
       Link worst = Collections.max(links, Comparator.comparingDouble(ReachabilityCheck::oneWayNs));
       return Optional.of(
-          "a frame takes %.1f s over link %s".formatted(oneWayNs(worst) / NS_PER_S, worst.name()));
+          String.format(
+              Locale.ROOT,
+              "a frame takes %.1f s over link %s",
+              oneWayNs(worst) / NS_PER_S,
+              worst.name()));
     }
     return links.stream()
         .filter(link -> sendingNs(link) * clients > retryNs)
         .map(
             link ->
-                "link %s carries %d kbit/s, less than the clients send"
+                "link %s carries %s kbit/s, less than the clients send"
                     .formatted(link.name(), link.bitsPerSecond() / BITS_PER_KBIT))
         .findFirst();
   }

@@ -64,8 +64,8 @@ public final class RoundTrips {
   }
 
   private String warning(PaxosGroup group) {
-    return ("%s: group %d starts an election after %d to %d ticks, but a round trip between its"
-            + " members takes %d ticks; write \"election: %d..%d ticks\" or more")
+    return ("%s: group %s starts an election after %s to %s ticks, but a round trip between its"
+            + " members takes %s ticks; write \"election: %s..%s ticks\" or more")
         .formatted(
             fabric.name(),
             group.id(),

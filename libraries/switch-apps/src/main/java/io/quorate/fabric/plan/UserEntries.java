@@ -225,13 +225,13 @@ final class UserEntries {
           if (action instanceof Action.ToGroup(long id)
               && groups(at).stream().noneMatch(group -> group.id() == id)) {
             throw new FlowSyntaxException(
-                "%s has no user-defined group %d; write add-group %s group_id=%d,…"
+                "%s has no user-defined group %s; write add-group %s group_id=%s,…"
                     .formatted(name, id, name, id));
           }
           if (action instanceof Action.Metered(long id)
               && meters(at).stream().noneMatch(meter -> meter.id() == id)) {
             throw new FlowSyntaxException(
-                "%s has no meter %d; write add-meter %s meter=%d,pktps,bands=type=drop,rate=…"
+                "%s has no meter %s; write add-meter %s meter=%s,pktps,bands=type=drop,rate=…"
                     .formatted(name, id, name, id));
           }
         }

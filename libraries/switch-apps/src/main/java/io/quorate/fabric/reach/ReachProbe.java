@@ -52,7 +52,7 @@ public record ReachProbe(String from, String to, @Nullable TransportPort port) {
     if ((long) targets.size() * hosts.size() > COUNT_MAX) {
       throw BadFile.whole(
           fabric.name(),
-          "%d hosts and %d destinations make more than %d probes"
+          "%s hosts and %s destinations make more than %s probes"
               .formatted(hosts.size(), targets.size(), COUNT_MAX),
           "keep a few hosts of each kind");
     }

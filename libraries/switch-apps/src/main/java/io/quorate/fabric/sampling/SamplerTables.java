@@ -111,7 +111,7 @@ public record SamplerTables(
     if (app.table() >= Sampling.FIRST_TABLE) {
       throw app.place()
           .bad(
-              "%s has table %d, but tables %d and above are reserved for sampling"
+              "%s has table %s, but tables %s and above are reserved for sampling"
                   .formatted(Entry.quoted(app.name()), app.table(), Sampling.FIRST_TABLE),
               "give it a lower table");
     }

@@ -6,6 +6,7 @@ import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Ipv4Address;
 import io.quorate.fabric.packet.Ipv6Address;
 import io.quorate.fabric.packet.MacAddress;
+import java.util.Locale;
 
 /**
  * Identifies a flow: the five-tuple of an IP packet, or else the Ethernet header.
@@ -108,9 +109,12 @@ public record FlowId(
       return "*";
     }
     if (!isIp()) {
-      return "0x%04x %s > %s"
-          .formatted(
-              etherType, MacAddress.format(source.low()), MacAddress.format(destination.low()));
+      return String.format(
+          Locale.ROOT,
+          "0x%04x %s > %s",
+          etherType,
+          MacAddress.format(source.low()),
+          MacAddress.format(destination.low()));
     }
     String name =
         switch (protocol) {

@@ -3,6 +3,7 @@ package io.quorate.trunk.wire;
 import io.quorate.trunk.wire.FrameException.Kind;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Set;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -156,6 +157,7 @@ public final class FrameReader {
         new String(header.array(), 0, Integer.BYTES, StandardCharsets.US_ASCII))) {
       return "it speaks HTTP";
     }
-    return "it sent 0x%08x where a frame should begin".formatted(header.getInt(0));
+    return String.format(
+        Locale.ROOT, "it sent 0x%08x where a frame should begin", header.getInt(0));
   }
 }

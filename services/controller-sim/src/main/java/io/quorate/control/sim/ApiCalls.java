@@ -82,7 +82,7 @@ final class ApiCalls {
   void create(String collection, String tenant, List<Map<String, Object>> resources) {
     List<String> given = new ArrayList<>();
     for (Map<String, Object> fields : resources) {
-      given.add("%s-%s-%d".formatted(tenant, singular(collection), ++names));
+      given.add("%s-%s-%s".formatted(tenant, singular(collection), ++names));
       fields.put("description", given.getLast());
       fields.put("project_id", tenant);
       parents.put(
@@ -104,7 +104,7 @@ final class ApiCalls {
       String id = idsByName.get(name);
       if (answer.isRefused()) {
         refused.add(name);
-        require(id == null, "%s was refused with status %d, but it was made", name, answer.status);
+        require(id == null, "%s was refused with status %s, but it was made", name, answer.status);
       } else if (answer.isDone() && (id != null || !mayBeDeleted(collection + "/" + name, name))) {
         // One commit may hold both the creation and the deletion of the parent.
         require(id != null, "the creation of %s was acknowledged, but it was not made", name);

@@ -7,6 +7,7 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.sim.HostNode;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +85,7 @@ final class BridgeMachine implements DaemonFaults {
     controller.accepted(end.peer());
     BridgeSession session = new BridgeSession(scope, this, controller, end);
     sessions.put(controller, session);
-    String datapathId = "%016x".formatted(host.mac());
+    String datapathId = String.format(Locale.ROOT, "%016x", host.mac());
     session.greet(new SwitchRecord(name, datapathId, host.host().ip(), false));
   }
 

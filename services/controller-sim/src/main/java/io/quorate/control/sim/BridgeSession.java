@@ -130,7 +130,7 @@ final class BridgeSession implements SwitchConnection {
     scope.note(
         bridge.name,
         () ->
-            "%s adds %d flows and deletes %d"
+            "%s adds %s flows and deletes %s"
                 .formatted(
                     controller, update.add().flows().size(), update.remove().flows().size()));
     bridge.owners.changedBy(controller);

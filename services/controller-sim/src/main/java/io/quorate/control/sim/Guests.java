@@ -98,7 +98,7 @@ final class Guests {
     if (!hasFlow && isDue && !guest.hasSeenWipe()) {
       scope.violated(
           ControlInvariant.STATUS_TRUE,
-          "the store says that the flows of %s are installed, but none matches its port %d",
+          "the store says that the flows of %s are installed, but none matches its port %s",
           guest,
           guest.number());
     }

@@ -212,7 +212,7 @@ final class HealingCheck {
     if (!answer.isDone() || shown.size() != log.all("ports").size()) {
       scope.violated(
           ControlInvariant.CHANGES_KEPT,
-          "after healing, %s lists %d ports with status %d, but the store has %d",
+          "after healing, %s lists %s ports with status %s, but the store has %s",
           controller,
           shown.size(),
           answer.status(),

@@ -39,7 +39,7 @@ final class ReachabilityTrial {
 
     @Override
     public String toString() {
-      return "UDP from %s to %s at %s:%d".formatted(from, to, Ipv4Address.format(address), udpPort);
+      return "UDP from %s to %s at %s:%s".formatted(from, to, Ipv4Address.format(address), udpPort);
     }
   }
 

@@ -126,7 +126,7 @@ final class TenantRequests {
   private void createSubnet() {
     for (StoredObject network : own("networks")) {
       if (log.where("subnets", "network_id", network.id()).isEmpty()) {
-        String cidr = "10.0.%d.0/28".formatted(Math.floorMod(network.id().hashCode(), 4));
+        String cidr = "10.0.%s.0/28".formatted(Math.floorMod(network.id().hashCode(), 4));
         create("subnets", object("network_id", network.id(), "cidr", cidr, "ip_version", 4));
       }
     }
@@ -257,7 +257,7 @@ final class TenantRequests {
       rule.put("port_range_max", port + random.nextInt(3));
     }
     switch (random.nextInt(3)) {
-      case 0 -> rule.put("remote_ip_prefix", "10.0.%d.0/24".formatted(random.nextInt(4)));
+      case 0 -> rule.put("remote_ip_prefix", "10.0.%s.0/24".formatted(random.nextInt(4)));
       case 1 -> rule.put("remote_group_id", pick(random, own("security_groups")).id());
       default -> {}
     }

@@ -161,7 +161,7 @@ final class QuotaRoutes {
     long used = Quotas.used(records, type, project);
     if (limit != Quotas.UNLIMITED && limit < used) {
       throw ApiException.malformed(
-          "the project uses %d %s, which is more than %d; force the quota to set it anyway"
+          "the project uses %s %s, which is more than %s; force the quota to set it anyway"
               .formatted(used, type.collection(), limit));
     }
   }

@@ -134,7 +134,7 @@ final class GatewayMoves {
       }
       if (writes > before) {
         means.report(
-            "switch %s has handed over %d of its routers"
+            "switch %s has handed over %s of its routers"
                 .formatted(holder.name(), writes - before));
       }
       if (holder.state.hasConfirmed(0) && settled.stream().anyMatch(holder::mayYieldTo)) {

@@ -34,7 +34,7 @@ final class TokensFile {
           add(List.of(line.split("\\h+", -1)), tokens);
         }
       } catch (IllegalArgumentException e) {
-        throw file.error("%s:%d: %s".formatted(file.path(), i + 1, e.getMessage()));
+        throw file.error("%s:%s: %s".formatted(file.path(), i + 1, e.getMessage()));
       }
     }
     if (tokens.isEmpty()) {

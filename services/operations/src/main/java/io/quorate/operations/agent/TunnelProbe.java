@@ -59,13 +59,13 @@ final class TunnelProbe implements AutoCloseable {
       } catch (IOException e) {
         obstacles.add(
             isShortSent
-                ? "the route from %s to %s does not carry packets of %d bytes; raise its MTU, or set the fabric's \"mtu\" %d bytes below it"
+                ? "the route from %s to %s does not carry packets of %s bytes; raise its MTU, or set the fabric's \"mtu\" %s bytes below it"
                     .formatted(
                         part.name(),
                         peer.name(),
                         longestBytes + IPV4_AND_UDP_BYTES,
                         Machines.TUNNEL_BYTES)
-                : "%s cannot send to UDP port %d of %s (%s); check its routes and its firewall"
+                : "%s cannot send to UDP port %s of %s (%s); check its routes and its firewall"
                     .formatted(
                         part.name(), part.machines().tunnelPort(), peer.name(), e.getMessage()));
       }
@@ -97,7 +97,7 @@ final class TunnelProbe implements AutoCloseable {
     } catch (IOException e) {
       close();
       return List.of(
-          "%s cannot use UDP port %d (%s); choose another with \"underlay: {tunnel-port: N}\""
+          "%s cannot use UDP port %s (%s); choose another with \"underlay: {tunnel-port: N}\""
               .formatted(part.name(), part.machines().tunnelPort(), e.getMessage()));
     }
   }

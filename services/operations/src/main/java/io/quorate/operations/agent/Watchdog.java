@@ -55,7 +55,7 @@ public final class Watchdog {
       socket.bind(metrics);
     } catch (IOException e) {
       throw new TopologyException(
-          "cannot listen on %s:%d: %s; give --metrics another address"
+          "cannot listen on %s:%s: %s; give --metrics another address"
               .formatted(metrics.getHostString(), metrics.getPort(), e.getMessage()),
           e);
     }

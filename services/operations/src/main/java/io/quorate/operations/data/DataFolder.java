@@ -187,7 +187,7 @@ public record DataFolder(Path path) {
       JsonObject fields = JsonText.read(file);
       if (fields.number("format") != FORMAT && fields.number("format") != FORMAT_WITH_RESTARTS) {
         throw new TopologyException(
-            "%s has format %d, but this version reads formats up to %d; use the version that wrote the folder"
+            "%s has format %s, but this version reads formats up to %s; use the version that wrote the folder"
                 .formatted(path, fields.number("format"), FORMAT_WITH_RESTARTS));
       }
       return JsonRecords.of(Manifest.class, fields);

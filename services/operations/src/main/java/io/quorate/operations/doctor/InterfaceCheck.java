@@ -101,9 +101,9 @@ record InterfaceCheck(Checkup checkup) {
         checkup.error(
             "mtu-unequal",
             one.place() + " " + one.name(),
-            "its MTU is %d, but %d at the other end, %s %s: longer frames are lost"
+            "its MTU is %s, but %s at the other end, %s %s: longer frames are lost"
                 .formatted(one.of().mtuBytes(), other.of().mtuBytes(), other.place(), other.name()),
-            "nsenter --net=%s ip link set %s mtu %d"
+            "nsenter --net=%s ip link set %s mtu %s"
                 .formatted(smaller.namespace(), smaller.name(), larger));
       }
     }

@@ -120,7 +120,7 @@ record SwitchCheck(Checkup checkup) {
           "no frame reaches \"%s\": \"%s\" matches them all first"
               .formatted(each.hidden().text(), each.by().text()),
           byDefault
-              ? "give the second flow a priority below %d; the default is 32768"
+              ? "give the second flow a priority below %s; the default is 32768"
                   .formatted(each.hidden().priority())
               : "delete one of them, or change their priorities");
     }

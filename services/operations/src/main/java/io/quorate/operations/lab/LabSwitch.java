@@ -7,6 +7,7 @@ import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** One machine of a {@link SwitchLab}. Its bridge {@code br-phy} has the tunnel address. */
@@ -55,7 +56,7 @@ public final class LabSwitch {
       done
       ethtool -K %1$s-outside tx off
       ip -n %2$s link set underlay arp off
-      ip -n %2$s address add 192.168.76.%3$d/24 dev control
+      ip -n %2$s address add 192.168.76.%3$s/24 dev control
       """
             .formatted(name(), namespace, number));
   }
@@ -63,13 +64,17 @@ public final class LabSwitch {
   /** With a MAC address of its own, the kernel does not see the tunnels' frames on the device. */
   private void addUnderlayBridge() {
     run(
-        """
+        String.format(
+            Locale.ROOT,
+            """
       ovs-vsctl add-br br-phy -- set bridge br-phy datapath_type=%s \
         other_config:hwaddr=02:00:00:00:77:%02x -- add-port br-phy underlay
       ip address add %s/24 dev br-phy
       ip link set br-phy up
-      """
-            .formatted(datapathType, number, tunnelIp()));
+      """,
+            datapathType,
+            number,
+            tunnelIp()));
   }
 
   boolean isInUserspace() {

@@ -54,6 +54,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -230,7 +231,8 @@ public final class MachineRun implements AutoCloseable {
         double errorMs = WidenedHistory.errorNs(recorded) / 1e6;
         ending.addFigures(
             Map.of(
-                Label.CLOCKS.word(), "operations are widened by up to %.1f ms".formatted(errorMs)));
+                Label.CLOCKS.word(),
+                String.format(Locale.ROOT, "operations are widened by up to %.1f ms", errorMs)));
       }
     }
     ending.measure(scenario, load, originNs);

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -134,7 +135,7 @@ public final class GroupSurvivors {
     List<String> lines = new ArrayList<>();
     boolean isLost = isLost();
     lines.add(
-        "group %d of %s %s"
+        "group %s of %s %s"
             .formatted(
                 group(),
                 String.join(", ", serviceFabric.group().members()),
@@ -153,10 +154,11 @@ public final class GroupSurvivors {
       return "nothing is left: " + member.why();
     }
     long more = Math.max(0, survivor.votedBelow() - survivor.nextSlot());
-    return "%,d slots delivered%s%s"
-        .formatted(
-            survivor.nextSlot(),
-            more == 0 ? "" : ", votes in the next %,d".formatted(more),
-            survivor.isRecovering() ? "; it had lost its disk before, and has no vote" : "");
+    return String.format(
+        Locale.ROOT,
+        "%,d slots delivered%s%s",
+        survivor.nextSlot(),
+        more == 0 ? "" : String.format(Locale.ROOT, ", votes in the next %,d", more),
+        survivor.isRecovering() ? "; it had lost its disk before, and has no vote" : "");
   }
 }

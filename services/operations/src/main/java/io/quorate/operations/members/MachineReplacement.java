@@ -135,7 +135,7 @@ public final class MachineReplacement {
     }
     if (generation > Succession.GENERATION_MAX) {
       throw new TopologyException(
-          "the groups have been changed more than %d times; build the fabric anew"
+          "the groups have been changed more than %s times; build the fabric anew"
               .formatted(Succession.GENERATION_MAX));
     }
     return new Succession((int) generation, sequences);

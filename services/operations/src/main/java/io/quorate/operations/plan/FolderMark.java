@@ -25,7 +25,7 @@ public record FolderMark(long step, long point, long savedStep, boolean isDoubte
 
   /** {@link #UNKNOWN} for a damaged text. */
   public static FolderMark parse(String text) {
-    if (!text.matches("(\\p{XDigit}{%d}\n){4}".formatted(DIGITS))) {
+    if (!text.matches("(\\p{XDigit}{%s}\n){4}".formatted(DIGITS))) {
       return UNKNOWN;
     }
     long[] fields = text.lines().mapToLong(HexFormat::fromHexDigitsToLong).toArray();

@@ -66,7 +66,7 @@ public record Rescue(List<Folder> folders, List<String> silentHosts, long ordere
     }
     if (mark.step() < orderedSteps && !further.isEmpty()) {
       lines.add(
-          "the writes of steps %d to %d may be lost, because %s may have come further"
+          "the writes of steps %s to %s may be lost, because %s may have come further"
               .formatted(mark.step() + 1, orderedSteps, String.join(", ", further)));
     }
     return lines;

@@ -9,6 +9,7 @@ import io.quorate.fabric.qualify.Transcript;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,8 +31,12 @@ record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
     // The tables write an address as a number of this machine, which may be of either byte order.
     Pattern socket =
         Pattern.compile(
-            " *\\d+: (0{8}|0{32}|\\w*(%08X|%08X)):%04X 0+:0000 .*"
-                .formatted(address, Integer.reverseBytes(address), lab.subject.port()));
+            String.format(
+                Locale.ROOT,
+                " *\\d+: (0{8}|0{32}|\\w*(%08X|%08X)):%04X 0+:0000 .*",
+                address,
+                Integer.reverseBytes(address),
+                lab.subject.port()));
     // A server may open its sockets for UDP and TCP at different times.
     long patienceEndNs = lab.nowNs() + lab.startLimitNs() / 2;
     awaitStart(

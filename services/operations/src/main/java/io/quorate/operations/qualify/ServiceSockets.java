@@ -70,7 +70,7 @@ final class ServiceSockets implements StreamEdge.Output, AutoCloseable {
     } catch (IOException e) {
       close();
       throw new TopologyException(
-          "cannot use port %d of this machine (%s), which forbids namespaces; give --port a free port above 1023"
+          "cannot use port %s of this machine (%s), which forbids namespaces; give --port a free port above 1023"
               .formatted(port, e.getMessage()),
           e);
     }

@@ -98,7 +98,7 @@ final class HostCommand implements Server {
     }
     if (process.exitValue() != 0) {
       throw new TopologyException(
-          "%s exited with %d: %s".formatted(what, process.exitValue(), lastWords()));
+          "%s exited with %s: %s".formatted(what, process.exitValue(), lastWords()));
     }
   }
 
@@ -123,13 +123,13 @@ final class HostCommand implements Server {
           signal("TERM", own.isEmpty() ? members() : own);
           if (!Wait.atMost(timeout, () -> !process.isAlive() && members().isEmpty())) {
             throw new TopologyException(
-                "the server has not ended within %d s of SIGTERM (its last output: %s); raise %s, or give --shut-down a command that ends it"
+                "the server has not ended within %s s of SIGTERM (its last output: %s); raise %s, or give --shut-down a command that ends it"
                     .formatted(timeout.toSeconds(), lastWords(), StartOptions.TIMEOUT_OPTION));
           }
         });
     if (process.exitValue() > SIGNALLED && process.exitValue() != SIGNALLED + SIGTERM) {
       throw new TopologyException(
-          "the server has crashed after SIGTERM, with signal %d: %s"
+          "the server has crashed after SIGTERM, with signal %s: %s"
               .formatted(process.exitValue() - SIGNALLED, lastWords()));
     }
   }

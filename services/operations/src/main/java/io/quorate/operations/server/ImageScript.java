@@ -132,7 +132,7 @@ public final class ImageScript {
     if (script.exitValue() != 0) {
       throw new TopologyException(
           reason.join().isEmpty()
-              ? "server-image %s has exited with %d".formatted(verb, script.exitValue())
+              ? "server-image %s has exited with %s".formatted(verb, script.exitValue())
               : reason.join());
     }
   }

@@ -188,7 +188,7 @@ public final class EtcdMember {
     int most = StoreConfig.requestBytesMax();
     if (flag.limit() > most) {
       notes.accept(
-          "%s: the limit is %d bytes, since a write may have 1/48 of Java's heap, and 10 MiB at most"
+          "%s: the limit is %s bytes, since a write may have 1/48 of Java's heap, and 10 MiB at most"
               .formatted(flag.origin(), most));
     }
     return config.withRequestBytes(Math.min(flag.limit(), most));
@@ -214,7 +214,7 @@ public final class EtcdMember {
       return config.withPasswordCost((int) cost);
     }
     notes.accept(
-        "%s: %d is not from %d to %d, so the cost is %d"
+        "%s: %s is not from %s to %s, so the cost is %s"
             .formatted(
                 flag.origin(), cost, Passwords.COST_MIN, Passwords.COST_MAX, Passwords.USUAL_COST));
     return config;
@@ -226,7 +226,7 @@ public final class EtcdMember {
     long most = Runtime.getRuntime().maxMemory() / 2;
     if (bytes < 0 || bytes > most) {
       notes.accept(
-          "%s: keys are kept in memory, so the limit is %d MiB, half of Java's heap; raise -Xmx in QUORATE_JAVA_OPTIONS for more"
+          "%s: keys are kept in memory, so the limit is %s MiB, half of Java's heap; raise -Xmx in QUORATE_JAVA_OPTIONS for more"
               .formatted(quota.origin(), most >> 20));
       return config.withMemoryBytes(most);
     }

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -124,7 +125,7 @@ final class InitialCluster {
     String token = flags.get("initial-cluster-token", "etcd-cluster").text();
     CRC32 sum = new CRC32();
     sum.update((token + members.addresses()).getBytes(UTF_8));
-    String cluster = "token-and-members-%08x".formatted(sum.getValue());
+    String cluster = String.format(Locale.ROOT, "token-and-members-%08x", sum.getValue());
     return among(members.inOrder(), members.ownId(), cluster);
   }
 

@@ -75,7 +75,7 @@ record StoreImage(
     int format = in.readInt32();
     if (format != PLAIN && format != WITH_PARTS) {
       throw new IOException(
-          "the store's data has format %d, but this version reads only formats %d and %d"
+          "the store's data has format %s, but this version reads only formats %s and %s"
               .formatted(format, PLAIN, WITH_PARTS));
     }
     List<Begun> parts = new ArrayList<>();

@@ -164,7 +164,7 @@ public final class Transaction {
     answerBytes += part.getSerializedSize() + KeyVersion.OVERHEAD_BYTES;
     if (answerBytes > ANSWER_BYTES_MAX) {
       throw Code.RESOURCE_EXHAUSTED.with(
-          "the answer would exceed %d MiB; read the keys with a range request of their own"
+          "the answer would exceed %s MiB; read the keys with a range request of their own"
               .formatted(ANSWER_BYTES_MAX >> 20));
     }
     return part;

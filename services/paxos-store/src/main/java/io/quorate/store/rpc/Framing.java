@@ -13,7 +13,7 @@ sealed interface Framing permits GrpcFraming, JsonFraming {
 
   static StatusException tooLarge(long bytes, int bytesMax) {
     return Code.RESOURCE_EXHAUSTED.with(
-        "grpc: received message larger than max (%d vs. %d)".formatted(bytes, bytesMax));
+        "grpc: received message larger than max (%s vs. %s)".formatted(bytes, bytesMax));
   }
 
   /** A request is held as a command, for which a collector may take twice its length. */
@@ -25,7 +25,7 @@ sealed interface Framing permits GrpcFraming, JsonFraming {
   static void requireMemoryToParse(long bytes, HttpExchange exchange) {
     if (bytes > exchange.holdableBytes()) {
       throw Code.RESOURCE_EXHAUSTED.with(
-          "parsing the request would take %d MiB, and this member has %d MiB for requests"
+          "parsing the request would take %s MiB, and this member has %s MiB for requests"
               .formatted(Math.ceilDiv(bytes, 1 << 20), exchange.holdableBytes() >> 20));
     }
   }

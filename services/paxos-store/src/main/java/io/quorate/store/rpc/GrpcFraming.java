@@ -17,6 +17,7 @@ import io.quorate.store.status.Code;
 import io.quorate.store.status.StatusException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** gRPC over HTTP/2: each message follows a flag and its length, and the status is a trailer. */
@@ -99,7 +100,7 @@ final class GrpcFraming implements Framing {
     String encoding = exchange.header(ENCODING);
     if (flag > 1 || encoding == null || HttpHeaderValues.IDENTITY.contentEquals(encoding)) {
       return Code.INTERNAL.with(
-          "grpc: a message's compressed flag is %d, %s"
+          "grpc: a message's compressed flag is %s, %s"
               .formatted(
                   flag, flag > 1 ? "and not 0 or 1" : "but grpc-encoding names no compression"));
     }
@@ -167,7 +168,7 @@ final class GrpcFraming implements Framing {
       } else if (each >= ' ' && each <= '~' && each != '%') {
         encoded.append((char) each);
       } else {
-        encoded.append("%%%02X".formatted(each));
+        encoded.append(String.format(Locale.ROOT, "%%%02X", each));
       }
     }
     return AsciiString.of(encoded).trim();

@@ -157,7 +157,7 @@ final class JsonFraming implements Framing {
     int code = failure.code().number();
     int status = failure.code().httpStatus();
     String inStream =
-        "{\"error\":{\"code\":%d,\"grpc_code\":%d,\"http_code\":%d,\"message\":%s}}\n"
+        "{\"error\":{\"code\":%s,\"grpc_code\":%s,\"http_code\":%s,\"message\":%s}}\n"
             .formatted(code, code, status, text);
     if (hasBegun) {
       write(inStream);
@@ -165,7 +165,7 @@ final class JsonFraming implements Framing {
     } else if (isStream) {
       respond(status, inStream);
     } else {
-      respond(status, "{\"error\":%s,\"code\":%d,\"message\":%s}".formatted(text, code, text));
+      respond(status, "{\"error\":%s,\"code\":%s,\"message\":%s}".formatted(text, code, text));
     }
   }
 

@@ -225,7 +225,7 @@ public final class EtcdGateway implements AutoCloseable {
       // It is plain text.
     }
     String text = body.strip();
-    return "HTTP status %d: %s"
+    return "HTTP status %s: %s"
         .formatted(status, text.substring(0, Math.min(text.length(), QUOTED_CHARACTERS_MAX)));
   }
 

@@ -155,7 +155,7 @@ public record StoreContents(StoreMachine machine, long slot, long timeMs) {
       }
       if (lead.compareTo(WAIT_MAX) > 0) {
         throw new IllegalArgumentException(
-            "revision %d is %d s ahead of this machine's clock, so revisions could be reused; correct the clock, or wait that long"
+            "revision %s is %s s ahead of this machine's clock, so revisions could be reused; correct the clock, or wait that long"
                 .formatted(old, lead.toSeconds()));
       }
       LockSupport.parkNanos(lead.toNanos());

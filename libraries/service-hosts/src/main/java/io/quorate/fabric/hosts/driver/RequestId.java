@@ -17,7 +17,7 @@ public record RequestId(int offset, int length) {
   public RequestId {
     if (offset < 0 || offset > OFFSET_MAX || length < 1 || length > LENGTH_MAX) {
       throw new IllegalArgumentException(
-          "a request id has an offset from 0 to %d and a length from 1 to %d bytes"
+          "a request id has an offset from 0 to %s and a length from 1 to %s bytes"
               .formatted(OFFSET_MAX, LENGTH_MAX));
     }
   }

@@ -113,7 +113,7 @@ public record Request(
   public static String describe(long number, long socket) {
     return String.format(
         Locale.ROOT,
-        "request %d of %s:%d",
+        "request %s of %s:%s",
         number,
         Ipv4Address.format(address(socket)),
         port(socket));
