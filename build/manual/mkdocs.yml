@@ -66,7 +66,9 @@ nav:
       - guarantees/consensus.md
       - guarantees/durability.md
       - guarantees/security.md
+      - guarantees/limits.md
       - guarantees/releases.md
+      - guarantees/changelog.md
       - guarantees/benchmarks.md
   - Built on it:
       - built-on/core.md

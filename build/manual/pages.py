@@ -31,6 +31,8 @@ def place(file: Path) -> Path:
     """Where a file of the checkout is in the site. Sources are shown as text."""
     if file == ARCHITECTURE:
         return Path("internals/architecture.md")
+    if file == ROOT / "CHANGELOG.md":
+        return Path("guarantees/changelog.md")
     if file == README:
         return Path("start/quorate.md")
     if file.is_relative_to(DOCS):

@@ -91,7 +91,7 @@ final class DocumentsTest {
   @Test
   void everyLinkHasItsFileAndHeading() throws IOException {
     List<Path> documents = new ArrayList<>(pages());
-    Stream.of("README.md", "ARCHITECTURE.md", "CONTRIBUTING.md")
+    Stream.of("README.md", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md")
         .map(Invocation.ROOT::resolve)
         .forEach(documents::add);
 
