@@ -36,6 +36,10 @@ public final class AtomicFile {
     void write(Writer out) throws IOException;
   }
 
+  private interface Creation {
+    Path create(Path file) throws IOException;
+  }
+
   private interface Step {
     void run(Path temporary, Path target) throws IOException;
   }
@@ -43,7 +47,7 @@ public final class AtomicFile {
   private AtomicFile() {}
 
   /**
-   * Writes a file, unless it is read-only.
+   * Writes a file that is closed to other users, unless it exists and is read-only.
    *
    * @throws UncheckedIOException that names this file rather than the temporary one
    */
@@ -51,7 +55,7 @@ public final class AtomicFile {
     if (Files.isRegularFile(file) && !Files.isWritable(file)) {
       throw failure(file, new AccessDeniedException(file.toString()));
     }
-    write(file, content, AtomicFile::rename);
+    write(file, content, PrivatePaths::createFile, AtomicFile::rename);
   }
 
   /**
@@ -60,7 +64,7 @@ public final class AtomicFile {
    * @throws UncheckedIOException that names this file rather than the temporary one
    */
   public static void writeDurably(Path file, String text) {
-    write(file, out -> out.write(text), AtomicFile::syncAndRename);
+    write(file, out -> out.write(text), Files::createFile, AtomicFile::syncAndRename);
   }
 
   /** Replaces a state file that all users may read, whatever the umask. Does not sync it. */
@@ -81,10 +85,10 @@ public final class AtomicFile {
     FileTrees.sync(target.resolveSibling("."));
   }
 
-  private static void write(Path file, Content content, Step commit) {
+  private static void write(Path file, Content content, Creation creation, Step commit) {
     try {
       Path target = target(file);
-      Path temporary = createTemporary(target);
+      Path temporary = createTemporary(target, creation);
       try {
         try (Writer out =
             new BufferedWriter(
@@ -135,11 +139,10 @@ public final class AtomicFile {
     return target;
   }
 
-  /** Creates a sibling with default permissions, unlike {@code createTempFile}. */
-  private static Path createTemporary(Path target) throws IOException {
+  private static Path createTemporary(Path target, Creation creation) throws IOException {
     for (int number = 1; number <= NAMES_MAX; number++) {
       try {
-        return Files.createFile(target.resolveSibling(".quorate." + number + ".part"));
+        return creation.create(target.resolveSibling(".quorate." + number + ".part"));
       } catch (FileAlreadyExistsException e) {
         // The name is in use; try the next one.
       }

@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
 
 /**
  * A directory that is written under a unique temporary name, {@code .PLACE.N.part}, and then moved
- * into place or discarded. May be used from any thread.
+ * into place or discarded. It is closed to other users. May be used from any thread.
  */
 public final class StagedDirectory {
 
@@ -85,7 +85,7 @@ public final class StagedDirectory {
 
   private static boolean claim(Path directory) throws IOException {
     try {
-      Files.createDirectory(directory);
+      PrivatePaths.createDirectory(directory);
       return true;
     } catch (FileAlreadyExistsException taken) {
       return false;

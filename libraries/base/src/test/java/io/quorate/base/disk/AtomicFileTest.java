@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,17 @@ final class AtomicFileTest {
     assertThatThrownBy(() -> AtomicFile.write(file, failing)).hasMessageContaining("disk full");
     assertThat(file).hasContent("old");
     assertThat(folder.toFile().list()).containsExactly("a");
+  }
+
+  @Test
+  void resultsAreClosedToOtherUsers() throws IOException {
+    AtomicFile.write(folder.resolve("page"), out -> out.write("secret"));
+    StagedDirectory.beside(folder.resolve("run")).moveTo(folder.resolve("run"));
+
+    assertThat(Files.getPosixFilePermissions(folder.resolve("page")))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    assertThat(Files.getPosixFilePermissions(folder.resolve("run")))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
 
   @Test
