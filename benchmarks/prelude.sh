@@ -5,10 +5,12 @@ shopt -s inherit_errexit
 [ $$ = 1 ] || exec unshare --net --mount --pid --fork --kill-child --mount-proc "$BASH" "$0" "$@"
 root=$(cd "$(dirname "$0")/.." && pwd)
 work=$(mktemp -d "${TMPDIR:-/var/tmp}/quorate-benchmark.XXXXXX")
-trap '"$root/quorate" live down --yes &>/dev/null; rm -rf "$work"' EXIT
+trap '"$root/quorate" live down --delete-data $(ls /run/quorate 2>/dev/null) &>/dev/null; rm -rf "$work"' EXIT
 chmod 755 "$work"
 cd "$work"
 mount -t tmpfs -o mode=755 none /run
+mkdir -p /var/lib/quorate
+mount -t tmpfs -o mode=755 none /var/lib/quorate
 ip link set lo up
 unset QUORATE_RUN
 export LC_NUMERIC=C

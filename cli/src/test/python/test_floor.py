@@ -2,7 +2,6 @@
 
 import contextlib
 import os
-import pty
 import shutil
 import socket
 import subprocess
@@ -187,13 +186,13 @@ class PowerCut(unittest.TestCase):
     def test_redis_on_three_machines(self) -> None:
         site = self.check(Redis, ThreeMachines)
 
-        keyboard, terminal = pty.openpty()
-        os.write(keyboard, b"n\n")
-        words = [str(each) for each in ("env", "TERM=xterm", *site.live_command(), "down")]
-        self.assertEqual(subprocess.run(words, stdin=terminal, stdout=terminal, stderr=terminal).returncode, 2)
-        self.assertIn(b"the same on the other machines? [y/N]", os.read(keyboard, 10_000))
-        self.assertEqual(exchange(site, "ping"), "+PONG")
-        self.assertIn("is gone", site.live("down"))
+        self.assertEqual(exchange(site, "set colour blue"), "+OK")
+        self.assertIn("is stopped", site.live("down"))
+        self.assertEqual([each.wait(fabric.PATIENCE_SECONDS) for each in site.agents.values()], [0, 0, 0])
+        site.start()
+        site.await_hosts()
+        self.assertEqual(exchange(site, "strlen colour"), ":4")
+        self.assertIn("is gone", site.live("down", "three-machines", "--delete-data"))
 
     def test_postgresql_on_three_machines(self) -> None:
         self.check(Postgresql, ThreeMachines)

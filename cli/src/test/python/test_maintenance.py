@@ -154,7 +154,7 @@ class Maintenance(unittest.TestCase):
         fabric.live("backup", "monday")
         fabric.live("restart")
         self.assertEqual(ask("select * from colours"), "blue")
-        fabric.live("down")
+        fabric.live("down", "--data", fabric.DATA, "--delete-data")
         fabric.up("--criu", "none", "--files", "monday", server=server)
         self.assertEqual(ask("select * from colours"), "blue")
 

@@ -67,7 +67,7 @@ class Pages(Case):
         self.assertRegex(self.type(block(page, "traceroute")), r"\d +10\.0\.2\.7 ")
 
     def test_a_fabric_on_disk(self):
-        commands = block("run/live.md", "live stop").replace("/srv/", "")
+        commands = block("run/live.md", "--delete-data").replace("/srv/", "")
         self.assertIn("deleting all data", self.type(commands))
 
     def test_keyed_frames(self):

@@ -106,7 +106,7 @@ final class CommandTree {
     line.setExpandAtFiles(false);
     line.setOut(new PrintWriter(console.out()));
     line.setUsageHelpWidth(HELP_COLUMNS);
-    line.getSubcommands().values().forEach(this::helped);
+    line.getSubcommands().values().stream().distinct().forEach(this::helped);
     describe(line.getCommandSpec());
     return line;
   }
@@ -115,7 +115,7 @@ final class CommandTree {
   private void helped(CommandLine verb) {
     verb.getCommandSpec().addOption(help());
     describe(verb.getCommandSpec());
-    verb.getSubcommands().values().forEach(this::helped);
+    verb.getSubcommands().values().stream().distinct().forEach(this::helped);
   }
 
   /** Every verb's help ends with the same table. */

@@ -10,37 +10,53 @@ import io.quorate.operations.plan.Holdings;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
-import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.UpOptions;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 @Command(
     name = "down",
-    header = "Removes live fabrics, and deletes their data.",
+    aliases = "stop",
+    header = "Stops live fabrics, and keeps their data.",
     description = {
-      "Ends their processes and removes their bridges, namespaces and files, including the"
-          + " leftovers of a killed run. A fabric that this machine has joined is removed from"
-          + " all its machines, with its data. An unknown name is an error.",
-      "The command first prints which data will be deleted. On a terminal, it asks"
-          + " before deleting a folder of --data, or a fabric on several machines."
+      "Ends their processes and removes their bridges and namespaces, including the leftovers of a"
+          + " killed run. A fabric that this machine has joined stops on all its machines.",
+      "The same `live up` or `live join` starts the fabric again. The command refuses if a"
+          + " server's data would be lost. `live stop` is another name for it."
     },
     footer = {
       "  sudo ./quorate live down",
       "  sudo ./quorate live down wan-three",
-      "  sudo ./quorate live down --data /srv/redis"
+      "  sudo ./quorate live down --data /srv/redis --delete-data"
     })
 final class LiveDownVerb implements Callable<Integer> {
   private final Console console;
 
-  @Mixin private ChosenFabrics fabrics = new ChosenFabrics();
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "NAME",
+      description = "Names of fabrics. Default: all that run, unless --data is given.")
+  private List<String> names = List.of();
 
-  @Mixin private Confirmation confirmation = new Confirmation();
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "Select the fabric whose data is in this folder. Default: none.")
+  private @Nullable Path data;
+
+  @Option(
+      names = "--delete-data",
+      description =
+          "Delete all data of the selected fabrics, on all their machines, also if they are"
+              + " stopped. Needs NAME or --data.")
+  private boolean deletes;
 
   LiveDownVerb(Console console) {
     this.console = console;
@@ -48,76 +64,127 @@ final class LiveDownVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return LiveVerb.told(console, this::removeAll);
+    return LiveVerb.told(console, this::endAll);
   }
 
-  private int removeAll() {
-    fabrics.folder().ifPresent(this::remove);
-    fabrics.names().forEach(this::remove);
+  private int endAll() {
+    if (data != null) {
+      endIn(data);
+    }
+    if (data != null || !names.isEmpty()) {
+      names.forEach(deletes ? this::delete : this::stop);
+    } else if (deletes) {
+      throw BadFile.whole("--delete-data", "no fabric is selected", "give its name, or --data");
+    } else {
+      Stream.concat(
+              LiveFabrics.running().stream(),
+              JoinedFabric.names().stream()
+                  .filter(each -> JoinedFabric.named(each).orElseThrow().runsHere()))
+          .distinct()
+          .forEach(this::stop);
+    }
     return ExitCode.FINE;
   }
 
-  private void remove(DataFolder folder) {
-    delete(folder);
-    console.out().print("live: the fabric in %s is gone%n".formatted(folder.path()));
+  private void endIn(Path given) {
+    DataFolder folder = DataFolder.named(given);
+    if (!folder.isOurs()) {
+      throw BadFile.whole(
+          "--data " + given,
+          "holds no fabric that this user can see",
+          "give the folder that you passed to `live up`, and run as root");
+    }
+    if (deletes) {
+      delete(folder);
+      say("the fabric in " + folder.path() + " is gone");
+    } else {
+      folder.runDirectory().ifPresent(each -> stop(each, folder));
+    }
   }
 
-  private void remove(String name) {
+  private void stop(String name) {
     Path directory = UpOptions.defaults().runDirectory(name);
     Optional<DataFolder> folder = DataFolder.of(directory);
-    if (folder.isEmpty() && Files.exists(RunFile.LAUNCH_OPTIONS.in(directory))) {
-      console.complain("deleting " + describe(directory));
+    Optional<JoinedFabric> joined = JoinedFabric.named(name);
+    if (folder.isPresent()) {
+      stop(directory, folder.get());
+    } else if (LastingFabric.remove(directory)) {
+      say(name + " is gone");
+    } else if (joined.isEmpty()) {
+      sayStopped(name, storedByDefault(name).path());
     }
+    if (joined.isPresent()) {
+      requireAll(name, "is stopped on", joined.get().stop());
+      sayStopped(name, joined.get().runDirectory());
+    }
+  }
+
+  private void stop(Path directory, DataFolder folder) {
+    try (LiveFabric.RunLock _ = folder.lock()) {
+      new LastingFabric(folder).stop(directory, console::complain);
+    }
+    sayStopped(String.valueOf(directory.getFileName()), folder.path());
+  }
+
+  /** Deletes one fabric. A running fabric comes before a stopped one of the same name. */
+  private void delete(String name) {
+    Path directory = UpOptions.defaults().runDirectory(name);
+    Optional<DataFolder> folder = DataFolder.of(directory);
+    Optional<JoinedFabric> joined = JoinedFabric.named(name);
     folder
         .filter(each -> each.runDirectory().equals(Optional.of(directory)))
         .ifPresent(this::delete);
-    boolean wasHere = LastingFabric.remove(directory) || folder.isPresent();
-    Optional<JoinedFabric> joined = JoinedFabric.named(name);
-    if (!wasHere && joined.isEmpty()) {
-      throw LiveFabrics.notRunning(name);
+    boolean wasRunning = LastingFabric.remove(directory) || folder.isPresent();
+    if (!wasRunning && joined.isPresent()) {
+      announceDeletion(joined.get().runDirectory(), ", and the same on the other machines");
+      requireAll(name, "is gone from", joined.get().delete());
+    } else if (!wasRunning) {
+      delete(storedByDefault(name));
     }
-    joined.ifPresent(each -> removeEverywhere(name, each));
-    console.out().print("live: %s is gone%n".formatted(name));
-  }
-
-  private void removeEverywhere(String name, JoinedFabric joined) {
-    announce(
-        name,
-        describe(AgentFiles.root().resolve(name)) + ", and the same on the other machines",
-        "ending `live join` stops a machine and keeps its data");
-    List<String> left = joined.down();
-    if (!left.isEmpty()) {
-      throw BadFile.whole(
-          name,
-          "is gone from this machine, but not from "
-              + String.join(", ", left)
-              + ", which could not be reached",
-          "run `live down` there");
-    }
+    say(name + " is gone");
   }
 
   private void delete(DataFolder folder) {
     try (LiveFabric.RunLock _ = folder.lock()) {
-      announce(
-          folder.path().toString(),
-          describe(folder.path()),
-          "`live stop` ends a fabric and keeps its data");
+      announceDeletion(folder.path(), "");
       new LastingFabric(folder).abandon();
       folder.delete();
     }
   }
 
-  /** Throws if the user declines. */
-  private void announce(String subject, String what, String otherWay) {
-    if (!confirmation.allows(console, "Delete " + what)) {
-      throw BadFile.whole(subject, "was not deleted", otherWay);
+  private static DataFolder storedByDefault(String name) {
+    DataFolder folder = DataFolder.named(AgentFiles.root().resolve(name));
+    if (!folder.isOurs()) {
+      throw LiveFabrics.notRunning(name);
     }
-    console.complain("deleting " + what);
+    return folder;
   }
 
-  private static String describe(Path folder) {
+  private static void requireAll(String name, String done, List<String> silentMachines) {
+    if (!silentMachines.isEmpty()) {
+      throw BadFile.whole(
+          name,
+          "%s this machine, but %s could not be asked"
+              .formatted(done, String.join(", ", silentMachines)),
+          "run the same command there");
+    }
+  }
+
+  private void announceDeletion(Path folder, String elsewhere) {
     long ballast = new DataFiles(folder).path(Holdings.BALLAST).toFile().length();
-    return "all data of the service in %s (%s)"
-        .formatted(folder, SizeUnits.format(Math.max(0, DataFiles.bytes(folder) - ballast)));
+    console.complain(
+        "deleting all data of the service in %s (%s)%s"
+            .formatted(
+                folder,
+                SizeUnits.format(Math.max(0, DataFiles.bytes(folder) - ballast)),
+                elsewhere));
+  }
+
+  private void sayStopped(String name, Path folder) {
+    say(name + " is stopped; its data is in " + folder);
+  }
+
+  private void say(String result) {
+    console.out().print("live: " + result + "\n");
   }
 }

@@ -49,7 +49,6 @@ final class LiveVerb implements Runnable {
     line.addSubcommand(new LiveSkipVerb(console));
     line.addSubcommand(new LiveRestartVerb(console));
     line.addSubcommand(new LiveRebuildVerb(console));
-    line.addSubcommand(new LiveStopVerb(console));
     line.addSubcommand(new LiveDownVerb(console));
     line.addSubcommand(new LiveKeysVerb(console));
     line.addSubcommand(LiveJoinVerb.commandLine(console));
@@ -62,7 +61,7 @@ final class LiveVerb implements Runnable {
     throw new ParameterException(
         spec.commandLine(),
         "no command given; the commands are up, run, reload, status, resync, trust, skip, rebuild,"
-            + " backup, stop, down, keys, join, replace");
+            + " backup, down, keys, join, replace");
   }
 
   /** Turns failures into one-line errors; the remedy follows a semicolon in the message. */

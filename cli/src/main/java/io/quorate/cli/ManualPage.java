@@ -53,7 +53,7 @@ final class ManualPage {
     page.append(".SH SYNOPSIS\n.B quorate\n\\fICOMMAND\\fR [\\fIOPTIONS\\fR]\n");
     page.append(".SH DESCRIPTION\n").append(lines(root.usageMessage().description()));
     page.append(".SH COMMANDS\n");
-    line.getSubcommands().values().forEach(verb -> describe(page, verb));
+    line.getSubcommands().values().stream().distinct().forEach(verb -> describe(page, verb));
     page.append(".SH EXIT STATUS\n");
     for (Map.Entry<String, String> code : ExitCode.meanings().entrySet()) {
       item(page, code.getKey().strip(), code.getValue());
@@ -85,7 +85,7 @@ final class ManualPage {
     if (verb.getSubcommands().isEmpty()) {
       page.append(".PP\nExamples:\n").append(examples(usage));
     }
-    verb.getSubcommands().values().forEach(each -> describe(page, each));
+    verb.getSubcommands().values().stream().distinct().forEach(each -> describe(page, each));
   }
 
   private static String names(OptionSpec option) {

@@ -44,7 +44,7 @@ final class CommandsPage {
     ExitCode.meanings().forEach((code, meaning) -> row(code.strip(), meaning));
     page.append("\nOf several codes, 2 wins over 1, and 1 over 3.");
     page.append(" Ctrl-C gives 130, and SIGTERM 143.\n");
-    root.getSubcommands().values().forEach(verb -> describe(verb, "##"));
+    root.getSubcommands().values().stream().distinct().forEach(verb -> describe(verb, "##"));
     return page.toString();
   }
 
@@ -73,7 +73,7 @@ final class CommandsPage {
       String more = option.splitRegex().isEmpty() ? "" : option.splitRegex() + "…";
       argument(option.longestName() + value + more, option);
     }
-    verb.getSubcommands().values().forEach(each -> describe(each, "###"));
+    verb.getSubcommands().values().stream().distinct().forEach(each -> describe(each, "###"));
   }
 
   /** A bar would end the cell, even within code. */

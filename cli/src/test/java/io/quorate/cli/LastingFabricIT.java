@@ -59,7 +59,7 @@ final class LastingFabricIT {
     assertThat(fabric.redis("INCR n")).isEqualTo(":1");
     Path client = fabric.client();
 
-    assertThat(fabric.live("stop")).contains("its data is in " + data);
+    assertThat(fabric.live("down")).contains("its data is in " + data);
     assertThat(client).doesNotExist();
     assertThat(Files.getPosixFilePermissions(data))
         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
@@ -68,7 +68,9 @@ final class LastingFabricIT {
 
     assertThat(fabric.redis("INCR n")).isEqualTo(":2");
     assertThat(moved.resolve("logs/switch-S1.log")).content().doesNotContain("stays root");
-    assertThat(fabric.live("down")).contains("deleting all data of the service in " + moved);
+    assertThat(fabric.refused("down", "--delete-data")).contains("no fabric is selected");
+    assertThat(fabric.live("down", fabric.runDirectory.getFileName(), "--delete-data"))
+        .contains("deleting all data of the service in " + moved);
     assertThat(moved).doesNotExist();
   }
 
@@ -101,7 +103,9 @@ final class LastingFabricIT {
     fabric.live(fabric.up("--data", data, "--tcp", "--server", "sh " + script, "--no-skip"));
     assertThat(fabric.redis("INCR n")).isEqualTo(":2");
     fabric.live("stop");
-    assertThat(fabric.live("down", "--data", data)).contains("deleting all data");
+    fabric.live("down", "--data", data);
+    assertThat(data).isNotEmptyDirectory();
+    assertThat(fabric.live("down", "--data", data, "--delete-data")).contains("deleting all data");
     assertThat(data).doesNotExist();
   }
 

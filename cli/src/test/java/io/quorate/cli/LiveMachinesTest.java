@@ -140,7 +140,8 @@ final class LiveMachinesTest {
         .filteredOn(line -> line.contains("1 of 1 host in step"))
         .hasSize(3);
 
-    assertThat(machines.on("m1", "live", "down").out()).contains(NAME + " is gone");
+    assertThat(machines.on("m1", "live", "down", NAME, "--delete-data").out())
+        .contains(NAME + " is gone");
     for (String each : TestMachines.NAMES) {
       assertThat(machines.awaitExit(each)).as(machines.log(each)).isZero();
       assertThat(machines.runDirectory(each, NAME)).doesNotExist();

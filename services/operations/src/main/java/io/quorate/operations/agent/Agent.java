@@ -80,7 +80,7 @@ public final class Agent {
 
   private @Nullable Set<String> linksDown;
   private volatile MachineRequest.@Nullable Succeed succession;
-  private volatile boolean leaving;
+  private volatile boolean deletesData;
   private volatile boolean stopping;
 
   /** Takes the control port, which also keeps a second agent away from the files. */
@@ -145,7 +145,7 @@ public final class Agent {
     }
     if (key.isPresent() || (isOtherMachine && hasSameMachines)) {
       throw new TopologyException(
-          "%s holds the logs of another fabric file or machine, and \"%s\" cannot change; use the former file again. `quorate live down %s` would delete the data on all machines"
+          "%s holds the logs of another fabric file or machine, and \"%s\" cannot change; use the former file again. `quorate live down %s --delete-data` would delete the data on all machines"
               .formatted(files.runDirectory(), key.orElse("machines"), options.fabric().name()));
     }
   }
@@ -157,7 +157,7 @@ public final class Agent {
         e);
   }
 
-  /** Returns when {@code live down} has removed the part, or after {@link #stop}. */
+  /** Returns when {@code live down} has ended the part, or after {@link #stop}. */
   public void run() {
     try (ControlSocket _ = ControlSocket.listen(files.socket(), AgentRequest.class, this::answer);
         ControlSocket _ = ControlSocket.listen(files.peersSocket(), PeerRequest.class, this::pass);
@@ -175,7 +175,7 @@ public final class Agent {
     } catch (IOException e) {
       throw unwritable(e);
     }
-    if (leaving) {
+    if (deletesData) {
       var _ = LiveFabric.down(files.runDirectory());
     }
   }
@@ -406,16 +406,21 @@ public final class Agent {
           case MachineRequest.CanSucceed(Founding founding) -> canSucceed(founding);
           case MachineRequest.Succeed order -> succeed(order);
           case MachineRequest.OfRun step -> kept.execute(step);
-          case MachineRequest.Down() -> {
-            kept.stop();
-            leaving = true;
-            stop();
-            yield new ControlSocket.Done();
-          }
+          case MachineRequest.Stop() -> leave(false);
+          case MachineRequest.Down() -> leave(true);
         };
       } catch (IOException e) {
         throw unwritable(e);
       }
+    }
+
+    private Record leave(boolean withData) {
+      kept.stop();
+      if (withData) {
+        deletesData = true;
+      }
+      stop();
+      return new ControlSocket.Done();
     }
 
     private Record succeed(MachineRequest.Succeed order) {

@@ -11,6 +11,7 @@ import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.File;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -123,23 +123,38 @@ public final class JoinedFabric implements SwitchProcesses {
     return files.runDirectory();
   }
 
-  /** Removes the fabric from every machine that answers, and returns the names of the others. */
-  public List<String> down() {
-    List<String> left = new ArrayList<>();
-    for (String machine : machines().names()) {
-      if (!machine.equals(part.name()) && !askToLeave(machine)) {
-        left.add(machine);
-      }
-    }
+  /** True unless this machine's part has been stopped in order. */
+  public boolean runsHere() {
+    return isAgentRunning() || Files.exists(RunFile.STATE.in(files.runDirectory()));
+  }
+
+  /** Stops the fabric on every machine that answers, and returns the names of the others. */
+  public List<String> stop() {
+    List<String> silent = tellOthers(new MachineRequest.Stop());
+    var _ = tell(part.name(), new MachineRequest.Stop()); // It may end before its answer has left.
+    Wait.until("the agent does not stop", () -> !isAgentRunning());
+    LiveFabric.stop(files.runDirectory()); // What a killed agent has left.
+    return silent;
+  }
+
+  /** As {@link #stop}, but deletes the data too. */
+  public List<String> delete() {
+    List<String> silent = tellOthers(new MachineRequest.Down());
     if (isAgentRunning()) {
-      var _ = askToLeave(part.name()); // It may end before its answer has left.
+      var _ = tell(part.name(), new MachineRequest.Down());
       Wait.until(
           "the agent has not removed " + files.runDirectory(),
           () -> !Files.exists(files.runDirectory()));
     } else {
       var _ = LiveFabric.down(files.runDirectory());
     }
-    return left;
+    return silent;
+  }
+
+  private List<String> tellOthers(MachineRequest order) {
+    return machines().names().stream()
+        .filter(each -> !each.equals(part.name()) && !tell(each, order))
+        .toList();
   }
 
   private boolean isAgentRunning() {
@@ -150,9 +165,9 @@ public final class JoinedFabric implements SwitchProcesses {
     }
   }
 
-  private boolean askToLeave(String machine) {
+  private boolean tell(String machine, MachineRequest order) {
     try {
-      var _ = request(machine, new MachineRequest.Down(), ControlSocket.Done.class);
+      var _ = request(machine, order, ControlSocket.Done.class);
       return true;
     } catch (TopologyException silent) {
       return false;

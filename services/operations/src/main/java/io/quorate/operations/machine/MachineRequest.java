@@ -66,6 +66,9 @@ public sealed interface MachineRequest {
   record Succeed(Founding founding, String requestId, Succession succession)
       implements MachineRequest {}
 
+  /** Ends the part and the agent, and keeps the data. */
+  record Stop() implements MachineRequest {}
+
   /** Removes the part with all its files, and ends the agent. */
   record Down() implements MachineRequest {}
 
