@@ -91,10 +91,10 @@ def stop_and_copy(name: str) -> None:
             link.unlink()
 
 
-def unpack(name: str) -> str:
+def unpack(release: str, name: str) -> str:
     """Makes a stored folder the fabric's data, and returns the journal that its servers had."""
     enter_home()
-    fabric.run("tar", "--warning=no-timestamp", "-xf", STORED_0_7 / "data.tar.xz")
+    fabric.run("tar", "--warning=no-timestamp", "-xf", STORED.with_name(f"data-of-{release}") / "data.tar.xz")
     fabric.run("mv", name, DATA)
     return Path(f"{name}.txt").read_text()
 
@@ -130,18 +130,31 @@ class Released(unittest.TestCase):
         fabric.crash("h1")
         self.assertEqual(journal(), replies)
 
-    def test_before_restart(self) -> None:
+    def assert_starts_from_files(self, release: str) -> None:
         """The release stored the servers' files at its stop, so new servers start from them with today's settings."""
-        replies = unpack("before-restart")
+        replies = unpack(release, "before-restart")
         start_with("third", "--data-in-files")
         self.assert_goes_on(replies + replies.splitlines(keepends=True)[0].replace("first", "third"))
 
-    def test_after_restart(self) -> None:
+    def assert_replays(self, release: str) -> None:
         """The log is replayed on the stored files, with the stored environment and the copy of the settings."""
-        replies = unpack("after-restart")
+        replies = unpack(release, "after-restart")
         start_with("third")
         self.assertIn("/settings", fabric.live("status"))
         self.assert_goes_on(replies)
+
+    def test_files_of_0_7(self):
+        self.assert_starts_from_files("0.7.0")
+
+    def test_log_of_0_7(self):
+        self.assert_replays("0.7.0")
+
+    def test_files_of_0_8(self):
+        self.assert_starts_from_files("0.8.0")
+
+    def test_log_of_0_8(self):
+        """Near the end of this log, two servers were paused, and the third voted alone."""
+        self.assert_replays("0.8.0")
 
     def test_images(self) -> None:
         """An image fits only one kind of processor, so the release makes the images here."""

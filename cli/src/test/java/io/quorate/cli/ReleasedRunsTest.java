@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens whole run directories of release 0.7.0: a simulated run, one with Redis, and a live run.
+ * Opens whole run directories of releases 0.7.0 and 0.8.0: a simulated run, one with Redis, and a live run.
  */
 @Tag("slow")
 final class ReleasedRunsTest {
@@ -33,11 +33,16 @@ final class ReleasedRunsTest {
 
   @BeforeAll
   static void unpack() throws IOException {
-    Path archive = Invocation.ROOT.resolve("cli/src/test/resources/runs-of-0.7.0.zip");
+    unpack("0.7.0");
+    unpack("0.8.0");
+  }
+
+  private static void unpack(String release) throws IOException {
+    Path archive = Invocation.ROOT.resolve("cli/src/test/resources/runs-of-" + release + ".zip");
     try (FileSystem zip = FileSystems.newFileSystem(archive);
         Stream<Path> files = Files.walk(zip.getPath("/"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Path copy = runs.resolve(file.toString().substring(1));
+        Path copy = runs.resolve(release + file);
         Files.createDirectories(copy.getParent());
         Files.copy(file, copy);
       }
@@ -45,7 +50,7 @@ final class ReleasedRunsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"simulated, 24", "with-server, 8", "live, 24"})
+  @CsvSource({"0.7.0/simulated, 24", "0.7.0/with-server, 8", "0.7.0/live, 24", "0.8.0/simulated, 21", "0.8.0/with-server, 16", "0.8.0/live, 8"})
   void everyCommandOpensTheRun(String name, int operations, @TempDir Path out) {
     Path run = runs.resolve(name);
     Invocation check = Invocation.of("check", run);
@@ -60,7 +65,7 @@ final class ReleasedRunsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"simulated", "with-server", "live"})
+  @ValueSource(strings = {"0.7.0/simulated", "0.7.0/with-server", "0.7.0/live", "0.8.0/simulated", "0.8.0/live"})
   void aHistoryOfFormat2LosesNothing(String name) throws IOException {
     Path edn = runs.resolve(name).resolve("history.edn");
     Path json = runs.resolve(name).resolve("history.jsonl");
@@ -76,26 +81,27 @@ final class ReleasedRunsTest {
 
   @Test
   void aStoredClaimIsStillChecked(@TempDir Path out) throws IOException {
-    String stored = Files.readString(runs.resolve("live/history.edn"));
+    String stored = Files.readString(runs.resolve("0.7.0/live/history.edn"));
     Path wrong = out.resolve("history.edn");
     Files.writeString(wrong, stored.replace("[\"new\" \"c1.0/2\"]", "[\"new\" \"other\"]"));
 
     assertThat(Invocation.of("check", wrong).exitCode()).isEqualTo(ExitCode.VIOLATION);
   }
 
-  @Test
-  void theLiveRunReplaysToItsRecordedDigests() {
-    Invocation replay = Invocation.of("replay", runs.resolve("live"));
+  @ParameterizedTest
+  @CsvSource({"0.7.0, 13350, 11", "0.8.0, 17296, 15"})
+  void theLiveRunReplaysToItsRecordedDigests(String release, int inputs, int digests) {
+    Invocation replay = Invocation.of("replay", runs.resolve(release + "/live"));
 
     assertThat(replay.field("replay"))
-        .isEqualTo("4 logs, 13350 inputs, 11 digests, all the same as recorded");
+        .isEqualTo("4 logs, %s inputs, %s digests, all the same as recorded", inputs, digests);
     assertThat(replay.exitCode()).isZero();
   }
 
   /** Another version may give another digest. */
   @Test
   void theSimulatedRunRunsAgain() {
-    Invocation replay = Invocation.of("replay", runs.resolve("simulated"));
+    Invocation replay = Invocation.of("replay", runs.resolve("0.7.0/simulated"));
 
     assertThat(replay.field("operations")).startsWith("24 made, 24 answered");
     assertThat(replay.field("history")).isEqualTo("linearizable");
@@ -104,7 +110,7 @@ final class ReleasedRunsTest {
 
   @Test
   void aServerOfFormat2HasTheOptionsOfItsStart() {
-    SavedServer saved = Objects.requireNonNull(SavedServer.of(runs.resolve("with-server")));
+    SavedServer saved = Objects.requireNonNull(SavedServer.of(runs.resolve("0.7.0/with-server")));
 
     assertThat(saved.command()).isEqualTo("./serve");
     assertThat(saved.start().timeout()).hasSeconds(90);
@@ -112,5 +118,28 @@ final class ReleasedRunsTest {
     assertThat(saved.workload()).isEqualTo(Protocol.REDIS);
     assertThat(saved.isTcp()).isTrue();
     assertThat(saved.version().files()).containsEntry("serve", "9e9d44cb");
+  }
+
+  @Test
+  void aServerOfFormat3HasItsRevision() {
+    SavedServer saved = Objects.requireNonNull(SavedServer.of(runs.resolve("0.8.0/with-server")));
+
+    assertThat(saved.start().revision()).isEqualTo(3);
+  }
+
+  @Test
+  void aSweepsTablesKeepTheirColumns(@TempDir Path temp) throws IOException {
+    Path sweep = temp.resolve("sweep");
+    Path pod = Invocation.ROOT.resolve("examples/experiments/pod.yaml");
+    Invocation.of("sweep", pod, "--vary", "clients=1", "--duration", "20ms", "--out", sweep);
+
+    for (String table : List.of("points.csv", "runs.csv")) {
+      assertThat(columns(sweep.resolve(table)))
+          .contains(columns(runs.resolve("0.8.0/sweep").resolve(table)));
+    }
+  }
+
+  private static String[] columns(Path table) throws IOException {
+    return Files.readAllLines(table).getFirst().split(",", -1);
   }
 }
