@@ -226,7 +226,7 @@ final class LiveMachinesTest {
 
   @Test
   void clientsLoseNothingWhileAllMachinesAreUpgradedAndOneIsReplaced() throws Exception {
-    Path former = TestMachines.release("e70acd71");
+    Path former = TestMachines.release("d9dec00fc");
     for (String each : TestMachines.NAMES) {
       machines.launchers.put(each, former);
       boot(each);

@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens whole run directories of releases 0.7.0 and 0.8.0: a simulated run, one with Redis, and a live run.
+ * Opens whole run directories of releases 0.7.0 and 0.8.0: a simulated run, one with Redis, and a
+ * live run.
  */
 @Tag("slow")
 final class ReleasedRunsTest {
@@ -50,7 +51,14 @@ final class ReleasedRunsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.7.0/simulated, 24", "0.7.0/with-server, 8", "0.7.0/live, 24", "0.8.0/simulated, 21", "0.8.0/with-server, 16", "0.8.0/live, 8"})
+  @CsvSource({
+    "0.7.0/simulated, 24",
+    "0.7.0/with-server, 8",
+    "0.7.0/live, 24",
+    "0.8.0/simulated, 21",
+    "0.8.0/with-server, 16",
+    "0.8.0/live, 8"
+  })
   void everyCommandOpensTheRun(String name, int operations, @TempDir Path out) {
     Path run = runs.resolve(name);
     Invocation check = Invocation.of("check", run);
@@ -65,7 +73,14 @@ final class ReleasedRunsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.7.0/simulated", "0.7.0/with-server", "0.7.0/live", "0.8.0/simulated", "0.8.0/live"})
+  @ValueSource(
+      strings = {
+        "0.7.0/simulated",
+        "0.7.0/with-server",
+        "0.7.0/live",
+        "0.8.0/simulated",
+        "0.8.0/live"
+      })
   void aHistoryOfFormat2LosesNothing(String name) throws IOException {
     Path edn = runs.resolve(name).resolve("history.edn");
     Path json = runs.resolve(name).resolve("history.jsonl");
