@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -160,11 +161,11 @@ class RepliesTest {
   }
 
   @Test
-  void repliesThatNeverAgreeGiveOneHostsWholeReplyAndCostNoHostItsPlace() {
+  void repliesThatNeverAgreeReachNoClientAndCostNoHostItsPlace() {
     Rack rack = counters();
 
     for (int i = 0; i < 5; i++) {
-      assertThat(rack.ask("who")).containsExactly("=h1", "=bye from h1");
+      assertThat(rack.ask("who")).isEmpty();
     }
 
     assertThat(rack.count(Count.DIFFERING_REPLIES)).isEqualTo(5);
@@ -174,8 +175,9 @@ class RepliesTest {
 
   @Test
   void aReplyThatDiffersByHostStaysOneHostsAfterADatagramThatAllShare() {
-    Rack rack = new Rack("majority", host -> _ -> List.of(host, "same", "bye " + host)).started();
-    rack.server("h1").stall(true);
+    Rack rack = new Rack("majority", host -> _ -> List.of(host, "same", "bye " + host));
+    rack.mayDiffer = Pattern.compile("who");
+    rack.started().server("h1").stall(true);
     rack.server("h2").stepNs = rack.server("h3").stepNs = 2 * Rack.MS;
     rack.server("h1").stepNs = Rack.MS / 2;
     rack.send("who");

@@ -169,7 +169,7 @@ final class Disputes {
     if (!hasWarned && polls >= POLLS_MIN && 2 * Long.bitCount(undecided) >= polls) {
       hasWarned = true;
       String text =
-          "most replies have no majority, so nothing checks them: %s; see %s"
+          "most replies have no majority: %s; see %s"
               .formatted(site.adviceOnDiffering(), HostEvent.HELP);
       List<String> dump =
           difference(one.payload, two.payload).dump(names(one).getFirst(), names(two).getFirst());

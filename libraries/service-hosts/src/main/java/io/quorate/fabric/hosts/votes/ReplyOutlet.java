@@ -89,6 +89,10 @@ final class ReplyOutlet {
       segments.forEach(each -> pass(poll, each));
       return;
     }
+    if (!hasMajority(poll) && !poll.isExempt) {
+      site.output.count(Count.UNDECIDED_REPLY);
+      return;
+    }
     byte[] frame =
         Udp.frame(
             client.mac(),
@@ -102,6 +106,11 @@ final class ReplyOutlet {
     site.fitted(frame, ++identification).forEach(site.output::toClient);
   }
 
+  /** True if as many hosts as the fabric demands have sent the poll's latest choice. */
+  private boolean hasMajority(Poll poll) {
+    return poll.passed <= poll.agreed || !site.isByMajority();
+  }
+
   /**
    * Without a majority, only a parcel that may differ passes. Hosts may also differ over another
    * connection of the step, and then the edge asks for this one's segment again. So it does for
@@ -110,9 +119,7 @@ final class ReplyOutlet {
   private void pass(Poll poll, Segment segment) {
     if (streams == null) {
       site.output.count(Count.OPTION_DIFFERS);
-    } else if (poll.passed <= poll.agreed
-        || service.agree() != Service.MAJORITY
-        || segment.has(Segment.MAY_DIFFER)) {
+    } else if (hasMajority(poll) || segment.has(Segment.MAY_DIFFER)) {
       streams.take(segment);
     } else if (poll.passed == poll.agreed + 1
         && poll.rounds.get(poll.agreed).options.stream()

@@ -267,8 +267,8 @@ public final class ReplyVotes {
   }
 
   /**
-   * True if the client gets one of the replies, although none has a majority. Either none can get
-   * one, so that more than a minority differs, or the user lets these replies differ.
+   * True if no reply can get a majority, or if the user lets these replies differ and the wait is
+   * over. The outlet then passes on only what may differ.
    */
   private boolean varies(Poll poll, Round round) {
     if (round.options.size() < 2) {

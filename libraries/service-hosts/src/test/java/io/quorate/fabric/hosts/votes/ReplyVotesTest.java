@@ -159,8 +159,22 @@ final class ReplyVotesTest {
   // ---------------------------------------------------------------- without a majority
 
   @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void ofThreeDifferentRepliesTheClientGetsNone(boolean isStepped) {
+    start("majority", isStepped);
+    for (int host = 0; host < 3; host++) {
+      vote("from " + host, host);
+    }
+    waits(5);
+
+    assertThat(edge.replies).isEmpty();
+  }
+
+  @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
-  void ofThreeDifferentRepliesTheClientGetsAllOfTheOriginals(int original) {
+  void ofThreeRepliesThatMayDifferTheClientGetsAllOfTheOriginals(int original) {
+    start("majority", true);
+    isUnsure = true;
     for (int place = 0; place < 3; place++) {
       for (int host = 0; host < 3; host++) {
         epoch = host == original ? 0 : 1;
@@ -174,6 +188,7 @@ final class ReplyVotesTest {
   @Test
   void aReplyIsNotContinuedByHostsThatBeganItOtherwise() {
     vote("a", 0);
+    votes.take(new Note.Exempt(request));
     epoch = 1;
     vote("b", 1);
     vote("c", 2);
