@@ -139,7 +139,7 @@ public record Assumption(@Nullable Object initial, boolean ignoresNilReads) {
             ? new Reading(reading.failedCas(), NilRead.SAYS_NOTHING, reading.failedTake())
             : reading;
     Object value = initial == null ? before : initial;
-    if (model.equals("counter") && !(value instanceof Long)) {
+    if (model.equals("counter") && value != null && !(value instanceof Long)) {
       return false;
     }
     Verdict verdict = Checker.check(history, Models.named(model, value, other), budget);

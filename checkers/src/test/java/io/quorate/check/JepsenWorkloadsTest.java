@@ -47,12 +47,12 @@ class JepsenWorkloadsTest {
           false | bank         | read nil > {0 9}; transfer {:from 0 :to 1 :amount 2}; read nil > {1 2}
           false | bank         | read nil > {0 9}; transfer {:from 0 :to 1 :amount 2}; read nil > {2 9}
           false | bank         | transfer {:from 0 :to 1 :amount 2}; read nil > {}
-          true  | bank         | read nil > {}; transfer {:from 0 :to 1 :amount 2}; read nil > {1 2}
+          true  | bank         | read nil > {}; read nil > {0 2}; transfer {:from 0 :to 1 :amount 2}
           true  | bank         | read nil > {0 9}; transfer {:from 0 :to 1}; read nil > {0 8, 1 1, 2 0}
           false | rw-register  | write [7 [[:w 0 1]]]; read [7 [[:r 0 nil]]]
           true  | bank         | read nil > {0 9}; transfer [0 1 2]; read nil > {0 7, 1 2}
           true  | cas-register | read [1 nil] :key 1; write [1 2] :key 1; cas [1 [2 3]] :key 1
-          true  | long-fork    | read [[:r 0 nil] [:r 1 nil]] > [[:r 0 nil] [:r 1 1]]
+          true  | long-fork    | write [[:w 1 1]]; read [[:r 0 nil] [:r 1 nil]] > [[:r 0 nil] [:r 1 1]]
           true  | rw-register  | write [7 [[:w 0 1] [:w 1 1]]]; read [7 [[:r 1 nil]]] > [7 [[:r 1 1]]]
           false | rw-register  | write [7 [[:w 0 1] [:w 1 1]]]; read [7 [[:r 1 nil]]]
           """)
@@ -138,11 +138,7 @@ class JepsenWorkloadsTest {
   void initialValuesApplyToEachStore() {
     Terms terms = Terms.DEFAULT.withInitial(Map.of(3L, 5L));
     assertThat(
-            Transactions.check(
-                    read("txn [1 [[:r 3 nil]]]"),
-                    Workload.RW_REGISTER,
-                    terms.withClosedWorld(),
-                    BUDGET)
+            Transactions.check(read("txn [1 [[:r 3 nil]]]"), Workload.RW_REGISTER, terms, BUDGET)
                 .ruling())
         .isEqualTo(Ruling.INVALID);
   }

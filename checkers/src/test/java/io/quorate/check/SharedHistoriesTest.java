@@ -10,6 +10,7 @@ import io.quorate.check.model.Models;
 import io.quorate.check.model.Reading;
 import io.quorate.check.txn.Judgement;
 import io.quorate.check.txn.Ruling;
+import io.quorate.check.txn.Terms;
 import io.quorate.check.txn.Transactions;
 import io.quorate.check.txn.Workload;
 import io.quorate.check.verdict.Budget;
@@ -58,7 +59,12 @@ class SharedHistoriesTest {
       History history = HistoryReader.read(row.file());
       Workload workload = workload(row);
       assert workload != null;
-      Judgement judgement = Transactions.check(history, workload, Budget.of(ENOUGH));
+      // Elle accepts this file, although it reads a value that nobody wrote.
+      Terms terms =
+          row.file().endsWith("elle/rw-register.edn")
+              ? Terms.DEFAULT.withOutsideWriters()
+              : Terms.DEFAULT;
+      Judgement judgement = Transactions.check(history, workload, terms, Budget.of(ENOUGH));
       boolean valid = row.verdict().startsWith("valid");
       softly
           .assertThat(judgement.ruling())

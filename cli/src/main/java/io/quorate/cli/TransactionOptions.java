@@ -17,7 +17,7 @@ final class TransactionOptions {
 
   private @Nullable String levelName;
   private @Nullable String keyOrderName;
-  private boolean closedWorld;
+  private boolean outsideWriters;
   private @Nullable Long total;
   private boolean overdraft;
   private boolean prompt;
@@ -41,16 +41,16 @@ final class TransactionOptions {
                 given -> keyOrderName = given))
         .addOption(
             DeclaredOptions.flag(
-                "--closed-world",
-                "Assume that there are no writers outside the history: in rw-register, reading a"
-                    + " value that no transaction wrote is an anomaly.",
-                given -> closedWorld = given))
+                "--outside-writers",
+                "Assume that clients outside the history may have written to the registers of transactions,"
+                    + " or added to the set of set-full.",
+                given -> outsideWriters = given))
         .addOption(
             DeclaredOptions.value(
                 "--total",
                 "N",
                 Long.class,
-                "Expected sum of a bank's balances. Default: the sum in the first read.",
+                "Expected sum of a bank's balances. Default: the sum in a read before all transfers.",
                 given -> total = given))
         .addOption(
             DeclaredOptions.flag(
@@ -63,7 +63,7 @@ final class TransactionOptions {
   }
 
   Terms terms() {
-    return new Terms(level(), keyOrder(), closedWorld, total, overdraft, prompt);
+    return new Terms(level(), keyOrder(), outsideWriters, total, overdraft, prompt, null, false);
   }
 
   /** The options that were given, as the user wrote them. */
@@ -75,8 +75,8 @@ final class TransactionOptions {
     if (keyOrderName != null) {
       given.add("--key-order " + keyOrderName);
     }
-    if (closedWorld) {
-      given.add("--closed-world");
+    if (outsideWriters) {
+      given.add("--outside-writers");
     }
     if (total != null) {
       given.add("--total " + total);

@@ -134,7 +134,7 @@ final class BadInputTest {
           check @queue.edn --model register --level serializable | --level serializable: does not apply to register;
           check @read.edn --level serializable                | register, the model of
           check @read.edn --key-order unknown                 | --key-order unknown: does not apply to register
-          check @read.edn --closed-world                      | --closed-world: does not apply to register
+          check @read.edn --outside-writers                   | --outside-writers: does not apply to register
           check @read.edn --total 3                           | --total 3: does not apply to register
           check @read.edn --overdraft                         | --overdraft: does not apply to register
           check @read.edn --prompt                            | --prompt: does not apply to register

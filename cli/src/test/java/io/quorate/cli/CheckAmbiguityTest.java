@@ -27,7 +27,7 @@ final class CheckAmbiguityTest {
           2 | --answers cas=ok    | write [4 4]; cas [4 [4 5]] > [4 6]; read [4 nil] > [4 5]
           2 | --answers txn=ok    | txn [[:w 1 1]]; txn [[:r 1 nil] [:w 2 1]] > nil
           2 | --answers txn=ok    | txn [[:w 1 1]]; txn [[:r 1 nil] [:w 2 1]] > :ok
-          1 | --overdraft         | transfer [0 1 4]; read nil > {0 -2, 1 6}
+          1 | --overdraft | read nil > {0 2, 1 2}; transfer [0 1 4]; read nil > {0 -2, 1 6}
           1 | --model set-full    | add 4; read nil > #{}; read nil > #{4}
           """)
   void theNamedOptionMakesItValid(int exitCode, String option, String operations)

@@ -32,9 +32,9 @@ final class CheckInitialValuesTest {
   }
 
   @Test
-  void anExplicitNilTurnsOffInferredInitialValues() throws IOException {
+  void anInferredInitialValueGivesNoPass() throws IOException {
     Path file = Files.writeString(temp.resolve("zero.edn"), "[0 :ok :txn [[:r 1 0] [:w 1 0]]]");
-    assertThat(Invocation.of("check", file).exitCode()).isEqualTo(ExitCode.FINE);
+    assertThat(exitCode("check", file, "--level", "serializable")).isEqualTo(ExitCode.UNKNOWN);
     assertThat(Invocation.of("check", file, "--initial", "nil").exitCode())
         .isEqualTo(ExitCode.VIOLATION);
   }
@@ -79,11 +79,10 @@ final class CheckInitialValuesTest {
         """;
     Path fresh = Files.writeString(temp.resolve("fresh.edn"), events.replace("LAST", "1"));
     Path stale = Files.writeString(temp.resolve("stale.edn"), events.replace("LAST", "0"));
-    assertThat(exitCode("check", fresh, "--initial", 0, "--closed-world")).isZero();
+    assertThat(exitCode("check", fresh, "--initial", 0)).isZero();
     assertThat(exitCode("check", stale, "--initial", 0)).isEqualTo(ExitCode.VIOLATION);
     Path lost = Files.writeString(temp.resolve("lost.edn"), events.replace("LAST", "nil"));
-    assertThat(exitCode("check", lost, "--initial", 0, "--closed-world"))
-        .isEqualTo(ExitCode.VIOLATION);
+    assertThat(exitCode("check", lost, "--initial", 0)).isEqualTo(ExitCode.VIOLATION);
     assertThat(exitCode("check", stale)).isEqualTo(ExitCode.VIOLATION);
     assertThat(Invocation.of("check", stale).out())
         .contains("T2 read 0 of key :x before 1", "--initial");

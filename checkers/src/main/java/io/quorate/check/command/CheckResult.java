@@ -38,9 +38,6 @@ public record CheckResult(
     Map<String, Object> details,
     Page page) {
 
-  private static final String COMPLETIONS_ALONE =
-      "the history has no invocations: only the order within each process is known";
-
   /**
    * The result of checking a history. It is {@code UNUSABLE} if nothing was checked, and {@code
    * DISPUTED} if two checkers, such as Quorate's and Knossos, disagree.
@@ -125,10 +122,7 @@ public record CheckResult(
         judgement.workload().word(),
         history.size(),
         "txn",
-        lines(
-            judgement.explanation(),
-            history.isOfCompletionsAlone() ? COMPLETIONS_ALONE : null,
-            hint),
+        lines(judgement.explanation(), hint),
         switch (judgement.ruling()) {
           case VALID -> Status.VALID;
           case INVALID -> Status.INVALID;

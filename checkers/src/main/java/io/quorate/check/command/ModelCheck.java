@@ -47,8 +47,7 @@ final class ModelCheck {
     long beganNs = budget.clockNs().getAsLong();
     Answer answer = HistoryJudge.judge(history, model, settings.engine(), budget);
     if (!(answer.verdict() instanceof Verdict.Invalid invalid)) {
-      return CheckResult.ofModel(
-          history, name, model, answer, null, ModelHint.ofIgnored(history, name));
+      return CheckResult.ofModel(history, name, model, answer, null, null);
     }
     String hint =
         settings.ownModel() != null
@@ -111,13 +110,14 @@ final class ModelCheck {
     Judgement judgement = Transactions.check(history, workload, terms, budget);
     if (judgement.ruling() != Ruling.INVALID && judgement.why() == null && hasNoSuccess(history)) {
       judgement = undecided(judgement, NO_SUCCESS);
-    } else if (judgement.ruling() == Ruling.VALID
+    } else if (judgement.why() == null
         && judgement.judged() == 0
         && Maelstrom.isCounter(settings.model())) {
       judgement = undecided(judgement, "no final read succeeded");
     }
+
     Object other =
-        judgement.ruling() == Ruling.INVALID
+        judgement.ruling() != Ruling.VALID && judgement.why() == null
             ? Transactions.suggestInitial(history, workload, terms, budget.since(beganNs))
             : null;
     String hint = other == null ? null : OptionHint.ofTransactions(other);

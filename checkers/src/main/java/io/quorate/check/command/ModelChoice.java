@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Picks the model for a history, and builds it with the user's initial value and reading. */
 final class ModelChoice {
-  /** Models that {@code --reading} does not affect. */
-  private static final List<String> WITHOUT_READING = List.of("mutex", "counter");
 
   private final CheckSettings settings;
   private final String initial;
@@ -74,10 +72,11 @@ final class ModelChoice {
   private boolean applies(String option, String model) {
     return switch (option) {
       case "--level" -> model.equals("rw-register") || model.equals("list-append");
-      case "--key-order", "--closed-world" -> model.equals("rw-register");
+      case "--key-order" -> model.equals("rw-register");
+      case "--outside-writers" -> List.of("rw-register", "long-fork", "set-full").contains(model);
       case "--total", "--overdraft" -> model.equals("bank");
       case "--prompt" -> model.equals("set-full");
-      case "--reading" -> isBuiltInObject(model) && !WITHOUT_READING.contains(model);
+      case "--reading" -> isBuiltInObject(model) && !model.equals("mutex");
       default -> throw new IllegalArgumentException(option + " is not an option of a model");
     };
   }
@@ -104,8 +103,10 @@ final class ModelChoice {
   Terms terms(History history) {
     Object value = initialValue(history);
     // An empty map states that every key starts as nil; null would let the checker infer it.
+    // HistoryCheck has its own refusal of transactions that omit their reads.
     return settings
         .terms()
+        .withUnrecordedReads()
         .withInitial(value == null && settings.initial() != null ? Map.of() : value);
   }
 

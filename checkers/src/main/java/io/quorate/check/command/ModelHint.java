@@ -37,6 +37,9 @@ final class ModelHint {
       return "it is linearizable if its values are [key value]:"
           + " invoke each read with [key nil], and complete it with [key value]";
     }
+    if (name.equals("set") && history.calls().stream().anyMatch(ModelHint::repeatsElement)) {
+      return "a read lists an element twice; if that is allowed, pass --model jepsen-set";
+    }
     if (!detected) {
       return null;
     }
@@ -49,23 +52,6 @@ final class ModelHint {
     }
     return isQueue(history, budget)
         ? "it is linearizable as a queue: rename put to enqueue and get to dequeue"
-        : null;
-  }
-
-  /** Returns a note on signs of a fault that the model ignores, or null. */
-  static @Nullable String ofIgnored(History history, String name) {
-    if (name.equals("set") && history.calls().stream().anyMatch(ModelHint::repeatsElement)) {
-      return "note: a read lists an element twice; if that is a fault, pass --model set-full";
-    }
-    // A store that lost a counter answers nil.
-    return name.equals("counter")
-            && history.calls().stream()
-                .anyMatch(
-                    call ->
-                        call.f().equals("read")
-                            && call.outcome() == Outcome.OK
-                            && call.output() == null)
-        ? "note: reads of nil were ignored; if nil means that the counter was absent, write 0"
         : null;
   }
 

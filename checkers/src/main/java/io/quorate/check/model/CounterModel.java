@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * See {@link Models#counter}. Counts overflow into {@code BigInteger}. An addition may return the
  * count as {@code #new n} or {@code #old n}, or false if it was rejected.
  */
-record CounterModel(long initial) implements Model<CounterModel.Count> {
+record CounterModel(long initial, Reading reading) implements Model<CounterModel.Count> {
   record Count(Number value) {
     @Override
     public String toString() {
@@ -49,11 +49,11 @@ record CounterModel(long initial) implements Model<CounterModel.Count> {
     return changes ? Role.UPDATE : reply(call) == null ? Role.IGNORED : Role.OBSERVATION;
   }
 
-  private static Role roleOfRead(Call call) {
-    if (call.outcome() != Outcome.OK || call.output() == null) {
-      return Role.IGNORED;
-    }
-    return isWhole(call.output()) ? Role.OBSERVATION : Role.FOREIGN;
+  private Role roleOfRead(Call call) {
+    Role role = reading.roleOfRead(call, Number.class);
+    return role == Role.OBSERVATION && call.output() != null && !isWhole(call.output())
+        ? Role.FOREIGN
+        : role;
   }
 
   private static boolean isWhole(@Nullable Object value) {
@@ -63,7 +63,9 @@ record CounterModel(long initial) implements Model<CounterModel.Count> {
   @Override
   public @Nullable Count step(Count count, Call call) {
     if (call.f().equals("read")) {
-      return count.value().equals(call.output()) ? count : null;
+      // A store may answer nil for a counter that it has not yet created.
+      Object seen = call.output() == null && initial == 0 ? (Object) 0L : call.output();
+      return count.value().equals(seen) ? count : null;
     }
     if (!(call.input() instanceof Number n)) {
       return null;

@@ -65,7 +65,7 @@ record ElementSet(Reading reading) implements Model<ValueMap<Boolean>> {
       case "add", "remove" -> change(set, call);
       case "contains" ->
           Boolean.valueOf(set.get(call.input()) != null).equals(call.output()) ? set : null;
-      default -> holds(set, elements(call)) ? set : null;
+      default -> elements(call) instanceof Set<?> seen && holds(set, seen) ? set : null;
     };
   }
 
@@ -91,11 +91,14 @@ record ElementSet(Reading reading) implements Model<ValueMap<Boolean>> {
     return true;
   }
 
-  /** A read may list an element twice. */
-  private static Set<?> elements(Call call) {
+  /** Returns null if the read lists an element twice, which no set does. */
+  private static @Nullable Set<?> elements(Call call) {
     return switch (call.output()) {
       case Set<?> set -> set;
-      case Collection<?> list -> new HashSet<>(list);
+      case Collection<?> list -> {
+        Set<?> set = new HashSet<>(list);
+        yield set.size() == list.size() ? set : null;
+      }
       case null, default -> Set.of();
     };
   }
@@ -112,7 +115,7 @@ record ElementSet(Reading reading) implements Model<ValueMap<Boolean>> {
           Boolean.FALSE.equals(changed(call))
               ? new Move.Touch(call.input())
               : new Move.Add(call.input());
-      case "read" -> new Move.ReadSet(elements(call));
+      case "read" -> elements(call) instanceof Set<?> seen ? new Move.ReadSet(seen) : null;
       case "remove", "contains" -> new Move.Touch(call.input());
       default -> null;
     };

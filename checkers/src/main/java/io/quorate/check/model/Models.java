@@ -58,7 +58,7 @@ public final class Models {
       case "priority-queue" -> empty(name, initial, priorityQueue(reading));
       case "set" -> empty(name, initial, set(reading));
       case "stack" -> empty(name, initial, stack(reading));
-      case "counter" -> counter(initial);
+      case "counter" -> counter(initial, reading);
       case "log" -> empty(name, initial, log(reading));
       default ->
           throw new IllegalArgumentException(
@@ -137,14 +137,18 @@ public final class Models {
   }
 
   /**
-   * A counter with {@code add n} and {@code read}. Reads of nil are ignored.
+   * A counter with {@code add n} and {@code read}. If it starts at 0, a read of nil means 0.
    *
    * @throws IllegalArgumentException unless {@code initial} is an integer, or null for 0
    */
   public static Model<?> counter(@Nullable Object initial) {
+    return counter(initial, Reading.DEFAULT);
+  }
+
+  private static Model<?> counter(@Nullable Object initial, Reading reading) {
     return switch (held(initial).value()) {
-      case null -> new CounterModel(0);
-      case Long n -> new CounterModel(n);
+      case null -> new CounterModel(0, reading);
+      case Long n -> new CounterModel(n, reading);
       default ->
           throw new IllegalArgumentException(
               "a counter must start as a whole number, not " + Edn.print(initial));

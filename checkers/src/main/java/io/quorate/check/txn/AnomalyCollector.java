@@ -18,6 +18,7 @@ final class AnomalyCollector {
   private final Set<Level> ruledOut = EnumSet.noneOf(Level.class);
   private final List<String> remarks = new ArrayList<>();
   private final History history;
+  private boolean assumes;
 
   AnomalyCollector(History history) {
     this.history = history;
@@ -45,6 +46,16 @@ final class AnomalyCollector {
     if (remarks.size() < KEPT_MAX) {
       remarks.add(sentence);
     }
+  }
+
+  /** Records an assumption that the user has not stated, and that therefore forbids a pass. */
+  void assume(String sentence) {
+    assumes = true;
+    remark(sentence);
+  }
+
+  boolean hasAssumed() {
+    return assumes;
   }
 
   boolean isEmpty() {

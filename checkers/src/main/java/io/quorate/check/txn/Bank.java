@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Jepsen's bank workload ({@code jepsen.tests.bank}): the balances in every read must add up to the
- * same total, and none may be nil or negative. As in Jepsen, a read may omit empty accounts. The
- * first non-empty read supplies the total unless the options give it.
+ * same total, and none may be nil or negative. As in Jepsen, a read may omit empty accounts. Unless
+ * the options give the total, a read must show it before any transfer begins.
  */
 final class Bank {
   private final History history;
@@ -34,6 +34,9 @@ final class Bank {
 
   /** The first return that proves that the accounts exist; earlier reads may be empty. */
   private int createdBy = History.NEVER;
+
+  private int firstBalancesAt = History.NEVER;
+  private int firstTransferAt = History.NEVER;
 
   Bank(History history, KeyGroup group, Terms terms, AnomalyCollector findings, BudgetMeter meter) {
     this.history = history;
@@ -61,8 +64,10 @@ final class Bank {
         default -> throw mismatch(op);
       }
     }
-    if (reads == 0) {
-      findings.remark("no read" + group.named() + " returned, so the balances cannot be checked");
+    if (terms.total() == null && total != null && firstBalancesAt > firstTransferAt) {
+      findings.assume(
+          "no read%s returned before the first transfer, so the initial sum is unknown; if it was %s, pass --total %s"
+              .formatted(group.named(), total, total));
     }
     boolean allEmpty = reads > 0 && firstRead == null;
     if (allEmpty) {
@@ -154,6 +159,11 @@ final class Bank {
     boolean hasBalances = call.output() instanceof Map<?, ?> balances && !isBlank(balances);
     if (call.outcome() == Outcome.OK && (hasBalances || call.f().equals("transfer"))) {
       createdBy = Math.min(createdBy, history.returnedAt(op));
+    }
+    if (call.f().equals("transfer")) {
+      firstTransferAt = Math.min(firstTransferAt, history.invokedAt(op));
+    } else if (call.outcome() == Outcome.OK && hasBalances) {
+      firstBalancesAt = Math.min(firstBalancesAt, history.returnedAt(op));
     }
     if (call.f().equals("transfer") && call.input() instanceof List<?> fromTo) {
       fromTo.stream().limit(2).forEach(account -> accounts.add(name(account)));

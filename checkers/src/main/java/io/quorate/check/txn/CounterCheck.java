@@ -65,9 +65,7 @@ final class CounterCheck {
         default -> throw mismatch(op);
       }
     }
-    if (reads == 0) {
-      findings.remark("no read" + group.named() + " returned, so the counter cannot be checked");
-    }
+
     return new Tally(reads, 0, false, true);
   }
 

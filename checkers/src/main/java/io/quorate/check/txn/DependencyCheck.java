@@ -1,7 +1,6 @@
 package io.quorate.check.txn;
 
 import io.quorate.check.engine.BudgetMeter;
-import io.quorate.check.history.Edn;
 import io.quorate.check.history.History;
 import io.quorate.check.txn.Transactions.Tally;
 import java.util.stream.IntStream;
@@ -34,9 +33,7 @@ final class DependencyCheck {
     } else {
       new RwRegister(txns, terms, edges, findings, meter).infer();
     }
-    if (txns.initials().areInferred()) {
-      findings.remark(InitialValues.REMARK);
-    }
+    txns.reportAssumptions(terms, findings);
     if (txns.ambiguousVersions() > 0) {
       findings.remark(
           txns.ambiguousVersions()
@@ -49,55 +46,18 @@ final class DependencyCheck {
     SessionOrder.ofRealTime(history, committed, order(Edges.REALTIME));
     Graph graph = new Graph(history.size(), edges, meter);
     CycleSearch.run(graph, new Descriptions(txns), findings, meter);
-    if (committed.length == 0) {
-      findings.remark("no transaction committed, so there is nothing to check");
+    if (history.isOfCompletionsAlone()
+        && Level.STRONG_SNAPSHOT_ISOLATION.andStronger().contains(terms.level())) {
+      findings.assume(
+          "the history has no invocations, so real time cannot be checked; record them, or pass"
+              + " --level strong-session-"
+              + (terms.level() == Level.STRICT_SERIALIZABLE
+                  ? "serializable"
+                  : "snapshot-isolation"));
     }
     Boolean explained = findings.isRuledOut(terms.level()) ? Boolean.FALSE : explained(graph);
     boolean proven = Boolean.TRUE.equals(explained);
-    boolean conclusive = explained != null && (proven || !dependsOnInitialValues());
-    return new Tally(committed.length, edges.dependencies(), proven, conclusive);
-  }
-
-  /**
-   * Whether the history passes only if values that may be initial ones are external writes. Without
-   * real time more values may be initial, and a doubt at that weaker level also applies to this
-   * one.
-   */
-  private boolean dependsOnInitialValues() {
-    if (findings.isRuledOut(terms.level())) {
-      return false;
-    }
-    Terms weaker = terms.withLevel(withoutRealTime(terms.level()));
-    if (failsWith(txns.initials(), terms)) {
-      return true;
-    }
-    return txns.initials().hasLateCandidates()
-        && failsWith(new TxnTable(txns.history, txns.workload, weaker, meter).initials(), weaker);
-  }
-
-  private static Level withoutRealTime(Level level) {
-    return switch (level) {
-      case STRICT_SERIALIZABLE -> Level.SERIALIZABLE;
-      case STRONG_SNAPSHOT_ISOLATION -> Level.SNAPSHOT_ISOLATION;
-      default -> level;
-    };
-  }
-
-  private boolean failsWith(InitialValues candidates, Terms tried) {
-    if (!candidates.areUncertain()) {
-      return false;
-    }
-    Object initial = candidates.shown();
-    AnomalyCollector other = new AnomalyCollector(txns.history);
-    new DependencyCheck(txns.history, txns.workload, tried.withInitial(initial), other, meter)
-        .run();
-    if (other.isRuledOut(tried.level())) {
-      findings.remark(
-          "the history is invalid if the keys began with "
-              + Edn.print(initial)
-              + "; pass that as --initial, or --initial nil if they began with nil");
-    }
-    return other.isRuledOut(tried.level());
+    return new Tally(committed.length, edges.dependencies(), proven, explained != null);
   }
 
   /**

@@ -97,10 +97,10 @@ final class FullSet {
               + group.named()
               + " cannot be checked");
     }
-    if (unexpected > 0) {
-      findings.remark(
-          unexpected
-              + " elements were read that no client tried to add; Jepsen's check ignores them");
+    if (unexpected > 0 && !terms.outsideWriters()) {
+      findings.assume(
+          "reads show elements that no client tried to add; pass --outside-writers if other clients"
+              + " may have added them");
     }
     return new Tally(elements.size() + reads.size(), 0, false, stable);
   }

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The initial value of each key, from the options or inferred from reads.
+ * The initial value of each key, from the options or inferred from reads. An inferred value may
+ * explain a violation, but no history passes with one.
  *
  * <p>A register that is never nil started as 0, false or "" if that was read before it was written,
  * or as its only unwritten value if that was read before any write. Lists were non-empty if
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class InitialValues {
   static final String REMARK =
-      "some keys are assumed to start with values that were read but never written; if they"
-          + " started otherwise, pass --initial";
+      "some keys were assumed to start with values that no transaction wrote; state their initial"
+          + " values with --initial";
 
   private static final int[] NOTHING = {};
   private static final int NONE = -1;
@@ -59,15 +60,11 @@ final class InitialValues {
     boolean isOnly = true;
     boolean isEarly;
 
-    int firstCommit = History.NEVER;
-    int firstUnwrittenRead = History.NEVER;
     int anyBlank = NONE;
 
     /** A version that may be the initial one, although the reads do not prove it. */
-    int candidate(boolean staleReads) {
-      boolean possible =
-          unwritten != NONE && isOnly && (staleReads || firstUnwrittenRead < firstCommit);
-      return first() != NONE ? first() : possible ? unwritten : anyBlank;
+    int candidate() {
+      return first() != NONE ? first() : unwritten != NONE && isOnly ? unwritten : anyBlank;
     }
 
     int first() {
@@ -93,8 +90,6 @@ final class InitialValues {
   private final int[] @Nullable [] shown;
 
   private boolean inferred;
-  private boolean uncertain;
-  private boolean lateCandidates;
 
   private InitialValues(TxnTable txns, @Nullable Object initial) {
     this.txns = txns;
@@ -105,9 +100,9 @@ final class InitialValues {
 
   static InitialValues of(TxnTable txns, Terms terms) {
     InitialValues initials = new InitialValues(txns, terms.initial());
-    if (terms.initial() == null) {
+    if (terms.leavesValuesOpen()) {
       if (txns.workload != Workload.LIST_APPEND) {
-        initials.inferRegisters(terms);
+        initials.inferRegisters();
       } else if (initials.inferLists()) {
         initials.adopt();
       }
@@ -119,22 +114,12 @@ final class InitialValues {
     return versions[key];
   }
 
-  /** Whether an unwritten value may be either the initial one or an external write. */
-  boolean areUncertain() {
-    return uncertain;
-  }
-
-  /** Whether only real time keeps an unwritten value from being a possible initial one. */
-  boolean hasLateCandidates() {
-    return lateCandidates;
-  }
-
   boolean areInferred() {
     return inferred;
   }
 
   /** Returns the initial value that reads suggest, a map if it differs by key, or null. */
-  @Nullable Object shown() {
+  private @Nullable Object shown() {
     Map<Object, Object> values = new LinkedHashMap<>();
     boolean isCommon = true;
     for (int key = 0; key < shown.length; key++) {
@@ -181,7 +166,7 @@ final class InitialValues {
         : NOTHING;
   }
 
-  private void inferRegisters(Terms terms) {
+  private void inferRegisters() {
     Register[] registers = forEachKey(Register::new).toArray(Register[]::new);
     Map<Integer, Writers> ofBlanks = new HashMap<>();
     for (int op = 0; op < txns.steps.length; op++) {
@@ -190,9 +175,7 @@ final class InitialValues {
         if (step.writes()) {
           Register register = registers[step.key];
           register.writers.add(op);
-          if (txns.isOk(op)) {
-            register.firstCommit = Math.min(register.firstCommit, txns.history.returnedAt(op));
-          }
+
           if (isBlank(step.version)) {
             ofBlanks.computeIfAbsent(step.version, blank -> new Writers()).add(op);
           }
@@ -212,23 +195,19 @@ final class InitialValues {
       if (anyNil && ofBlanks.containsKey(registers[key].blank)) {
         registers[key].blank = NONE;
       }
-      conclude(key, registers[key], terms);
+      conclude(key, registers[key]);
     }
   }
 
-  private void conclude(int key, Register register, Terms terms) {
-    boolean staleReads = !Level.STRONG_SNAPSHOT_ISOLATION.andStronger().contains(terms.level());
-    int candidate = register.candidate(staleReads);
-    lateCandidates |= !register.isNilKnown && candidate != register.candidate(true);
+  private void conclude(int key, Register register) {
+    int candidate = register.candidate();
     if (register.isNilKnown) {
       shown[key] = NOTHING;
     } else if (candidate != NONE) {
       shown[key] = new int[] {candidate};
-      if (register.first() != NONE && !terms.closedWorld()) {
+      if (register.first() != NONE) {
         versions[key] = new int[] {candidate};
         inferred = true;
-      } else {
-        uncertain |= candidate == register.unwritten;
       }
     }
   }
@@ -246,8 +225,7 @@ final class InitialValues {
     if (txns.writer(version) == TxnTable.NOBODY) {
       register.isOnly &= register.unwritten == NONE || register.unwritten == version;
       register.unwritten = version;
-      register.firstUnwrittenRead =
-          Math.min(register.firstUnwrittenRead, txns.history.invokedAt(op));
+
       register.isEarly |= register.writers.areAllAfter(op, txns.history);
     }
   }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param anomalies a few of each kind, most severe first, including those that the level allows
  * @param counts the number found of each kind; for cycles, the number of components
  * @param ruledOut the levels that the history violates
+ * @param remarks what was assumed or could not be checked; none if the history is valid
  * @param proven whether an order was found that explains all reads
  * @param why the exhausted resource, if any
  * @param judged the number of operations that carried information
@@ -72,7 +73,7 @@ public record Judgement(
       text.append(ruledOut.stream().map(Level::word).collect(Collectors.joining(", ")));
     }
     for (String remark : remarks) {
-      text.append("\nnote: ").append(remark);
+      text.append('\n').append(remark);
     }
     return text.toString();
   }

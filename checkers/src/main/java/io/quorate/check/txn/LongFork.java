@@ -25,6 +25,7 @@ final class LongFork {
   private static final int BYTES_PER_READ = 96;
 
   private final TxnTable txns;
+  private final Terms terms;
   private final AnomalyCollector findings;
   private final BudgetMeter meter;
 
@@ -37,6 +38,7 @@ final class LongFork {
 
   LongFork(History history, Terms terms, AnomalyCollector findings, BudgetMeter meter) {
     this.txns = new TxnTable(history, Workload.LONG_FORK, terms, meter);
+    this.terms = terms;
     this.findings = findings;
     this.meter = meter;
     this.written = new boolean[txns.keys.size()];
@@ -54,9 +56,7 @@ final class LongFork {
       }
     }
     groups.forEach(this::compare);
-    if (reads == 0) {
-      findings.remark("no read returned, so the order of writes cannot be checked");
-    }
+    txns.reportAssumptions(terms, findings);
     return new Tally(reads, 0, false, true);
   }
 
@@ -107,13 +107,23 @@ final class LongFork {
           List.of(op, writer),
           "T%s read the aborted write of T%s".formatted(op, writer));
     }
-    if (written[step.key] && writer == TxnTable.NOBODY) {
+    if (writer != TxnTable.NOBODY || terms.outsideWriters()) {
+      return;
+    }
+    if (written[step.key] || terms.initial() != null) {
       findings.report(
           AnomalyKind.GARBAGE_READ,
           List.of(op),
           String.format(
-              "T%s read %s of key %s, to which only another value was written",
-              op, txns.value(step.version), txns.key(step.key)));
+              "T%s read %s of key %s, %s",
+              op,
+              txns.value(step.version),
+              txns.key(step.key),
+              written[step.key]
+                  ? "to which only another value was written"
+                  : "which nobody wrote"));
+    } else if (!findings.hasAssumed()) {
+      findings.assume(txns.unwrittenRemark(step.version));
     }
   }
 

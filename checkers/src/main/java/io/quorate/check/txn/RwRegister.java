@@ -74,13 +74,8 @@ final class RwRegister {
       orderInitialReads(key);
       lostUpdates(key);
     }
-    if (!unwritten.isEmpty() && !terms.closedWorld()) {
-      findings.remark(
-          unwritten.size()
-              + " values were read that no transaction of the history wrote, "
-              + txns.value(unwritten.iterator().next())
-              + " among them; pass --closed-world if there are no other writers, or --initial"
-              + " if these are initial values");
+    if (!unwritten.isEmpty() && terms.leavesValuesOpen()) {
+      findings.assume(txns.unwrittenRemark(unwritten.iterator().next()));
     }
   }
 
@@ -164,7 +159,7 @@ final class RwRegister {
 
   private void nobodyWrote(int op, MicroOp step) {
     boolean first = unwritten.add(step.version);
-    if (first && terms.closedWorld()) {
+    if (first && terms.initial() != null && !terms.outsideWriters()) {
       found(AnomalyKind.GARBAGE_READ, "T%s read %s of key %s, which nobody wrote", step, op);
     }
   }

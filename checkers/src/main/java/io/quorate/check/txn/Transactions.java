@@ -5,6 +5,8 @@ import io.quorate.check.history.History;
 import io.quorate.check.history.Interpretations;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Exhaustion;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,7 @@ public final class Transactions {
 
   private static Judgement checkUnambiguous(
       History history, Workload workload, Terms terms, Budget budget) {
+    long beganNs = budget.clockNs().getAsLong();
     AnomalyCollector findings = new AnomalyCollector(history);
     BudgetMeter meter = new BudgetMeter(budget);
     Tally tally = new Tally();
@@ -62,7 +65,28 @@ public final class Transactions {
     } catch (BudgetMeter.Exhausted spent) {
       why = spent.why();
     }
-    return judgement(workload, terms, findings, tally, why);
+    if (tally.conclusive() && tally.judged() == 0 && !onlyAdds(history, workload)) {
+      findings.remark("no read returned, so there is nothing to check");
+      tally = new Tally();
+    }
+    Judgement judgement = judgement(workload, terms, findings, tally, why);
+    if (judgement.ruling() == Ruling.UNKNOWN
+        && findings.hasAssumed()
+        && why == null
+        && workload.acceptsInitial()
+        && terms.leavesValuesOpen()) {
+      // The inferred values may be needless.
+      Judgement fromNil =
+          checkUnambiguous(history, workload, terms.withInitial(Map.of()), budget.since(beganNs));
+      return fromNil.ruling() == Ruling.VALID ? fromNil : judgement;
+    }
+    return judgement;
+  }
+
+  /** A counter that nobody has tried to read has hidden no reply, and Jepsen accepts it. */
+  private static boolean onlyAdds(History history, Workload workload) {
+    return workload == Workload.COUNTER
+        && history.calls().stream().allMatch(call -> call.f().equals("add"));
   }
 
   /**
@@ -104,8 +128,8 @@ public final class Transactions {
     boolean transactional = workload == Workload.LIST_APPEND || workload == Workload.RW_REGISTER;
     Level level = transactional ? terms.level() : null;
     boolean wrong = level == null ? !findings.isEmpty() : findings.isRuledOut(level);
-    Ruling ruling =
-        wrong ? Ruling.INVALID : why == null && tally.conclusive() ? Ruling.VALID : Ruling.UNKNOWN;
+    boolean passes = why == null && tally.conclusive() && !findings.hasAssumed();
+    Ruling ruling = wrong ? Ruling.INVALID : passes ? Ruling.VALID : Ruling.UNKNOWN;
     return new Judgement(
         workload,
         ruling,
@@ -113,7 +137,7 @@ public final class Transactions {
         findings.anomalies(),
         findings.counts(),
         transactional ? findings.ruledOut() : Set.of(),
-        findings.remarks(),
+        ruling == Ruling.VALID ? List.of() : findings.remarks(),
         ruling == Ruling.VALID && tally.proven(),
         why,
         tally.judged(),

@@ -48,6 +48,7 @@ final class TxnTable {
 
   private final boolean[] committed;
   private int ambiguous;
+  private boolean lacksReads;
   private final InitialValues initials;
 
   /** List reads that lack the initial prefix. */
@@ -134,6 +135,18 @@ final class TxnTable {
     return outcome(op) == Outcome.OK;
   }
 
+  /** Records what the table had to assume, and the user has not stated. */
+  void reportAssumptions(Terms terms, AnomalyCollector findings) {
+    if (initials.areInferred()) {
+      findings.assume(InitialValues.REMARK);
+    }
+    if (lacksReads && !terms.unrecordedReads()) {
+      findings.assume(
+          "a committed transaction omits what it has read; record its reads, or pass"
+              + " Terms.withUnrecordedReads()");
+    }
+  }
+
   /** Whether the transaction returned ok, or a committed transaction read its write. */
   boolean isCommitted(int op) {
     return committed[op];
@@ -165,6 +178,14 @@ final class TxnTable {
 
   String value(int key, int version) {
     return value(version == MicroOp.INITIAL ? initials.of(key)[0] : version);
+  }
+
+  /** Names the options that say where a version comes from that no transaction wrote. */
+  String unwrittenRemark(int version) {
+    return String.format(
+        "no transaction wrote the value %s of key %s; pass --outside-writers if other clients may have"
+            + " written it, or else --initial with the keys' initial value, such as nil",
+        value(version), key(keyOf(version)));
   }
 
   /** Prints a list, including its initial elements. */
@@ -253,6 +274,7 @@ final class TxnTable {
     }
     boolean writes = writes(op, parts.getFirst());
     if (!writes && !ok) {
+      lacksReads |= isOk(op);
       return null;
     }
     Object store = history.call(op).key();

@@ -158,7 +158,7 @@ class ModelsTest {
     Model<?> counter = Models.counter(5);
     assertThat(after(counter, put("add", 2L), put("add", -9L), take("read", -2L))).isEqualTo("-2");
     assertThat(after(counter, take("read", 4L))).isEqualTo("refused");
-    assertThat(counter.role(take("read", null))).isEqualTo(Role.IGNORED);
+    assertThat(after(counter, take("read", null))).isEqualTo("refused");
     assertThat(counter.role(put("add", "x"))).isEqualTo(Role.FOREIGN);
     Object most = Long.MAX_VALUE;
     BigInteger more = BigInteger.valueOf(Long.MAX_VALUE).add(BigInteger.valueOf(5));

@@ -7,7 +7,6 @@ import io.quorate.check.model.Reading;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
@@ -85,7 +84,9 @@ record CollectionSpecification(boolean log, boolean removes, Reading reading, bo
     }
     return log
         ? call.output().equals(state)
-        : new HashSet<>((Collection<?>) call.output()).equals(new HashSet<>(contents(state)));
+        : call.output() instanceof Collection<?> seen
+            && seen.size() == contents(state).size()
+            && seen.containsAll(contents(state));
   }
 
   @Override

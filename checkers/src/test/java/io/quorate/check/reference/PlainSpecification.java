@@ -71,8 +71,8 @@ final class PlainSpecification {
         long sum = (Long) count + (Long) Objects.requireNonNull(call.input());
         return List.of(call.outcome() == Outcome.FAIL ? count : sum);
       }
-      boolean tells = call.outcome() == Outcome.OK && call.output() != null;
-      return !tells || count.equals(call.output()) ? List.of(count) : List.of();
+      Object seen = Objects.requireNonNullElse(call.output(), 0L);
+      return call.outcome() != Outcome.OK || count.equals(seen) ? List.of(count) : List.of();
     }
 
     @Override

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Keys begin as the terms say, or else as the reads show. */
+/** Keys begin as the terms say. What the reads suggest can show a violation, but gives no pass. */
 class BeginningsTest {
   private static final Budget AMPLE = Budget.of(Duration.ofMinutes(1));
 
@@ -26,14 +26,14 @@ class BeginningsTest {
       textBlock =
           """
           [[:r :x 0]]   | [[:w :x 1]] | [[:r :x 0]]   | INVALID
-          [[:r :x 0]]   | [[:w :x 1]] | [[:r :x 1]]   | VALID
-          [[:r :x 0]]   | [[:w :x 0]] | [[:r :x 0]]   | VALID
+          [[:r :x 0]]   | [[:w :x 1]] | [[:r :x 1]]   | UNKNOWN
+          [[:r :x 0]]   | [[:w :x 0]] | [[:r :x 0]]   | UNKNOWN
           [[:w :x 1]]   | [[:w :y 1]] | [[:r :x 0]]   | INVALID
           [[:r :x ""]]  | [[:w :x 1]] | [[:r :x ""]]  | INVALID
           [[:r :x 7]]   | [[:w :x 1]] | [[:r :x 7]]   | INVALID
-          [[:w :x 1]]   | [[:r :x 7]] | [[:r :x 1]]   | VALID
+          [[:w :x 1]]   | [[:r :x 7]] | [[:r :x 1]]   | UNKNOWN
           [[:r :x nil]] | [[:r :x 0]] | [[:r :x nil]] | INVALID
-          [[:r :x nil]] | [[:r :x 0]] | [[:w :x 1]]   | VALID
+          [[:r :x nil]] | [[:r :x 0]] | [[:w :x 1]]   | UNKNOWN
           """)
   void whatNobodyWroteAndWasReadFirstWasThere(
       String first, String second, String third, Ruling expected) {
@@ -64,7 +64,7 @@ class BeginningsTest {
       delimiter = '|',
       textBlock =
           """
-          [[:r :x [7 8]]] | [[:r :x [7 8 1]]] | VALID
+          [[:r :x [7 8]]] | [[:r :x [7 8 1]]] | UNKNOWN
           [[:r :x [7 8]]] | [[:r :x [7 8]]]   | INVALID
           [[:r :x [7 8]]] | [[:r :x [7 1]]]   | INVALID
           [[:r :x [7 8]]] | [[:r :x [1]]]     | INVALID
@@ -95,7 +95,7 @@ class BeginningsTest {
         Script.of("0 do [[:r :x 1] [:r :y 2]]", "0 do [[:w :x 3]]", "0 do [[:r :x 3]]");
     Object values = Edn.parse("{:x 1, :y 2}");
     assertThat(values).isInstanceOf(Map.class);
-    Terms told = Terms.DEFAULT.withClosedWorld().withInitial(values);
+    Terms told = Terms.DEFAULT.withInitial(values);
     assertThat(Transactions.check(history, Workload.RW_REGISTER, told, AMPLE).ruling())
         .isEqualTo(Ruling.VALID);
   }
@@ -130,10 +130,10 @@ class BeginningsTest {
     };
     assertThat(judge(Workload.RW_REGISTER, Terms.DEFAULT, lines).explanation())
         .startsWith("unknown")
-        .contains("began with 5; pass that as --initial");
+        .contains("--initial");
     assertThat(judge(Workload.RW_REGISTER, Terms.DEFAULT.withInitial(5L), lines).ruling())
         .isEqualTo(Ruling.INVALID);
-    assertThat(judge(Workload.RW_REGISTER, Terms.DEFAULT.withInitial(Map.of()), lines).ruling())
+    assertThat(judge(Workload.RW_REGISTER, Terms.DEFAULT.withOutsideWriters(), lines).ruling())
         .isEqualTo(Ruling.VALID);
   }
 
@@ -166,20 +166,15 @@ class BeginningsTest {
               Terms.DEFAULT.withLevel(level),
               "0 do [[:w :x 3] [:w :y 4]]",
               "1 do [[:r :x 3] [:r :y 8]]");
-      assertThat(torn.explanation())
-          .as(level.word())
-          .startsWith("unknown")
-          .contains("pass that as --initial");
+      assertThat(torn.explanation()).as(level.word()).startsWith("unknown").contains("--initial");
     }
   }
 
   @Test
-  void aVerdictThatNeedsAnOutsideWriterNamesTheClosedWorld() {
-    String[] lines = {"0 do [[:w :x 3]]", "1 do [[:r :x 8]]"};
-    assertThat(judge(Workload.RW_REGISTER, Terms.DEFAULT, lines).explanation())
-        .startsWith("no anomaly")
-        .contains("--closed-world", "--initial");
-    assertThat(judge(Workload.RW_REGISTER, Terms.DEFAULT.withClosedWorld(), lines).ruling())
-        .isEqualTo(Ruling.INVALID);
+  void anInferredValueThatIsNeedlessDoesNotForbidAPass() {
+    Terms terms = Terms.DEFAULT.withLevel(Level.SERIALIZABLE);
+    Judgement judgement =
+        judge(Workload.RW_REGISTER, terms, "0 do [[:r :x 0]]", "1 do [[:w :x 0]]");
+    assertThat(judgement.ruling()).isEqualTo(Ruling.VALID);
   }
 }

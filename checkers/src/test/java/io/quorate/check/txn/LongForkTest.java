@@ -65,6 +65,7 @@ class LongForkTest {
             "2 do [[:r :a 1] [:r :b 1] [:r :c nil]]",
             "3 do [[:r :b 1] [:r :c nil] [:r :a nil]]",
             "3 do [[:r :c nil] [:r :b nil] [:r :a nil]]",
+            "3 do [[:w :x 1]]",
             "3 do [[:r :x 1] [:r :y nil]]");
     assertThat(judgement.ruling()).as(judgement.explanation()).isEqualTo(Ruling.VALID);
     assertThat(check("0 do [[:w :a 1]]").explanation()).contains("no read returned");

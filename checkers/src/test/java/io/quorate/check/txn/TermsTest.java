@@ -2,9 +2,12 @@ package io.quorate.check.txn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.check.history.Edn;
 import io.quorate.check.history.History;
+import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.verdict.Budget;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What a user vouches for of a register tells more, and is held against the history. */
@@ -42,15 +45,31 @@ class TermsTest {
   }
 
   @Test
-  void aValueThatNobodyWroteIsAnAnomalyOnlyInAClosedWorld() {
-    History history = Script.of("0 do [[:w :x 1]]", "1 do [[:r :x 7]]");
-    Judgement open = Transactions.check(history, Workload.RW_REGISTER, AMPLE);
-    assertThat(open.ruling()).isEqualTo(Ruling.VALID);
-    assertThat(open.proven()).isFalse();
-    assertThat(open.remarks()).singleElement().asString().contains("7 among them");
+  void readsWithoutResultsPassOnlyIfTheTermsAllowThem() {
+    HistoryRecorder recorder = new HistoryRecorder();
+    recorder.invoke(0, "txn", Edn.parse("[[:w :x 1] [:r :y nil]]"), 1);
+    recorder.ok(0, null, 2);
+    History history = recorder.history();
 
-    Judgement closed =
-        Transactions.check(history, Workload.RW_REGISTER, Terms.DEFAULT.withClosedWorld(), AMPLE);
-    assertThat(closed.counts()).containsOnlyKeys(AnomalyKind.GARBAGE_READ);
+    assertThat(Transactions.check(history, Workload.RW_REGISTER, AMPLE).ruling())
+        .isEqualTo(Ruling.UNKNOWN);
+    Terms told = Terms.DEFAULT.withUnrecordedReads();
+    assertThat(Transactions.check(history, Workload.RW_REGISTER, told, AMPLE).ruling())
+        .isEqualTo(Ruling.VALID);
+  }
+
+  @Test
+  void aValueThatNobodyWrotePassesOnlyWithOutsideWriters() {
+    History history = Script.of("0 do [[:w :x 1]]", "1 do [[:r :x 7]]");
+    Judgement plain = Transactions.check(history, Workload.RW_REGISTER, AMPLE);
+    assertThat(plain.ruling()).isEqualTo(Ruling.UNKNOWN);
+    assertThat(plain.remarks()).singleElement().asString().contains("7", "--outside-writers");
+
+    Terms open = Terms.DEFAULT.withOutsideWriters();
+    assertThat(Transactions.check(history, Workload.RW_REGISTER, open, AMPLE).ruling())
+        .isEqualTo(Ruling.VALID);
+    Terms fromNil = Terms.DEFAULT.withInitial(Map.of());
+    assertThat(Transactions.check(history, Workload.RW_REGISTER, fromNil, AMPLE).counts())
+        .containsOnlyKeys(AnomalyKind.GARBAGE_READ);
   }
 }

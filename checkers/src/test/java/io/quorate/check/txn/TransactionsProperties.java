@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -99,7 +100,7 @@ class TransactionsProperties {
       Judgement judgement = check(history, lists, level);
       assertThat(judgement.ruling())
           .as(level + ": " + told(judgement, history))
-          .isEqualTo(definition.keeps(level) ? Ruling.VALID : Ruling.INVALID);
+          .isEqualTo(definition.keeps(level) ? passing(judgement) : Ruling.INVALID);
     }
   }
 
@@ -113,11 +114,11 @@ class TransactionsProperties {
     for (Level level : Level.values()) {
       Terms terms = Terms.DEFAULT.withLevel(level);
       if (Transactions.check(whole, Workload.RW_REGISTER, terms, AMPLE).ruling() == Ruling.VALID) {
-        Judgement judgement = Transactions.check(part, Workload.RW_REGISTER, terms, AMPLE);
-        boolean asksForInitial = judgement.explanation().contains("pass that as --initial");
+        Judgement judgement =
+            Transactions.check(part, Workload.RW_REGISTER, terms.withOutsideWriters(), AMPLE);
         assertThat(judgement.ruling())
             .as(level + ": " + told(judgement, whole))
-            .isEqualTo(asksForInitial ? Ruling.UNKNOWN : Ruling.VALID);
+            .isEqualTo(passing(judgement));
       }
     }
   }
@@ -141,6 +142,11 @@ class TransactionsProperties {
     }
   }
 
+  /** A history in which nothing has committed does not pass. */
+  private static Ruling passing(Judgement judgement) {
+    return judgement.judged() == 0 ? Ruling.UNKNOWN : Ruling.VALID;
+  }
+
   private static Shape small(Random random) {
     return Shape.small(TRANSACTIONS_MAX, random);
   }
@@ -149,7 +155,7 @@ class TransactionsProperties {
     Judgement judgement = check(history, lists, level);
     assertThat(judgement.ruling())
         .as(told(judgement, history))
-        .isEqualTo(expected ? Ruling.VALID : Ruling.INVALID);
+        .isEqualTo(expected ? passing(judgement) : Ruling.INVALID);
   }
 
   private static String told(Judgement judgement, History history) {
@@ -161,7 +167,7 @@ class TransactionsProperties {
   private static Judgement check(History history, boolean lists, Level level) {
     Workload workload = lists ? Workload.LIST_APPEND : Workload.RW_REGISTER;
     return Transactions.check(
-        history, workload, Terms.DEFAULT.withClosedWorld().withLevel(level), AMPLE);
+        history, workload, Terms.DEFAULT.withInitial(Map.of()).withLevel(level), AMPLE);
   }
 
   private static History disturbed(History history, Random random, boolean lists) {
