@@ -8,9 +8,14 @@ import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.plan.Holdings;
 import io.quorate.operations.service.LiveFabrics;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.switchprocess.UnusedMark;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.RunningFabric;
 import io.quorate.ovs.topology.UpOptions;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -108,6 +113,11 @@ final class LiveDownVerb implements Callable<Integer> {
     Optional<JoinedFabric> joined = JoinedFabric.named(name);
     if (folder.isPresent()) {
       stop(directory, folder.get());
+    } else if (hasServersDataInMemory(directory)) {
+      throw BadFile.whole(
+          name,
+          "keeps its server's data only in memory, so a stop would lose that data",
+          "`live down " + name + " --delete-data` deletes the fabric");
     } else if (LastingFabric.remove(directory)) {
       say(name + " is gone");
     } else if (joined.isEmpty()) {
@@ -117,6 +127,14 @@ final class LiveDownVerb implements Callable<Integer> {
       requireAll(name, "is stopped on", joined.get().stop());
       sayStopped(name, joined.get().runDirectory());
     }
+  }
+
+  private static boolean hasServersDataInMemory(Path directory) {
+    if (!RunningFabric.isReady(directory) || !Files.exists(RunFile.LAUNCH_OPTIONS.in(directory))) {
+      return false;
+    }
+    LiveFabric live = LiveFabric.open(directory);
+    return LaunchOptions.of(live).server() != null && !UnusedMark.isOnAll(live);
   }
 
   private void stop(Path directory, DataFolder folder) {

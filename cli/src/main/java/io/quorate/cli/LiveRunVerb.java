@@ -11,7 +11,6 @@ import io.quorate.fabric.report.Report;
 import io.quorate.fabric.run.Disturbed;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.scenario.Spared;
-import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machinerun.MachineRun;
 import io.quorate.operations.service.LiveFabrics;
@@ -22,6 +21,7 @@ import io.quorate.ovs.run.PlayableFaults;
 import io.quorate.ovs.run.RandomFaults;
 import io.quorate.ovs.run.RandomRepairs;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.switchprocess.UnusedMark;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.UpOptions;
@@ -41,11 +41,9 @@ import picocli.CommandLine.Spec;
     name = "run",
     header = "Runs a workload on a live fabric with real faults, and checks the result.",
     description = {
-      "Uses the fabric that `live up` built, and restarts replicas that have served"
-          + " requests. If the fabric is not up, the command builds the fabric and removes it"
-          + " afterwards.",
-      "If this machine has joined the fabric, the run uses all its machines, and first"
-          + " erases the service's data (docs/run/machines.md).",
+      "Builds the fabric, and removes it afterwards. If the fabric is up already, on one machine or"
+          + " on several, the run uses it and erases the data of earlier runs. It refuses a fabric"
+          + " that has had any other request.",
       "In a plain network, hosts probe each other and `expect` must hold (docs/run/live.md)."
     },
     footer = {
@@ -201,17 +199,14 @@ final class LiveRunVerb implements Callable<Integer>, Checkable {
 
   private Integer run(LiveScenario scenario) {
     Path place = UpOptions.defaults().runDirectory(scenario.fabric().name());
-    if (DataFolder.of(place).isPresent()) {
-      throw BadFile.whole(
-          scenario.fabric().name(),
-          "was started with --data, and a run would erase that data",
-          "run `live stop` first, or give the fabric of the run another name");
-    }
     boolean running = LiveFabric.isOne(place);
     if (running) {
       LiveBuildOptions.requireNone(console, spec.commandLine().getParseResult());
       LiveFabric live = LiveFabric.open(place);
       LiveFabrics.requireSame(live, asReloaded(scenario.fabric(), live.fabric()), fabricName);
+      if (live.fabric().hasPaxos()) {
+        UnusedMark.require(live); // Before the hold, which removes an interrupted fabric.
+      }
     }
     if (scenario.fabric().hasPaxos()) {
       LaunchOptions launch = running ? LaunchOptions.of(LiveFabric.open(place)) : building.launch();

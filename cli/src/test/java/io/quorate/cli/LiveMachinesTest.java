@@ -169,6 +169,8 @@ final class LiveMachinesTest {
     try (Socket outside = NetworkNamespace.callIn(machines.namespace("lan"), TestMachines::dial)) {
       String value = "x".repeat(50_000); // The LAN has a larger MTU than the fabric.
       exchange(outside, "SET long " + value, "+OK");
+      assertThat(machines.on("m2", "live", "run", FILE, "--workload", "redis").err())
+          .contains("may hold an application's data");
       machines.kill("m3");
       exchange(outside, "INCR n", ":1");
       machines.boot("m3", words.apply("m3"));
@@ -237,6 +239,8 @@ final class LiveMachinesTest {
       assertThat(ask(outside, "set outside 0 0 1\r\n0")).isEqualTo("STORED");
       countUntil(outside, () -> counter > 100);
       upgradeInTurn(outside);
+      assertThat(machines.on("m2", "live", "run", FILE, "--workload", "memcached-retry").err())
+          .contains("may hold an application's data");
       // The client's own edge, so its socket gets an answer only if the new one numbers on.
       replace("m1", outside);
       replace("m3", outside);

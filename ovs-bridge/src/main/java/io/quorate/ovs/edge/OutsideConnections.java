@@ -30,6 +30,8 @@ final class OutsideConnections {
    */
   private @Nullable StreamEdge streams;
 
+  private boolean hasHadClient;
+
   OutsideConnections(
       ListenAddress at, int shownAddress, SocketEvents events, Consumer<Reason> counter) {
     this.listener = TcpSocket.listen(at.ipv4(), at.port(), Listener.BACKLOG);
@@ -61,6 +63,10 @@ final class OutsideConnections {
     streams = next != null && listener.resume(Listener.BACKLOG) ? next : null;
   }
 
+  boolean hasHadClient() {
+    return hasHadClient;
+  }
+
   void acceptAll() {
     for (TcpSocket next = listener.accept(); next != null; next = listener.accept()) {
       Connection connection =
@@ -68,6 +74,7 @@ final class OutsideConnections {
       if (streams != null
           && events.watch(next.descriptor(), connection::changed)
           && Listener.ROOM.tryAcquire()) {
+        hasHadClient = true;
         connections.put(connection.port(), connection);
         connection.lendTo(streams);
       } else {

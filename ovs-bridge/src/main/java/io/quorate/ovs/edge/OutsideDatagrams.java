@@ -31,6 +31,7 @@ final class OutsideDatagrams {
   private final Reassembly fragments = new Reassembly();
   private @Nullable PeerPorts ports;
   private boolean mayHaveInput;
+  private boolean hasHadClient;
   private int countedDrops;
 
   OutsideDatagrams(
@@ -52,6 +53,10 @@ final class OutsideDatagrams {
     ports = new PeerPorts(registers, System.nanoTime());
   }
 
+  boolean hasHadClient() {
+    return hasHadClient;
+  }
+
   boolean mayHaveInput() {
     return mayHaveInput;
   }
@@ -71,6 +76,7 @@ final class OutsideDatagrams {
     if (port == 0) {
       counter.accept(Reason.OUTSIDE_DROPPED);
     } else {
+      hasHadClient = true;
       ingress.accept(
           Udp.frame(
               service.mac(),

@@ -110,6 +110,11 @@ public final class OutsideEdge implements AutoCloseable {
     return datagrams.mayHaveInput();
   }
 
+  /** True once a datagram or a connection has been taken. */
+  public boolean hasHadClient() {
+    return datagrams.hasHadClient() || (connections != null && connections.hasHadClient());
+  }
+
   /**
    * Handles pending events on the {@code --listen} sockets, and passes the clients' datagrams to
    * the switch through {@code ingress}. Call in each iteration of the switch's event loop.

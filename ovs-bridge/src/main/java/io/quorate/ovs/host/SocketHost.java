@@ -12,6 +12,7 @@ import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.port.PortOptions;
 import io.quorate.ovs.port.RawPort;
 import io.quorate.ovs.port.RawPorts;
+import io.quorate.ovs.switchprocess.UnusedMark;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.EtherType;
@@ -21,6 +22,7 @@ import java.lang.foreign.MemorySegment;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
@@ -75,6 +77,7 @@ final class SocketHost implements ClientHost, AutoCloseable {
       DatagramChannel socket = DatagramChannel.open(StandardProtocolFamily.INET);
       // As simulated clients do. With DF, a duplicate made by the client's link is a new request.
       socket.setOption(ExtendedSocketOptions.IP_DONTFRAGMENT, false);
+      socket.setOption(StandardSocketOptions.IP_TOS, UnusedMark.TOS_OF_RUNS);
       socket.bind(new InetSocketAddress(address(host.ipv4()), port));
       socket.configureBlocking(false);
       socket.register(selector, SelectionKey.OP_READ, handler);

@@ -1,6 +1,7 @@
 package io.quorate.ovs.host;
 
 import io.quorate.fabric.client.ClientStream;
+import io.quorate.ovs.switchprocess.UnusedMark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -47,6 +48,7 @@ final class SocketStream implements ClientStream {
     this.later = later;
     this.socket = SocketChannel.open(StandardProtocolFamily.INET);
     socket.configureBlocking(false);
+    socket.setOption(StandardSocketOptions.IP_TOS, UnusedMark.TOS_OF_RUNS);
     socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
     socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
     socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, PROBE_SECONDS);

@@ -15,7 +15,6 @@ import io.quorate.ovs.switchprocess.Privileges;
 import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.switchprocess.SwitchRequest;
-import io.quorate.ovs.topology.DataMounts;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningProcess;
@@ -228,7 +227,6 @@ public final class FabricProcesses implements SwitchProcesses {
   /** Kills them, and deletes their state. */
   public void erase() {
     Path directory = live.runDirectory();
-    assert DataMounts.folderOf(directory).isEmpty() : "only live down deletes a folder's data";
     try {
       Files.deleteIfExists(RunFile.LAUNCH_OPTIONS.in(directory));
       killAll();

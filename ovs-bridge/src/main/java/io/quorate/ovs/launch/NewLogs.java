@@ -13,6 +13,7 @@ import io.quorate.node.log.LogOptions;
 import io.quorate.node.log.WriteAheadLog;
 import io.quorate.ovs.switchprocess.InstanceMachine;
 import io.quorate.ovs.switchprocess.SwitchFiles;
+import io.quorate.ovs.switchprocess.UnusedMark;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.store.LogReader;
@@ -50,6 +51,7 @@ public final class NewLogs {
         }
       }
     }
+    live.switches().forEach(each -> new UnusedMark(new SwitchFiles(live, each.name())).create());
   }
 
   /** Writes a log that holds one record, and reads it back. */

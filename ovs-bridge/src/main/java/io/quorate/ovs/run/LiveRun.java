@@ -12,6 +12,8 @@ import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.sampling.LiveSampling;
 import io.quorate.ovs.server.ServersMain;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.switchprocess.UnusedMark;
+import io.quorate.ovs.topology.DataMounts;
 import io.quorate.ovs.topology.LinkMode;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
@@ -51,7 +53,8 @@ public final class LiveRun {
 
   /**
    * Runs and checks a scenario on a fabric with or without Paxos, and finishes the directory.
-   * Restarts the fabric's processes first if they have state from before. The fabric stays up.
+   * Restarts the fabric's processes first if they have state from an earlier run, and refuses if
+   * they may have an application's. The fabric stays up.
    */
   public static Report execute(
       LiveFabric live,
@@ -69,6 +72,11 @@ public final class LiveRun {
     }
     LaunchOptions launch = LaunchOptions.of(live);
     LaunchOptions wanted = scenario.launch(launch);
+    UnusedMark.require(live);
+    if (!launch.equals(wanted) && DataMounts.folderOf(live.runDirectory()).isPresent()) {
+      throw new TopologyException(
+          "the workload needs other options than the fabric on disk has; stop the fabric with `quorate live down`, and the run builds its own");
+    }
     FabricProcesses processes = FabricProcesses.sharing(live, wanted, scenario.faults());
     String restart = "";
     if (live.links() == LinkMode.ON_DEMAND
@@ -88,6 +96,8 @@ public final class LiveRun {
     }
     if (!restart.isEmpty()) {
       logger.accept("restarting all processes: " + restart);
+      processes.killAll();
+      UnusedMark.require(live); // A request may have come since the first look.
       processes.startAnew();
     }
     LiveResult result = execute(live, processes, scenario, directory.draft(), budget, logger);

@@ -9,7 +9,6 @@ import io.quorate.fabric.server.AnsweringProgram;
 import io.quorate.fabric.stream.ServerStreams;
 import io.quorate.net.socket.ControlSocket;
 import io.quorate.ovs.process.LogLine;
-import io.quorate.ovs.topology.DataMounts;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -73,10 +72,9 @@ public final class ServersMain {
     var _ = UncheckedIo.get(() -> Files.createFile(RunFile.UNTAPPED.in(live.runDirectory())));
   }
 
-  /** True if the packets of a user's servers are recorded. A fabric on disk has no runs. */
+  /** True if the packets of a user's servers are recorded. */
   public static boolean tapsHosts(Deployment live) {
-    return !Files.exists(RunFile.UNTAPPED.in(live.runDirectory()))
-        && DataMounts.folderOf(live.runDirectory()).isEmpty();
+    return !Files.exists(RunFile.UNTAPPED.in(live.runDirectory()));
   }
 
   /** True if the built-in servers answer this protocol. */

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
  * <pre>
  *   switches/S1/control.sock       the control socket
  *   switches/S1/ready              exists once its first start has installed the flows
+ *   switches/S1/unused             see {@link UnusedMark}
  *   switches/S1/cache.lease        see {@link CacheLease}
  *   switches/S1/cache.counts       what its XDP cache has counted for each flow
  *   switches/S1/outside-ports1     the ports of the UDP clients of --listen

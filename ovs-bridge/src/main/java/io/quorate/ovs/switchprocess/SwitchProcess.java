@@ -74,6 +74,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
   private final SwitchCommands commands;
   private final Consumer<String> logger;
   private final SwitchFiles files;
+  private final UnusedMark unused;
   private final StartBarrier barrier;
   private final InstanceFactory factory;
   private ProcessFaults faults = ProcessFaults.NONE;
@@ -107,6 +108,7 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
             options.port() == PortKind.FFM ? this::send : port::send);
     this.turn = new SwitchTurn(fabric, frames, this);
     this.files = new SwitchFiles(live, switchName);
+    this.unused = new UnusedMark(files);
     if (outside != null) {
       outside.keepPortsIn(files.openOutsidePorts());
     }
@@ -224,6 +226,9 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
     }
     if (outside != null) {
       outside.tend(System.nanoTime(), turn::admit);
+      if (outside.hasHadClient()) {
+        unused.delete();
+      }
     }
     long dueNs = turn.finish(isEnding);
     line.flush();
@@ -357,8 +362,11 @@ final class SwitchProcess implements PortLoop.Task, SwitchTurn.Driver, AutoClose
       return;
     }
     byte[] frame = VlanTag.untagged(tagged);
-    if (edge != null && detour.program() == Programs.INGRESS && edge.take(frame)) {
-      return;
+    if (detour.program() == Programs.INGRESS) {
+      unused.see(frame);
+      if (edge != null && edge.take(frame)) {
+        return;
+      }
     }
     turn.receive(
         detour.program(),

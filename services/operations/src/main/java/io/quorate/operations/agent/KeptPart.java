@@ -11,6 +11,7 @@ import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.switchprocess.MachineSwitches;
 import io.quorate.ovs.switchprocess.PowerFailure;
+import io.quorate.ovs.switchprocess.UnusedMark;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
@@ -234,6 +235,7 @@ final class KeptPart {
     }
     switch (request) {
       case MachineRequest.Hold(long _, String requestId) -> {
+        UnusedMark.require(now.live());
         boolean isOther = !options.launch(requestId).equals(options.launch(state.requestId()));
         return new MachineRequest.Hold.Answer(isOther || now.processes().isUsed());
       }

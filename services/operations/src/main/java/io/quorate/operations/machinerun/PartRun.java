@@ -20,6 +20,7 @@ import io.quorate.ovs.run.PlayableFaults;
 import io.quorate.ovs.run.Recordings;
 import io.quorate.ovs.run.RunCounters;
 import io.quorate.ovs.run.RunFaults;
+import io.quorate.ovs.switchprocess.UnusedMark;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
@@ -72,7 +73,10 @@ public final class PartRun implements AutoCloseable {
       throws IOException {
     switch (request) {
       case MachineRequest.Hold _, MachineRequest.Renew _, MachineRequest.End _ -> {} // The agent's.
-      case MachineRequest.Halt _ -> processes.killAll();
+      case MachineRequest.Halt _ -> {
+        processes.killAll();
+        UnusedMark.require(live); // A request may have come since the hold.
+      }
       case MachineRequest.Inject inject -> inject(inject);
       case MachineRequest.Publish publish -> faults.switches().publish(publish.participants());
       case MachineRequest.OpenClients open -> openClients(open);

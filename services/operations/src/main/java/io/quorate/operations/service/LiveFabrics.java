@@ -32,6 +32,7 @@ import io.quorate.ovs.mininet.AttachedRoot;
 import io.quorate.ovs.mininet.Deployments;
 import io.quorate.ovs.run.LiveNetwork;
 import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.ServersMain;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.PowerFailure;
@@ -293,7 +294,7 @@ public final class LiveFabrics {
       throw BadFile.whole(
           file,
           "differs from the running fabric",
-          "`live reload` applies the changes, and `live down` deletes the fabric with its data");
+          "`live reload` applies the changes, and `live down` stops the fabric");
     }
   }
 
@@ -322,6 +323,7 @@ public final class LiveFabrics {
         .forEach(each -> logger.accept("warning: " + each));
     warnOfServers(live.runDirectory(), launch, logger);
     FabricProcesses processes = FabricProcesses.sharing(live, launch, FaultSchedule.NONE);
+    ServersMain.leaveHostsUntapped(live);
     boolean isNew = !data.hasData();
     if (isNew) {
       processes.writeLogs(Bootstrap.newClusterId(new SecureRandom()));
