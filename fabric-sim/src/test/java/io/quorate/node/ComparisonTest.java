@@ -5,8 +5,10 @@ import static io.quorate.node.GroupReport.Comparison.EQUAL;
 import static io.quorate.node.GroupReport.Comparison.UNKNOWN;
 import static io.quorate.node.Journal.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.node.GroupReport.Comparison;
+import io.quorate.node.RefusedException.Reason;
 import io.quorate.paxos.machine.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -102,9 +104,17 @@ final class ComparisonTest {
     assertThat(cluster.founders).extracting(this::problemAt).containsOnly("");
   }
 
+  private void assertHasStopped(int id, String majority) {
+    assertThat(problemAt(id)).startsWith("its state differs from that of nodes " + majority);
+    cluster.refusal(Reason.FAILED, cluster.submit(id, "refused"));
+    cluster.refusal(Reason.FAILED, cluster.group(id).read(bytes("")));
+    cluster.refusal(Reason.FAILED, cluster.group(id).readLocal(bytes("")));
+    cluster.propose(1, "the others go on");
+  }
+
   @Tag("slow")
   @Test
-  void aMemberThatDivergesIsNamedEvenIfItLeadsAnIdleGroup() {
+  void aMemberThatDivergesStopsEvenIfItLeadsAnIdleGroup() {
     found(Digested::new);
     runRounds();
     assertThat(comparisonsAt(2)).containsOnly(EQUAL);
@@ -116,8 +126,7 @@ final class ComparisonTest {
     cluster.run(Duration.ofSeconds(8));
     assertThat(comparisonsAt(2)).containsExactly(EQUAL, EQUAL, DIFFERENT);
     assertThat(problemAt(1)).startsWith("the state of node 3 differs");
-    assertThat(problemAt(3))
-        .startsWith("the state of this member differs from that of nodes [1, 2]");
+    assertHasStopped(3, "[1, 2]");
 
     cluster.wipe(3);
     cluster.start(3);
@@ -133,15 +142,44 @@ final class ComparisonTest {
   @Tag("slow")
   @ParameterizedTest
   @MethodSource("otherKinds")
-  void otherMachinesAreComparedByTheirSnapshotsAndHaveNoProblem(Supplier<StateMachine> kind) {
+  void otherMachinesAreComparedByTheirSnapshots(Supplier<StateMachine> kind) {
     found(kind);
     runRounds();
     assertThat(comparisonsAt(1)).containsOnly(EQUAL);
 
     machines.get(1).apply(bytes("only at node 2"));
-    runRounds();
+    cluster.run(Duration.ofSeconds(8));
     assertThat(comparisonsAt(1)).containsExactly(EQUAL, DIFFERENT, EQUAL);
-    assertNoProblems();
+    assertThat(problemAt(1)).startsWith("the state of node 2 differs");
+    assertHasStopped(2, "[1, 3]");
+  }
+
+  @Test
+  void aMemberThatHasDivergedStartsAgainOnlyWithoutItsState() {
+    found(Journal::new);
+    cluster.propose(1, "a");
+    machines.get(2).apply(bytes("only at node 3"));
+    cluster.get(cluster.group(3).snapshot());
+    cluster.run(Duration.ofSeconds(8));
+    cluster.crash(3);
+    Node node = cluster.open(3, VirtualCluster.address(3));
+
+    assertThatThrownBy(() -> cluster.join(3)).hasMessageContaining("differed from the majority's");
+
+    cluster.get(node.delete(VirtualCluster.GROUP));
+    cluster.join(3);
+    assertThat(cluster.read(3)).isEqualTo(cluster.read(1));
+  }
+
+  @Test
+  void withoutAMajorityOfEqualStatesAllReportItAndNoneStops() {
+    found(Digested::new);
+    machines.get(1).apply(bytes("only at node 2"));
+    machines.get(2).apply(bytes("only at node 3"));
+    runRounds();
+
+    assertThat(problemAt(1))
+        .startsWith("the state of this member differs from that of nodes [2, 3]");
   }
 
   @Test

@@ -4,11 +4,12 @@ import io.quorate.paxos.machine.StateMachine;
 import java.util.function.LongSupplier;
 
 /**
- * A state machine whose digests the members of a group compare; one that differs is a {@linkplain
- * GroupStatus#problem problem}. It may also implement any other kind of state machine.
+ * A state machine whose digests the members of a group compare. A member stops if its digest
+ * differs from the majority's. It may also implement any other kind of state machine.
  *
  * <p>Members never call {@link #digest}. Without this interface they compare the bytes of
- * snapshots, and only warn of a difference, since equal states may be written in different orders.
+ * snapshots. So implement it if equal states can have different snapshots, as when a new release of
+ * your program writes them in another way.
  */
 public interface DigestedStateMachine extends StateMachine {
 

@@ -15,7 +15,7 @@
  *       immutable view from {@code freeze()}.
  *   <li>{@code FrozenQueryMachine} gives large queries on another thread.
  *   <li>{@code StampedStateMachine} gives the slot and the logged time of each command.
- *   <li>{@code DigestedStateMachine} gives an alarm when a member's state differs.
+ *   <li>{@code DigestedStateMachine} gives its own digest, which members compare.
  * </ul>
  *
  * <p><b>Formats.</b> The change of a group's format is itself an entry of the log. Format 3 lets
@@ -43,9 +43,10 @@
  * {@code leave} is not enough, because it keeps the data.
  *
  * <p><b>Comparing states.</b> Every {@code compare-interval}, members compare their states in the
- * background. All members keep running even if their states differ. With a {@code
- * DigestedStateMachine}, a difference is reported as a problem that names the members in the
- * minority. With other state machines, a difference causes only a warning.
+ * background. A member stops if a majority of the voters agree on another state. It does not start
+ * again, and gives no backup, until its data is deleted. If no majority agrees, all members keep
+ * running and log the difference; with a {@code DigestedStateMachine} it is also a problem. Members
+ * compare a plain {@code StateMachine} only while its snapshot has at most 4 MiB.
  *
  * <p><b>Flight Recorder.</b> Java Flight Recorder gets a node's events in the category
  * <i>Quorate</i>.

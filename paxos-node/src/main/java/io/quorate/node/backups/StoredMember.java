@@ -10,6 +10,7 @@ import io.quorate.node.log.SharedLog;
 import io.quorate.node.log.SnapshotFiles;
 import io.quorate.node.membership.GroupIdentity;
 import io.quorate.node.membership.GroupMetadata;
+import io.quorate.node.snapshots.DivergenceMark;
 import io.quorate.node.snapshots.LogReplay;
 import io.quorate.node.snapshots.SnapshotFile;
 import java.io.IOException;
@@ -27,6 +28,7 @@ public final class StoredMember {
   private final GroupLog log;
   private final GroupIdentity identity;
   private final SnapshotFile snapshot;
+  private final DivergenceMark divergence;
 
   /** The group must have an identity. */
   public StoredMember(SharedLog shared, SnapshotFiles files, GroupName name) {
@@ -34,6 +36,7 @@ public final class StoredMember {
     this.log = shared.group(name.text());
     this.identity = Objects.requireNonNull(GroupMetadata.decode(log.metadata()).identity());
     this.snapshot = new SnapshotFile(files, name, identity.clusterId());
+    this.divergence = new DivergenceMark(files, name);
   }
 
   public int clusterId() {
@@ -57,6 +60,7 @@ public final class StoredMember {
   }
 
   private Replayed replay(BackupWriter writer) throws IOException {
+    divergence.requireAbsent();
     ReplicatedState state = new ReplicatedState(writer, identity, Formats.NEWEST);
     Optional<SnapshotFile.Restored> stored = snapshot.load(_ -> writer);
     stored.ifPresent(each -> state.restore(each.header().slot(), each.header().groupState()));

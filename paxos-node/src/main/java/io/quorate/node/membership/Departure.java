@@ -6,6 +6,8 @@ import io.quorate.node.engine.GroupName;
 import io.quorate.node.engine.LoopFuture;
 import io.quorate.node.engine.NodeContext;
 import io.quorate.node.log.GroupLog;
+import io.quorate.node.log.SnapshotFiles;
+import io.quorate.node.snapshots.DivergenceMark;
 import io.quorate.node.snapshots.SnapshotOutput;
 import io.quorate.node.spi.EventLoop;
 import java.io.IOException;
@@ -112,7 +114,9 @@ public final class Departure {
           .filter(each -> each.isOf(name))
           .forEach(SnapshotOutput::closeFile);
       if (erases) {
-        node.environment().disk().snapshots().delete(name.fileName());
+        SnapshotFiles files = node.environment().disk().snapshots();
+        files.delete(name.fileName());
+        new DivergenceMark(files, name).delete();
       }
       loop.execute(() -> done.complete(null));
     } catch (IOException e) {

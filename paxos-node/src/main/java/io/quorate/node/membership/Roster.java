@@ -60,7 +60,7 @@ public record Roster(
     return contains(node) && !learners.contains(node);
   }
 
-  List<Integer> voters() {
+  public List<Integer> voters() {
     return nodes.stream().filter(this::isVoter).toList();
   }
 

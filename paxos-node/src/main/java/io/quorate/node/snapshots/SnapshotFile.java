@@ -106,10 +106,15 @@ public final class SnapshotFile {
   static void restore(GroupContext group, Consumer<Optional<Restored>> done) {
     SnapshotFile file = new SnapshotFile(group);
     group.inBackground(
-        () -> file.verifyAndLoad(group.machine()),
+        () -> {
+          new DivergenceMark(file.store, group.name()).requireAbsent();
+          return file.verifyAndLoad(group.machine());
+        },
         done,
         cause -> {
-          throw new DamagedStateException("its snapshot cannot be loaded: " + cause, cause);
+          throw cause instanceof DamagedStateException damage
+              ? damage
+              : new DamagedStateException("its snapshot cannot be loaded: " + cause, cause);
         });
   }
 

@@ -12,6 +12,7 @@ import io.quorate.node.engine.GroupContext;
 import io.quorate.node.engine.GroupHost;
 import io.quorate.node.peers.NodeFrame;
 import io.quorate.node.snapshots.Compaction;
+import io.quorate.node.snapshots.DivergenceMark;
 import io.quorate.node.spi.EventLoop;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds members whose state has diverged. Now and then the leader puts a {@link Command.Compare}
  * into the log, and every member sends the others its digest after that slot. A member that cannot
- * compute one leaves the round out. A difference is only reported, since it may be the digest that
- * is wrong.
+ * compute one leaves the round out. A member stops if a majority of the voters agree on another
+ * digest, so a majority always goes on. Other differences are only reported, since nobody can tell
+ * which state is right.
  */
 public final class StateComparison {
 
@@ -98,6 +100,7 @@ public final class StateComparison {
     digests.keySet().removeIf(node -> node != group.self() && !state.roster().contains(node));
     outcomes.keySet().retainAll(digests.keySet());
     digests.keySet().forEach(this::compareWith);
+    stopIfOutvoted();
   }
 
   private void failed(Throwable cause, long startNs) {
@@ -117,7 +120,30 @@ public final class StateComparison {
     if (state.roster().contains(peer)) {
       digests.merge(peer, digest, (old, _) -> old.slot() > digest.slot() ? old : digest);
       compareWith(peer);
+      stopIfOutvoted();
     }
+  }
+
+  private void stopIfOutvoted() {
+    NodeFrame.Digest own = digests.get(group.self());
+    for (NodeFrame.Digest other : digests.values()) {
+      if (own != null
+          && own.slot() == other.slot()
+          && own.version() == other.version()
+          && own.value() != other.value()) {
+        List<Integer> agreeing =
+            digests.keySet().stream().filter(node -> other.equals(digests.get(node))).toList();
+        if (isMajority(agreeing)) {
+          throw new DivergenceMark(group.node().environment().disk().snapshots(), group.name())
+              .write(agreeing, own.slot());
+        }
+      }
+    }
+  }
+
+  private boolean isMajority(List<Integer> nodes) {
+    List<Integer> voters = state.roster().voters();
+    return 2 * nodes.stream().filter(voters::contains).count() > voters.size();
   }
 
   private void compareWith(int node) {
@@ -148,15 +174,18 @@ public final class StateComparison {
         : Comparison.UNKNOWN;
   }
 
-  /** Names the minority. Only a machine that vouches for its digests can have this problem. */
+  /**
+   * Names the minority. If no majority agrees, only a machine that vouches for its digests has it.
+   */
   public Optional<String> problem() {
     List<Integer> different = having(Comparison.DIFFERENT);
-    if (different.isEmpty() || !(group.machine() instanceof DigestedStateMachine)) {
+    boolean isInMajority = isMajority(having(Comparison.EQUAL));
+    if (different.isEmpty() || !(isInMajority || group.machine() instanceof DigestedStateMachine)) {
       return Optional.empty();
     }
     String others = different.size() == 1 ? "node " + different.getFirst() : "nodes " + different;
     String what =
-        having(Comparison.EQUAL).size() > different.size()
+        isInMajority
             ? "the state of " + others + " differs from that of the other members"
             : "the state of this member differs from that of " + others;
     return Optional.of(what + "; check that the state machine is deterministic");
