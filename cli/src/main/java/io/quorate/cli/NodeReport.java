@@ -57,13 +57,6 @@ final class NodeReport implements Document {
         .fact("checksum", "checksum", hex(backup.checksum()));
   }
 
-  static NodeReport written(Backup backup, boolean isRunning) {
-    NodeReport report = verified(backup).put("running", isRunning);
-    return isRunning
-        ? report
-        : report.line("note", "no node is running here, so other members may have later writes");
-  }
-
   static NodeReport restored(NewGroup group, List<Integer> nodes, boolean isFirst) {
     return founded(group).next(group, group.token(), nodes, isFirst);
   }

@@ -164,8 +164,8 @@ final class NodeVerb implements Runnable {
       header = "Write a backup of a group.",
       description =
           "The backup of a running node needs a majority, and includes every write that was"
-              + " answered before. The backup of a stopped node contains what the node's files"
-              + " hold.",
+              + " answered before. A stopped node may lack writes that other members have, so"
+              + " its backup needs --accept-loss, unless it is the only member.",
       footer = "  ./quorate node backup data-1 map.backup --group map")
   static final class BackUp extends Subcommand {
     @Parameters(index = "0", paramLabel = "DIRECTORY", description = DIRECTORY)
@@ -177,6 +177,11 @@ final class NodeVerb implements Runnable {
     @Option(names = "--group", paramLabel = "NAME", description = GROUP)
     private @Nullable String group;
 
+    @Option(
+        names = "--accept-loss",
+        description = "Back up a stopped node, without the writes that only other members have.")
+    private boolean acceptLoss;
+
     BackUp(Console console) {
       super(console);
     }
@@ -185,7 +190,17 @@ final class NodeVerb implements Runnable {
     NodeReport report() {
       DataDirectory directory = directory(path);
       boolean isRunning = directory.status().isPresent();
-      return NodeReport.written(directory.backup(group(path, group), file), isRunning);
+      String name = group(path, group);
+      if (!isRunning
+          && !acceptLoss
+          && directory.inspect().stream()
+              .anyMatch(each -> each.name().equals(name) && each.members().size() > 1)) {
+        throw BadFile.whole(
+            path.toString(),
+            "no node is running here, and other members may have later writes",
+            "back up a running member, or add --accept-loss");
+      }
+      return NodeReport.verified(directory.backup(name, file)).put("running", isRunning);
     }
   }
 
@@ -291,7 +306,7 @@ final class NodeVerb implements Runnable {
         throw BadFile.whole(
             path.toString(),
             "it is a member of a store, whose revisions would be used again",
-            "write a backup with `quorate node backup`, and give that to `quorate store restore`");
+            "write a backup with `quorate node backup --accept-loss`, and give that to `quorate store restore`");
       }
       if (acceptLoss) {
         return NodeReport.recovered(directory.recover(name));

@@ -4,6 +4,7 @@ import io.quorate.base.disk.FileErrors;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.node.NodeConfig;
 import io.quorate.store.StoreConfig;
+import io.quorate.store.access.Access;
 import io.quorate.store.flags.EtcdRestore;
 import io.quorate.store.service.RestoredMembers;
 import io.quorate.store.transfer.EtcdCopy;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -165,7 +167,9 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
     @Option(
         names = "--user",
         paramLabel = "NAME[:PASSWORD]",
-        description = "A user who may read all keys.")
+        description =
+            "A user who may read all keys. In the new store, this user and root have the role root"
+                + " and this password.")
     private @Nullable String user;
 
     @Option(
@@ -175,6 +179,11 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
             "File with the user's password, so that the password does not show in the list of"
                 + " processes.")
     private @Nullable Path passwordFile;
+
+    @Option(
+        names = "--accept-loss",
+        description = "Keep the copy even if it lacks writes that were made during the import.")
+    private boolean acceptLoss;
 
     Import(Console console) {
       super(console);
@@ -214,11 +223,12 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
       }
       try (EtcdGateway etcd =
           new EtcdGateway(endpoint, new EtcdGateway.Tls(trust, certificate, key))) {
-        if (user != null) {
-          String[] parts = passwordFile == null ? user.split(":", 2) : new String[] {user};
-          etcd.authenticate(parts[0], parts.length > 1 ? parts[1] : password());
+        EtcdCopy copy = EtcdCopy.of(etcd, user == null ? Access.DISABLED : logIn(etcd, user));
+        if (copy.laterRevisions() > 0 && !acceptLoss) {
+          throw new IOException(
+              "it was written during the import, and the copy would lack that; stop its writers, or add --accept-loss");
         }
-        return EtcdCopy.of(etcd);
+        return copy;
       } catch (IOException e) {
         String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
         throw new IllegalArgumentException(
@@ -226,11 +236,20 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
       }
     }
 
+    private Access logIn(EtcdGateway etcd, String login) throws IOException {
+      String[] parts = passwordFile == null ? login.split(":", 2) : new String[] {login};
+      String password = parts.length > 1 ? parts[1] : password();
+      etcd.authenticate(parts[0], password);
+      return Access.ofAdministrator(parts[0], password);
+    }
+
     private static String advice(String reason) {
       if (reason.contains("compacted")) {
         return "; try again, or pause compaction during the import";
       }
-      boolean needsUser = reason.contains("user name is empty") || reason.contains("permission");
+      boolean needsUser =
+          Stream.of("user name is empty", "permission", "authentication is on")
+              .anyMatch(reason::contains);
       return needsUser ? "; name a user who may read all keys with --user" : "";
     }
 
@@ -254,11 +273,16 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
               .put("laterRevisions", copy.laterRevisions())
               .fact("keys", "keys", copy.contents().keys())
               .fact("leases", "leases", copy.leases())
-              .line("note", "history, users and roles are not copied; authentication is off");
+              .line(
+                  "note",
+                  "history, users and roles are not copied; "
+                      + (copy.contents().machine().access().isEnabled()
+                          ? "authentication is on, and root has the importing user's password"
+                          : "authentication is off, as it was"));
       return copy.laterRevisions() == 0
           ? report
           : report.line(
-              "WARNING",
+              "lost",
               "etcd was written during the import; the copy lacks its revisions from %s on"
                   .formatted(copy.revision() + 1));
     }

@@ -213,7 +213,7 @@ final class StoreVerb implements Callable<Integer> {
         etcd.add("listen-client-urls", "--listen", listen);
       }
       if (hasEtcdDefaults) {
-        member.noteIfLeaving(USUAL_DATA);
+        member.refuseToLeave(USUAL_DATA);
       } else {
         member.keepTo(USUAL_DATA);
       }

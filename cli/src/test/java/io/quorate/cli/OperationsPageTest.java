@@ -174,6 +174,16 @@ final class OperationsPageTest {
   }
 
   @Test
+  void theBackupOfAStoppedMemberNeedsAcceptLoss() {
+    stop(3);
+    ask(1, "put colour red");
+
+    assertRefused("backup c.yaml map.backup", "--accept-loss");
+    assertThat(folder.resolve("map.backup")).doesNotExist();
+    assertThat(node("backup c.yaml map.backup --accept-loss").exitCode()).isZero();
+  }
+
+  @Test
   void replaceALostDisk() throws IOException {
     stop(3);
     moveAway(3);

@@ -91,7 +91,7 @@ final class StoreImportTest {
         .contains("it is a snapshot of etcd", "quorate store import");
     Invocation imported = importing("--data", data);
     assertThat(imported.field("keys")).isEqualTo("102");
-    assertThat(imported.out()).contains("are not copied").doesNotContain("WARNING");
+    assertThat(imported.out()).contains("are not copied");
     try (Store store = Store.open(StoreConfig.of(data))) {
       endpoint = store.endpoint();
       assertThat(allKeys()).isEqualTo(original);
@@ -132,6 +132,54 @@ final class StoreImportTest {
             Invocation.of("store", "restore", backup, "--data", folder.resolve("new"))
                 .field("keys"))
         .isEqualTo("1");
+  }
+
+  @Test
+  void authenticationStaysOnWithTheImportingUserAsRoot() throws Exception {
+    startEtcd("http", "--bcrypt-cost 4", "");
+    run(
+        """
+        etcdctl put secret hunter2
+        etcdctl user add root:former
+        etcdctl user add copier:its-own
+        etcdctl role add all
+        etcdctl role grant-permission all --prefix read ''
+        etcdctl user grant-role copier all
+        etcdctl auth enable
+        """);
+    Path data = folder.resolve("imported");
+
+    assertThat(importing("--data", data, "--user", "copier:its-own").exitCode()).isZero();
+
+    try (Store store = Store.open(StoreConfig.of(data))) {
+      endpoint = store.endpoint();
+      assertThat(shell("etcdctl get secret").err()).contains("user name is empty");
+      String patient = "etcdctl --dial-timeout 5m --command-timeout 5m --user ";
+      assertThat(shell(patient + "root:former get secret").err()).contains("authentication failed");
+      assertThat(run(patient + "root:its-own get secret")).contains("hunter2");
+      assertThat(run(patient + "copier:its-own user list")).isEqualTo("copier\nroot\n");
+    }
+  }
+
+  @Test
+  void aStoreThatKnowsItsUserByACertificateNeedsAPasswordForTheNewRoot() throws Exception {
+    run(
+        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem -out cert.pem -subj /CN=root -addext subjectAltName=IP:127.0.0.1 2>&1");
+    Path cert = folder.resolve("cert.pem");
+    Path key = folder.resolve("key.pem");
+    Path data = folder.resolve("imported");
+    try (Store source = Store.open(StoreConfig.temporary().withTls(cert, key, cert))) {
+      endpoint = source.endpoint();
+      run(
+          "for call in 'user add root:r' 'auth enable'; do etcdctl $call --cacert cert.pem --cert cert.pem --key key.pem; done");
+
+      Invocation refused =
+          importing("--data", data, "--cacert", cert, "--cert", cert, "--key", key);
+
+      assertThat(refused.err()).contains("authentication is on", "--user");
+      assertThat(refused.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+      assertThat(data).doesNotExist();
+    }
   }
 
   private static Object[] with(List<Object> options, Object... more) {

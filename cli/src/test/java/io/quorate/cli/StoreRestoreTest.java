@@ -10,8 +10,10 @@ import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
 import io.quorate.store.flags.EtcdFlags;
 import io.quorate.store.flags.EtcdMember;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,6 +170,21 @@ final class StoreRestoreTest {
     Files.move(folder.resolve("m0"), folder.resolve("former-m0"));
     restoreAsOneOfAll(0);
     assertServesNothing(start(0));
+  }
+
+  @Test
+  void theirDirectoriesAreClosedToOtherUsers() throws IOException {
+    List.of(0, 1).forEach(this::restoreAsOneOfAll);
+
+    for (String member : List.of("m0", "m1")) {
+      try (Stream<Path> files = Files.walk(folder.resolve(member))) {
+        assertThat(files)
+            .allSatisfy(
+                each ->
+                    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(each)))
+                        .endsWith("------"));
+      }
+    }
   }
 
   @Test

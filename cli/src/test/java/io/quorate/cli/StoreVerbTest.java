@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.node.Node;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.engine.EmptyMachine;
+import io.quorate.node.engine.GroupName;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
 import java.io.IOException;
@@ -12,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -179,5 +182,46 @@ final class StoreVerbTest {
     assertThat(refused.err()).hasLineCount(1).contains("ETCD_DATA_DIR", "./store has a store");
     assertThat(refused.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(folder.resolve("north.etcd")).doesNotExist();
+  }
+
+  @Tag("real")
+  @Test
+  void anImportThatLacksWritesNeedsAcceptLoss() {
+    try (Store source = Store.open(StoreConfig.temporary())) {
+      AtomicBoolean isWriting = new AtomicBoolean(true);
+      CompletableFuture<Void> writer =
+          CompletableFuture.runAsync(
+              () -> {
+                while (isWriting.get()) {
+                  source.put("a", new byte[1]).join();
+                }
+              },
+              Thread::startVirtualThread);
+      String line = "store import " + source.endpoint() + " --out @";
+      int attempt = 0;
+      Invocation done;
+      do {
+        done = call(line + ++attempt);
+      } while (done.exitCode() == ExitCode.FINE && !done.out().contains("the copy lacks"));
+      assertThat(done.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+      assertThat(done.err()).contains("--accept-loss");
+      assertThat(folder.resolve(Integer.toString(attempt))).doesNotExist();
+
+      assertThat(call(line + "accepted --accept-loss").exitCode()).isZero();
+      isWriting.set(false);
+      writer.join();
+    }
+  }
+
+  @Tag("real")
+  @Test
+  void aMemberWhoseStateHasDifferedNeitherStartsNorGivesABackup() throws IOException {
+    Store.open(StoreConfig.read(folder.resolve("a.yaml"))).close();
+    Files.createFile(
+        folder.resolve("data").resolve(GroupName.of("store").fileName() + ".differs.snapshot"));
+
+    assertRefused("store @a.yaml --duration 1ms", "differed from the majority's");
+    assertRefused("node backup @a.yaml @a.backup --accept-loss", "differed from the majority's");
+    assertThat(call("node inspect @a.yaml").exitCode()).isEqualTo(ExitCode.VIOLATION);
   }
 }

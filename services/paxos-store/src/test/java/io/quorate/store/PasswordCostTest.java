@@ -34,14 +34,6 @@ final class PasswordCostTest {
   }
 
   @Test
-  void aCostThatBcryptLacksChangesNothing() {
-    StoreConfig usual = StoreConfig.temporary();
-
-    assertThat(withCost(usual, 3)).isSameAs(usual);
-    assertThat(notes).containsExactly("--bcrypt-cost: 3 is not from 4 to 31, so the cost is 10");
-  }
-
-  @Test
   @Tag("real")
   @Timeout(600)
   void membersWithDifferentCostsCheckAPasswordAlike(@TempDir Path folder) {

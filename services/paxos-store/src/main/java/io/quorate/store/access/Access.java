@@ -1,14 +1,17 @@
 package io.quorate.store.access;
 
+import com.google.protobuf.ByteString;
 import io.quorate.store.proto.AccessChange;
 import io.quorate.store.proto.AccessState;
 import io.quorate.store.proto.Caller;
 import io.quorate.store.proto.Role;
 import io.quorate.store.proto.User;
 import io.quorate.store.status.EtcdError;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The users and roles at one moment. Immutable. What is not allowed throws etcd's error. */
@@ -30,6 +33,20 @@ public final class Access {
     this.state = state;
     state.getUsersList().forEach(user -> users.put(user.getName(), user));
     state.getRolesList().forEach(role -> roles.put(role.getName(), role));
+  }
+
+  /**
+   * Authentication is on. The user has the role {@code root}, and so has the user {@code root}, who
+   * must exist; both have this password.
+   */
+  public static Access ofAdministrator(String name, String password) {
+    Passwords passwords = new Passwords(Passwords.USUAL_COST);
+    AccessState.Builder state = DISABLED.state.toBuilder().setTokenKey(Token.newKey());
+    for (String each : new TreeSet<>(List.of(name, ROOT))) {
+      ByteString hash = passwords.hash(password, new SecureRandom());
+      state.addUsers(User.newBuilder().setName(each).setPasswordHash(hash).addRoles(ROOT));
+    }
+    return new Access(state.addRoles(Role.newBuilder().setName(ROOT)).build());
   }
 
   /** Users and roles are sorted by name. */

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.quorate.store.proto.User;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.security.SecureRandom;
 import java.util.Base64;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -20,7 +21,15 @@ import org.jspecify.annotations.Nullable;
 public record Token(String user, long expiresAt, String signature) {
 
   private static final String ALGORITHM = "HmacSHA256";
+  private static final int KEY_BYTES = 32;
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
+
+  /** A random key for signing. */
+  public static ByteString newKey() {
+    byte[] key = new byte[KEY_BYTES];
+    new SecureRandom().nextBytes(key);
+    return ByteString.copyFrom(key);
+  }
 
   public static Token issue(User user, long expiresAt, ByteString key) {
     try {

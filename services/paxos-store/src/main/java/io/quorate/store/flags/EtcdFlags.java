@@ -188,7 +188,6 @@ public final class EtcdFlags {
   List<String> ignored() {
     List<String> origins = new ArrayList<>();
     names(Kind.IGNORED).forEach(name -> find(name).map(Flag::origin).ifPresent(origins::add));
-    find(KnownFlags.TOKEN_TTL).map(Flag::origin).ifPresent(origins::add);
     origins.addAll(unknown);
     return origins;
   }

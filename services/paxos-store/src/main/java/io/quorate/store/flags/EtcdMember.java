@@ -66,14 +66,14 @@ public final class EtcdMember {
     }
   }
 
-  /** For a start that must do as etcd: notes it if that founds a store beside the usual one. */
-  public void noteIfLeaving(Path usual) {
+  /** For a start that must do as etcd: refuses to found a store beside the usual one. */
+  public void refuseToLeave(Path usual) {
     Path data = flags.dataDirectory().path();
     if (flags.find("data-dir").isEmpty()
         && InitialCluster.hasStore(usual)
         && !InitialCluster.hasStore(data)) {
-      notes.accept(
-          "without --data-dir the member begins in the empty %s, though %s has a store"
+      throw new IllegalArgumentException(
+          "the member would begin in the empty %s, though %s has a store; choose one with --data-dir"
               .formatted(data, usual));
     }
   }
@@ -120,12 +120,7 @@ public final class EtcdMember {
     if (needsTls || (plain.isEmpty() && flags.find("cert-file").isPresent())) {
       return withTls(listening);
     }
-    flags
-        .find("cert-file")
-        .ifPresent(
-            flag ->
-                notes.accept(
-                    flag.origin() + " is not used, since no client URL begins with https://"));
+    refuseUnused(flags, "cert-file", "no client URL begins with https://");
     return listening;
   }
 
@@ -141,6 +136,16 @@ public final class EtcdMember {
             .map(Flag::path)
             .orElse(null);
     return config.withTls(certificate.path(), key, trust).withCertificateUsers(namesUsers);
+  }
+
+  /** Whoever names a certificate counts on TLS. */
+  static void refuseUnused(EtcdFlags flags, String certificate, String reason) {
+    Optional<Flag> given = flags.find(certificate);
+    if (given.isPresent()) {
+      throw given
+          .get()
+          .error("it would not be used, since " + reason + "; use TLS there, or leave it out");
+    }
   }
 
   static Flag required(EtcdFlags flags, String name) {
@@ -171,7 +176,7 @@ public final class EtcdMember {
             (to, flag) -> flag.number(0) == 0 ? to : to.withStreams(flag.limit()));
     config = set(config, "max-request-bytes", this::withRequestBytes);
     config = set(config, "quota-backend-bytes", this::withQuota);
-    config = set(config, "bcrypt-cost", this::withPasswordCost);
+    config = set(config, "bcrypt-cost", EtcdMember::withPasswordCost);
     config = set(config, "watch-progress-notify-interval", this::withProgressInterval);
     Flag mode = flags.get("auto-compaction-mode", "periodic");
     if (!List.of("periodic", "revision").contains(mode.text())) {
@@ -207,17 +212,15 @@ public final class EtcdMember {
     return config.withProgressInterval(interval);
   }
 
-  /** As in etcd, a cost that bcrypt lacks stands for the default. */
-  private StoreConfig withPasswordCost(StoreConfig config, Flag flag) {
+  private static StoreConfig withPasswordCost(StoreConfig config, Flag flag) {
     long cost = flag.number(0);
-    if (cost >= Passwords.COST_MIN && cost <= Passwords.COST_MAX) {
-      return config.withPasswordCost((int) cost);
+    if (cost == 0) {
+      return config;
     }
-    notes.accept(
-        "%s: %s is not from %s to %s, so the cost is %s"
-            .formatted(
-                flag.origin(), cost, Passwords.COST_MIN, Passwords.COST_MAX, Passwords.USUAL_COST));
-    return config;
+    if (cost < Passwords.COST_MIN || cost > Passwords.COST_MAX) {
+      throw flag.expected("a cost from %s to %s".formatted(Passwords.COST_MIN, Passwords.COST_MAX));
+    }
+    return config.withPasswordCost((int) cost);
   }
 
   /** etcd's quota is for a disk, so it is often more than the heap. 0 means the default. */

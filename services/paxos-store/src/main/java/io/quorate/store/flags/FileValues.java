@@ -23,7 +23,7 @@ final class FileValues {
           "max-txn-ops",
           "max-concurrent-streams",
           "bcrypt-cost",
-          KnownFlags.TOKEN_TTL);
+          "auth-token-ttl");
 
   private FileValues() {}
 

@@ -50,11 +50,7 @@ final class InitialCluster {
     this.port = PeerPort.of(flags, notes);
     this.listen = port.url();
     if (!listen.isSecure()) {
-      flags
-          .find("peer-cert-file")
-          .ifPresent(
-              flag ->
-                  notes.accept(flag.origin() + " is not used, since peers connect to " + listen));
+      EtcdMember.refuseUnused(flags, "peer-cert-file", "peers connect to " + listen);
     }
   }
 

@@ -24,9 +24,6 @@ final class KnownFlags {
   /** etcd has dropped this from the names of flags over time. */
   static final String EXPERIMENTAL = "experimental-";
 
-  /** Its default passes, but is not what the store does. */
-  static final String TOKEN_TTL = "auth-token-ttl";
-
   private static final Set<String> MEMBER =
       words(
           """
@@ -96,7 +93,7 @@ final class KnownFlags {
           entry("enable-grpc-gateway", "true"),
           entry("proxy", "off"),
           entry("auth-token", "simple"),
-          entry(TOKEN_TTL, "300"),
+          entry("auth-token-ttl", "86400"),
           entry("cors", "*"),
           entry("host-whitelist", "*"),
           entry("tls-min-version", "TLS1.2"),

@@ -6,7 +6,7 @@
  * docs/built-on/etcd-flags.md} is the manual.
  *
  * <p><b>Flags about members, data or security</b> stop the start with exit code 2, unless they have
- * etcd's default:
+ * the value that the store works with:
  *
  * <ul>
  *   <li>Members and data: {@code --discovery…}, {@code --proxy}, {@code --force-new-cluster},

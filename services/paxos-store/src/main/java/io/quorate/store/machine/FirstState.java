@@ -12,16 +12,16 @@ public final class FirstState {
   private FirstState() {}
 
   /**
-   * Has keys from elsewhere, and no users.
+   * Has keys from elsewhere.
    *
    * @param ttlSeconds by lease, for at least all leases of the keys
    */
-  public static StoreMachine of(Keyspace keys, SortedMap<Long, Long> ttlSeconds) {
+  public static StoreMachine of(Keyspace keys, SortedMap<Long, Long> ttlSeconds, Access access) {
     List<Lease> leases =
         ttlSeconds.entrySet().stream()
             .map(lease -> started(lease.getKey(), lease.getValue(), 0))
             .toList();
-    return machine(new StoreImage(0, Access.DISABLED, Cluster.NEW, leases, keys, List.of()));
+    return machine(new StoreImage(0, access, Cluster.NEW, leases, keys, List.of()));
   }
 
   /**

@@ -38,7 +38,6 @@ import java.util.function.Function;
 final class AuthService {
 
   private static final Duration TOKEN_LIFETIME = Duration.ofHours(24);
-  private static final int TOKEN_KEY_BYTES = 32;
   private static final EmptyRequest NOTHING = EmptyRequest.getDefaultInstance();
   private static final UserRequest USER = UserRequest.getDefaultInstance();
   private static final RoleRequest ROLE = RoleRequest.getDefaultInstance();
@@ -67,7 +66,8 @@ final class AuthService {
 
   void addTo(RpcRoutes routes) {
     Api.of(routes, AuthProto.getDescriptor(), "Auth")
-        .unary("AuthEnable", NOTHING, changing(_ -> change().setEnable(newKey())), "auth/enable")
+        .unary(
+            "AuthEnable", NOTHING, changing(_ -> change().setEnable(Token.newKey())), "auth/enable")
         .unary(
             "AuthDisable", NOTHING, changing(change -> change().setDisable(change)), "auth/disable")
         .unary("AuthStatus", NOTHING, (from, _) -> read(from, this::status), "auth/status")
@@ -117,12 +117,6 @@ final class AuthService {
 
   private static AccessChange.Builder change() {
     return AccessChange.newBuilder();
-  }
-
-  private static ByteString newKey() {
-    byte[] key = new byte[TOKEN_KEY_BYTES];
-    new SecureRandom().nextBytes(key);
-    return ByteString.copyFrom(key);
   }
 
   private <Q> BiFunction<Origin, Q, CompletableFuture<EmptyResponse>> changing(

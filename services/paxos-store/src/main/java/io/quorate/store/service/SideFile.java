@@ -2,6 +2,7 @@ package io.quorate.store.service;
 
 import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileErrors;
+import io.quorate.base.disk.PrivatePaths;
 import io.quorate.fabric.file.BadFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +39,14 @@ record SideFile(Path path) {
 
   void write(List<String> lines) {
     try {
-      Files.createDirectories(path.toAbsolutePath().getParent());
+      Path folder = path.toAbsolutePath().getParent();
+      if (!Files.isDirectory(folder)) {
+        Files.createDirectories(folder.getParent());
+        PrivatePaths.createDirectory(folder);
+      }
+      Path next = folder.resolve(path.getFileName() + AtomicFile.NEXT);
+      Files.deleteIfExists(next);
+      PrivatePaths.createFile(next);
       AtomicFile.replaceDurably(path, FORMAT + "\n" + String.join("\n", lines) + "\n");
     } catch (IOException e) {
       throw failed(e);

@@ -1,8 +1,10 @@
 package io.quorate.store.transfer;
 
 import com.google.protobuf.ByteString;
+import io.quorate.store.access.Access;
 import io.quorate.store.keys.CopiedKeys;
 import io.quorate.store.machine.FirstState;
+import io.quorate.store.proto.AuthStatusResponse;
 import io.quorate.store.proto.EmptyRequest;
 import io.quorate.store.proto.KeyValue;
 import io.quorate.store.proto.LeaseLeasesResponse;
@@ -34,9 +36,16 @@ public record EtcdCopy(StoreContents contents, long revision, int leases, long l
   private static final long FIRST_PAGE_KEYS = 16;
   private static final int PAGE_GROWTH = 4;
 
-  /** Only reads. A lease that has ended since the revision gets the shortest time. */
-  public static EtcdCopy of(EtcdGateway etcd) throws IOException {
+  /**
+   * Only reads. A lease that has ended since the revision gets the shortest time.
+   *
+   * @param access the copy's users; it must be enabled if etcd's authentication is
+   */
+  public static EtcdCopy of(EtcdGateway etcd, Access access) throws IOException {
     long revision = currentRevision(etcd);
+    if (!access.isEnabled() && hasAuthentication(etcd)) {
+      throw new IOException("its authentication is on, so the new store needs a password for root");
+    }
     SortedSet<Long> leases = new TreeSet<>();
     etcd.call("lease/leases", EmptyRequest.getDefaultInstance(), LeaseLeasesResponse.newBuilder())
         .getLeasesList()
@@ -48,8 +57,24 @@ public record EtcdCopy(StoreContents contents, long revision, int leases, long l
       ttlSeconds.put(
           id, etcd.call("lease/timetolive", request, LeaseResponse.newBuilder()).getGrantedTTL());
     }
-    StoreContents contents = new StoreContents(FirstState.of(keys.keyspace(), ttlSeconds), 0, 0);
+    StoreContents contents =
+        new StoreContents(FirstState.of(keys.keyspace(), ttlSeconds, access), 0, 0);
     return new EtcdCopy(contents, revision, leases.size(), currentRevision(etcd) - revision);
+  }
+
+  /** A client that may read without a password may still be a user, by its certificate. */
+  private static boolean hasAuthentication(EtcdGateway etcd) throws IOException {
+    try {
+      return etcd.call(
+              "auth/status", EmptyRequest.getDefaultInstance(), AuthStatusResponse.newBuilder())
+          .getEnabled();
+    } catch (IOException e) {
+      // etcd 3.4 lacks the call, but its gateway knows no user by a certificate.
+      if (String.valueOf(e.getMessage()).contains("Not Found")) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   private static long currentRevision(EtcdGateway etcd) throws IOException {

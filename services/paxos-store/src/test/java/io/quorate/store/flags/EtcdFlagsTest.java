@@ -202,7 +202,10 @@ final class EtcdFlagsTest {
           --force-new-cluster                          | --force-new-cluster: the store does not support this
           --peer-cert-allowed-cn=a                     | --peer-cert-allowed-cn: the store does not support this
           --auth-token jwt,pub-key=a                   | or set it to simple
-          --auth-token-ttl=60                          | or set it to 300
+          --auth-token-ttl=300                         | or set it to 86400
+          --bcrypt-cost=32                             | expected a cost from 4 to 31
+          --cert-file=a.pem                            | --cert-file: it would not be used
+          --peer-cert-file=a.pem                       | --peer-cert-file: it would not be used
           --name=b                                     | --name: ETCD_NAME is set too
           --auto-tls=maybe                             | expected true or false
           --max-txn-ops=0                              | --max-txn-ops: expected a whole number of at least 1

@@ -80,16 +80,14 @@ final class UsualStoreTest {
   }
 
   @Test
-  void aStartAsEtcdSaysThatItLeavesIt() {
+  void aStartAsEtcdLeavesItOnlyForANamedDirectory() {
     EtcdFlags flags = new EtcdFlags();
     EtcdMember member = new EtcdMember(flags, notes::add, Duration.ZERO);
-    member.noteIfLeaving(usual);
-    flags.take(List.of("--data-dir=chosen"));
-    member.noteIfLeaving(usual);
 
-    assertThat(notes)
-        .singleElement()
-        .asString()
-        .contains("the empty default.etcd, though " + usual);
+    assertThatThrownBy(() -> member.refuseToLeave(usual))
+        .hasMessageContaining("the empty default.etcd, though " + usual);
+
+    flags.take(List.of("--data-dir=chosen"));
+    member.refuseToLeave(usual);
   }
 }

@@ -11,6 +11,7 @@ import io.quorate.store.StoreConfig;
 import io.quorate.store.StoreEntry;
 import io.quorate.store.StoreTransaction;
 import io.quorate.store.StoreWatch;
+import io.quorate.store.access.Access;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -61,7 +62,7 @@ final class EtcdCopyTest {
     proxy.start();
     String endpoint = "127.0.0.1:" + proxy.getAddress().getPort();
     try (EtcdGateway etcd = new EtcdGateway(endpoint, new EtcdGateway.Tls(null, null, null))) {
-      return EtcdCopy.of(etcd);
+      return EtcdCopy.of(etcd, Access.DISABLED);
     } finally {
       proxy.stop(0);
     }
