@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.disk.FileTrees;
+import io.quorate.base.disk.PrivatePaths;
 import io.quorate.base.disk.StagedDirectory;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.file.BadFile;
@@ -81,6 +82,7 @@ final class SweepDirectory implements AutoCloseable {
                     bytes,
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND));
+    PrivatePaths.giveToCaller(place.resolve(name));
   }
 
   void thin(Path run) {

@@ -1,5 +1,6 @@
 package io.quorate.fabric.trace;
 
+import io.quorate.base.disk.PrivatePaths;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.text.Printable;
 import java.io.OutputStream;
@@ -9,7 +10,6 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * Writes a pcapng capture (draft-ietf-opsawg-pcapng) for Wireshark and tshark: one section, one
@@ -89,13 +89,14 @@ public final class PcapngWriter implements AutoCloseable {
   }
 
   /**
-   * Begins a capture in a file, which must not exist yet.
+   * Begins a capture in a private file, which must not exist yet.
    *
    * @throws UncheckedIOException when it exists or cannot be created
    */
   public static PcapngWriter create(Path file, String comment) {
-    return new PcapngWriter(
-        UncheckedIo.get(() -> Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)), comment);
+    OutputStream out = UncheckedIo.get(() -> Files.newOutputStream(PrivatePaths.createFile(file)));
+    PrivatePaths.giveToCaller(file);
+    return new PcapngWriter(out, comment);
   }
 
   /**

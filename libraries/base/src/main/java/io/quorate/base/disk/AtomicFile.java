@@ -55,7 +55,14 @@ public final class AtomicFile {
     if (Files.isRegularFile(file) && !Files.isWritable(file)) {
       throw failure(file, new AccessDeniedException(file.toString()));
     }
-    write(file, content, PrivatePaths::createFile, AtomicFile::rename);
+    write(
+        file,
+        content,
+        PrivatePaths::createFile,
+        (temporary, target) -> {
+          PrivatePaths.giveToCaller(temporary);
+          rename(temporary, target);
+        });
   }
 
   /**

@@ -15,7 +15,8 @@ import java.util.function.IntFunction;
 
 /**
  * A directory that is written under a unique temporary name, {@code .PLACE.N.part}, and then moved
- * into place or discarded. It is closed to other users. May be used from any thread.
+ * into place or discarded. It is closed to other users, and belongs to the caller of sudo. May be
+ * used from any thread.
  */
 public final class StagedDirectory {
 
@@ -66,6 +67,7 @@ public final class StagedDirectory {
     try {
       if (!parents.isEmpty()) {
         Files.createDirectories(parents.getFirst());
+        PrivatePaths.giveToCaller(parents.getLast());
       }
       for (int number = 1; number <= NUMBER_MAX; number++) {
         Path place = places.apply(number);
@@ -130,6 +132,7 @@ public final class StagedDirectory {
    */
   public synchronized void moveTo(Path target) throws IOException {
     refuseTaken(target);
+    PrivatePaths.giveToCaller(directory);
     try {
       Files.move(directory, target, StandardCopyOption.ATOMIC_MOVE);
       finished = true;
