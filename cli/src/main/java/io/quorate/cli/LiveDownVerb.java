@@ -81,6 +81,7 @@ final class LiveDownVerb implements Callable<Integer> {
     } else if (deletes) {
       throw BadFile.whole("--delete-data", "no fabric is selected", "give its name, or --data");
     } else {
+      LiveFabrics.requireAccess();
       Stream.concat(
               LiveFabrics.running().stream(),
               JoinedFabric.names().stream()

@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
     footer = {"  sudo ./quorate live reload fabrics/campus.yaml"})
 final class LiveReloadVerb implements Callable<Integer> {
   private final Console console;
+  private int exitCode = ExitCode.FINE;
 
   @Parameters(index = "0", paramLabel = "FABRIC", description = "The changed fabric file.")
   private String fabricName = "";
@@ -37,7 +38,7 @@ final class LiveReloadVerb implements Callable<Integer> {
     Fabric changed = FabricFile.parseChanged(YamlFile.parse(file.text()), running.fabric());
     if (changed.pipeline() == null && changed.sampling() != null) {
       reload(running, changed);
-      return ExitCode.FINE;
+      return exitCode;
     }
     // New table numbers are saved only if the reload succeeds.
     Runnable reloadAndSave =
@@ -48,11 +49,15 @@ final class LiveReloadVerb implements Callable<Integer> {
     try (ShutdownWork exit = new ShutdownWork(() -> {})) {
       exit.notDuring(reloadAndSave);
     }
-    return ExitCode.FINE;
+    return exitCode;
   }
 
   private void reload(LiveFabric running, Fabric changed) {
-    LiveVerb.told(console, () -> LiveReload.apply(running, changed))
-        .forEach(line -> console.out().print(line + "\n"));
+    for (String line : LiveVerb.told(console, () -> LiveReload.apply(running, changed))) {
+      console.out().print(line + "\n");
+      if (line.endsWith(LiveReload.UNREACHABLE)) {
+        exitCode = ExitCode.UNKNOWN;
+      }
+    }
   }
 }

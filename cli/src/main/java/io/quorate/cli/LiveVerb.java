@@ -105,6 +105,7 @@ final class LiveVerb implements Runnable {
 
     @Override
     public Integer call() {
+      LiveFabrics.requireAccess();
       List<String> names = LiveFabrics.running();
       List<String> attached = told(console, LiveFabrics::describeAttached);
       List<String> joined =

@@ -123,6 +123,7 @@ public final class LiveNetwork {
           live.fabric(),
           durationNs,
           player.injected(),
+          faults.faults().size(),
           probed.reachability(),
           probed.violations(),
           controller.takeProblems(),

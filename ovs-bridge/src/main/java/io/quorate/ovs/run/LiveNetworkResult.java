@@ -12,6 +12,7 @@ import java.util.Map;
  * The result of a live run on a network without Paxos.
  *
  * @param faults how many were injected
+ * @param scheduled how many faults the schedule has
  * @param reachability after healing
  * @param violations of {@code expect}, one line each
  * @param appFailures exceptions and exceeded limits of apps
@@ -21,6 +22,7 @@ public record LiveNetworkResult(
     Fabric fabric,
     long durationNs,
     long faults,
+    long scheduled,
     Reachability reachability,
     List<String> violations,
     List<String> appFailures,

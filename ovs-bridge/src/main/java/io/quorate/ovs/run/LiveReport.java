@@ -66,13 +66,15 @@ public final class LiveReport {
 
   public static Report of(LiveNetworkResult result) {
     Fabric fabric = result.fabric();
-    RunOutcome outcome = result.isFine() ? RunOutcome.FINE : RunOutcome.VIOLATION;
+    RunOutcome passed = result.faults() < result.scheduled() ? RunOutcome.UNKNOWN : RunOutcome.FINE;
+    RunOutcome outcome = result.isFine() ? passed : RunOutcome.VIOLATION;
 
     return Report.compact(
             outcome, Line.rows(result.reachability().matrix()), Line.rows(List.of("")))
         .plus(begin(fabric, "live", result.durationNs(), outcome).lines())
         .plus(
             RunLines.faults(result.faults()).with("faults", result.faults()),
+            RunLines.leftOut(0, 0, result.scheduled(), result.faults()),
             Line.of(Label.REACHABILITY, result.reachability().summary())
                 .with("probes", result.reachability().documents()))
         .plus(result.lost().line())

@@ -6,7 +6,6 @@ import io.quorate.node.log.LogOptions;
 import io.quorate.ovs.edge.ListenAddress;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.server.HostOptions;
-import io.quorate.ovs.topology.DataMounts;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
@@ -156,10 +155,7 @@ public record LaunchOptions(
           LaunchOptions.class, JsonText.read(RunFile.LAUNCH_OPTIONS.in(live.runDirectory())));
     } catch (IOException | IllegalArgumentException | ArithmeticException e) {
       throw new TopologyException(
-          live.fabric().name()
-              + (DataMounts.folderOf(live.runDirectory()).isPresent()
-                  ? " has not finished its start; wait, or run `quorate live stop`"
-                  : " was not built completely; run `quorate live down` to remove it and its data, or `live stop` if it has --data"),
+          live.fabric().name() + " has not finished its start; wait, or run `quorate live down`",
           e);
     }
   }

@@ -57,9 +57,7 @@ final class Namespaces {
                     owner.isEmpty()
                         ? "but it was not created by Quorate; remove it with ip netns del if it is"
                             + " not needed"
-                        : "left by "
-                            + owner
-                            + "; remove it with quorate live down, which deletes its data"));
+                        : "left by " + owner + "; stop it with quorate live down"));
       }
     }
   }

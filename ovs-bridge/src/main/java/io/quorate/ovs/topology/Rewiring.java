@@ -51,7 +51,7 @@ public final class Rewiring {
         throw BadFile.whole(
             change.after().name(),
             "the bridge or a port of switch " + each.name() + " would get another name",
-            "keep its place in the list of switches, or use live down and live up, which loses the data; with --data, use live stop instead");
+            "keep its place in the list of switches, or use live down and live up");
       }
     }
   }
@@ -98,9 +98,7 @@ public final class Rewiring {
       add(after, change.added());
     } catch (TopologyException e) {
       throw new TopologyException(
-          e.getMessage()
-              + "; the fabric is incomplete, so use live down and live up, which loses the data; with --data, use live stop instead",
-          e);
+          e.getMessage() + "; the fabric is incomplete, so use live down and live up", e);
     }
     return after;
   }

@@ -78,6 +78,11 @@ public record RunningFabric(
 
   public record Orphan(String namespace, String owner) {}
 
+  /** True for a directory that this user may not enter, such as another user's fabric. */
+  public static boolean isClosed(Path directory) {
+    return Files.isDirectory(directory) && !Files.isExecutable(directory);
+  }
+
   /** True if the fabric was built to the end. */
   public static boolean isReady(Path directory) {
     try {

@@ -205,7 +205,8 @@ public final class Roster {
   }
 
   private Optional<String> foreignFounding(String other, @Nullable Founding theirs) {
-    String remedy = "; `quorate live down` on any machine erases all, and they can then join again";
+    String remedy =
+        "; `quorate live down NAME --delete-data` on any machine erases all, and they can then join again";
     if (theirs == null || theirs.equals(founding)) {
       return Optional.empty();
     }

@@ -19,11 +19,13 @@ import io.quorate.ovs.switchprocess.ProcessStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,6 +93,7 @@ public final class Agent {
     PROGRAMS.forEach(SystemPrograms.ofThisProcess()::demand);
     var _ = options.up().datapath().resolve(options.fabric(), options.up().portType());
     MachineReport.Setup setup = options.setup();
+    requireNoOtherLogs();
     StoredState state = StoredState.read(files, setup);
     requireSame(state.setup(), setup);
     this.roster =
@@ -129,6 +132,16 @@ public final class Agent {
     } catch (IOException e) {
       peers.close();
       throw unwritable(e);
+    }
+  }
+
+  /** A machine without its own state would begin anew, and delete the logs that it finds. */
+  private void requireNoOtherLogs() {
+    String[] logs = RunFile.SWITCHES.in(files.runDirectory()).toFile().list();
+    if (logs != null && logs.length > 0 && !Files.exists(files.file("state.json"))) {
+      throw new TopologyException(
+          "%s holds data that this machine does not know as its own; move that folder away"
+              .formatted(files.runDirectory()));
     }
   }
 

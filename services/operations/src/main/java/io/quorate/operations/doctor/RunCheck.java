@@ -1,6 +1,5 @@
 package io.quorate.operations.doctor;
 
-import io.quorate.operations.data.DataFolder;
 import io.quorate.ovs.mininet.AttachedRoot;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningFabric;
@@ -26,7 +25,7 @@ record RunCheck(Path root, List<RunningFabric> runs, Checkup checkup) {
     }
     for (RunningFabric.Orphan each : RunningFabric.orphans(checkup.shell())) {
       boolean known = !each.owner().isEmpty();
-      if (known && isBusy(each.owner())) {
+      if (known && (isBusy(each.owner()) || RunningFabric.isClosed(Path.of(each.owner())))) {
         continue;
       }
       checkup.warning(
@@ -64,7 +63,6 @@ record RunCheck(Path root, List<RunningFabric> runs, Checkup checkup) {
     Path root = directory.getParent();
     String variable =
         root == null || root.equals(Path.of("/run/quorate")) ? "" : "QUORATE_RUN=" + root + " ";
-    String verb = DataFolder.of(directory).isPresent() ? "stop " : "down ";
-    return variable + "quorate live " + verb + directory.getFileName();
+    return variable + "quorate live down " + directory.getFileName();
   }
 }

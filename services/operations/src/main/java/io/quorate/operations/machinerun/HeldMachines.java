@@ -74,6 +74,7 @@ final class HeldMachines implements LiveOperators.Switches, AutoCloseable {
   /** The numbers of the active faults. */
   private final Map<Fault, ArrayDeque<Long>> active = new HashMap<>();
 
+  private final List<String> missed = new ArrayList<>();
   private long begun;
 
   HeldMachines(JoinedFabric joined, Consumer<String> logger) {
@@ -93,6 +94,11 @@ final class HeldMachines implements LiveOperators.Switches, AutoCloseable {
               .used();
     }
     return used;
+  }
+
+  /** The faults that a machine has not got, each with the reason. */
+  List<String> missed() {
+    return missed;
   }
 
   List<MachineWatch> watches() {
@@ -168,6 +174,7 @@ final class HeldMachines implements LiveOperators.Switches, AutoCloseable {
       if (injects(each.machine(), fault) && !tellIfPresent(each, request)) {
         if (begins) {
           logger.accept(each.machine().name() + " is away, and misses " + fault.describe());
+          missed.add("the fault " + fault.describe() + ": " + each.machine().name() + " was away");
         } else {
           each.tellOnReturn(request);
         }

@@ -106,8 +106,8 @@ public final class MachineRun implements AutoCloseable {
   }
 
   /**
-   * Runs the scenario and finishes the directory. Erases all logs first if the fabric has been
-   * used.
+   * Runs the scenario and finishes the directory. Erases the logs of earlier runs first, and
+   * refuses a fabric that an application has used.
    *
    * @param cancelled true ends the load early; what has happened until then is checked
    */
@@ -240,6 +240,7 @@ public final class MachineRun implements AutoCloseable {
     ending.add(new LiveSettings(fabric, links(), null).ignored(scenario));
     List<String> problems = new ArrayList<>(load.problems());
     unchecked.addAll(load.unchecked());
+    unchecked.addAll(machines.missed());
     problems.addAll(
         ending.judge(breaks(load, clocks), withOutages(player.begun()).faults(), originNs));
     return ending.finish(counters, scenario.workload(), originNs, problems, unchecked);

@@ -120,7 +120,7 @@ public final class LiveRebuild {
         throw BadFile.whole(
             fabric.name(),
             "nothing is left of group " + each.group(),
-            "recreate the fabric: quorate live down, quorate live up; that deletes all its data");
+            "recreate the fabric without its data: quorate live down NAME --delete-data, quorate live up");
       }
       if (each.isLost()) {
         for (String edge : each.edges()) {
@@ -139,7 +139,7 @@ public final class LiveRebuild {
             "the members of group "
                 + each.group()
                 + " have no disks, so a restart would erase their state",
-            "recreate the fabric: quorate live down, quorate live up; that deletes all its data");
+            "recreate the fabric without its data: quorate live down NAME --delete-data, quorate live up");
       }
     }
   }

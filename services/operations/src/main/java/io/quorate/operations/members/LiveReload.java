@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies a changed description to a running fabric. */
 public final class LiveReload {
+  /** Ends the line of a switch that still has its former entries. */
+  public static final String UNREACHABLE = ": unreachable, is updated when it reconnects";
+
   private LiveReload() {}
 
   /**
@@ -94,7 +97,7 @@ public final class LiveReload {
 
   private static String line(String name, @Nullable Number changes) {
     if (changes == null) {
-      return name + ": unreachable, is updated when it reconnects";
+      return name + UNREACHABLE;
     }
     long count = changes.longValue();
     return name + ": " + (count == 0 ? "unchanged" : count + (count == 1 ? " change" : " changes"));
@@ -127,7 +130,7 @@ public final class LiveReload {
         throw BadFile.whole(
             changed.name(),
             "has no apps to reload besides the tables of Paxos",
-            "use live down and live up, which loses the data; with --data, use live stop instead");
+            "use live down and live up");
       }
     }
   }
@@ -144,7 +147,7 @@ public final class LiveReload {
       throw BadFile.whole(
           changed.name(),
           "its " + what + " differ from those of the running fabric",
-          "use live down and live up, which loses the data; with --data, use live stop instead");
+          "use live down and live up");
     }
   }
 }

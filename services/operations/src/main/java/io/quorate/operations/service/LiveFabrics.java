@@ -25,6 +25,7 @@ import io.quorate.ovs.edge.KernelSupport;
 import io.quorate.ovs.host.DhcpClients;
 import io.quorate.ovs.launch.ControllerProcess;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.launch.UserFlowCheck;
 import io.quorate.ovs.mininet.AttachedFabric;
@@ -37,11 +38,13 @@ import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.PowerFailure;
 import io.quorate.ovs.switchprocess.SwitchRequest;
+import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.DatapathKind;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.NamespaceGroup;
 import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.RunningFabric;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
 import io.quorate.paxos.Bootstrap;
@@ -77,6 +80,20 @@ public final class LiveFabrics {
     } catch (IOException e) {
       throw BadFile.whole(root.toString(), "cannot be read: " + e.getMessage(), "are you root?");
     }
+  }
+
+  /** Throws if this machine has a fabric that this user cannot see. */
+  public static void requireAccess() {
+    Path root = UpOptions.defaultRoot();
+    Stream.of(root, AgentFiles.root(), AttachedRoot.place(root, ".").normalize())
+        .flatMap(each -> Stream.ofNullable(each.toFile().listFiles()))
+        .flatMap(Stream::of)
+        .filter(each -> RunningFabric.isClosed(each.toPath()))
+        .findFirst()
+        .ifPresent(
+            closed -> {
+              throw BadFile.whole(closed.toString(), "is closed to this user", "run as root");
+            });
   }
 
   /** The running fabric of that name; a {@link BadFile} if there is none. */
@@ -130,6 +147,15 @@ public final class LiveFabrics {
    * @param fabricName null if only one running or attached fabric has that host
    */
   public static String resync(String host, @Nullable String fabricName) {
+    if (reachable(fabricName)
+        .filter(each -> serviceHost(each.fabric(), host).isPresent())
+        .flatMap(each -> PacketLogs.ofAllServices(each).stream())
+        .anyMatch(PacketLogs::areServersTheOnlyCopy)) {
+      throw BadFile.whole(
+          host,
+          "no member can replay its log, so a new server could not get the data",
+          "`live status` says what is left to do");
+    }
     return tellSwitchOf(host, fabricName, new SwitchRequest.Resync(host));
   }
 
