@@ -165,14 +165,6 @@ class Images(unittest.TestCase):
     def test_go(self) -> None:
         self.assert_recipe_comes_back("nats", b"PUB filler 50000\r\n" + bytes(50_000) + b"\r\n")
 
-    def test_server_that_cannot_be_saved(self) -> None:
-        fabric.up(*SMALL_LOG, server=f"exec {fabric.RECIPE}/serve 9>/run/outside-$HOST_NAME")
-        redis = Client()
-        redis("SET", "colour", "blue")
-        redis.fill_log_until(lambda: fabric.switch_logs().count("which is outside $SERVER_DIR") >= 3)
-        fabric.crash("h1")
-        self.assertEqual(redis("GET", "colour"), "blue")
-
     def test_postgresql_goes_on_whether_or_not_it_can_be_saved(self) -> None:
         fabric.up(*SMALL_LOG, server=fabric.ROOT / "examples/servers/postgresql/serve")
         address = f"postgresql://postgres:example@{fabric.SERVICE}:6379"

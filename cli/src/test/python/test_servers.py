@@ -122,34 +122,25 @@ class Care(unittest.TestCase):
         self.assertRegex(Client()("CONFIG", "GET", "save"), r"save \d")
 
     def test_tablespace(self) -> None:
-        """Each host has its own second disk."""
-        link = 'install -d -o postgres /srv/$HOST_NAME; ln -sfn /srv/$HOST_NAME "$SERVER_DIR/fast"'
-        up(server=f"{link}; exec {POSTGRESQL}")
+        fabric.run("install", "-d", "-o", "postgres", "/srv/fast")
+        up(server=POSTGRESQL)
         self.assertNotIn("outside", fabric.live("status"))
-        sql("create tablespace fast location '/run/quorate-server/files/fast'")
-        sql("create table stock tablespace fast as select 75")
 
-        self.assertRegex(fabric.live("status"), r"no restart or backup: .* outside \$SERVER_DIR, in /srv/h")
-        for words in (["restart"], ["backup", "monday"]):
-            with self.assertRaisesRegex(AssertionError, r"keeps data outside \$SERVER_DIR"):
-                fabric.live(*words)
-        self.assertFalse(Path("monday").exists())
-        self.assertEqual(sql("table stock"), "75")
+        with self.assertRaisesRegex(AssertionError, "Read-only file system"):
+            sql("create tablespace fast location '/srv/fast'")
 
-        sql("alter table stock set tablespace pg_default", "drop tablespace fast")
-        fabric.until(fabric.are_all_in_step)
+        self.assertIn("refused a write outside $SERVER_DIR: /srv/fast", fabric.live("status"))
+        self.assertEqual(os.listdir("/srv/fast"), [])
         fabric.live("restart")
-        self.assertEqual(sql("table stock"), "75")
+        self.assertNotIn("outside", fabric.live("status"))
 
     def test_dump_outside_the_folder(self) -> None:
-        """The dump appears only at SIGTERM. A log and a process id outside are no data."""
-        others = "--logfile /srv/$HOST_NAME.txt --pidfile /srv/$HOST_NAME.pid"
-        up(server=f"mkdir -p /srv/$HOST_NAME; {PLAIN_REDIS} --dir /srv/$HOST_NAME {others}")
+        """Redis tries to save only at SIGTERM, and stays if that fails."""
+        up("--start-timeout", "15s", server=f"{PLAIN_REDIS} --dir /srv")
         Client()("SET", "stock", 75)
-        self.assertNotIn("outside", fabric.live("status"))
-        with self.assertRaisesRegex(AssertionError, r"outside \$SERVER_DIR, in /srv/h./dump.rdb; move"):
+        with self.assertRaisesRegex(AssertionError, "not ended within 15 s"):
             fabric.live("restart")
-        self.assertEqual(Client()("GET", "stock"), "75")
+        self.assertEqual((Client()("GET", "stock"), os.listdir("/srv")), ("75", []))
 
     def test_link_to_a_temporary_folder(self) -> None:
         up(server=f'ln -s "$TMPDIR" "$SERVER_DIR/fast"; exec {RECIPE}/serve')

@@ -1,6 +1,6 @@
 """A UDP store of one value. It refuses writes while the file `full-HOST` exists in its folder.
 
-A request is `ID get` or `ID put VALUE`. The file `asked-HOST` appears once a write has run.
+A request is `ID get` or `ID put VALUE`. The file `$SERVER_DIR/asked` appears once a write has run.
 """
 import os
 import socket
@@ -19,7 +19,7 @@ def serve(folder: Path, host: str, port: int) -> None:
             if words[1] == b"put":
                 is_full = (folder / f"full-{host}").exists()
                 value, answer = (value, b"refused") if is_full else (words[2], b"stored")
-                (folder / f"asked-{host}").touch()
+                Path(os.environ["SERVER_DIR"], "asked").touch()
             udp.sendto(words[0] + b" " + answer, sender)
 
 

@@ -32,8 +32,9 @@
 /* This folder is the server's private /tmp. The server's writes below /tmp are redirected here. */
 #define WORLD_OWN WORLD "/own"
 #define WORLD_LIBRARY WORLD "/libquorate-inside.so"
-/* While this file exists, a recipe gives its server the settings with which an older log began. */
-#define OLDER_LOG WORLD "/older-log"
+/* While these files exist, a recipe gives its server the settings with which an older log began. */
+#define OLDER_LOG WORLD "/older-log" /* up to revision 3 */
+#define OPEN_LOG WORLD "/open-log"   /* up to revision 4 */
 
 /*
  * This folder holds copies of the programs, libraries and settings that the server has read, so
@@ -394,8 +395,6 @@ void note_created_outside(struct file_id file);
 bool was_created(struct file_id file);
 
 /* Whether written.c has looked at the file. */
-void mark_noted(struct file_id file);
-bool was_noted(struct file_id file);
 
 /* True if the server has created or changed the file. */
 bool was_changed(struct file_id file);

@@ -51,9 +51,7 @@ static note *creation_of(int folder, const char *path) {
 
 void note_written(int fd) {
   const struct descriptor *descriptor = descriptor_of(fd);
-  if (descriptor->kind != REGULAR_FILE) return;
-  note_modified(descriptor->file);
-  note_data(fd, descriptor->file);
+  if (descriptor->kind == REGULAR_FILE) note_modified(descriptor->file);
 }
 
 static dev_t device_of(int folder, const char *path) {
@@ -203,9 +201,7 @@ long on_symlink(const char *target, const char *path) {
 long on_linkat(int former_folder, const char *former, int folder, const char *path) {
   (void)former_folder;
   (void)former;
-  long error = add_name(note_linked, folder, path);
-  if (!error) note_new_name(folder, path);
-  return error;
+  return add_name(note_linked, folder, path);
 }
 
 long on_link(const char *former, const char *path) {
@@ -238,7 +234,6 @@ long on_renameat2(int former_folder, const char *former, int folder, const char 
   if (error) return error;
   if (replaces) note_lost_name(&replaced);
   note_path(note_linked, folder, path, AT_SYMLINK_NOFOLLOW);
-  note_new_name(folder, path);
   note_parent(former_folder, former);
   note_parent(folder, path);
   return 0;

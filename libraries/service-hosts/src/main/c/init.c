@@ -48,7 +48,7 @@ static void run_threads(void) {
   while (true) {
     pass_turn();
     report_outbox();
-    list_written_files();
+    list_refused_writes();
     if (server->needs_init) {
       server->needs_init = false;
       spill_input();

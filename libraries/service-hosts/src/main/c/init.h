@@ -157,7 +157,11 @@ int exit_status_of(int status);
 /* `folder` is the real $SERVER_DIR, or null. */
 void build_world(const char *library, const char *folder);
 
-void mark_older_log(void);
+/* Call when the mounts are complete. */
+void reopen_streams(void);
+
+/* Makes OLDER_LOG or OPEN_LOG. */
+void mark_log(const char *mark);
 
 /* Makes the target if it is missing. */
 long bind_mount(const char *source, const char *target, bool is_folder);

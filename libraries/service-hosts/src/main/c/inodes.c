@@ -78,14 +78,6 @@ bool was_changed(struct file_id file) {
   return server->inodes[*link_to(file)].changed != 0;
 }
 
-void mark_noted(struct file_id file) {
-  entry_of(file)->is_noted = true;
-}
-
-bool was_noted(struct file_id file) {
-  return server->inodes[*link_to(file)].is_noted;
-}
-
 void note_twin(struct file_id folder) {
   note_created(folder);
   entry_of(folder)->is_twin = true;

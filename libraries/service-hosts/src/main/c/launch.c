@@ -77,9 +77,8 @@ static void read_options(void) {
   if (seconds <= 0) give_up("$" TIMEOUT_VARIABLE " is no positive number of seconds");
   server->start_timeout = seconds * SECOND;
   server->ignores_seccomp = seccomp && strcmp(seccomp, "ignore") == 0;
-  server->shares_tmp = variable(program.environment, TMP_VARIABLE);
+  server->shares_tmp = !has(CONFINED) && variable(program.environment, TMP_VARIABLE);
   server->outside.is_kept = !piped.folder && variable(program.environment, OUTSIDE_VARIABLE);
-  server->written.is_listed = !piped.folder && variable(program.environment, WRITTEN_VARIABLE);
 }
 
 static void check_revision(int revision) {
@@ -166,9 +165,11 @@ static void create_state(const struct step *start, uint32_t service, uint16_t po
   server->turn = &server->init;
   note_devices();
   note_first_files();
-  if (has(NAMED_TMP)) find_named_entries(program.arguments);
+  if (has(NAMED_TMP) && !has(CONFINED)) find_named_entries(program.arguments);
   if (has(OWN_TMP)) make_own_tmp();
-  if (!has(DURABLE_RECIPES) && !server->is_piped) mark_older_log();
+  if (has(KEPT_TMP)) put_back_temporary_files();
+  if (!has(DURABLE_RECIPES) && !server->is_piped) mark_log(OLDER_LOG);
+  if (!has(PRIVATE_RECIPES) && !server->is_piped) mark_log(OPEN_LOG);
 }
 
 /* The server must not depend on the signals that its caller blocks or ignores. */
@@ -244,7 +245,12 @@ static _Noreturn void launch_piped(uint16_t port) {
   find_paths();
   take_pipes();
   fork_piped_init(program.library, !namespaces || strcmp(namespaces, "no") != 0);
-  check_revision(await_piped_start(&start));
+  int revision = await_piped_start(&start);
+  check_revision(revision);
+  if (!piped.is_translated && revision >= CONFINED) {
+    make_machine_read_only();
+    open_to_writes(piped.folder); /* for write_sources */
+  }
   start_server(&start, address_in("SERVICE_ADDRESS"), port);
 }
 
@@ -272,7 +278,7 @@ static bool is_init(void) {
 }
 
 /* While an image is loaded, one init ends and another takes its id. */
-static _Noreturn void become_warden(void) {
+static _Noreturn void become_warden(int revision) {
   must(KERNEL(prctl, PR_SET_PDEATHSIG, SIGKILL), "tie the server to its first process");
   must(KERNEL(prctl, PR_SET_NAME, "quorate-warden"), "name a process");
   const char *folder = variable(program.environment, "SERVER_DIR");
@@ -280,8 +286,10 @@ static _Noreturn void become_warden(void) {
   build_world(program.library, folder);
   const char *copies = variable(program.environment, OUTSIDE_VARIABLE);
   const char *list = variable(program.environment, WRITTEN_VARIABLE);
-  if (list) mount_list_of_written_files(list);
+  if (list) mount_list_of_refusals(list);
   if (copies) mount_outside_files(copies);
+  if (revision >= CONFINED) make_machine_read_only();
+  reopen_streams();
   if (must(KERNEL(fork), "start init") == 0) run_program_as_init();
   while (true) {
     int status = stand_in_for(INIT_PROCESS);
@@ -312,7 +320,7 @@ static _Noreturn void launch(uint16_t port) {
   must(KERNEL(rt_sigaction, SIGCHLD, &(struct action){0}, NULL, sizeof(signal_set)),
        "reset a signal");
   long warden = must(KERNEL(clone, CLONE_NEWPID | SIGCHLD), "make namespaces (start it as root)");
-  if (warden == 0) become_warden();
+  if (warden == 0) become_warden(revision);
   KERNEL(close, STEPS_FD);
   KERNEL(close, RAW_FD);
   must(KERNEL(prctl, PR_SET_NAME, "quorate-server"), "name a process");

@@ -1,7 +1,6 @@
 /*
- * The exceptions from the server's private /tmp. Scripts and tests keep their files in a folder of
- * `mktemp -d`, and expect to find there what the server has written. So a folder in /tmp stays the
- * machine's if it has the working directory, or if the server's command names it.
+ * The exceptions from the server's private /tmp, which only revision 4 has. There a folder in /tmp
+ * stays the machine's if it has the working directory, or if the server's command names it.
  */
 #include "paths.h"
 
@@ -70,8 +69,6 @@ void name_private_change(const char *path) {
   if (!has(NAMED_TMP) || !is_below_tmp(path)) return;
   const char *entry = entry_of(path);
   if (strcmp(entry, path) != 0 && is_folder(entry)) {
-    say_once("only the server sees its changes in %s; name that folder in the command", entry);
-  } else if (find_named(entry)) {
-    say_once("only the server sees its changes of %s; use a folder of mktemp -d", entry);
+    say_once("only the server sees its changes in %s", entry);
   }
 }

@@ -204,7 +204,9 @@ static bool walk(int folder, const char *path, bool follows) {
 /* ------------------------------------------------------------------- changes of shared entries */
 
 static long may_write(const char *path) {
-  return KERNEL(faccessat2, AT_FDCWD, path, W_OK, AT_EACCESS);
+  long error = KERNEL(faccessat2, AT_FDCWD, path, W_OK, AT_EACCESS);
+  /* Linux looks at the mount only when the permissions allow the write. */
+  return error == -EROFS && has(CONFINED) ? 0 : error;
 }
 
 static bool is_owner(const struct stat *file) {
@@ -258,12 +260,12 @@ static long change_shared_parent(void) {
   return 0;
 }
 
-static long copy_entry(const char *to) {
+long copy_entry(const char *from, const char *to, const struct stat *file) {
   static char target[PATH_MAX + 1];
-  if (S_ISREG(place.file.st_mode)) return copy_file(place.path, to);
-  if (!S_ISLNK(place.file.st_mode))
-    return KERNEL(mknod, to, place.file.st_mode, place.file.st_rdev);
-  long bytes = KERNEL(readlink, place.path, target, PATH_MAX);
+  if (S_ISREG(file->st_mode)) return copy_file(from, to);
+  if (S_ISDIR(file->st_mode)) return KERNEL(mkdir, to);
+  if (!S_ISLNK(file->st_mode)) return KERNEL(mknod, to, file->st_mode, file->st_rdev);
+  long bytes = KERNEL(readlink, from, target, PATH_MAX);
   target[MAX(bytes, 0)] = '\0';
   return KERNEL(symlink, target, to);
 }
@@ -272,7 +274,7 @@ static long copy_to_own_layer(void) {
   struct stat copy;
   long error = make_twins_above();
   const char *path = in_own_layer(place.path);
-  if (!error) error = copy_entry(path);
+  if (!error) error = copy_entry(place.path, path, &place.file);
   /* Gives the copied file the same owner as the original. Only root may, so errors are ignored. */
   KERNEL(lchown, path, place.file.st_uid, place.file.st_gid);
   if (!error && !S_ISLNK(place.file.st_mode)) error = KERNEL(chmod, path, place.file.st_mode);
@@ -364,6 +366,20 @@ long redirect_tmp(int folder, const char **path, enum use use) {
     *path = place.path[0] ? place.path : "/";
   }
   return 0;
+}
+
+bool cover_shared_entry(const char *rest, bool is_folder) {
+  static char path[ROOM];
+  struct stat shared;
+  format_text(path, sizeof path, TMP "%s", rest);
+  if (is_hidden(path) || KERNEL(lstat, path, &shared) < 0) return false;
+  if (is_folder && S_ISDIR(shared.st_mode)) return make_twin(path) == 0;
+  hide(path);
+  return false;
+}
+
+bool was_in_shared_tmp(void) {
+  return place.layer == SHARED;
 }
 
 /*

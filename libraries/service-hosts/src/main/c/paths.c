@@ -181,6 +181,8 @@ static long reveal(int folder, const char **path, enum use use) {
   if (result) return result;
   if (server->is_translated && has(WORLD_FROM_RUN)) *path = completed(folder, *path);
   *path = real_path(*path);
+  result = check_write(folder, *path, use);
+  if (result) return result;
   const char *program = use & FOLLOWS ? static_program_at(*path) : NULL;
   *path = outside_file(folder, program ? program : *path, use);
   return 0;
@@ -227,6 +229,12 @@ long send_to_real_address(int fd, const struct msghdr *message, int flags) {
   return error ? error : KERNEL(sendmsg, fd, &copy, flags);
 }
 
+/* The machine's /tmp is read-only, but a write there succeeds in the server's own /tmp. */
+static long answer_access(struct call *call) {
+  long error = answer(call);
+  return error == -EROFS && has(CONFINED) && was_in_shared_tmp() ? 0 : error;
+}
+
 static long answer_with_real_paths(struct call *call) {
   long *with = call->arguments;
   switch (call->number) {
@@ -234,6 +242,10 @@ static long answer_with_real_paths(struct call *call) {
       return read_link(AT_FDCWD, (char *)with[0], (char *)with[1], with[2]);
     case SYS_readlinkat:
       return read_link(with[0], (char *)with[1], (char *)with[2], with[3]);
+    case SYS_access:
+    case SYS_faccessat:
+    case SYS_faccessat2:
+      return answer_access(call);
     case SYS_getcwd:
       return name_current_folder((char *)with[0], with[1]);
     case SYS_bind:

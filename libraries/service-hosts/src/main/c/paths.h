@@ -99,18 +99,21 @@ void keep_outside_files(void);
  */
 void mount_outside_files(const char *copies);
 
-/* ---------------------------------------------------------------------------------- written.c */
+/* ---------------------------------------------------------------------------------- confine.c */
 
-/* Call when the server has written to a regular file. */
-void note_data(int fd, struct file_id file);
+/* For the warden, when the server's own folders are mounted. */
+void make_machine_read_only(void);
 
-/* Call when the server has given a file another name. */
-void note_new_name(int folder, const char *path);
+/* Makes one file or folder writable again. */
+void open_to_writes(const char *path);
+
+void mount_list_of_refusals(const char *path);
+
+/* Names the path and returns -EROFS if a call would change it outside the server's own folders. */
+long check_write(int folder, const char *path, enum use use);
 
 /* Init calls this whenever it gets the turn. */
-void list_written_files(void);
-
-void mount_list_of_written_files(const char *path);
+void list_refused_writes(void);
 
 /* -------------------------------------------------------------------------------- named_tmp.c */
 
@@ -123,12 +126,29 @@ bool is_in_own_tmp(const char *path);
 /* Warns of a private change that the user may expect to see on the machine. */
 void name_private_change(const char *path);
 
+/* --------------------------------------------------------------------------------- kept_tmp.c */
+
+/* Call after make_own_tmp, before the server runs. */
+void put_back_temporary_files(void);
+
 /* ---------------------------------------------------------------------------------- own_tmp.c */
 
 /* Creates the folder that the server gets as its private /tmp. Call before the server runs. */
 void make_own_tmp(void);
 
+/*
+ * Prepares a private entry at this path below /tmp, where the machine may have an entry too. True if
+ * both are folders; the private one is then made, and the server sees the entries of both.
+ */
+bool cover_shared_entry(const char *rest, bool is_folder);
+
+/* Copies a file, a link or an empty folder, without its owner and mode. */
+long copy_entry(const char *from, const char *to, const struct stat *file);
+
 enum { ANSWERED = 1 };
+
+/* True if the path of the latest redirect_tmp was in the machine's /tmp. */
+bool was_in_shared_tmp(void);
 
 /*
  * Redirects a system call's path to the server's private /tmp where needed. A file of the machine's

@@ -139,6 +139,53 @@ OVERRIDE(int, RAND_bytes_ex, void *context, unsigned char *bytes, size_t count) 
   return 1;
 }
 
+/*
+ * The C library derives a temporary name from an address on the stack, which depends on the kernel.
+ * Replaces the XXXXXX before the suffix; false if the name has none.
+ */
+static bool draw_name(char *name, int suffix, char **mark) {
+  static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+  uint8_t bytes[6];
+  if (!*mark) {
+    if (suffix < 0 || strlen(name) < sizeof bytes + suffix) return false;
+    *mark = name + strlen(name) - suffix - sizeof bytes;
+    if (strspn(*mark, "X") < sizeof bytes) return false;
+  }
+  draw(bytes, sizeof bytes);
+  for (size_t i = 0; i < sizeof bytes; i++) (*mark)[i] = letters[bytes[i] % strlen(letters)];
+  return true;
+}
+
+/* Makes a folder if `flags` is O_DIRECTORY. These calls are the server's own, and are trapped. */
+static int make_temporary(char *name, int suffix, int flags) {
+  for (char *mark = NULL; draw_name(name, suffix, &mark);) {
+    int result = flags == O_DIRECTORY
+                     ? mkdir(name, 0700)
+                     : open(name, (flags & ~O_ACCMODE) | O_RDWR | O_CREAT | O_EXCL, 0600);
+    if (result >= 0 || errno != EEXIST) return result;
+  }
+  errno = EINVAL;
+  return -1;
+}
+
+/* An older revision needs the former stack, so the compiler must make its call a jump. */
+#define TEMPORARY(type, function, parameters, drawn, ...)                          \
+  OVERRIDE(type, function, UNWRAPPED parameters) {                                 \
+    if (server && has(DRAWN_NAMES)) return drawn;                                  \
+    return ((__typeof__(own_##function) *)dlsym(RTLD_NEXT, #function))(__VA_ARGS__); \
+  }
+#define UNWRAPPED(...) __VA_ARGS__
+
+#define TEMPORARY_FILE(function, ...) \
+  TEMPORARY(int, function, __VA_ARGS__) TEMPORARY(int, function##64, __VA_ARGS__)
+
+TEMPORARY_FILE(mkstemp, (char *name), make_temporary(name, 0, 0), name)
+TEMPORARY_FILE(mkostemp, (char *name, int flags), make_temporary(name, 0, flags), name, flags)
+TEMPORARY_FILE(mkstemps, (char *name, int suffix), make_temporary(name, suffix, 0), name, suffix)
+TEMPORARY_FILE(mkostemps, (char *name, int suffix, int flags), make_temporary(name, suffix, flags),
+               name, suffix, flags)
+TEMPORARY(char *, mkdtemp, (char *name), make_temporary(name, 0, O_DIRECTORY) ? NULL : name, name)
+
 typedef int start_main(void *, int, char **, void *, void *, void *, void *);
 
 /* The first place at which all libraries are ready, and the program's own code has not run. */

@@ -10,7 +10,7 @@
  * The range of revisions (versions of the preloaded library's behaviour) that this code can run.
  * Logs of revision 1 are run by the separate code in the folder revision1.
  */
-enum { OLDEST_REVISION = 2, NEWEST_REVISION = 4 };
+enum { OLDEST_REVISION = 2, NEWEST_REVISION = 5 };
 
 /*
  * Each constant names a change in the preloaded library's behaviour. The constant's value is the
@@ -80,4 +80,15 @@ enum change {
   STATIC_IN_MEMORY = 4,
   /* The recipes keep their servers' own durability. Before, the file OLDER_LOG turns it off. */
   DURABLE_RECIPES = 4,
+  /*
+   * The server can write only in its own folders. All its changes in /tmp are private, also in a
+   * named folder and with --save.
+   */
+  CONFINED = 5,
+  /* The server finds the temporary files that the server before the restart has left. */
+  KEPT_TMP = 5,
+  /* mkstemp and mkdtemp draw their names. The C library derives them from a stack address. */
+  DRAWN_NAMES = 5,
+  /* The recipes have secret passwords, and give up root. Before, the file OPEN_LOG prevents that. */
+  PRIVATE_RECIPES = 5,
 };

@@ -248,7 +248,6 @@ struct inode {
    * machine's /tmp.
    */
   bool is_twin;
-  bool is_noted;                  /* see written.c */
   uint64_t removal;               /* the count of removals when this file was removed */
   uint64_t number;                /* 0 until the file needs one */
   ns accessed, modified, changed; /* each 0 until the server sets it */
@@ -263,8 +262,8 @@ struct server {
    */
   bool ignores_seccomp;
   /*
-   * True if the server uses the machine's /tmp instead of a private /tmp. The commands that the
-   * user gives with --save and --load may need the files that the server writes there.
+   * True if the server uses the machine's /tmp instead of a private /tmp, as it did with --save
+   * up to revision 4.
    */
   bool shares_tmp;
   /*
@@ -409,12 +408,11 @@ struct server {
     char notes[4 << 20];
   } outside;
 
-  /* The paths that init has yet to list, each with a zero; see written.c. */
+  /* The paths to which the server could not write, each with a zero; see confine.c. */
   struct {
-    bool is_listed;
-    size_t bytes;
+    size_t bytes, listed;
     char paths[1 << 20];
-  } written;
+  } refused;
 
   /* Only a piped server uses the rest; see piped.h. */
   bool is_piped, is_translated;

@@ -5,6 +5,7 @@
 
 #include "calls.h"
 #include "init.h"
+#include "paths.h"
 
 long bind_mount(const char *source, const char *target, bool is_folder) {
   if (is_folder) {
@@ -80,15 +81,20 @@ static void reopen_in_world(int fd) {
   if (!S_ISCHR(file.st_mode) && !(S_ISREG(file.st_mode) && flags & O_APPEND)) return;
   format_text(link, sizeof link, "/proc/self/fd/%d", fd);
   KERNEL(readlink, link, path, sizeof path - 1);
+  if (S_ISREG(file.st_mode) && KERNEL(access, path, W_OK) == -EROFS) open_to_writes(path);
   long copy = KERNEL(open, path, flags | O_NOCTTY);
   if (copy < 0) return;
   must(KERNEL(dup2, copy, fd), "open a standard stream again");
   KERNEL(close, copy);
 }
 
-void mark_older_log(void) {
-  must(KERNEL(mknod, OLDER_LOG, S_IFREG), "make " OLDER_LOG);
-  must(KERNEL(chmod, OLDER_LOG, 0444), "make " OLDER_LOG);
+void reopen_streams(void) {
+  for (int fd = STDIN_FILENO; fd <= STDERR_FILENO; fd++) reopen_in_world(fd);
+}
+
+void mark_log(const char *mark) {
+  must(KERNEL(mknod, mark, S_IFREG), "make a file in " WORLD);
+  must(KERNEL(chmod, mark, 0444), "make a file in " WORLD);
 }
 
 void build_world(const char *library, const char *folder) {
@@ -104,5 +110,4 @@ void build_world(const char *library, const char *folder) {
   make_open_folder(WORLD_TEMPORARY);
   separate_shared_memory();
   show_one_processor();
-  for (int fd = STDIN_FILENO; fd <= STDERR_FILENO; fd++) reopen_in_world(fd);
 }

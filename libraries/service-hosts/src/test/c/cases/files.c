@@ -280,6 +280,18 @@ CASE(temporary_names) {
   show("# folder", "%s %s", getcwd(path, sizeof path), getenv("SERVER_DIR"));
 }
 
+CASE(temporary_names_with_flags_and_suffixes) {
+  HOLDS(mkstemp64((char[]){"a-XXXXXX"}) >= 0);
+  HOLDS(fcntl(mkostemp((char[]){"b-XXXXXX"}, O_APPEND), F_GETFL) & O_APPEND);
+  HOLDS(fcntl(mkostemp64((char[]){"c-XXXXXX"}, O_CLOEXEC), F_GETFD) == FD_CLOEXEC);
+  char name[] = "d-XXXXXX.txt";
+  HOLDS(mkstemps(name, 4) >= 0 && strcmp(name + 8, ".txt") == 0 && !strstr(name, "XXXXXX"));
+  HOLDS((state_of(name).st_mode & ALLPERMS) == 0600);
+  SHOW(mkstemps64((char[]){"e-XXXXXX.txt"}, 3));
+  SHOW(mkostemps((char[]){"missing/XXXXXX.txt"}, 4, 0));
+  SHOW(mkostemps64((char[]){"XXXXX"}, 0, 0));
+}
+
 CASE(folder_for_temporary_files) {
   const char *folder = getenv("TMPDIR") ? getenv("TMPDIR") : "/tmp";
   char path[999];

@@ -40,7 +40,6 @@ final class ImagesIT extends BesideMininet {
         "java",
         "go",
         "files_and_address_of_another_host",
-        "server_that_cannot_be_saved",
         "postgresql_goes_on_whether_or_not_it_can_be_saved"
       })
   void hostsComeBack(String name) throws IOException, InterruptedException {

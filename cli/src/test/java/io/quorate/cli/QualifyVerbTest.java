@@ -100,14 +100,16 @@ final class QualifyVerbTest {
 
   @Tag("long")
   @Test
-  void aFileThatOutlivesItsServerIsFound(@TempDir(factory = OutsideTmp.class) Path shared) {
+  void noCopyOfTheServerWritesOutsideItsFolder(@TempDir(factory = OutsideTmp.class) Path shared) {
     Path starts = shared.resolve("starts");
     String server =
-        "echo >>%s; export N=$(wc -l <%s); ".formatted(starts, starts)
+        "echo >>%s; export N=$(cat %s | wc -l); ".formatted(starts, starts)
             + python("os.environb[b\"N\"]", "own");
 
-    assertThat(qualify(ExitCode.VIOLATION, server, "a", "--deterministic"))
-        .contains("cause     files");
+    assertThat(qualify(ExitCode.FINE, server, "a")).contains("can be replicated");
+    assertThat(qualify(ExitCode.FINE, server, "a", "--deterministic"))
+        .contains("refused a write to " + starts);
+    assertThat(starts).doesNotExist();
   }
 
   @Tag("long")

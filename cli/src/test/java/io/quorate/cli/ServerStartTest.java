@@ -142,10 +142,9 @@ final class ServerStartTest {
   }
 
   @Test
-  void aServerHasItsScriptsUmaskStackAndTemporaryFolder() throws IOException, InterruptedException {
+  void aServerHasItsScriptsUmaskAndStack() throws IOException, InterruptedException {
     beginWith(
-        "import resource, sys; print(oct(os.umask(0)), resource.getrlimit(resource.RLIMIT_STACK)[0] >> 20, file=open(sys.argv[1], 'a'), flush=True)");
-    server += " " + folder.resolve("seen");
+        "import resource; assert (os.umask(0), resource.getrlimit(resource.RLIMIT_STACK)[0]) == (0o77, 64 << 20)");
     List<String> command =
         new ArrayList<>(List.of("sh", "-ec", "umask 077; ulimit -s 65536; exec \"$@\"", "script"));
     command.addAll(Invocation.javaCommand(List.of(), run()));
@@ -153,7 +152,6 @@ final class ServerStartTest {
     Invocation call = Invocation.of(Path.of("/"), command);
 
     assertThat(call.exitCode()).as(call.err()).isEqualTo(ExitCode.FINE);
-    assertThat(Files.readAllLines(folder.resolve("seen"))).containsOnly("0o77 64");
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fixture.OutsideTmp;
 import io.quorate.fixture.Till;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -158,26 +157,22 @@ final class SimulatedServerTest {
   }
 
   @Test
-  void noVerbRunsTheCommandOfARunDirectory(@TempDir(factory = OutsideTmp.class) Path shared)
-      throws IOException {
+  void noVerbRunsTheCommandOfARunDirectory() throws IOException {
     Path run = folder.resolve("run");
-    Path trace = shared.resolve("trace");
     ending(ExitCode.VIOLATION, call("run", "tcp crash", "--out", run));
     Files.delete(till);
-    assertThat(
-            Files.writeString(till, "#!/bin/sh\ntouch " + trace + "\n")
-                .toFile()
-                .setExecutable(true))
+    assertThat(Files.writeString(till, "#!/bin/sh\necho I have run\n").toFile().setExecutable(true))
         .isTrue();
 
     for (String verb : List.of("replay", "shrink")) {
       assertThat(ending(ExitCode.BAD_INPUT, Invocation.of(verb, run)).err())
-          .contains("--server '" + till + " tcp crash'");
+          .contains("--server '" + till + " tcp crash'")
+          .doesNotContain("I have run");
     }
-    ending(ExitCode.FINE, Invocation.of("explain", run));
-    assertThat(trace).doesNotExist();
-    ending(ExitCode.BAD_INPUT, Invocation.of("replay", run, "--server", till));
-    assertThat(trace).exists();
+    assertThat(ending(ExitCode.FINE, Invocation.of("explain", run)).out())
+        .doesNotContain("I have run");
+    assertThat(ending(ExitCode.BAD_INPUT, Invocation.of("replay", run, "--server", till)).err())
+        .contains("I have run");
   }
 
   @Test

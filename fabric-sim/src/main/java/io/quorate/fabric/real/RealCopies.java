@@ -166,7 +166,10 @@ public final class RealCopies implements AutoCloseable {
         .skip(Math.max(0, lines.size() - OUTPUT_LINES))
         .forEach(each -> findings.add(PRINTED + Printable.line(each)));
     LibraryLines.in(pair.output().lines())
-        .filter(each -> each.startsWith(LibraryLines.PRIVATE_CHANGE))
+        .filter(
+            each ->
+                each.startsWith(LibraryLines.PRIVATE_CHANGE)
+                    || each.startsWith(LibraryLines.REFUSED_WRITE))
         .forEach(findings::add);
     return findings;
   }

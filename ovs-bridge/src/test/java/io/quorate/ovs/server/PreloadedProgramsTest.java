@@ -57,8 +57,9 @@ final class PreloadedProgramsTest {
         """);
     var _ = shell("cd %s; cc -static -o program main.c".formatted(folder));
 
-    assertThat(commands().run(folder + "/program", true)).isEqualTo("alive\n");
-    assertThat(folder.resolve("program")).isEmptyFile();
+    String command = "cd $SERVER_DIR; cp %s/program .; ./program; wc -c <program".formatted(folder);
+
+    assertThat(commands().run(command, true)).isEqualTo("alive\n0\n");
   }
 
   @Test

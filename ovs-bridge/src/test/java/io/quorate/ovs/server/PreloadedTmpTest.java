@@ -17,11 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What a server writes below /tmp is its own, with and without namespaces. Under revision 3 that
- * holds also for a folder that the command names.
+ * What a server writes below /tmp is its own, with and without namespaces. Only revision 4 makes an
+ * exception for a folder that the command names.
  */
 @Live(programs = {"cc", "unshare", "nsenter"})
 final class PreloadedTmpTest {
+
+  private static final int FOURTH = 4;
 
   private final Path folder = Files.createTempDirectory(Path.of("/tmp"), "layers");
   private final PreloadedCommands commands = new PreloadedCommands(folder);
@@ -38,6 +40,13 @@ final class PreloadedTmpTest {
     FileTrees.delete(folder);
   }
 
+  /** Leaves out the library's warning that a change is private. */
+  private String run(String command, boolean hasNamespaces) throws IOException {
+    return commands
+        .run(command, hasNamespaces)
+        .replaceAll(LibraryLines.PREFIX + LibraryLines.PRIVATE_CHANGE + ".*\n", "");
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void randomCallsGetLinuxsResultsAndLeaveTheMachinesFilesAlone(boolean hasNamespaces)
@@ -52,9 +61,7 @@ final class PreloadedTmpTest {
     var _ = shell(plant + "; " + calls + " >expected; " + plant);
     String before = shell(listing);
 
-    String output =
-        commands.run(
-            calls + " | diff expected - | head; echo compared", hasNamespaces, Revision.THIRD);
+    String output = run(calls + " | diff expected - | head; echo compared", hasNamespaces);
 
     assertThat(output)
         .as("./test --only PreloadedTmpTest -Dseeds=%d", seeds)
@@ -78,7 +85,7 @@ final class PreloadedTmpTest {
             .formatted(own);
 
     for (int start = 0; start < 2; start++) {
-      assertThat(commands.run(command, hasNamespaces, Revision.THIRD).lines())
+      assertThat(run(command, hasNamespaces).lines())
           .containsExactly(own, own, "b'word' " + own + "/socket");
     }
     assertThat(Path.of(own)).doesNotExist();
@@ -91,8 +98,7 @@ final class PreloadedTmpTest {
         "cd %s; touch old/deep/own; mv old new; mkdir old; find old new -type f | sort"
             .formatted(folder);
 
-    assertThat(commands.run(command, true, Revision.THIRD).lines())
-        .containsExactly("new/deep/file", "new/deep/own");
+    assertThat(run(command, true).lines()).containsExactly("new/deep/file", "new/deep/own");
     assertThat(folder.resolve("old/deep/file")).hasContent("kept");
   }
 
@@ -104,7 +110,7 @@ final class PreloadedTmpTest {
         "cd %s; setpriv --reuid 65534 sh -c 'rm -f file; echo >file; mkdir new' 2>&1 | wc -l; cat file"
             .formatted(folder);
 
-    assertThat(commands.run(command, true, Revision.THIRD).lines()).containsExactly("3", "kept");
+    assertThat(run(command, true).lines()).containsExactly("3", "kept");
   }
 
   @Test
@@ -113,7 +119,7 @@ final class PreloadedTmpTest {
         "cd %s; mkdir -p %s && find long -type d | wc -l && rm -r long"
             .formatted(folder, ("long/" + "g".repeat(200) + "/").repeat(25));
 
-    assertThat(commands.run(command, true, Revision.THIRD)).isEqualTo("50\n");
+    assertThat(run(command, true)).isEqualTo("50\n");
   }
 
   @Test
@@ -124,7 +130,7 @@ final class PreloadedTmpTest {
         "cd /tmp; touch %1$s-own; ls -A; /usr/bin/python3 -S -c 'import %1$s'"
             .formatted(folder.getFileName());
 
-    assertThat(commands.run(command, true, Revision.THIRD).lines())
+    assertThat(run(command, true).lines())
         .containsExactly(folder.getFileName() + "-own", "imported");
   }
 
@@ -135,23 +141,21 @@ final class PreloadedTmpTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aFolderThatTheCommandNamesIsTheMachines(boolean hasNamespaces) throws IOException {
+  void underTheFourthRevisionAFolderThatTheCommandNamesIsTheMachines(boolean hasNamespaces)
+      throws IOException {
     String command = "sh -c 'echo seen >${0#*=}/log' --dir=" + folder;
 
-    assertThat(commands.run(command, hasNamespaces)).isEmpty();
+    assertThat(commands.run(command, hasNamespaces, FOURTH)).isEmpty();
     assertThat(folder.resolve("log")).hasContent("seen");
   }
 
   @Test
-  void theWorkingDirectoryIsTheMachinesAlsoWithABlankInItsName() throws IOException {
+  void underTheFourthRevisionTheWorkingDirectoryIsTheMachinesAlsoWithABlankInItsName()
+      throws IOException {
     Path blank = Files.createDirectory(Path.of(folder + " b"));
     try {
-      assertThat(commands.run("cd '%s'; exec".formatted(blank), "touch one", Revision.NEWEST))
-          .isEmpty();
-      assertThat(commands.run("touch '%s/two' /tmp/three".formatted(blank), true).lines())
-          .singleElement()
-          .asString()
-          .contains("its changes of /tmp/three");
+      assertThat(commands.run("cd '%s'; exec".formatted(blank), "touch one", FOURTH)).isEmpty();
+      assertThat(commands.run("touch '%s/two'".formatted(blank), true, FOURTH)).isEmpty();
       assertThat(blank.toFile().list()).containsExactlyInAnyOrder("one", "two");
     } finally {
       FileTrees.delete(blank);
@@ -161,8 +165,21 @@ final class PreloadedTmpTest {
   @Test
   void aChangeInAnotherFolderIsPrivateAndIsNamed() throws IOException {
     assertThat(commands.run("OUT=%s exec".formatted(folder), "touch $OUT/log", Revision.NEWEST))
-        .startsWith(LibraryLines.PREFIX + LibraryLines.PRIVATE_CHANGE + "in " + folder + ";");
+        .startsWith(LibraryLines.PREFIX + LibraryLines.PRIVATE_CHANGE + "in " + folder);
     assertThat(folder.resolve("log")).doesNotExist();
+  }
+
+  @Test
+  void theOptionToShareTmpHoldsOnlyForOlderLogs() throws IOException {
+    String caller = "QUORATE_SHARED_TMP=yes OUT=%s exec".formatted(folder);
+
+    var _ = commands.run(caller, "touch $OUT/old", FOURTH);
+    assertThat(
+            commands.run(caller, "test -w $OUT && touch $OUT/new && ls $OUT/new", Revision.NEWEST))
+        .endsWith(folder + "/new\n");
+
+    assertThat(folder.resolve("old")).exists();
+    assertThat(folder.resolve("new")).doesNotExist();
   }
 
   @Test

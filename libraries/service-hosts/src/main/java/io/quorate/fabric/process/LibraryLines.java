@@ -25,6 +25,9 @@ public final class LibraryLines {
   /** Begins the warning that a change below {@code /tmp} does not reach the machine. */
   public static final String PRIVATE_CHANGE = "only the server sees its changes ";
 
+  /** Begins the message that a write outside the server's own folders has failed. */
+  public static final String REFUSED_WRITE = "refused a write to ";
+
   public static final String SLOW_START = "the server has not started yet";
 
   private LibraryLines() {}

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * One running copy of a real server in deterministic mode. Requests and clock ticks reach the
@@ -96,7 +95,7 @@ public final class ServerProcess implements AutoCloseable {
    */
   public static ServerProcess launch(ServerCommand command) {
     if (!PreloadedLibrary.runsWithoutFabric()) {
-      throw ServerFailure.unavailable("a real server without a fabric needs Linux 5.11 on x86-64");
+      throw ServerFailure.unavailable("a real server without a fabric needs Linux 5.12 on x86-64");
     }
     Path library =
         command.library() == null
@@ -246,11 +245,6 @@ public final class ServerProcess implements AutoCloseable {
     return signal >= 1 && signal <= SIGNALS.size()
         ? "was ended by SIG" + SIGNALS.get(signal - 1)
         : "exited with " + status;
-  }
-
-  /** The processes of the server and of the library. */
-  public Stream<ProcessHandle> processes() {
-    return process.descendants();
   }
 
   /** The end of what the server and the library have printed, also after the server's end. */

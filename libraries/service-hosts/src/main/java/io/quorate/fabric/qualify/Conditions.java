@@ -8,21 +8,14 @@ package io.quorate.fabric.qualify;
  * @param machine the host whose hardware address, counters and process ids it gets
  * @param seed under the library, which of several seeds it gets
  * @param startNs under the library, the time of its start, since 1970
- * @param readOnly true if it can write only to its own folder
  */
 public record Conditions(
-    boolean underLibrary,
-    int name,
-    int address,
-    int machine,
-    int seed,
-    long startNs,
-    boolean readOnly) {
+    boolean underLibrary, int name, int address, int machine, int seed, long startNs) {
 
-  static final Conditions PLAIN = new Conditions(false, 1, 1, 1, 0, 0, false);
+  static final Conditions PLAIN = new Conditions(false, 1, 1, 1, 0, 0);
 
   static Conditions underLibrary(long startNs) {
-    return new Conditions(true, 1, 1, 1, 1, startNs, false);
+    return new Conditions(true, 1, 1, 1, 1, startNs);
   }
 
   Conditions on(int host) {
@@ -30,19 +23,14 @@ public record Conditions(
   }
 
   Conditions on(int otherName, int otherAddress, int otherMachine) {
-    return new Conditions(
-        underLibrary, otherName, otherAddress, otherMachine, seed, startNs, readOnly);
+    return new Conditions(underLibrary, otherName, otherAddress, otherMachine, seed, startNs);
   }
 
   Conditions withSeed(int other) {
-    return new Conditions(underLibrary, name, address, machine, other, startNs, readOnly);
+    return new Conditions(underLibrary, name, address, machine, other, startNs);
   }
 
   Conditions later(long byNs) {
-    return new Conditions(underLibrary, name, address, machine, seed, startNs + byNs, readOnly);
-  }
-
-  Conditions withoutWrites() {
-    return new Conditions(underLibrary, name, address, machine, seed, startNs, true);
+    return new Conditions(underLibrary, name, address, machine, seed, startNs + byNs);
   }
 }

@@ -60,16 +60,11 @@ final class Experiments {
   boolean differsOn(int host) {
     Transcript other = feeds.sameSteps(base.on(host));
     first.showed(other.signs());
-    boolean differs =
-        shows(comparison.byStep(other), "on another host with the same time and seed");
-    if (findings.keptFile(other)) {
-      return true;
-    } else if (!differs) {
+    if (!shows(comparison.byStep(other), "on another host with the same time and seed")) {
       return false;
     }
-    Transcript again = feeds.sameSteps(base);
-    if (counts(comparison.byStep(again))) {
-      findWhatIsLeft(again);
+    if (changes(base)) {
+      findBySigns();
     } else {
       findPartOf(host);
     }
@@ -93,32 +88,6 @@ final class Experiments {
 
   private boolean changes(Conditions conditions) {
     return counts(comparison.byStep(feeds.sameSteps(conditions)));
-  }
-
-  /** Copies differ even on the same host; {@code second} is one that did. */
-  private void findWhatIsLeft(Transcript second) {
-    boolean settles = agree(second, feeds.sameSteps(base));
-    if (!settles && agreeWithoutWrites()) {
-      findings.cause(Cause.FILES, "copies agree only if they cannot write outside $SERVER_DIR");
-    } else if (settles && !first.hasShown(StepReport.HOST_COUNTERS | StepReport.UNCOVERED_CALL)) {
-      findings.suspect(Cause.FILES, Qualification.LATER_ONES_AGREE);
-    } else {
-      findBySigns();
-    }
-  }
-
-  private boolean agree(Transcript one, Transcript other) {
-    return !counts(new Comparison(one, mayDiffer).byStep(other));
-  }
-
-  private boolean agreeWithoutWrites() {
-    try {
-      Transcript one = feeds.sameSteps(base.withoutWrites());
-      return !one.outputs.isEmpty() && agree(one, feeds.sameSteps(base.withoutWrites()));
-    } catch (LabFailure failure) {
-      findings.say("note", "without writes outside $SERVER_DIR, " + failure.line());
-      return false;
-    }
   }
 
   private void findBySigns() {

@@ -112,7 +112,6 @@ final class Feeds {
     Mismatch seen = comparison.bySocket(fed);
     if (seen != null
         && seen.second() == null
-        && fed.keptFile().isEmpty()
         && comparison.bySocket(paced(conditions, pace)) == null) {
       throw new LabFailure(
           LabFailure.Kind.UNFINISHED,

@@ -73,14 +73,6 @@ final class Findings {
     say(label, cause.words + ": " + evidence);
   }
 
-  /** Returns true, and names the cause, if the copy has not started empty. */
-  boolean keptFile(Transcript copy) {
-    if (!copy.keptFile().isEmpty()) {
-      cause(Cause.FILES, "a copy has read " + copy.keptFile() + ", which the one before it wrote");
-    }
-    return !copy.keptFile().isEmpty();
-  }
-
   List<Cause> causes() {
     return List.copyOf(causes);
   }

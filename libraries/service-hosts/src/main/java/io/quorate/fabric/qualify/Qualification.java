@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Says whether a server can be replicated, as far as one client's requests show it. */
 public final class Qualification {
 
-  static final String LATER_ONES_AGREE =
-      "all later copies agree, so the first may have left something outside $SERVER_DIR";
-
   /** Enough for a clock that counts seconds to show. */
   private static final long LATER_NS = 2_000 * Feeds.MS;
 
@@ -337,12 +334,12 @@ public final class Qualification {
     } else {
       findings.differs(seen, "on another host, seconds later and back to back");
     }
-    if (findings.keptFile(second)) {
-      return "";
-    }
     String untested = vary(first, feeds, seen, findings);
     if (seen != null && findings.causes().isEmpty() && untested.isEmpty()) {
-      filesOrThreads(second, seen, feeds, findings);
+      findings.suspect(
+          Cause.THREADS,
+          "plain copies differ, but not with any time or seed in deterministic mode, which"
+              + " fixes the order of threads and the process id");
     } else if (!findings.hasFault()) {
       race(first, feeds, findings);
     }
@@ -393,28 +390,7 @@ public final class Qualification {
     return seen == null ? experiments.doubt() : "";
   }
 
-  /** Plain copies differ, and under the library neither host, time nor seed matters. */
-  private void filesOrThreads(Transcript second, Mismatch seen, Feeds feeds, Findings findings) {
-    Comparison comparison = new Comparison(second, mayDiffer);
-    for (int host = 3; host <= 5; host++) {
-      Mismatch again =
-          comparison.bySocket(feeds.paced(Conditions.PLAIN.on(host), Pace.BACK_TO_BACK));
-      if (again != null && again.at() <= seen.at()) {
-        findings.suspect(
-            Cause.THREADS,
-            "plain copies keep differing, but not with any time or seed in deterministic mode, which"
-                + " fixes the order of threads and the process id");
-        return;
-      }
-    }
-    findings.suspect(Cause.FILES, LATER_ONES_AGREE);
-  }
-
-  /** Files that are there by now would make the option seem to help. */
   private Verdict withRemedy(Findings findings) {
-    if (findings.causes().contains(Cause.FILES)) {
-      return cannot(findings);
-    }
     Verdict remedy = concluded(own -> underLibrary(own, true));
     if (remedy.answer() == Answer.FINE) {
       findings.say(

@@ -77,7 +77,6 @@ public final class Transcript {
   private long bytes;
   private int signs;
   private List<String> libraryLines = List.of();
-  private String keptFile = "";
 
   public Transcript(Conditions conditions, long startNs) {
     this.conditions = conditions;
@@ -229,15 +228,6 @@ public final class Transcript {
     return LibraryLines.isAlikeOnAllHosts(line)
         || line.startsWith(LibraryLines.RANDOM_ADDRESSES)
         || line.startsWith(LibraryLines.SLOW_START);
-  }
-
-  /** Keeps a file that this copy has read and the one before it has written; empty for none. */
-  public void read(String file) {
-    keptFile = keptFile.isEmpty() ? file : keptFile;
-  }
-
-  String keptFile() {
-    return keptFile;
   }
 
   /** Under the library, the request in whose step a datagram was sent; null for a tick. */

@@ -28,7 +28,6 @@ public record Verdict(Answer answer, List<Cause> causes, List<String> lines) {
     RANDOMNESS("randomness", ""),
     THREADS("threads", "give the server one thread"),
     ADDRESSING("its addressing", ""),
-    FILES("files", "keep the server's files in $SERVER_DIR, or delete them in its command"),
     HOST_COUNTERS("the host's own counters", ""),
     HOST_ADDRESS("the host's address", "let it advertise the service's address instead"),
     HOST_NAME("the host's name", "give all copies the same name"),

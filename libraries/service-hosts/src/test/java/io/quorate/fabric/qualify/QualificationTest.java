@@ -123,22 +123,6 @@ final class QualificationTest {
         Cause.HOST_COUNTERS);
   }
 
-  @Test
-  void filesAreFoundIfTheyGrowAreWrittenOnceOrOnlyAreRead() {
-    Function<Server, Object> growing = server -> server.conditions.readOnly() ? 0 : server.serial;
-    Function<Server, Object> once = server -> server.serial == 1;
-    Function<Server, Object> read =
-        server -> {
-          server.transcript().read(server.serial == 1 ? "" : "/var/journal");
-          return "blue";
-        };
-
-    for (Function<Server, Object> each : List.of(growing, once, read)) {
-      is(plain(answering(each)), Answer.CANNOT, Cause.FILES);
-      is(underLibrary(answering(each)), Answer.CANNOT, Cause.FILES);
-    }
-  }
-
   private static PretendedLab showing(int sign, Function<Server, Object> value) {
     return answering(
         server -> {

@@ -4,6 +4,7 @@ import io.quorate.base.disk.FileTrees;
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.process.LibraryLines;
 import io.quorate.fabric.process.PreloadedLibrary;
+import io.quorate.operations.server.Confinement;
 import io.quorate.ovs.port.NetworkNamespace;
 import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
@@ -28,23 +29,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Box implements AutoCloseable {
 
-  /** Its arguments are the command, what to preload, the process ids to use up, and a folder. */
+  /** Its arguments are the command, what to preload, the process ids to use up, and a wrapper. */
   private static final String FIRST_PROCESS =
       """
       unset QUORATE_TETHERED LD_PRELOAD
       echo ready
       read -r go || exit
       for each in $(seq "$3"); do env true; done
-      if [ -n "$4" ]; then
-        mount -n --bind "$4" "$4"
-        findmnt -rno TARGET | while read -r place; do
-          case $place in
-            /proc* | /sys* | /dev | /dev/pts | "$4") ;;
-            *) mount -n -o remount,bind,ro "$place" 2>/dev/null ;;
-          esac
-        done
-      fi
-      { env --default-signal ${2:+"LD_PRELOAD=$2"} sh -c "$1" >&2; echo $?; } </dev/null &
+      command=$1 preload=$2 && shift 3
+      { "$@" env --default-signal ${preload:+"LD_PRELOAD=$preload"} sh -c "$command" >&2; echo $?; } </dev/null &
       read -r end
       """;
 
@@ -61,15 +54,9 @@ final class Box implements AutoCloseable {
   /**
    * @param preload a library for the command; empty for none
    * @param machine boxes with different numbers give the command different process ids
-   * @param onlyWritable the one folder to which it can write; empty if it can to all
    */
   record Job(
-      Walls walls,
-      String command,
-      Map<String, String> variables,
-      String preload,
-      int machine,
-      String onlyWritable) {}
+      Walls walls, String command, Map<String, String> variables, String preload, int machine) {}
 
   private final Process process;
   private final BufferedReader answers;
@@ -88,7 +75,11 @@ final class Box implements AutoCloseable {
               List.of("env", "QUORATE_TETHERED=1", "LD_PRELOAD=" + PreloadedLibrary.find());
         });
     words.addAll(List.of("sh", "-c", FIRST_PROCESS, "quorate-qualify", job.command()));
-    words.addAll(List.of(job.preload(), Integer.toString(job.machine()), job.onlyWritable()));
+    words.addAll(List.of(job.preload(), Integer.toString(job.machine())));
+    boolean isPlainServer = job.variables().containsKey("SERVER_DIR") && job.preload().isEmpty();
+    if (isPlainServer && job.walls() != Walls.NONE) {
+      words.addAll(Confinement.WORDS);
+    }
     ProcessBuilder builder = new ProcessBuilder(words).redirectError(output.toFile());
     builder.environment().putAll(job.variables());
     builder.environment().put("PATH", programs.path());

@@ -44,10 +44,9 @@ final class LoopbackLab extends RealLab {
 
   @Override
   public Copy start(Conditions conditions) {
-    if (conditions.readOnly() || !conditions.underLibrary()) {
+    if (!conditions.underLibrary()) {
       throw new LabFailure(LabFailure.Kind.UNFINISHED, "the server could not be tried");
     }
-    keptFiles().between();
     ServerCommand command =
         ServerCommand.of(subject.server(), subject.port())
             .withService(SERVICE)
@@ -84,6 +83,6 @@ final class LoopbackLab extends RealLab {
 
   private Box.Job job(String command, Map<String, String> variables) {
     return new Box.Job(
-        isEnclosed ? Box.Walls.PROCESSES : Box.Walls.NONE, command, variables, "", 0, "");
+        isEnclosed ? Box.Walls.PROCESSES : Box.Walls.NONE, command, variables, "", 0);
   }
 }

@@ -42,8 +42,7 @@ final class NamespaceLab extends RealLab {
                 subject.server(),
                 variables,
                 conditions.underLibrary() ? PreloadedLibrary.find().toString() : "",
-                conditions.machine(),
-                conditions.readOnly() ? variables.getOrDefault("SERVER_DIR", "") : ""),
+                conditions.machine()),
             "server");
     ServerBox host = new ServerBox(this, box, address);
     Cable cable = plug(box, address, conditions.machine());
@@ -52,7 +51,6 @@ final class NamespaceLab extends RealLab {
       for (int i = 0; i < conditions.machine(); i++) {
         cable.send(SERVICE, DISCARD_PORT, address, DISCARD_PORT, new byte[0]);
       }
-      keptFiles().between();
       box.run();
       return conditions.underLibrary()
           ? new SteppedCopy(host, cable, conditions, subject.port())
@@ -68,7 +66,7 @@ final class NamespaceLab extends RealLab {
   public ClientRun runClient(Copy copy) {
     Box box =
         open(
-            new Box.Job(Box.Walls.ALL, subject.client(), clientVariables(SERVICE), "", 0, ""),
+            new Box.Job(Box.Walls.ALL, subject.client(), clientVariables(SERVICE), "", 0),
             "client");
     try (Cable cable = plug(box, CLIENT, CLIENT_MACHINE)) {
       passed = 0;
@@ -102,7 +100,7 @@ final class NamespaceLab extends RealLab {
 
   private Cable plug(Box box, int address, int machine) {
     if (hub == null) {
-      hub = open(new Box.Job(Box.Walls.ALL, "", Map.of(), "", 0, ""), "hub");
+      hub = open(new Box.Job(Box.Walls.ALL, "", Map.of(), "", 0), "hub");
     }
     return new Cable(new Shell(directory()), hub, "cable" + ++cables, box, address, machine);
   }

@@ -1,6 +1,5 @@
 package io.quorate.operations.qualify;
 
-import io.quorate.base.text.Printable;
 import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
@@ -13,7 +12,6 @@ import io.quorate.fabric.qualify.Conditions;
 import io.quorate.fabric.qualify.Copy;
 import io.quorate.fabric.qualify.LabFailure;
 import io.quorate.fabric.qualify.Transcript;
-import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +28,6 @@ final class PipedCopy implements Copy {
     this.transcript = new Transcript(conditions, conditions.startNs());
     this.server = ServerProcess.launch(command);
     run(transcript.start(0, lab.subject.isTcp() ? command.port() : 0, Revision.NEWEST));
-    lookAtFiles();
   }
 
   @Override
@@ -61,13 +58,6 @@ final class PipedCopy implements Copy {
     timerNs = reports.getLast().timerNs();
   }
 
-  /**
-   * The file of the output is removed with the copy, so the search need not leave that file out.
-   */
-  private void lookAtFiles() {
-    transcript.read(Printable.line(lab.keptFiles().look(server.processes(), Path.of("/dev/null"))));
-  }
-
   @Override
   public long nextNs() {
     return timerNs;
@@ -82,7 +72,6 @@ final class PipedCopy implements Copy {
   public void close() {
     try (server) {
       transcript.warned(LibraryLines.in(server.output().lines()).toList());
-      lookAtFiles();
     }
   }
 }

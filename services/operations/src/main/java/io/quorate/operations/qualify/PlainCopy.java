@@ -19,7 +19,6 @@ final class PlainCopy implements Copy {
     this.cable = cable;
     host.awaitPort();
     this.transcript = new Transcript(conditions, host.lab().nowNs());
-    host.lookAtFiles(transcript);
   }
 
   @Override
@@ -52,7 +51,6 @@ final class PlainCopy implements Copy {
 
   @Override
   public void close() {
-    host.lookAtFiles(transcript);
     cable.close();
     host.close();
   }

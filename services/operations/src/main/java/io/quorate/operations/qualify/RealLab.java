@@ -10,7 +10,6 @@ import io.quorate.fabric.qualify.LabFailure;
 import io.quorate.fabric.qualify.Qualification;
 import io.quorate.fabric.qualify.Recording;
 import io.quorate.fabric.qualify.Verdict;
-import io.quorate.ovs.server.KeptFileSearch;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
@@ -68,7 +67,6 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
   private final long originNs = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
   private final long originTicksNs = System.nanoTime();
   private final List<Box> boxes = new ArrayList<>();
-  private final KeptFileSearch keptFiles = new KeptFileSearch();
   private @Nullable Path directory;
   private boolean isClosed;
 
@@ -114,10 +112,6 @@ public abstract sealed class RealLab implements Lab, AutoCloseable
 
   long startLimitNs() {
     return Math.max(subject.budgetNs() / 4, subject.startNsMin());
-  }
-
-  KeptFileSearch keptFiles() {
-    return keptFiles;
   }
 
   void requireTime() {

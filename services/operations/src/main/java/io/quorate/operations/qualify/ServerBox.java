@@ -1,11 +1,9 @@
 package io.quorate.operations.qualify;
 
-import io.quorate.base.text.Printable;
 import io.quorate.base.unit.TimeUnits;
 import io.quorate.fabric.process.LibraryLines;
 import io.quorate.fabric.process.StartOptions;
 import io.quorate.fabric.qualify.LabFailure;
-import io.quorate.fabric.qualify.Transcript;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
 import java.util.List;
@@ -120,11 +118,6 @@ record ServerBox(RealLab lab, Box box, int address) implements AutoCloseable {
     return last.startsWith(LibraryLines.PREFIX)
         ? said.getLast()
         : said.getLast() + "; then: " + last;
-  }
-
-  /** Call when the server listens, and before its end. */
-  void lookAtFiles(Transcript transcript) {
-    transcript.read(Printable.line(lab.keptFiles().look(box.processes(), box.output())));
   }
 
   @Override

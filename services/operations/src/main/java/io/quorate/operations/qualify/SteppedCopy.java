@@ -41,7 +41,6 @@ final class SteppedCopy implements Copy {
           return rests;
         },
         host.lab().subject.start().adviceOnRevision());
-    host.lookAtFiles(transcript);
   }
 
   @Override
@@ -106,7 +105,6 @@ final class SteppedCopy implements Copy {
   @Override
   public void close() {
     transcript.warned(host.box().libraryLines());
-    host.lookAtFiles(transcript);
     cable.close();
     host.close();
   }

@@ -27,11 +27,14 @@ public record OutsideFiles(Path runDirectory) {
   private static final String PREFIX = "outside1-";
   private static final String LINK_ENDING = ".path";
 
-  /** The paths that {@code written.c} has listed, each with a zero behind it. */
+  /**
+   * The paths that {@code confine.c} has listed, each with a zero behind it. Release 0.8.0 let
+   * servers write outside their folders, and listed those files here.
+   */
   private static final String WRITTEN = "written";
 
-  /** The library adds nothing to a list of this size. */
-  private static final int WRITTEN_BYTES_MAX = 16 << 20;
+  /** Begins a path to which a server was not allowed to write. */
+  private static final String REFUSED = "!";
 
   private Path folder(long point) {
     return RunFile.KEPT.in(runDirectory).resolve(PREFIX + point).toAbsolutePath();
@@ -59,7 +62,7 @@ public record OutsideFiles(Path runDirectory) {
         Files.createDirectories(folder(point)), PosixFilePermissions.fromString("rwx--x--x"));
   }
 
-  /** Returns the file in which servers that start at this log offset list their data outside. */
+  /** Returns the file in which servers that start at this log offset list refused writes. */
   Path listOfWritten(long point) throws IOException {
     return Files.write(
         open(point).resolve(WRITTEN),
@@ -68,19 +71,21 @@ public record OutsideFiles(Path runDirectory) {
         StandardOpenOption.APPEND);
   }
 
-  /**
-   * The files in which this machine's servers keep data outside their folders, such as those of a
-   * tablespace. No server needs to run.
-   */
-  public List<String> written() {
-    return points().stream().flatMap(this::written).distinct().sorted().toList();
+  /** The paths to which the latest servers could not write, in the order of their first tries. */
+  public List<String> refused() {
+    return points().reversed().stream()
+        .limit(1)
+        .flatMap(this::listed)
+        .filter(each -> each.startsWith(REFUSED))
+        .map(each -> each.substring(REFUSED.length()))
+        .distinct()
+        .toList();
   }
 
-  private Stream<String> written(long point) {
+  private Stream<String> listed(long point) {
     try {
       byte[] list = Files.readAllBytes(folder(point).resolve(WRITTEN));
-      return Stream.of(new String(list, StandardCharsets.UTF_8).split("\0", 0))
-          .filter(each -> list.length >= WRITTEN_BYTES_MAX || mayExist(each));
+      return Stream.of(new String(list, StandardCharsets.UTF_8).split("\0", 0));
     } catch (NoSuchFileException none) {
       return Stream.empty();
     } catch (IOException e) {
@@ -97,9 +102,15 @@ public record OutsideFiles(Path runDirectory) {
     }
   }
 
-  /** Names the data of {@link #written}, and says what to do; empty if there is none. */
+  /** Names the data that servers of release 0.8.0 have left outside their folders, if any. */
   public Optional<String> describeWritten() {
-    List<String> files = written();
+    List<String> files =
+        points().stream()
+            .flatMap(this::listed)
+            .filter(each -> each.startsWith("/") && mayExist(each))
+            .distinct()
+            .sorted()
+            .toList();
     return files.stream()
         .findFirst()
         .map(

@@ -38,6 +38,10 @@ public final class ServerFileNotes {
                       ? ""
                       : "only with --data-in-files (docs/run/operate.md#upgrades), "));
     }
+    List<String> refused = new OutsideFiles(live.runDirectory()).refused();
+    refused.stream()
+        .skip(Math.max(0, refused.size() - NAMED_MAX))
+        .forEach(each -> lines.add("refused a write outside $SERVER_DIR: " + Printable.line(each)));
     new OutsideFiles(live.runDirectory())
         .describeWritten()
         .ifPresent(each -> lines.add("no restart or backup: " + each));

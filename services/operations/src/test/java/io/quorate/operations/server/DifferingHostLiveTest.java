@@ -141,8 +141,8 @@ final class DifferingHostLiveTest {
   }
 
   private void awaitWriteOn(String host) {
-    Patience.until(
-        host + " never gets the write", () -> Files.exists(folder.resolve("asked-" + host)));
+    Path asked = fabric.live.runDirectory().resolve("servers/%s.files/asked".formatted(host));
+    Patience.until(host + " never gets the write", () -> Files.exists(asked));
   }
 
   private void inject(boolean isEnded, boolean isPaused, String... hosts) {

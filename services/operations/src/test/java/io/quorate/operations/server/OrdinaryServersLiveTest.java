@@ -70,12 +70,16 @@ final class OrdinaryServersLiveTest {
   private boolean isDeterministic;
   private @Nullable String mayDiffer;
 
-  /** The command has several parts, and gives each host a working directory that outlasts it. */
+  /**
+   * The command has several parts. Outside deterministic mode, it gives each host a working
+   * directory that outlasts it, as a server of {@code attach --own-servers} may have.
+   */
   private TestFabric start(String habits) throws IOException {
     String command =
         "mkdir -p %s/$HOST_NAME; cd %1$s/$HOST_NAME && python3 %s %s"
             .formatted(folder, SERVER, habits);
-    return startCommand(command);
+    String writable = "mount --bind %1$s %1$s; mount -o remount,bind,rw %1$s; ".formatted(folder);
+    return startCommand(isDeterministic ? command : writable + command);
   }
 
   private TestFabric startCommand(String command) throws IOException {
@@ -292,18 +296,17 @@ final class OrdinaryServersLiveTest {
 
   @Tag("long")
   @Test
-  void aJournalIsFoundInDeterministicModeToo() throws IOException {
+  void inDeterministicModeAJournalInTmpEndsWithItsServer() throws IOException {
     isDeterministic = true;
     TestFabric fabric = start("journal");
     DatagramSocket client = client(fabric);
-    ask(client, "slow 3"); // Meanwhile the server's processes are searched for their files.
     ask(client, "add");
-    Patience.until("h2 keeps no journal", () -> folder.resolve("h2/journal").toFile().length() > 0);
 
     crash(fabric, "h2");
-    Patience.until("h2 is not kept out", () -> status(fabric, "h2").state() == State.KEPT_OUT);
+    Patience.until("h2 is not back", () -> status(fabric, "h2").hasAll());
 
-    assertThat(status(fabric, "h2").reason()).contains(folder.resolve("h2/journal").toString());
+    assertThat(ask(client, "get")).isEqualTo("1");
+    assertThat(folder.resolve("h2")).doesNotExist();
   }
 
   @Tag("long")

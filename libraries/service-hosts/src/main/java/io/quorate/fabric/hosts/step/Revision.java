@@ -26,7 +26,7 @@ public final class Revision {
    * The latest revision of deterministic mode's behaviour. {@code revisions.h} lists the changes
    * since revision 2.
    */
-  public static final int NEWEST = 4;
+  public static final int NEWEST = 5;
 
   private Revision() {}
 }
