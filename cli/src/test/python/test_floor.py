@@ -161,7 +161,10 @@ class PowerCut(unittest.TestCase):
 
     def restart(self, server: Server) -> None:
         server.site.await_status(REMEDY)
-        self.assertRegex(server.site.live("restart"), r"(?s)only in memory.*has restarted from the files of h")
+        code, printed = attempt(*server.site.live_command(), "restart")
+        self.assertEqual((code, "--accept-loss" in printed), (2, True), printed)
+        printed = server.site.live("restart", "--accept-loss")
+        self.assertRegex(printed, r"(?s)only in memory.*has restarted from the files of h")
         server.await_ready()
         for each in range(WRITERS):
             self.assertIn(int(server.ask(server.add_one(each))) - 1 - acknowledged(each), (0, 1))
@@ -234,7 +237,7 @@ class Floor(unittest.TestCase):
         site.start()
 
         self.assertRegex(site.printed, "no host can answer.*live restart` starts the service")
-        site.live("restart")
+        site.live("restart", "--accept-loss")
         server.await_ready()
         self.assertEqual(server.ask("select counts->'pens' from stock;"), "75")
 
@@ -244,12 +247,12 @@ class Floor(unittest.TestCase):
         site = OneMachine(f"exec /usr/bin/python3 {program}", "--flush", "true")
         self.assertEqual(exchange(site, "7"), "7")
         program.write_text(STOCK.replace("TASK", "os.get_cwd()"))
-        self.assertIn("only a backup leads back", site.live("restart"))
+        site.live("restart")
         self.assertEqual(exchange(site, "5"), "75")
         site.await_status(REMEDY)
 
         program.write_text(STOCK.replace("TASK", "os.getcwd()"))
-        site.live("restart")
+        site.live("restart", "--accept-loss")
 
         self.assertEqual(exchange(site, ""), "75")
         site.await_hosts()

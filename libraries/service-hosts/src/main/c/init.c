@@ -37,9 +37,6 @@ enum { ROUTINE_PROCESSES = 4 };
 /* Until the bind, the clock of a piped server runs so much faster than real time. */
 enum { PIPED_SPEED = 40 };
 
-/* HostCommand.java makes this file while the server is asked to end. */
-#define ENDING WORLD "/ending"
-
 /* So many descriptors of a program outside the order are searched for the service's port. */
 enum { SEARCHED_FDS = 64 };
 

@@ -16,6 +16,9 @@ enum { REPORTS_FD = LOCKS_FD };
 
 #define USUAL_START_TIMEOUT (120 * SECOND)
 
+/* HostCommand.java makes this file while the server is asked to end. */
+#define ENDING WORLD "/ending"
+
 /* Init's datagrams have this mark, which only a privileged process can set. */
 enum { REQUEST_MARK = 0x51530000 };
 

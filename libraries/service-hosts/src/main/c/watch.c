@@ -22,6 +22,9 @@ enum { CALLS_AFTER_REFUSAL = 50 };
 
 static int exit_status;
 
+/* The status of a process that has failed while the server was asked to end. */
+static int failed_end;
+
 int status_of_command(void) {
   return exit_status;
 }
@@ -41,11 +44,16 @@ static bool has_ended(const struct process *process, ns span) {
 
 /* --------------------------------------------------------------------------------------- ends */
 
-/* Collects the first process, and those whose parents have ended. */
+/*
+ * Collects the first process, and those whose parents have ended. SIGTERM ends a start script at
+ * once, so only init learns whether the script's server could save its data.
+ */
 static void collect_children(void) {
   int status = 0;
   for (long id; (id = KERNEL(wait4, -1, &status, WNOHANG | __WALL)) > 0;) {
     if (shown_id(id) == FIRST_PROCESS) exit_status = exit_status_of(status);
+    bool has_failed = status != 0 && exit_status_of(status) != 128 + SIGTERM;
+    if (has_failed && KERNEL(access, ENDING, F_OK) == 0) failed_end = exit_status_of(status);
   }
 }
 
@@ -132,7 +140,7 @@ void end_if_empty(void) {
     give_up("it has ended with status %d after %s was refused%s", exit_status,
             server->last_refusal.name, advice_on_refusal());
   }
-  end_process(exit_status);
+  end_process(failed_end ? failed_end : exit_status);
 }
 
 void forward_signals(void) {

@@ -16,10 +16,9 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     header = "Copies the files of a running service.",
     description = {
-      "Pauses one server of this machine between two requests, and copies its"
-          + " $SERVER_DIR. That server has received all acknowledged requests. The fabric's"
-          + " --flush runs first. `live up --files` restores the copy."
-          + " Needs deterministic mode (docs/run/operate.md)."
+      "Compares the hosts' files, ends one server of this machine in order, and copies its"
+          + " $SERVER_DIR. That host then replays the log. The copy has all acknowledged requests,"
+          + " and `live up --files` restores it. Needs deterministic mode (docs/run/operate.md)."
     },
     footer = {
       "  sudo ./quorate live backup monday",
@@ -52,7 +51,7 @@ final class LiveBackupVerb implements Callable<Integer> {
       throw BadFile.whole(out.toString(), "its directory does not exist", "create it first");
     }
     LiveBackup backup = LiveVerb.told(console, () -> LiveBackup.of(fabric));
-    HostStatus source = LiveVerb.told(console, () -> backup.write(place));
+    HostStatus source = LiveVerb.told(console, () -> backup.write(place, console::complain));
     console
         .out()
         .print(
@@ -62,10 +61,6 @@ final class LiveBackupVerb implements Callable<Integer> {
                     source.name(),
                     source.packets(),
                     source.halted() ? ", the last before the server fails" : " or a later one"));
-    if (!backup.isKnownToBeComplete()) {
-      console.complain(
-          "warning: the backup lacks any data that the server has only in memory; start the fabric with a --flush that writes such data, or with --flush true if there is none");
-    }
     return ExitCode.FINE;
   }
 }

@@ -2,7 +2,6 @@ package io.quorate.cli;
 
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.driver.RestartOrder;
-import io.quorate.operations.server.OutsideFiles;
 import io.quorate.operations.service.ReplayWait;
 import io.quorate.operations.service.RunningService;
 import io.quorate.operations.service.ServiceRescue;
@@ -11,7 +10,6 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -19,12 +17,12 @@ import picocli.CommandLine.Parameters;
     name = "restart",
     header = "Restarts the servers of a running service from their own files.",
     description = {
-      "The members store the files of one server in place of the log. All servers then start from"
-          + " those files, with today's programs, settings and certificates. Connections break. If the"
-          + " new server does not start, the former servers go on. Needs --data-in-files"
-          + " (docs/run/operate.md).",
-      "If no server works, the command takes the files of the host that has come furthest. It"
-          + " says what may be lost, and asks first on a terminal."
+      "Compares the hosts' files, and stores those of one server in place of the log. All servers"
+          + " then start from those files, with today's programs, settings and certificates."
+          + " Connections break. If the server cannot save its data, or the new server does not"
+          + " start, the former servers go on. Needs --data-in-files (docs/run/operate.md).",
+      "If no server works, the command takes the files of the host that has come furthest. If data"
+          + " may be lost, it says so, and changes nothing without --accept-loss."
     },
     footer = {"  sudo ./quorate live restart"})
 final class LiveRestartVerb implements Callable<Integer> {
@@ -42,7 +40,10 @@ final class LiveRestartVerb implements Callable<Integer> {
           "Give up a restart whose servers do not start, and go on with the former servers and their log.")
   private boolean cancels;
 
-  @Mixin private Confirmation confirmation = new Confirmation();
+  @Option(
+      names = "--accept-loss",
+      description = "Restart even if the best files may lack acknowledged writes.")
+  private boolean acceptsLoss;
 
   LiveRestartVerb(Console console) {
     this.console = console;
@@ -50,15 +51,14 @@ final class LiveRestartVerb implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    console.out().print("live: %s%n".formatted(LiveVerb.told(console, this::restart)));
-    return ExitCode.FINE;
+    return LiveVerb.told(console, this::restart);
   }
 
-  private String restart() {
+  private int restart() {
     RunningService service = RunningService.of(name, "a restart");
     ServiceRestart restart = new ServiceRestart(service);
     if (cancels) {
-      return restart.cancel() ? "the restart is cancelled" : "no restart is under way";
+      return cancel(restart);
     }
     restart.requireDataInFiles();
     ServiceRescue rescue = new ServiceRescue(service, console::complain);
@@ -69,34 +69,39 @@ final class LiveRestartVerb implements Callable<Integer> {
         };
     try (ShutdownWork _ = new ShutdownWork(end)) {
       restart.setRoomFree(true);
-      String outcome = rescue.isNeeded() ? rescue(rescue) : renew(service, restart);
-      ReplayWait.await(
-          service.switches(), service.options().hosts(), () -> true, console::complain);
-      return service.live().fabric().name() + " has restarted from " + outcome;
+      String outcome =
+          rescue.isNeeded() ? "the files of " + rescue.run(acceptsLoss) : renew(restart);
+      boolean areAllBack =
+          ReplayWait.await(
+              service.switches(), service.options().hosts(), () -> true, console::complain);
+      console
+          .out()
+          .print(
+              "live: %s has restarted from %s%s%n"
+                  .formatted(
+                      service.live().fabric().name(),
+                      outcome,
+                      areAllBack ? "" : ", but not all hosts are back"));
+      return areAllBack ? ExitCode.FINE : ExitCode.UNKNOWN;
     } finally {
       end.run();
     }
   }
 
-  private String renew(RunningService service, ServiceRestart restart) {
-    boolean isUpgrade = !new OutsideFiles(service.live().runDirectory()).changed().isEmpty();
-    long begunNs = System.nanoTime();
-    restart.order(RestartOrder.NOW);
-    double seconds = (System.nanoTime() - begunNs) / 1e9;
-    if (isUpgrade) {
-      console.complain(
-          "check that the new servers have the data: the former files are not kept, so only a backup leads back (docs/run/operate.md#upgrades)");
+  private int cancel(ServiceRestart restart) {
+    if (!restart.cancel()) {
+      throw BadFile.whole(
+          "--cancel",
+          "no restart is under way",
+          "to undo a finished restart, see docs/run/operate.md#going-back");
     }
-    return String.format(Locale.ROOT, "its files, and took no requests for %.1f s", seconds);
+    console.out().print("live: the restart is cancelled%n".formatted());
+    return ExitCode.FINE;
   }
 
-  private String rescue(ServiceRescue rescue) {
-    Runnable confirm =
-        () -> {
-          if (!confirmation.allows(console, "Restart from these files, and give up the log")) {
-            throw BadFile.whole("live restart", "was not confirmed", "all files and the log stay");
-          }
-        };
-    return "the files of " + rescue.run(confirm);
+  private String renew(ServiceRestart restart) {
+    long begunNs = System.nanoTime();
+    restart.order(RestartOrder.NOW, acceptsLoss, console::complain);
+    return String.format(Locale.ROOT, "its files in %.1f s", (System.nanoTime() - begunNs) / 1e9);
   }
 }

@@ -103,7 +103,7 @@ final class MachineImagesTest {
     Deployment part = Deployments.open(here);
 
     new ServiceRestart(new RunningService(part, new JoinedFabric(here), LaunchOptions.of(part)))
-        .order(RestartOrder.NOW);
+        .order(RestartOrder.NOW, false, System.err::println);
 
     boot("m3", options);
     awaitAllInStep();

@@ -30,10 +30,10 @@ public sealed interface ServerRequest {
   record FinishSave(String host, Path file) implements OfState {}
 
   /**
-   * Copies the folder of a server that has finished this step to {@code files} below the {@link
-   * #link}. Only root can make that link, whereas switch processes can send requests too.
+   * Ends the server of this process id in order, and copies its folder to {@code files} below the
+   * {@link #link}. Only root can make that link, whereas switch processes can send requests too.
    */
-  record Backup(String host, long step, long caller) implements OfState {
+  record Backup(String host, long server, long caller) implements OfState {
     public Path link(Path runDirectory) {
       return RunFile.SERVERS.in(runDirectory).resolve("backup-" + caller).toAbsolutePath();
     }
@@ -78,9 +78,10 @@ public sealed interface ServerRequest {
   /**
    * The operator's request before or after a restart. The answer describes the host's best files.
    *
-   * @param base the log offset of the last restart that has succeeded, or 0
+   * @param number the log offset of the last restart that has succeeded, or 0; for {@code PAGE},
+   *     the number of files that the caller has
    */
-  record ForRestart(String host, Step step, long base) implements OfState {
+  record ForRestart(String host, Step step, long number) implements OfState {
     public enum Step {
       /** Frees the room that the machine has set aside. */
       FREE_ROOM,
@@ -91,7 +92,13 @@ public sealed interface ServerRequest {
       /** Has a held server save its data and end. Its folder is then the host's best one. */
       FINISH,
       /** The member's next restart from chosen files takes this host's best folder. */
-      CHOOSE
+      CHOOSE,
+      /** Begins to list the files of the host's present server, which must take no step. */
+      LIST_PRESENT,
+      /** The same for the host's best folder. */
+      LIST_BEST,
+      /** Asks for a part of that list. */
+      PAGE
     }
   }
 

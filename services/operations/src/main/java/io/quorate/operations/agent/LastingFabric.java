@@ -27,6 +27,8 @@ import io.quorate.ovs.topology.UpOptions;
 import io.quorate.paxos.Durability;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -36,6 +38,15 @@ import java.util.function.Consumer;
  * Starts and stops a fabric that lives in a {@link DataFolder}. The caller holds the folder's lock.
  */
 public record LastingFabric(DataFolder data) {
+
+  /** The fabric is stopped, but the servers' files have not replaced its log. */
+  public static final class FilesNotStored extends TopologyException {
+    private static final long serialVersionUID = 1;
+
+    FilesNotStored(String message) {
+      super(message);
+    }
+  }
 
   /**
    * Decides how the fabric starts from this folder, or throws. Removes what a killed fabric has
@@ -140,35 +151,43 @@ public record LastingFabric(DataFolder data) {
 
   /**
    * Lets the members close their logs first. Throws if the folder could not bring the servers back.
+   *
+   * @throws FilesNotStored after the fabric has been stopped
    */
   public void stop(Path runDirectory, Consumer<String> logger) {
+    List<String> failures = new ArrayList<>();
     end(
         runDirectory,
         processes -> {
-          if (!tryToPrepareRestart(LiveFabric.open(runDirectory), processes, logger)) {
+          LiveFabric live = LiveFabric.open(runDirectory);
+          boolean holdData = LaunchOptions.of(live).hosts().ownFiles().holdData();
+          if (holdData) {
+            storeFiles(live, processes, logger).ifPresent(failures::add);
+          }
+          if (!holdData || !failures.isEmpty()) {
             requireReplay(processes);
           }
         });
+    if (!failures.isEmpty()) {
+      throw new FilesNotStored(
+          "%s is stopped, and keeps its data in its log, but its next start applies no upgrade: %s"
+              .formatted(runDirectory.getFileName(), failures.getFirst()));
+    }
   }
 
-  private static boolean tryToPrepareRestart(
+  private static Optional<String> storeFiles(
       LiveFabric live, FabricProcesses processes, Consumer<String> logger) {
     LaunchOptions launch = LaunchOptions.of(live);
-    if (!launch.hosts().ownFiles().holdData()) {
-      return false;
-    }
     ServiceRestart restart = new ServiceRestart(new RunningService(live, processes, launch));
     try {
       restart.setRoomFree(true);
-      restart.order(RestartOrder.AT_NEXT_START);
+      restart.order(RestartOrder.AT_NEXT_START, false, logger);
       UncheckedIo.run(
           () -> PreparedRestart.mark(live.runDirectory(), String.valueOf(launch.server())));
-      return true;
+      return Optional.empty();
     } catch (TopologyException e) {
-      logger.accept(
-          "warning: the next start replays the log, and applies no upgrade: " + e.getMessage());
       restart.setRoomFree(false);
-      return false;
+      return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 

@@ -3,8 +3,10 @@ package io.quorate.operations.plan;
 import io.quorate.fabric.hosts.stepfeed.StepFeed;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -16,8 +18,10 @@ import java.util.stream.Stream;
  * @param folders the best folder of each host that answers and has one, in the fabric's order
  * @param silentHosts the other hosts, which do not answer or have lost their files
  * @param orderedSteps the number of requests and ticks in the longest log
+ * @param votes the results of comparing the folders of each of the {@link #peers}
  */
-public record Rescue(List<Folder> folders, List<String> silentHosts, long orderedSteps) {
+public record Rescue(
+    List<Folder> folders, List<String> silentHosts, long orderedSteps, List<FolderVote> votes) {
   /** A server that differs gets at most so many further steps before its switch stops it. */
   static final int OVERSHOOT = StepFeed.REPLAY_WINDOW;
 
@@ -32,9 +36,48 @@ public record Rescue(List<Folder> folders, List<String> silentHosts, long ordere
     }
   }
 
-  /** The first of equally good folders; empty if no host has one. */
+  public Rescue(List<Folder> folders, List<String> silentHosts, long orderedSteps) {
+    this(folders, silentHosts, orderedSteps, List.of());
+  }
+
+  /** The groups of hosts whose folders should be alike. A save changes the files. */
+  public List<List<String>> peers() {
+    return folders.stream()
+        .filter(each -> !isUncounted(each))
+        .collect(
+            Collectors.groupingBy(
+                each -> List.of(each.mark().point(), each.mark().step(), each.mark().isSaved()),
+                LinkedHashMap::new,
+                Collectors.mapping(Folder::host, Collectors.toList())))
+        .values()
+        .stream()
+        .filter(each -> each.size() > 1)
+        .toList();
+  }
+
+  public Rescue with(List<FolderVote> results) {
+    return new Rescue(folders, silentHosts, orderedSteps, results);
+  }
+
+  /** Says why the chosen files may be damaged. */
+  public Optional<String> doubt() {
+    String host = choice().orElseThrow().host();
+    return votes.stream()
+        .filter(each -> each.fit().contains(host))
+        .flatMap(each -> each.doubt().stream())
+        .findFirst();
+  }
+
+  private boolean isFit(Folder folder) {
+    return peers().stream().noneMatch(each -> each.contains(folder.host()))
+        || votes.isEmpty()
+        || votes.stream().anyMatch(each -> each.fit().contains(folder.host()));
+  }
+
+  /** The first of equally good folders that no majority contradicts; empty if there is none. */
   public Optional<Folder> choice() {
     return folders.stream()
+        .filter(this::isFit)
         .max(
             Comparator.comparingLong((Folder each) -> each.mark().point())
                 .thenComparingLong(Folder::sureStep)
@@ -46,7 +89,7 @@ public record Rescue(List<Folder> folders, List<String> silentHosts, long ordere
   public List<String> risks() {
     Folder chosen = choice().orElseThrow();
     FolderMark mark = chosen.mark();
-    List<String> lines = new ArrayList<>();
+    List<String> lines = new ArrayList<>(doubt().stream().toList());
     if (!mark.isSaved()) {
       lines.add(
           "the server of %s could not save its data, so what it had only in memory is lost, as after a crash"

@@ -2,8 +2,9 @@
  * Decides what happens to a fabric's files: what is replayed, restarted, kept and deleted. Pure.
  *
  * <p>{@code DataPlan} takes the {@code Holdings} of a folder, and returns {@code FileStep}s, which
- * {@code operations.data.DataFiles} carries out. {@code Rescue} chooses the files for a restart
- * when no server works, and {@code RestartRoom} says how much of the disk is set aside for that.
+ * {@code operations.data.DataFiles} carries out. {@code FolderVote} compares the hosts' files.
+ * {@code Rescue} chooses the files for a restart when no server works, and {@code RestartRoom} says
+ * how much of the disk is set aside for that.
  *
  * <p>Internal: may change in any version.
  */

@@ -16,12 +16,20 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One machine's part in a restart without a working server. While the operator's command compares
- * the hosts' files, no server may finish a step that the chosen files would lack. Thread-safe.
+ * One machine's part in choosing the files for a restart. If no server works, all are held while
+ * the operator's command compares their files, so that none finishes a step that the chosen files
+ * would lack. Thread-safe.
  */
 public final class HeldServers {
-  /** The answer to a {@link ServerRequest.ForRestart}; null if the host has no files. */
-  public record Answer(Rescue.@Nullable Folder best) {}
+  /**
+   * The answer to a {@link ServerRequest.ForRestart}.
+   *
+   * @param best null if the host has no files
+   * @param page null unless a page was asked for, and the list is complete
+   */
+  public record Answer(Rescue.@Nullable Folder best, FolderListing.@Nullable Page page) {}
+
+  private final Map<String, FolderListing> listings = new ConcurrentHashMap<>();
 
   /** For each held host, the log offset of the last restart before the hold. */
   private final Map<String, Long> bases = new ConcurrentHashMap<>();
@@ -51,10 +59,19 @@ public final class HeldServers {
         if (ballast != null) {
           ballast.setFree(request.step() == ServerRequest.ForRestart.Step.FREE_ROOM);
         }
-        return new Answer(null);
+        return new Answer(null, null);
+      }
+      case LIST_PRESENT -> {
+        listings.put(request.host(), new FolderListing(user.folder().path(), host.kept().pid()));
+        return new Answer(null, null);
+      }
+      case LIST_BEST ->
+          listings.put(request.host(), new FolderListing(user.folder().bestPath(), 0));
+      case PAGE -> {
+        return new Answer(null, page(request));
       }
       case HOLD -> {
-        bases.put(request.host(), request.base());
+        bases.put(request.host(), request.number());
         host.kept().setFaults(false, true);
       }
       case RELEASE -> started(host, Long.MAX_VALUE);
@@ -77,7 +94,20 @@ public final class HeldServers {
                         folder.host(),
                         best.mark(),
                         isAlive && best.folder().equals(Holdings.present(folder.host()))))
-            .orElse(null));
+            .orElse(null),
+        null);
+  }
+
+  private FolderListing.@Nullable Page page(ServerRequest.ForRestart request) {
+    FolderListing listing = listings.get(request.host());
+    if (listing == null) {
+      throw new TopologyException("its files are not being listed");
+    }
+    FolderListing.Page page = listing.page(Math.toIntExact(request.number()));
+    if (page != null && page.isLast()) {
+      listings.remove(request.host(), listing);
+    }
+    return page;
   }
 
   /** A new server, which has finished no step yet, may have replaced the one that was meant. */
@@ -86,6 +116,7 @@ public final class HeldServers {
     if (!host.kept().isAlive() || user.folder().mark().step() < bestStep) {
       throw new TopologyException("its server has ended");
     }
+    user.requireRoomForRestart();
     host.kept().setFaults(false, false);
     try {
       var _ = user.finish();

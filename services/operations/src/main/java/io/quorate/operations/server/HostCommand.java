@@ -30,6 +30,7 @@ final class HostCommand implements Server {
   private static final int SIGNALLED = 128;
 
   private static final int SIGTERM = 15;
+  private static final int SIGNAL_MAX = 64;
 
   /** Below init's folder in {@code /proc}, the file that {@code init.c} looks for. */
   private static final String ENDING = "root/run/quorate-server/ending";
@@ -44,6 +45,9 @@ final class HostCommand implements Server {
   private final ServerOutput output;
   private final boolean isPreloaded;
   private final Process process;
+
+  /** True once an init was seen. It ends with the server's exit code, so it must get no signal. */
+  private volatile boolean hasInit;
 
   /**
    * Starts it, and appends what it prints to the host's file in {@code logs/}.
@@ -109,28 +113,36 @@ final class HostCommand implements Server {
 
   /**
    * Sends SIGTERM to all processes of this server, as systemd does, and waits for their end. Throws
-   * if they outlast the timeout, or if the server crashes.
+   * if they outlast the timeout, or fail. Call within {@link #withRunningClock}.
+   *
+   * @param mayFail true if the user has said that the server's exit code means nothing
    */
-  void terminate(Duration timeout) throws IOException {
+  void terminate(Duration timeout, boolean mayFail) {
     List<RunningProcess> own =
         inits().stream()
             .flatMap(each -> ProcessHandle.of(each.pid()).stream())
             .flatMap(each -> RunningProcess.below(each).stream())
             .filter(each -> !each.name().equals(INIT))
             .toList();
-    withRunningClock(
-        () -> {
-          signal("TERM", own.isEmpty() ? members() : own);
-          if (!Wait.atMost(timeout, () -> !process.isAlive() && members().isEmpty())) {
-            throw new TopologyException(
-                "the server has not ended within %s s of SIGTERM (its last output: %s); raise %s, or give --shut-down a command that ends it"
-                    .formatted(timeout.toSeconds(), lastWords(), StartOptions.TIMEOUT_OPTION));
-          }
-        });
-    if (process.exitValue() > SIGNALLED && process.exitValue() != SIGNALLED + SIGTERM) {
+    if (!own.isEmpty() || !hasInit) {
+      signal("TERM", hasInit ? own : members());
+    }
+    if (!Wait.atMost(timeout, () -> !process.isAlive() && members().isEmpty())) {
       throw new TopologyException(
-          "the server has crashed after SIGTERM, with signal %s: %s"
-              .formatted(process.exitValue() - SIGNALLED, lastWords()));
+          "the server has not ended within %s s of SIGTERM (its last output: %s); raise %s, or give --shut-down a command that ends it"
+              .formatted(timeout.toSeconds(), lastWords(), StartOptions.TIMEOUT_OPTION));
+    }
+    int code = process.exitValue();
+    if (code > SIGNALLED && code <= SIGNALLED + SIGNAL_MAX) {
+      if (code != SIGNALLED + SIGTERM) {
+        throw new TopologyException(
+            "the server has crashed as it ended, with signal %s: %s"
+                .formatted(code - SIGNALLED, lastWords()));
+      }
+    } else if (code != 0 && !mayFail) {
+      throw new TopologyException(
+          "the server has exited with %s, so its save has failed (its last output: %s); if that is its normal exit code, start the fabric with --shut-down true"
+              .formatted(code, lastWords()));
     }
   }
 
@@ -153,7 +165,12 @@ final class HostCommand implements Server {
   }
 
   private List<RunningProcess> inits() {
-    return descendants().stream().filter(each -> each.name().equals(INIT)).toList();
+    List<RunningProcess> inits =
+        descendants().stream().filter(each -> each.name().equals(INIT)).toList();
+    if (!inits.isEmpty()) {
+      hasInit = true;
+    }
+    return inits;
   }
 
   @Override

@@ -66,11 +66,6 @@ public final class ImageScript {
     }
   }
 
-  /** Copies the server's folder into {@code work}, if the server has finished this step. */
-  static void backup(Path work, long server, long step) throws IOException {
-    new ImageScript("backup", work, server, step).completeAndRelease(_ -> {}, work, server);
-  }
-
   /**
    * The script touches the server only if {@code image} has written its input without a failure.
    */

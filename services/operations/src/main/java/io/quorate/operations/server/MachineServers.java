@@ -168,6 +168,7 @@ public final class MachineServers implements UserServers {
   }
 
   private void saveFiles(ServerRequest.SaveFiles save) throws IOException {
+    user(save).requireRoomForRestart();
     Path folder = user(save).finish();
     user(save).folder().mark(FolderMark::saved);
     packed.pack(folder, save.point(), save.file());
@@ -185,9 +186,10 @@ public final class MachineServers implements UserServers {
 
   private void backUp(ServedHost host, ServerRequest.Backup backup) throws IOException {
     Path target = backup.link(live.runDirectory()).toRealPath();
-    long server = host.kept().pid();
-    user(backup).flush();
-    ImageScript.backup(target, server, backup.step());
+    if (host.kept().pid() != backup.server()) {
+      throw new TopologyException("its server has just been restarted; try again");
+    }
+    ImageScript.run(_ -> {}, "backup", target, user(backup).finish());
   }
 
   private FilesKeeper.Started restartFrom(ServedHost host, ServerRequest.RestartFrom from)

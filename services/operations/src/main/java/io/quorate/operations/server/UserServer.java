@@ -4,21 +4,26 @@ import io.quorate.base.text.Printable;
 import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fabric.process.ServerFailure;
 import io.quorate.operations.data.ServerFolder;
+import io.quorate.operations.plan.FolderMark;
 import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.OwnFiles;
 import io.quorate.ovs.server.Server;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,16 +123,6 @@ final class UserServer {
     folder.dropLast(point);
   }
 
-  /**
-   * Runs the user's {@code --flush} command, if any, which makes the running server write its data
-   * to its files. Throws if the server's folder then lacks some data.
-   */
-  void flush() {
-    requireAllInFolder();
-    run("--flush", options.ownFiles().flush());
-    requireAllInFolder();
-  }
-
   private void requireAllInFolder() {
     Optional<String> elsewhere = outside.describeWritten().or(this::describeTemporaryLink);
     if (elsewhere.isPresent()) {
@@ -158,9 +153,44 @@ final class UserServer {
 
   /**
    * Flushes and ends the server, so that new servers can start from its files. Returns the folder
-   * of those files.
+   * of those files. Throws if the files may lack data.
    */
   Path finish() throws IOException {
+    OwnFiles own = options.ownFiles();
+    HostCommand ending = Objects.requireNonNull(server);
+    requireAllInFolder();
+    boolean hasCommand = own.flush() != null || own.shutDown() != null;
+    boolean isVouchedFor = hasCommand || own.holdData();
+    Map<Path, BasicFileAttributes> before = isVouchedFor ? Map.of() : regularFiles();
+    try {
+      ending.withRunningClock(() -> end(ending, own));
+    } catch (TopologyException e) {
+      if (!ending.isAlive()) {
+        folder.mark(FolderMark::doubted); // The save may have left half a file.
+      }
+      throw e;
+    }
+    requireAllInFolder();
+    if (!isVouchedFor && !hasSavedSince(before)) {
+      throw new TopologyException(
+          "the server has saved nothing as it ended, so its data may be only in memory; if $SERVER_DIR has all data, start the fabric with --data-in-files");
+    }
+    if (!hasCommand && !hasWrittenFile()) {
+      throw new TopologyException(
+          "the server has written no file since its start, so its data may be only in memory; give --flush a command, or `true` if nothing must be written");
+    }
+    return folder.path();
+  }
+
+  private void end(HostCommand ending, OwnFiles own) {
+    run("--flush", own.flush());
+    requireAllInFolder();
+    run("--shut-down", own.shutDown());
+    ending.terminate(options.start().timeout(), "true".equals(own.shutDown()));
+  }
+
+  /** A restart packs the files, and unpacks them again. */
+  void requireRoomForRestart() {
     String kib =
         new Shell(live.runDirectory())
             .attempt("", "du", "-sk", folder.path().toString())
@@ -169,44 +199,50 @@ final class UserServer {
     if (folder.path().toFile().getUsableSpace() < 2 * 1024 * Long.parseLong(kib)) {
       throw new TopologyException("the disk has no room for two more copies of the files");
     }
-    HostCommand ending = Objects.requireNonNull(server);
-    requireAllInFolder();
-    if (options.ownFiles().flush() != null) {
-      ending.withRunningClock(this::flush);
-    }
-    String shutDown = options.ownFiles().shutDown();
-    if (shutDown == null) {
-      ending.terminate(options.start().timeout());
-    } else {
-      ending.withRunningClock(() -> run("--shut-down", shutDown));
-    }
-    requireAllInFolder();
-    if (options.ownFiles().flush() == null && shutDown == null && !hasWrittenFile()) {
-      throw new TopologyException(
-          "the server has written no file since its start, so its data may be only in memory; give --flush a command, or `true` if nothing must be written");
-    }
-    return folder.path();
+  }
+
+  /** A file that has only grown may be a mere log, and so may a new one of such a name. */
+  private boolean hasSavedSince(Map<Path, BasicFileAttributes> before) throws IOException {
+    return regularFiles().entrySet().stream()
+        .filter(each -> each.getValue().size() > 0 && !each.getKey().toString().endsWith(".log"))
+        .anyMatch(each -> isRewritten(before.get(each.getKey()), each.getValue()));
+  }
+
+  private static boolean isRewritten(@Nullable BasicFileAttributes was, BasicFileAttributes is) {
+    return was == null
+        || !was.fileKey().equals(is.fileKey())
+        || (!was.lastModifiedTime().equals(is.lastModifiedTime()) && is.size() <= was.size());
   }
 
   private boolean hasWrittenFile() throws IOException {
-    try (Stream<Path> written =
-        Files.find(
-            folder.path(),
-            Integer.MAX_VALUE,
-            (_, file) ->
-                file.isRegularFile() && file.lastModifiedTime().toInstant().isAfter(startedAt))) {
-      return written.findAny().isPresent();
-    }
+    return regularFiles().values().stream()
+        .anyMatch(each -> each.lastModifiedTime().toInstant().isAfter(startedAt));
+  }
+
+  private Map<Path, BasicFileAttributes> regularFiles() throws IOException {
+    Map<Path, BasicFileAttributes> files = new HashMap<>();
+    Files.walkFileTree(
+        folder.path(),
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes facts) {
+            if (facts.isRegularFile()) {
+              files.put(file, facts);
+            }
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException e) {
+            return FileVisitResult.CONTINUE; // A running server may delete files.
+          }
+        });
+    return files;
   }
 
   private void run(String option, @Nullable String script) {
     if (script != null) {
-      new HostCommand(
-              live,
-              port,
-              script,
-              Map.of("DATA_IN_FILES", options.ownFiles().holdData() ? "yes" : "no"))
-          .await(option, options.start().timeout());
+      new HostCommand(live, port, script, Map.of()).await(option, options.start().timeout());
     }
   }
 }

@@ -4,42 +4,36 @@ import io.quorate.base.disk.AtomicFile;
 import io.quorate.base.disk.FileErrors;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.hosts.supervision.HostStatus;
-import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.operations.plan.FolderVote;
 import io.quorate.ovs.launch.PacketLogs;
-import io.quorate.ovs.launch.SwitchProcesses;
-import io.quorate.ovs.server.OwnFiles;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.server.ServicePort;
-import io.quorate.ovs.switchprocess.SwitchRequest;
+import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.SlowWait;
 import io.quorate.ovs.topology.TopologyException;
-import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the folder of one of this machine's servers, while that server is held between two steps.
+ * Compares the hosts' files, ends one of this machine's servers in order, and copies its folder.
+ * That host then replays the log.
  */
 public final class LiveBackup {
-
-  /** The wait for a host ends when no host has come any further for so long. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
-
+  private final RunningService service;
   private final Deployment live;
-  private final SwitchProcesses switches;
-
-  private final OwnFiles ownFiles;
 
   private LiveBackup(RunningService service) {
+    this.service = service;
     this.live = service.live();
-    this.switches = service.switches();
-    this.ownFiles = service.options().hosts().ownFiles();
   }
 
   /** {@code fabricName} is null if only one fabric runs. */
@@ -53,48 +47,28 @@ public final class LiveBackup {
     return new LiveBackup(service);
   }
 
-  /** True if the user or a recipe has declared that the server's files hold all its data. */
-  public boolean isKnownToBeComplete() {
-    return ownFiles.suitBackups();
-  }
-
   /**
    * Makes the new folder {@code out}, which appears only when it is complete and synced. Returns
    * the host that was copied.
    */
-  public HostStatus write(Path out) {
-    HostStatus source = awaitSource();
-    ServerRequest.Backup request =
-        new ServerRequest.Backup(source.name(), source.packets(), ProcessHandle.current().pid());
-    Path link = request.link(live.runDirectory());
+  public HostStatus write(Path out, Consumer<String> logger) {
     try {
       Path draft =
           Files.createTempDirectory(out.resolveSibling("."), out.getFileName() + ".partial");
       try {
-        Files.deleteIfExists(link);
-        Files.createSymbolicLink(link, draft);
-        String failure;
-        try (var _ = SlowWait.of("the copy of the files of " + source.name())) {
-          failure = request.send(live.runDirectory());
-        }
-        replaceFlushed(source);
-        if (!failure.isEmpty()) {
-          throw new TopologyException(
-              "cannot copy the files of %s: %s; no backup was written"
-                  .formatted(source.name(), failure));
-        }
+        HostStatus source = copyBestHost(draft, logger);
         Path files =
             Files.setPosixFilePermissions(
                 draft.resolve("files"), Files.getPosixFilePermissions(draft));
         if (FileTrees.list(files).isEmpty()) {
-          throw new TopologyException(
-              "the server has no files, so its data is only in memory, and no backup was written; --flush names a command that writes the data to $SERVER_DIR");
+          throw refusal(
+              "the server has no files, so its data is only in memory; --flush names a command that writes the data to $SERVER_DIR");
         }
         new Shell(live.runDirectory()).run("sync", "--file-system", files.toString());
         AtomicFile.renameDurably(files, out);
+        return source;
       } finally {
         FileTrees.delete(draft);
-        Files.deleteIfExists(link);
       }
     } catch (IOException e) {
       throw new TopologyException(
@@ -102,58 +76,106 @@ public final class LiveBackup {
               .formatted(out, FileErrors.of(out, e)),
           e);
     }
+  }
+
+  private static TopologyException refusal(String why) {
+    return new TopologyException("no backup was written: " + why);
+  }
+
+  private HostStatus copyBestHost(Path draft, Consumer<String> logger) throws IOException {
+    HostComparison comparison = new HostComparison(service, logger);
+    comparison.awaitEnoughHosts(Duration.ofDays(1));
+    LogPause pause = pause();
+    try {
+      FolderVote vote = comparison.ofServers();
+      PacketLogs logs = service.logs();
+      HostStatus source = choose(vote, logs);
+      // What a server sends as it ends must not reach the clients.
+      if (pause != null && canOutvote(source, logs)) {
+        pause.close();
+      }
+      copy(source.name(), comparison.serverOf(source.name()), draft);
+      return source;
+    } finally {
+      if (pause != null) {
+        pause.close();
+      }
+    }
+  }
+
+  /** Null if the servers take no steps anyway. */
+  private @Nullable LogPause pause() {
+    PacketLogs logs = service.logs();
+    if (2 * logs.hosts().count() <= service.hosts().size()) {
+      throw refusal(
+          "too few switches answer to tell which requests were acknowledged; see `quorate live status`");
+    }
+    List<String> able =
+        logs.members().entrySet().stream()
+            .filter(each -> !each.getValue().lacksLog() && !each.getValue().lacksRoom())
+            .map(Map.Entry::getKey)
+            .toList();
+    boolean takesSteps =
+        logs.halt().isEmpty()
+            && logs.hasLeader()
+            && 2 * able.size() > live.fabric().group().members().size();
+    return takesSteps ? LogPause.at(able.getFirst(), service) : null;
+  }
+
+  private boolean canOutvote(HostStatus source, PacketLogs logs) {
+    long others =
+        logs.hostsOfSoundMembers()
+            .filter(each -> each.state() == HostStatus.State.IN_STEP)
+            .filter(each -> !each.name().equals(source.name()))
+            .count();
+    return 2 * others > service.hosts().size();
+  }
+
+  private HostStatus choose(FolderVote vote, PacketLogs logs) {
+    if (vote.doubt().isPresent()) {
+      throw refusal(
+          vote.doubt().orElseThrow()
+              + "; bring all hosts in step, or let `quorate live resync HOST` rebuild a host's files from the log");
+    }
+    List<String> local = ServicePort.here(live).stream().map(each -> each.host().name()).toList();
+    HostStatus source =
+        logs.hosts()
+            .filter(each -> vote.fit().contains(each.name()) && local.contains(each.name()))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    refusal(
+                        "no host of this machine is in step and has good files; run the command on the machine of "
+                            + vote.fit().getFirst()));
+    InstanceStatus member =
+        Objects.requireNonNull(logs.members().get(service.memberOf(source.name())));
+    boolean hasReplayFailed =
+        logs.hosts().anyMatch(each -> each.state() == HostStatus.State.KEPT_OUT);
+    if (!Objects.requireNonNull(member.packetLog()).canReplay()
+        || (hasReplayFailed && !canOutvote(source, logs))) {
+      throw refusal(
+          "a backup ends the server of %s, and a replay may not bring it back; see `quorate live status`, or use the server's own tools as a client"
+              .formatted(source.name()));
+    }
     return source;
   }
 
-  /**
-   * Restarts the server that was told to write its data to disk for a backup. That command did not
-   * go through the log, so the server may now differ from the other replicas.
-   */
-  private void replaceFlushed(HostStatus source) {
-
-    if (ownFiles.flush() != null
-        && PacketLogs.ofAllServices(switches).stream()
-            .noneMatch(PacketLogs::areServersTheOnlyCopy)) {
-      switches.tell(
-          live.fabric().host(source.name()).attachedTo(), new SwitchRequest.Resync(source.name()));
+  private void copy(String host, long server, Path draft) throws IOException {
+    ServerRequest.Backup request =
+        new ServerRequest.Backup(host, server, ProcessHandle.current().pid());
+    Path link = request.link(live.runDirectory());
+    String failure;
+    try (var _ = SlowWait.of("the copy of the files of " + host)) {
+      Files.deleteIfExists(link);
+      Files.createSymbolicLink(link, draft);
+      failure = request.send(live.runDirectory());
+    } finally {
+      Files.deleteIfExists(link);
     }
-  }
-
-  private List<HostStatus> hosts() {
-    return FabricProcesses.hosts(switches.answering().values(), 0);
-  }
-
-  private HostStatus awaitSource() {
-    List<String> local = ServicePort.here(live).stream().map(each -> each.host().name()).toList();
-    List<HostStatus> hosts = hosts();
-    if (2 * hosts.size() <= ServicePort.of(live.fabric()).size()) {
-      throw new TopologyException(
-          "too few switches answer to tell which requests were acknowledged; see `quorate live status`");
+    // Even a server that still runs has got commands that the log lacks.
+    service.resync(host);
+    if (!failure.isEmpty()) {
+      throw refusal(host + ": " + failure);
     }
-    long ordered = hosts.stream().mapToLong(each -> each.packets() + each.behind()).max().orElse(0);
-    long furthest = 0;
-    for (long sinceNs = System.nanoTime();
-        System.nanoTime() - sinceNs < PATIENCE.toNanos();
-        hosts = hosts()) {
-      for (HostStatus each : hosts.stream().filter(host -> local.contains(host.name())).toList()) {
-        if (hasAllAcknowledged(each, hosts, ordered)) {
-          return each;
-        }
-        if (each.packets() > furthest) {
-          furthest = each.packets();
-          sinceNs = System.nanoTime();
-        }
-      }
-      Wait.sleep(100);
-    }
-    throw new TopologyException(
-        "no host of this machine has all acknowledged requests; see `quorate live status`");
-  }
-
-  /** {@code ordered} is the length of the longest log when the backup was asked for. */
-  static boolean hasAllAcknowledged(HostStatus host, List<HostStatus> all, long ordered) {
-    return host.halted()
-        ? all.stream().allMatch(each -> each.packets() <= host.packets())
-        : host.state() == HostStatus.State.IN_STEP && host.packets() >= ordered;
   }
 }

@@ -26,18 +26,15 @@ public final class ReplayWait {
   private ReplayWait() {}
 
   /**
-   * Waits until all hosts have replayed the log. Only warns if some hosts cannot catch up. Throws
-   * if no host can answer requests.
+   * Waits until all hosts have replayed the log. Returns false if some hosts cannot catch up.
+   * Throws if no host can answer requests.
    */
-  public static void await(
+  public static boolean await(
       SwitchProcesses processes,
       HostOptions options,
       BooleanSupplier isUp,
       Consumer<String> logger) {
-    if (!awaitHosts(processes, options.start().timeout(), isUp, logger)) {
-      logger.accept("warning: the fabric still lacks a leader, or a host is not in step");
-      processes.describe().forEach(logger);
-    }
+    boolean areAllBack = awaitHosts(processes, options.start().timeout(), isUp, logger);
     List<PacketLogs> services = PacketLogs.ofAllServices(processes);
     services.forEach(each -> each.lostMembers().forEach(line -> logger.accept("warning: " + line)));
     if (!services.stream().allMatch(each -> each.hasLeader() && each.canAnswer())) {
@@ -48,6 +45,7 @@ public final class ReplayWait {
                   : "")
               + " (docs/run/operate.md#when-no-host-comes-back)");
     }
+    return areAllBack;
   }
 
   /**
@@ -60,10 +58,7 @@ public final class ReplayWait {
         || (waitedNs > REPORT_NS && services.stream().allMatch(PacketLogs::hasLeader));
   }
 
-  /**
-   * Waits for the hosts to replay the packet log. Returns true if the replays have finished, or if
-   * the user has been warned about hosts that cannot finish.
-   */
+  /** Returns true if all replays have finished, and otherwise says what is wrong. */
   private static boolean awaitHosts(
       SwitchProcesses processes,
       Duration startTimeout,
@@ -96,7 +91,10 @@ public final class ReplayWait {
               && services.stream().noneMatch(PacketLogs::isRestarting);
       if (isLed && (isOver || !obstacles.isEmpty())) {
         obstacles.forEach(each -> logger.accept("warning: " + each));
-        return waiting.isEmpty() || !obstacles.isEmpty();
+        if (waiting.isEmpty() || !obstacles.isEmpty()) {
+          return waiting.isEmpty();
+        }
+        break;
       }
       for (HostStatus each : waiting) {
         if (each.packets() > furthest.getOrDefault(each.name(), 0L)) {
@@ -114,6 +112,8 @@ public final class ReplayWait {
                 + " left");
       }
     }
+    logger.accept("warning: the fabric still lacks a leader, or a host is not in step");
+    processes.describe().forEach(logger);
     return false;
   }
 }

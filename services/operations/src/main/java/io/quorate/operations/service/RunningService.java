@@ -1,5 +1,7 @@
 package io.quorate.operations.service;
 
+import io.quorate.fabric.hosts.LogStatus;
+import io.quorate.fabric.hosts.supervision.RestartStatus;
 import io.quorate.operations.machine.JoinedFabric;
 import io.quorate.operations.machine.MachineRequest;
 import io.quorate.operations.server.HeldServers;
@@ -10,6 +12,7 @@ import io.quorate.ovs.mininet.Deployments;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
+import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
@@ -61,6 +64,25 @@ public record RunningService(Deployment live, SwitchProcesses switches, LaunchOp
 
   PacketLogs logs() {
     return PacketLogs.ofAllServices(switches).getFirst();
+  }
+
+  RestartStatus restartAt(String member) {
+    LogStatus log = switches.status(member).instance(0).packetLog();
+    RestartStatus status = log == null ? null : log.restart();
+    if (status == null) {
+      throw new TopologyException(
+          member + " runs an earlier release, which knows no restarts; upgrade all machines first");
+    }
+    return status;
+  }
+
+  String memberOf(String host) {
+    return live.fabric().host(host).attachedTo();
+  }
+
+  /** Has the host's server replaced by one that replays the log. */
+  void resync(String host) {
+    switches.tell(memberOf(host), new SwitchRequest.Resync(host));
   }
 
   List<String> hosts() {

@@ -3,6 +3,7 @@ package io.quorate.operations.service;
 import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.supervision.RestartStatus;
+import io.quorate.operations.plan.FolderVote;
 import io.quorate.operations.plan.Rescue;
 import io.quorate.operations.server.HeldServers;
 import io.quorate.ovs.launch.PacketLogs;
@@ -13,11 +14,14 @@ import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.Deployment;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -30,12 +34,22 @@ public final class ServiceRescue {
   private final RunningService service;
   private final ServiceRestart restart;
   private final Consumer<String> logger;
+  private final HostComparison comparison;
   private volatile boolean mustRelease;
 
   public ServiceRescue(RunningService service, Consumer<String> logger) {
     this.service = service;
     this.restart = new ServiceRestart(service);
     this.logger = logger;
+    Set<String> said = new HashSet<>();
+    this.comparison =
+        new HostComparison(
+            service,
+            line -> {
+              if (said.add(line)) {
+                logger.accept(line);
+              }
+            });
   }
 
   /** The lines for {@code live status}, if only the operator can bring the service back. */
@@ -62,7 +76,7 @@ public final class ServiceRescue {
         || logs.hostsOfSoundMembers().noneMatch(ServiceRescue::mayComeBack);
   }
 
-  private static boolean mayComeBack(HostStatus host) {
+  static boolean mayComeBack(HostStatus host) {
     return switch (host.state()) {
       case IN_STEP, CATCHING_UP, SILENT, DOWN, OUT_OF_STEP -> true;
       case KEPT_OUT, GIVEN_UP, NOT_SERVED -> false;
@@ -128,14 +142,15 @@ public final class ServiceRescue {
   /**
    * Stops all servers, chooses the files, and waits until the new servers take requests.
    *
-   * @param confirm is called if something may be lost, and throws to give up
+   * @param acceptsLoss false to throw if something may be lost
    * @return the host whose files the servers have started from
    */
-  public String run(Runnable confirm) {
+  public String run(boolean acceptsLoss) {
     restart.requireKnownToAll();
+    Optional<FolderVote> halted = compareHaltedServers();
     mustRelease = true;
     try {
-      Rescue rescue = saveBestServer(survey());
+      Rescue rescue = saveBestServer(survey(), halted, acceptsLoss);
       Rescue.Folder chosen =
           rescue
               .choice()
@@ -145,15 +160,17 @@ public final class ServiceRescue {
         throw new TopologyException(
             "only the files of the stop have all data; remove the cause, and stop and start the fabric, or use `quorate live restart --cancel`");
       }
-      rescue.risks().forEach(each -> logger.accept("warning: " + each));
-      if (!rescue.risks().isEmpty()) {
-        confirm.run();
+      rescue.risks().forEach(logger);
+      if (!rescue.risks().isEmpty() && !acceptsLoss) {
+        throw new TopologyException(
+            "a restart from the files of %s may lose data, so all files and the log stay; add --accept-loss to restart anyway"
+                .formatted(chosen.host()));
       }
       if (failed.isPresent() && !restart.cancelAt(failed.get())) {
         throw new TopologyException("a server has started meanwhile; see `quorate live status`");
       }
       var _ = ask(chosen.host(), ForRestart.Step.CHOOSE);
-      order(service.live().fabric().host(chosen.host()).attachedTo());
+      order(service.memberOf(chosen.host()));
       return chosen.host();
     } finally {
       giveUp();
@@ -162,12 +179,12 @@ public final class ServiceRescue {
 
   /** The former servers must stay stopped for as long as the restart can succeed. */
   private void order(String source) {
-    long base = restart.statusOf(source).base();
+    long base = service.restartAt(source).base();
     mustRelease = false;
     try {
       restart.order(source, RestartOrder.FROM_CHOSEN_FILES);
     } catch (TopologyException e) {
-      RestartStatus after = restart.statusOf(source);
+      RestartStatus after = service.restartAt(source);
       mustRelease = after.stage() == RestartStatus.Stage.NONE && after.base() == base;
       throw e;
     }
@@ -184,7 +201,7 @@ public final class ServiceRescue {
   private HeldServers.Answer ask(String host, ForRestart.Step step) {
     long base =
         service.logs().members().keySet().stream()
-            .mapToLong(each -> restart.statusOf(each).base())
+            .mapToLong(each -> service.restartAt(each).base())
             .max()
             .orElse(0);
     return service.ask(new ForRestart(host, step, base));
@@ -199,8 +216,7 @@ public final class ServiceRescue {
       try {
         best = ask(host, ForRestart.Step.HOLD).best();
       } catch (TopologyException e) {
-        logger.accept(
-            "warning: the files of %s are out of reach: %s".formatted(host, e.getMessage()));
+        logger.accept("the files of %s are out of reach: %s".formatted(host, e.getMessage()));
       }
       if (best == null) {
         silent.add(host);
@@ -212,7 +228,23 @@ public final class ServiceRescue {
     }
     long ordered =
         service.logs().hosts().mapToLong(each -> each.packets() + each.behind()).max().orElse(0);
-    return new Rescue(folders, silent, ordered);
+    Rescue rescue = new Rescue(folders, silent, ordered);
+    return rescue.with(
+        rescue.peers().stream().flatMap(each -> comparison.ofBestFolders(each).stream()).toList());
+  }
+
+  /** Servers that wait before a fatal request have replayed the log, into folders of their own. */
+  private Optional<FolderVote> compareHaltedServers() {
+    if (service.logs().hosts().noneMatch(HostStatus::halted)) {
+      return Optional.empty();
+    }
+    comparison.awaitEnoughHosts(Duration.ofDays(1));
+    try {
+      return Optional.of(comparison.ofServers());
+    } catch (TopologyException e) {
+      logger.accept("no server can save its data: " + e.getMessage());
+      return Optional.empty();
+    }
   }
 
   private static boolean isKeptOut(String host, List<HostStatus> statuses) {
@@ -224,7 +256,7 @@ public final class ServiceRescue {
    * Has a server save its data, if that server has had as much as the best folder. It may wait
    * before a fatal request, or be kept out.
    */
-  private Rescue saveBestServer(Rescue rescue) {
+  private Rescue saveBestServer(Rescue rescue, Optional<FolderVote> halted, boolean acceptsLoss) {
     Rescue.Folder best = rescue.choice().filter(each -> !each.mark().isSaved()).orElse(null);
     if (best == null) {
       return rescue;
@@ -237,14 +269,18 @@ public final class ServiceRescue {
                 .hosts()
                 .filter(each -> each.halted() && each.packets() >= best.mark().step())
                 .map(HostStatus::name)
+                .filter(each -> halted.filter(vote -> vote.fit().contains(each)).isPresent())
                 .findFirst();
-    if (host.isEmpty()) {
+    // Saved files cannot be compared, so a save would hide the doubt from the next command.
+    Optional<String> doubt = best.hasServer() ? rescue.doubt() : halted.flatMap(FolderVote::doubt);
+    doubt.filter(_ -> !best.hasServer()).ifPresent(logger);
+    if (host.isEmpty() || (doubt.isPresent() && !acceptsLoss)) {
       return rescue;
     }
     try {
       var _ = ask(host.get(), ForRestart.Step.FINISH);
     } catch (TopologyException e) {
-      logger.accept("warning: %s cannot save its data: %s".formatted(host.get(), e.getMessage()));
+      logger.accept("%s cannot save its data: %s".formatted(host.get(), e.getMessage()));
     }
     return survey();
   }

@@ -1,12 +1,12 @@
 package io.quorate.operations.service;
 
 import io.quorate.base.disk.UncheckedIo;
-import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.supervision.RestartStatus;
 import io.quorate.fabric.hosts.supervision.RestartStatus.Stage;
+import io.quorate.operations.plan.FolderVote;
 import io.quorate.operations.server.PreparedRestart;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.switchprocess.InstanceStatus;
@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Restarts all copies of a replicated server from one host's data files, for example for an
@@ -44,17 +45,47 @@ public record ServiceRestart(RunningService service) {
   }
 
   /**
-   * Requests a restart of all servers from the files of a host that is in step, and waits until the
-   * new servers take requests. If the restart is for the fabric's next start, waits only until the
+   * Compares the hosts' files, restarts all servers from those of one host, and waits until the new
+   * servers take requests. If the restart is for the fabric's next start, waits only until the
    * files are stored.
+   *
+   * @param acceptsLoss true to go on even if no majority confirms the files
    */
-  public void order(RestartOrder order) {
+  public void order(RestartOrder order, boolean acceptsLoss, Consumer<String> logger) {
     requireDataInFiles();
-    order(restarting().orElseGet(this::awaitSource), order);
+    order(restarting().orElseGet(() -> chooseSource(order, acceptsLoss, logger)), order);
+  }
+
+  private String chooseSource(RestartOrder order, boolean acceptsLoss, Consumer<String> logger) {
+    HostComparison comparison = new HostComparison(service, logger);
+    boolean isStop = order == RestartOrder.AT_NEXT_START;
+    comparison.awaitEnoughHosts(isStop ? PATIENCE.multipliedBy(2) : Duration.ofDays(1));
+    requireKnownToAll();
+    FolderVote vote;
+    try (LogPause _ = LogPause.at(memberInStep(), service)) {
+      vote = comparison.ofServers();
+    }
+    if (vote.doubt().isPresent() && !acceptsLoss) {
+      throw new TopologyException(
+          vote.doubt().orElseThrow()
+              + "; bring all hosts in step, or let `quorate live resync HOST` rebuild a host's files from the log"
+              + (isStop ? "" : ". To take the files as they are, add --accept-loss"));
+    }
+    String source = service.memberOf(vote.fit().getFirst());
+    // A member saves the files of any of its hosts that is in step.
+    vote.contradicted().keySet().stream()
+        .filter(each -> service.memberOf(each).equals(source))
+        .forEach(service::resync);
+    awaitEndOfPause(source);
+    return source;
+  }
+
+  void awaitEndOfPause(String member) {
+    var _ = Wait.atMost(PATIENCE, () -> service.restartAt(member).stage() == Stage.NONE);
   }
 
   void order(String source, RestartOrder order) {
-    RestartStatus before = statusOf(source);
+    RestartStatus before = service.restartAt(source);
     boolean wasUnderWay = before.stage() != Stage.NONE;
     if (wasUnderWay && order != RestartOrder.AT_NEXT_START) {
       throw new TopologyException("a restart is under way; see `quorate live status`");
@@ -70,7 +101,9 @@ public record ServiceRestart(RunningService service) {
       throw new TopologyException(
           (order == RestartOrder.FROM_CHOSEN_FILES
                   ? "the restart has failed, and all files and the log stay: "
-                  : "the restart has failed, and the former servers go on: ")
+                  : order == RestartOrder.NOW
+                      ? "the restart has failed, and the former servers go on: "
+                      : "")
               + (after.failure().isEmpty() ? "another member has cancelled it" : after.failure())
               + (after.failure().contains("does not start")
                   ? service.options().hosts().start().adviceOnRevision()
@@ -82,7 +115,7 @@ public record ServiceRestart(RunningService service) {
     long startNs = service.options().hosts().start().timeout().plus(PATIENCE).toNanos();
     long ledNs = System.nanoTime();
     long storingNs = ledNs;
-    for (RestartStatus now = statusOf(source); ; now = statusOf(source)) {
+    for (RestartStatus now = service.restartAt(source); ; now = service.restartAt(source)) {
       if (now.stage() == Stage.NONE
           || (now.stage() == Stage.STARTING && order == RestartOrder.AT_NEXT_START)) {
         return now;
@@ -121,12 +154,12 @@ public record ServiceRestart(RunningService service) {
 
   /** As {@link #cancel}, but later servers keep today's command and environment. */
   boolean cancelAt(String member) {
-    long base = statusOf(member).base();
+    long base = service.restartAt(member).base();
     service.switches().tell(member, new SwitchRequest.RestartServers(RestartOrder.CANCEL));
     Wait.until(
         "the group does not cancel the restart; a majority must be up",
-        () -> statusOf(member).stage() == Stage.NONE);
-    return statusOf(member).base() == base;
+        () -> service.restartAt(member).stage() == Stage.NONE);
+    return service.restartAt(member).base() == base;
   }
 
   private Map<String, InstanceStatus> members() {
@@ -148,15 +181,7 @@ public record ServiceRestart(RunningService service) {
         .findFirst();
   }
 
-  private String awaitSource() {
-    var _ =
-        Wait.atMost(
-            PATIENCE,
-            "a host that is in step",
-            () ->
-                memberWithHost(HostStatus.State.IN_STEP).isPresent()
-                    || memberWithHost(HostStatus.State.CATCHING_UP).isEmpty());
-    requireKnownToAll();
+  private String memberInStep() {
     return memberWithHost(HostStatus.State.IN_STEP)
         .orElseThrow(
             () ->
@@ -167,7 +192,7 @@ public record ServiceRestart(RunningService service) {
   void requireKnownToAll() {
     Map<String, InstanceStatus> members = members();
     // Throws if a member runs a Quorate release that is too old to restart servers from files.
-    members.keySet().forEach(this::statusOf);
+    members.keySet().forEach(service::restartAt);
     // Release 0.7.0 cannot run the revision that a later release proposes.
     if (members.values().stream()
             .map(each -> Objects.requireNonNull(each.packetLog()).wrongClock() == null)
@@ -184,15 +209,5 @@ public record ServiceRestart(RunningService service) {
       throw new TopologyException(
           "a member that does not answer may run an earlier release, which knows no restarts; bring all members up");
     }
-  }
-
-  RestartStatus statusOf(String member) {
-    LogStatus log = service.switches().status(member).instance(0).packetLog();
-    RestartStatus status = log == null ? null : log.restart();
-    if (status == null) {
-      throw new TopologyException(
-          member + " runs an earlier release, which knows no restarts; upgrade all machines first");
-    }
-    return status;
   }
 }

@@ -3,6 +3,8 @@ package io.quorate.operations.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class RescueTest {
@@ -68,6 +70,33 @@ final class RescueTest {
     Rescue rescue = of(with("h1", FolderMark.UNKNOWN), with("h2", FolderMark.UNKNOWN));
 
     assertThat(rescue.risks()).anyMatch(each -> each.contains("may be lost"));
+  }
+
+  @Test
+  void onlyFoldersOfOneStepAreComparedAndASavedOneIsNot() {
+    Rescue.Folder saved = with("h4", at("h4", 7).mark().saved());
+
+    assertThat(of(at("h1", 7), at("h2", 6), at("h3", 7), saved).peers())
+        .containsExactly(List.of("h1", "h3"));
+  }
+
+  @Test
+  void aContradictedHostIsNotChosen() {
+    FolderVote vote =
+        new FolderVote(List.of("h2", "h3"), Map.of("h1", "h1 lacks table"), Optional.empty());
+    Rescue rescue = of(at("h1", 7), at("h2", 7), at("h3", 7)).with(List.of(vote));
+
+    assertThat(choice(rescue)).isEqualTo("h2");
+    assertThat(rescue.risks()).singleElement().asString().contains("only in memory");
+  }
+
+  @Test
+  void savedFoldersThatDifferAreARisk() {
+    FolderMark saved = at("h1", 7).mark().saved();
+    FolderVote tie = new FolderVote(List.of("h1", "h2"), Map.of(), Optional.of("they differ"));
+
+    assertThat(of(with("h1", saved), with("h2", saved)).with(List.of(tie)).risks())
+        .containsExactly("they differ");
   }
 
   @Test

@@ -16,5 +16,14 @@ public enum RestartOrder {
   FROM_CHOSEN_FILES,
 
   /** Cancels the restart of the servers that is under way. */
-  CANCEL
+  CANCEL,
+
+  /**
+   * Begins a restart that saves nothing, so that all servers come to rest at one step. It is
+   * cancelled unless the order is repeated every few seconds.
+   */
+  PAUSE,
+
+  /** Ends this member's pause, and leaves any other restart alone. */
+  RESUME
 }

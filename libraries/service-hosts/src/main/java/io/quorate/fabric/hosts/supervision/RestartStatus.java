@@ -10,6 +10,8 @@ package io.quorate.fabric.hosts.supervision;
 public record RestartStatus(long base, Stage stage, String failure) {
   public enum Stage {
     NONE,
+    /** The log takes no requests, because this member has got {@code RestartOrder.PAUSE}. */
+    PAUSED,
     /** One server's files are being archived and copied to the other switches. */
     STORING,
     /** Enough switches have stored the saved files, but no server has started from them yet. */

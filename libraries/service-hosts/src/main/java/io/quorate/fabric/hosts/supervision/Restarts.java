@@ -44,6 +44,9 @@ public final class Restarts {
   /** How long the member that leads a restart waits for the new server to start or to end. */
   private static final long START_MAX_NS = 3_600_000 * Site.MS;
 
+  /** The command that has ordered a pause may have been killed. */
+  private static final long PAUSE_NS = 15_000 * Site.MS;
+
   private final Site site;
   private final OrderedPackets packets;
   private final UrgentProposal urgent;
@@ -62,7 +65,11 @@ public final class Restarts {
   /** The host whose files are saved; null except in the process that got the order. */
   private @Nullable HostSupervisor source;
 
-  private boolean areFilesChosen;
+  /** The last order that this process has taken, and the plan that it has made of that order. */
+  private RestartOrder kind = RestartOrder.NOW;
+
+  private @Nullable Plan ownPlan;
+  private long pausedUntilNs;
   private boolean hasBegunSave;
   private boolean isCancelled;
   private long savedNs;
@@ -96,12 +103,16 @@ public final class Restarts {
     if (wanted == RestartOrder.CANCEL) {
       order = null;
       cancel("the operator has cancelled the restart");
+    } else if (wanted == RestartOrder.RESUME) {
+      resume();
+    } else if (wanted == RestartOrder.PAUSE && isPaused(packets.log.restart())) {
+      pausedUntilNs = site.nowNs() + PAUSE_NS;
     } else if (sources == null || site.setup.keeper().filesKeeper() == null) {
       failure = "the service has no --server in deterministic mode";
     } else if (packets.log.restart() == null && order == null) {
       Configuration group = site.fabric.group().initial();
       failure = "";
-      areFilesChosen = wanted == RestartOrder.FROM_CHOSEN_FILES;
+      kind = wanted;
       order =
           new Plan(
               site.node,
@@ -109,8 +120,26 @@ public final class Restarts {
               wanted == RestartOrder.AT_NEXT_START,
               sources.seeds().get(),
               sources.newRevision());
+      ownPlan = order;
       expiresNs = site.nowNs() + site.lateNs;
+      pausedUntilNs = site.nowNs() + PAUSE_NS;
     }
+  }
+
+  private void resume() {
+    if (kind == RestartOrder.PAUSE) {
+      order = null;
+      pausedUntilNs = Long.MIN_VALUE;
+      roundNs = Long.MIN_VALUE;
+    }
+  }
+
+  private boolean isPaused(@Nullable Restart restart) {
+    return kind == RestartOrder.PAUSE && restart != null && restart.plan().equals(ownPlan);
+  }
+
+  private boolean areFilesChosen() {
+    return kind == RestartOrder.FROM_CHOSEN_FILES;
   }
 
   public void take(Note.Restarting note) {
@@ -131,6 +160,8 @@ public final class Restarts {
       roundNs = site.nowNs() + site.patienceNs / ROUNDS_PER_PATIENCE;
       if (restart == null) {
         proposeOrder();
+      } else if (isPaused(restart)) {
+        holdPause(restart);
       } else {
         work(restart, isServing);
         report(restart);
@@ -149,11 +180,11 @@ public final class Restarts {
   }
 
   private void enter(Restart restart) {
-    boolean isOwn = restart.plan().equals(order);
+    boolean isOwn = restart.plan().equals(order) && !isPaused(restart);
     point = restart.point();
     source =
         local.stream()
-            .filter(each -> isOwn && (areFilesChosen || each.isFit()))
+            .filter(each -> isOwn && (areFilesChosen() || each.isFit()))
             .findFirst()
             .orElse(null);
     order = null;
@@ -169,6 +200,14 @@ public final class Restarts {
   private void cancel(String why) {
     failure = isCancelled ? failure : why;
     isCancelled = true;
+  }
+
+  private void holdPause(Restart restart) {
+    if (isCancelled || site.nowNs() >= pausedUntilNs) {
+      propose(restart, Stage.CANCELLED);
+    } else {
+      site.toOtherMembers(new Note.Restarting(point));
+    }
   }
 
   private void work(Restart restart, boolean isServing) {
@@ -203,7 +242,7 @@ public final class Restarts {
     long saved = point;
     FilesKeeper keeper = Objects.requireNonNull(site.setup.keeper().filesKeeper());
     Consumer<String> done = why -> saved(host, saved, why);
-    if (areFilesChosen) {
+    if (areFilesChosen()) {
       hasBegunSave = true;
       keeper.saveFiles(host.host, FilesKeeper.CHOSEN_FILES, saved, draft(saved), done);
     } else if (host.isFit()) {
@@ -219,7 +258,7 @@ public final class Restarts {
   }
 
   private void saved(HostSupervisor host, long saved, String why) {
-    if (saved == point && why.isEmpty() && (areFilesChosen || host.isFed())) {
+    if (saved == point && why.isEmpty() && (areFilesChosen() || host.isFed())) {
       savedNs = site.nowNs();
       packets.sync.then(() -> shelf.files().adopt(draft(saved), saved));
       return;
@@ -258,6 +297,9 @@ public final class Restarts {
 
   public RestartStatus status() {
     Restart restart = packets.log.restart();
+    if (isPaused(restart)) {
+      return new RestartStatus(packets.log.base(), RestartStatus.Stage.PAUSED, failure);
+    }
     if (restart == null || !restart.isStored()) {
       boolean isOver = restart == null && order == null;
       return new RestartStatus(
