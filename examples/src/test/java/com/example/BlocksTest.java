@@ -86,7 +86,9 @@ final class BlocksTest {
   @Test
   void aJarAddsItsResourceAndItsApp(@TempDir Path folder) throws Exception {
     pack(folder.resolve("blocks.jar"));
-    Path file = Files.writeString(folder.resolve("c1.yaml"), "data: data\njars: [blocks.jar]\n");
+    Path file =
+        Files.writeString(
+            folder.resolve("c1.yaml"), "data: data\nswitches: {}\njars: [blocks.jar]\n");
     ControlConfig config = ControlConfig.read(file).withListen(new Address("127.0.0.1", 0));
     try (client;
         ControlServer server = ControlServer.open(config)) {

@@ -96,6 +96,12 @@ final class ControlJoinVerb implements Callable<Integer> {
       description = "Open vSwitch's run directory. Default: $OVS_RUNDIR, or /var/run/openvswitch.")
   private @Nullable Path ovsDirectory;
 
+  @Option(
+      names = "--accept-loss",
+      description =
+          "Take the bridge from another controller, or from another store. Its flows are deleted.")
+  private boolean acceptLoss;
+
   ControlJoinVerb(Console console) {
     this.console = console;
   }
@@ -112,7 +118,6 @@ final class ControlJoinVerb implements Callable<Integer> {
       console.complain(String.valueOf(e.getMessage()));
       return ExitCode.BAD_INPUT;
     }
-    joined.warnings().forEach(console::complain);
     console
         .out()
         .print(
@@ -141,6 +146,6 @@ final class ControlJoinVerb implements Callable<Integer> {
     } else if (certificate != null || key != null || trust != null) {
       throw new IllegalArgumentException("TLS needs all of --certificate, --key and --trust");
     }
-    return new JoinOptions(name, bridge, datapath, tunnelIp, peers, tls);
+    return new JoinOptions(name, bridge, datapath, tunnelIp, peers, tls, acceptLoss);
   }
 }

@@ -403,7 +403,7 @@ public final class StoreConfig {
     return with(next -> next.servesClients = false);
   }
 
-  boolean servesClients() {
+  public boolean servesClients() {
     return settings.servesClients;
   }
 

@@ -263,6 +263,19 @@ public final class Ovsdb implements AutoCloseable {
   }
 
   /**
+   * Sets an external id of a bridge, unless it has another value than {@code free}. Of several
+   * callers, the first wins.
+   */
+  public void claimBridge(String bridge, String key, String free, String value) {
+    List<Object> row = Operations.named(bridge);
+    carryOut(
+        new Operations()
+            .mutate("Bridge", row, "external_ids", "delete", Atoms.map(Map.of(key, free)))
+            .mutate("Bridge", row, "external_ids", "insert", Atoms.map(Map.of(key, value))),
+        "claiming bridge " + bridge);
+  }
+
+  /**
    * Deletes a port.
    *
    * @throws OvsdbException also if there is none

@@ -14,6 +14,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.SslOptions;
+import redis.clients.jedis.exceptions.JedisException;
 
 /** One Redis server, by Jedis. */
 public final class RedisKind implements ControlStoreKind {
@@ -48,12 +49,28 @@ public final class RedisKind implements ControlStoreKind {
       client.sslOptions(SslOptions.builder().build());
     }
     return () ->
-        new RedisStore(
-            RedisClient.builder()
-                .hostAndPort(new HostAndPort(address.host(), address.port()))
-                .clientConfig(client.build())
-                .build(),
-            prefix);
+        checked(
+            new RedisStore(
+                RedisClient.builder()
+                    .hostAndPort(new HostAndPort(address.host(), address.port()))
+                    .clientConfig(client.build())
+                    .build(),
+                prefix),
+            settings);
+  }
+
+  private static RedisStore checked(RedisStore store, ConfigValue settings) {
+    Optional<String> risk;
+    try {
+      risk = store.risk();
+    } catch (JedisException _) {
+      return store; // A controller waits for its store, and each commit checks again.
+    }
+    if (risk.isPresent()) {
+      store.close();
+      throw settings.error(risk.get());
+    }
+    return store;
   }
 
   private static boolean namesFiles(ConfigValue tls) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -33,6 +34,14 @@ final class RedisStore extends BlockingStore {
   /** How Redis's answers begin if it will not write. */
   private static final Pattern REFUSAL =
       Pattern.compile("\\b(OOM|MISCONF|READONLY|NOPERM|NOREPLICAS)\\b");
+
+  private static final Pattern NO_CONFIG = Pattern.compile("NOPERM|unknown (sub)?command");
+
+  private static final List<Map.Entry<String, String>> SYNCED =
+      List.of(
+          Map.entry("appendonly", "yes"),
+          Map.entry("appendfsync", "always"),
+          Map.entry("no-appendfsync-on-rewrite", "no"));
 
   /**
    * The arguments are the revision before, the one after, the writes as JSON, the history's length,
@@ -68,6 +77,30 @@ final class RedisStore extends BlockingStore {
     this.streamKey = prefix + "commits";
     this.recordsKey = prefix + "records";
     this.keys = List.of(revisionKey, recordsKey, streamKey);
+  }
+
+  /** Why Redis may lose a write that it has acknowledged; an address could then be given twice. */
+  Optional<String> risk() {
+    Map<String, String> settings = new TreeMap<>();
+    try {
+      settings.putAll(redis.configGet("*append*"));
+      settings.putAll(redis.configGet("maxmemory*"));
+    } catch (JedisDataException e) {
+      if (!NO_CONFIG.matcher(String.valueOf(e.getMessage())).find()) {
+        throw e;
+      }
+      return Optional.of("Redis does not say whether it syncs its writes; allow CONFIG GET");
+    }
+    // The other policies evict only keys that expire.
+    boolean evicts =
+        settings.getOrDefault("maxmemory-policy", "").startsWith("allkeys")
+            && !"0".equals(settings.get("maxmemory"));
+    return Stream.concat(
+            SYNCED.stream().filter(each -> !each.getValue().equals(settings.get(each.getKey()))),
+            Stream.of(Map.entry("maxmemory-policy", "noeviction")).filter(_ -> evicts))
+        .map(each -> each.getKey() + " to " + each.getValue())
+        .reduce((one, other) -> one + ", and " + other)
+        .map(changes -> "Redis may lose a write that it has acknowledged; set " + changes);
   }
 
   /** Pages may be of different revisions, so the commits made meanwhile are applied to them. */
@@ -122,6 +155,10 @@ final class RedisStore extends BlockingStore {
   }
 
   private boolean write(Commit commit, boolean mayExceedMemory) throws StoreRefusedException {
+    Optional<String> risk = risk(); // Redis may have been restarted with other settings.
+    if (risk.isPresent()) {
+      throw new StoreRefusedException(risk.get(), null);
+    }
     List<String> arguments =
         List.of(
             Long.toString(commit.revision() - 1),

@@ -47,6 +47,7 @@ public final class ControlCore {
   private CompletableFuture<?> upkeep = CompletableFuture.completedFuture(null);
   private boolean hasJoined;
   private long storeFailures;
+  private long storeId;
 
   /**
    * Throws {@link IllegalArgumentException} or {@link BadFile} if the modules do not fit together.
@@ -91,11 +92,15 @@ public final class ControlCore {
     @Override
     public void reached(@Nullable Commit commit) {
       long format = Counter.read(records(), Counter.FORMAT);
-      if (format > FORMAT) {
+      long id = Counter.read(records(), Counter.STORE);
+      if (storeId != 0 && id != storeId) {
+        stop("the store was emptied or replaced, so the switches keep their flows; restore it");
+      } else if (format > FORMAT) {
         stop("the store has records of format " + format + ", which needs a later release");
       } else if (leases.isReplaced(records())) {
         stop("another controller called " + name + " has started; give each its own name");
       } else {
+        storeId = id;
         committer.reached(commit);
         if (leases.isRegistered() && !hasJoined) {
           hasJoined = true;
@@ -186,6 +191,21 @@ public final class ControlCore {
       return request.result();
     }
     return committer.submit(request);
+  }
+
+  /** The number by which switches know their store; 0 until {@link #identifyStore} is called. */
+  public long storeId() {
+    return storeId;
+  }
+
+  /** Gives the {@link #storeId}, which it draws if no controller has. */
+  public CompletableFuture<Long> identifyStore() {
+    long drawn = loop.random().nextLong(1L << 52);
+    return transact(
+        edit -> {
+          long id = Counter.read(edit, Counter.STORE);
+          return id != 0 ? id : Counter.raise(edit, Counter.STORE, drawn);
+        });
   }
 
   /** The store as this controller last saw it. Not for use within a transaction. */

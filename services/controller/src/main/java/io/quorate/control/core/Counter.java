@@ -17,6 +17,9 @@ record Counter(long value) {
   /** The format of the records. */
   static final String FORMAT = "counters/format";
 
+  /** A random number that tells this store from others. It is set once, for the first switch. */
+  static final String STORE = "counters/store";
+
   static long read(RecordSet records, String key) {
     return records.find(Counter.class, key).map(Counter::value).orElse(0L);
   }

@@ -28,7 +28,8 @@
  * role. While the store is down, controllers keep their switches, and still update the flows when
  * an interface disappears or changes its port number. A controller's restart leaves correct flows
  * untouched. A running controller notices a restored store, and removes the flows of resources that
- * are not in the backup. Do not edit records by hand.
+ * are not in the backup. If the store has lost its id, {@code counters/store}, the controller stops
+ * instead. Do not edit records by hand.
  *
  * <p><b>Size.</b> A controller should have about half a million flows at most. With more flows, a
  * restart takes longer, and pauses for garbage collection grow. After a pause of 5 s, the switches

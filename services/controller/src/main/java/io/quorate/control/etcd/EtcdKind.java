@@ -11,11 +11,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Quorate's store or etcd, in other processes. */
+/**
+ * Quorate's store or etcd, in other processes. Others may need its history, so it is never
+ * compacted.
+ */
 public final class EtcdKind implements ControlStoreKind {
 
   private static final List<String> KEYS =
-      List.of("kind", "endpoints", "prefix", "tls", "user", "password-file", "compact");
+      List.of("kind", "endpoints", "prefix", "tls", "user", "password-file");
 
   @Override
   public String name() {
@@ -40,12 +43,8 @@ public final class EtcdKind implements ControlStoreKind {
             ? new RemoteEtcd.Login(
                 settings.get("user").text(), StoreSettings.password(settings.get("password-file")))
             : null;
-    boolean compacts = settings.find("compact").map(ConfigValue::bool).orElse(true);
     return () ->
-        new EtcdStore(
-            settings.check(() -> new RemoteEtcd(endpoints, tls, login)),
-            layout,
-            compacts ? EtcdStore.USUAL_HISTORY : 0);
+        new EtcdStore(settings.check(() -> new RemoteEtcd(endpoints, tls, login)), layout, 0);
   }
 
   private static @Nullable Path file(Optional<ConfigValue> files, String key) {

@@ -179,11 +179,7 @@ final class EtcdWriter {
       etcd.compact(revision);
       return true;
     } catch (IOException e) {
-      if (says(e, EtcdError.PERMISSION_DENIED)) {
-        log.accept(
-            "the store refuses to compact its history, which will fill it (%s); give the user the role root, or let the store compact itself and set compact: no"
-                .formatted(e.getMessage()));
-      } else if (!says(e, EtcdError.COMPACTED)) {
+      if (!says(e, EtcdError.COMPACTED)) {
         log.accept("the store has not compacted its history: " + e.getMessage());
       }
       return false;

@@ -36,6 +36,9 @@ final class BridgeSide implements SwitchListener {
 
   @Nullable JoinedSwitch joined;
 
+  /** True if it had flows when the controller was about to claim it. */
+  volatile boolean hasUnknownFlows;
+
   /** How long it has been waiting to be joined. */
   int waitedTicks;
 

@@ -3,6 +3,7 @@ package io.quorate.control.ovs;
 import io.quorate.ovs.ovsdb.DatabaseWatcher;
 import io.quorate.ovs.ovsdb.Ovsdb;
 import io.quorate.ovs.ovsdb.OvsdbInterface;
+import io.quorate.ovs.ovsdb.View;
 import io.quorate.ovs.peer.Sockets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,11 @@ final class DatabaseSide implements DatabaseWatcher {
 
   @Nullable JoinedSwitch joined;
 
+  /** See {@link StoreClaims#of}. */
+  String store;
+
+  boolean isClaiming;
+
   /** How long it has been waiting to be joined. */
   int waitedTicks;
 
@@ -35,7 +41,9 @@ final class DatabaseSide implements DatabaseWatcher {
     this.host = Sockets.host(database.peer());
     this.pairs = pairs;
     this.loop = loop;
-    this.identity = SwitchIdentity.of(database.view());
+    View view = database.view();
+    this.identity = SwitchIdentity.of(view);
+    this.store = StoreClaims.of(view, identity.bridge());
   }
 
   /** Adds a connection to the pairs once its interfaces are known. Any thread may call. */
@@ -53,16 +61,17 @@ final class DatabaseSide implements DatabaseWatcher {
 
   @Override
   public void settingsChanged() {
-    SwitchIdentity now = SwitchIdentity.of(database.view());
+    View view = database.view();
+    SwitchIdentity now = SwitchIdentity.of(view);
+    String claimed = StoreClaims.of(view, now.bridge());
     loop.execute(
         () -> {
-          if (!now.equals(identity)) {
-            identity = now;
-            if (joined != null) {
-              joined.close();
-            }
-            pairs.match();
+          if (!now.equals(identity) && joined != null) {
+            joined.close();
           }
+          identity = now;
+          store = claimed;
+          pairs.match();
         });
   }
 

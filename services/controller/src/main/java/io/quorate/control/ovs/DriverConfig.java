@@ -18,21 +18,18 @@ import org.jspecify.annotations.Nullable;
  * @param ovsdb where their databases connect; null for nowhere
  * @param dialled the databases of switches that wait to be dialled
  * @param tls for all TCP connections; required beyond loopback
- * @param usual true if nobody has chosen the two addresses, so that it is no error if they are
- *     taken
  */
 public record DriverConfig(
     @Nullable SocketAddress openFlow,
     @Nullable SocketAddress ovsdb,
     List<SocketAddress> dialled,
-    @Nullable PemPaths tls,
-    boolean usual) {
+    @Nullable PemPaths tls) {
 
   /** The controller's certificate and key, and the authorities that sign those of switches. */
   public record PemPaths(Path certificate, Path key, Path trust) {}
 
   /** For a controller without switches. */
-  public static final DriverConfig NONE = new DriverConfig(null, null, List.of(), null, false);
+  public static final DriverConfig NONE = new DriverConfig(null, null, List.of(), null);
 
   // IANA has assigned these ports.
   public static final String USUAL_OPENFLOW = "127.0.0.1:6653";
@@ -90,11 +87,7 @@ public record DriverConfig(
   }
 
   public DriverConfig listening(SocketAddress bridges, SocketAddress databases) {
-    return new DriverConfig(bridges, databases, dialled, tls, false);
-  }
-
-  public DriverConfig listeningAsUsual() {
-    return new DriverConfig(address(USUAL_OPENFLOW), address(USUAL_OVSDB), dialled, tls, true);
+    return new DriverConfig(bridges, databases, dialled, tls);
   }
 
   public DriverConfig dialling(SocketAddress database) {
@@ -102,12 +95,11 @@ public record DriverConfig(
         openFlow,
         ovsdb,
         Stream.concat(dialled.stream(), Stream.of(database)).distinct().toList(),
-        tls,
-        usual);
+        tls);
   }
 
   public DriverConfig secured(PemPaths files) {
-    return new DriverConfig(openFlow, ovsdb, dialled, files, usual);
+    return new DriverConfig(openFlow, ovsdb, dialled, files);
   }
 
   void requireTls() {

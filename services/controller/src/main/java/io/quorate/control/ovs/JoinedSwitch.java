@@ -56,6 +56,10 @@ final class JoinedSwitch implements SwitchConnection {
     return identity.name();
   }
 
+  BridgeSide bridge() {
+    return bridge;
+  }
+
   boolean isOpen() {
     return isOpen;
   }

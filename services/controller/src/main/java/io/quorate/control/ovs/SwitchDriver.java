@@ -76,10 +76,7 @@ public final class SwitchDriver implements AutoCloseable {
       driver.listen();
     } catch (OpenFlowException | OvsdbException e) {
       driver.close();
-      if (!config.usual()) {
-        throw new IllegalStateException(e.getMessage(), e);
-      }
-      driver.complain("no switch can connect: " + e.getMessage());
+      throw new IllegalStateException("no switch can connect: " + e.getMessage(), e);
     }
     config.dialled().forEach(address -> driver.repeat(REDIAL, () -> driver.dial(address)));
     driver.repeat(TICK, driver::tick);

@@ -33,6 +33,7 @@ final class SwitchPairs {
   private final List<DatabaseSide> databases = new ArrayList<>();
   private final List<BridgeSide> bridges = new ArrayList<>();
   private final Greetings<JoinedSwitch> greetings = new Greetings<>(JoinedSwitch::greet);
+  private final StoreClaims claims;
   private boolean isOpen;
 
   SwitchPairs(String controller, ControlCore core, ControlLoop loop, Consumer<String> complaints) {
@@ -40,6 +41,7 @@ final class SwitchPairs {
     this.core = core;
     this.loop = loop;
     this.complaints = complaints;
+    this.claims = new StoreClaims(core, loop);
   }
 
   /** Pairs are made only while the core has the store's records. */
@@ -81,7 +83,13 @@ final class SwitchPairs {
     for (DatabaseSide database : databases) {
       if (isOpen && database.joined == null && obstacle(database).isEmpty()) {
         bridgeOf(database)
+            .filter(bridge -> claims.admits(database, bridge))
             .ifPresent(bridge -> new JoinedSwitch(controller, core, database, bridge).start());
+      } else if (isOpen
+          && database.joined != null
+          && database.joined.isOpen()
+          && !claims.admits(database, database.joined.bridge())) {
+        database.joined.close();
       }
     }
   }
@@ -177,9 +185,13 @@ final class SwitchPairs {
         databases.stream()
             .anyMatch(each -> each.joined != null && each.identity().equals(database.identity()));
     if (database.waitedTicks > (mayBeItself ? COMPLAINT_TICKS : OBSTACLE_TICKS)) {
-      obstacle(database).ifPresent(complaints);
+      obstacle(database)
+          .or(() -> bridgeOf(database).flatMap(bridge -> claims.refusal(database, bridge)))
+          .ifPresent(complaints);
     }
-    if (database.waitedTicks > COMPLAINT_TICKS && obstacle(database).isEmpty()) {
+    if (database.waitedTicks > COMPLAINT_TICKS
+        && obstacle(database).isEmpty()
+        && bridgeOf(database).isEmpty()) {
       complaints.accept(
           "switch %s has no OpenFlow connection from %s; is ovs-vswitchd running there?"
               .formatted(database.identity().name(), database.host));

@@ -118,14 +118,20 @@ public final class ControlConfig {
     return of(StoreConfig.of(node.withElectionTimeout(Duration.ofSeconds(10))).withoutClients());
   }
 
-  /** With a member of a store in its own process. */
+  /**
+   * With a member of a store in its own process. The controller compacts the store only if the
+   * member is {@linkplain StoreConfig#withoutClients without clients}, who could need the history.
+   */
   public static ControlConfig of(StoreConfig member) {
     return new ControlConfig(
         failure -> {
           Store opened = Store.open(member.withTxnOperations(ControlStore.WRITES_MAX + 1));
           var _ =
               opened.failure().thenAccept(why -> failure.complete("its store has stopped: " + why));
-          return new EtcdStore(new EmbeddedEtcd(opened), EtcdLayout.USUAL, EtcdStore.USUAL_HISTORY);
+          return new EtcdStore(
+              new EmbeddedEtcd(opened),
+              EtcdLayout.USUAL,
+              member.servesClients() ? 0 : EtcdStore.USUAL_HISTORY);
         },
         new Settings());
   }
@@ -234,9 +240,11 @@ public final class ControlConfig {
     return with(next -> next.tokens = callers);
   }
 
-  /** Switches connect to 127.0.0.1:6653 and 127.0.0.1:6640, unless another program has them. */
+  /** Switches connect to 127.0.0.1:6653 and 127.0.0.1:6640. */
   public ControlConfig withUsualSwitchPorts() {
-    return with(next -> next.switches = next.switches.listeningAsUsual());
+    return withSwitchPorts(
+        DriverConfig.address(DriverConfig.USUAL_OPENFLOW),
+        DriverConfig.address(DriverConfig.USUAL_OVSDB));
   }
 
   /**

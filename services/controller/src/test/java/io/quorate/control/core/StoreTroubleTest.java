@@ -238,4 +238,24 @@ final class StoreTroubleTest {
     assertThat(s1.ports()).containsExactly(7L);
     assertThat(two.log).noneMatch(line -> line.contains("out of date"));
   }
+
+  @Test
+  void aStoreThatWasEmptiedStopsTheControllerBeforeItRemovesAFlow() {
+    var _ = one.core.identifyStore();
+    put(one, "ports/p");
+    RigSwitch s1 = new RigSwitch("s1");
+    s1.plug("tap1", 1, "p");
+    s1.connect(one);
+    rig.runSeconds(3);
+    assertThat(one.status("p")).isEqualTo("ACTIVE");
+    int updates = s1.updates;
+
+    rig.values.clear();
+    rig.commits.clear();
+    rig.runSeconds(10);
+
+    assertThat(s1.updates).isEqualTo(updates);
+    assertThat(one.core.failure().getNow("")).contains("emptied or replaced");
+    assertThat(rig.values).isEmpty();
+  }
 }

@@ -6,12 +6,11 @@ import io.quorate.base.json.JsonText;
 import io.quorate.control.server.ControlConfig;
 import io.quorate.control.server.ControlServer;
 import io.quorate.control.store.ServerProcess;
-import io.quorate.fixture.DummyOvs;
 import io.quorate.fixture.Programs;
 import io.quorate.fixture.ReservedPorts;
 import io.quorate.store.Store;
 import io.quorate.store.StoreConfig;
-import io.quorate.store.transfer.EtcdGateway;
+import io.quorate.store.StoreWatch;
 import io.quorate.trunk.config.Address;
 import io.quorate.trunk.config.ConfigValue;
 import java.net.URI;
@@ -189,29 +188,20 @@ final class GuardedEtcdTest {
   }
 
   @Test
-  @Tag("long")
-  void aUserWhoMayNotCompactIsToldWhatToDo() throws Exception {
+  void aSharedStoreKeepsTheHistoryOfItsOtherUsersEvenWhenItIsFull() throws Exception {
     Store store =
-        Store.open(StoreConfig.of(folder.resolve("data")).withListen(Address.parse(address)));
+        Store.open(
+            StoreConfig.of(folder.resolve("data"))
+                .withListen(Address.parse(address))
+                .withMemoryBytes(400_000));
     opened.add(store);
-    addUsers("--endpoints=" + address);
-    RemoteEtcd client =
-        new RemoteEtcd(
-            List.of(address),
-            new EtcdGateway.Tls(null, null, null),
-            new RemoteEtcd.Login("net", "secret"));
-    ControlServer server =
-        start(ControlConfig.of(() -> new EtcdStore(client, EtcdLayout.USUAL, 5)));
+    long first = store.put("/other", new byte[1]).get();
 
-    for (int i = 0; i < 6; i++) {
-      assertThat(createRouters(server, 1).statusCode()).isEqualTo(201);
+    var _ = fill(start(""));
+
+    try (StoreWatch watch = store.watch("/other", first)) {
+      assertThat(watch.next().get()).hasSize(1);
     }
-
-    DummyOvs.await(
-        "the refusal is not reported",
-        () ->
-            log.stream()
-                .anyMatch(line -> line.matches("the store refuses to compact.*the role root.*")));
   }
 
   @ParameterizedTest

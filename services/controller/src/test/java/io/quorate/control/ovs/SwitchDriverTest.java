@@ -16,6 +16,9 @@ import io.quorate.fabric.switchapp.Table;
 import io.quorate.fixture.DummyAuthority;
 import io.quorate.fixture.DummyOvs;
 import io.quorate.fixture.ReservedPorts;
+import io.quorate.store.Store;
+import io.quorate.store.StoreConfig;
+import io.quorate.store.StoreTransaction;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -29,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A controller and real switches with the dummy datapath. */
 @Tag("real")
@@ -220,6 +225,49 @@ class SwitchDriverTest {
     awaitPorts(other, 1, 2);
     hanging.resumeVswitchd();
     awaitPorts(hanging);
+  }
+
+  /** Release 0.8.0 wrote no store's id into a bridge. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void onlyItsOwnStoreChangesTheFlowsOfASwitch(boolean isOf080) throws IOException {
+    DummyOvs ovs = newSwitch("s1");
+    ControlConfig own =
+        ControlConfig.of(directory.resolve("own")).withDialledSwitch(ovs.databaseSocket());
+    ControlConfig empty = ControlConfig.temporary().withDialledSwitch(ovs.databaseSocket());
+    try (ControlServer _ = start(own)) {
+      awaitPorts(ovs, 1);
+    }
+    if (isOf080) {
+      tool(ovs, "ovs-vsctl remove bridge br-int external_ids quorate-store");
+      try (Store store = Store.open(StoreConfig.of(directory.resolve("own")))) {
+        store.commit(new StoreTransaction().delete("/quorate/counters/store")).join();
+      }
+    }
+    tool(ovs, "ovs-ofctl add-flow br-int priority=5555,actions=drop");
+    log.clear();
+
+    try (ControlServer _ = start(empty)) {
+      awaitLog("switch s1");
+      assertThat(flows(ovs)).contains("priority=5555");
+      assertThat(log).singleElement().asString().contains("is ignored", "join --accept-loss");
+    }
+    try (ControlServer _ = start(own)) {
+      awaitLog("switch s1 is up to date");
+      assertThat(flows(ovs)).doesNotContain("priority=5555");
+      DummyOvs.await("it is not marked", () -> storeOf(ovs).matches("\\d+"));
+    }
+
+    log.clear();
+    tool(ovs, "ovs-vsctl set bridge br-int external_ids:quorate-store=any");
+    start(empty);
+    awaitLog("switch s1 is up to date");
+    assertThat(storeOf(ovs)).matches("\\d+");
+  }
+
+  private static String storeOf(DummyOvs ovs) {
+    return tool(ovs, "ovs-vsctl --if-exists get bridge br-int external_ids:quorate-store")
+        .replaceAll("[\"\\s]", "");
   }
 
   @Test

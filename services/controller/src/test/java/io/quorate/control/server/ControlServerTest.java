@@ -74,4 +74,14 @@ final class ControlServerTest {
         .allSatisfy(call -> assertThatThrownBy(call::join).hasMessageContaining("has stopped"));
     assertThat(log).isEmpty();
   }
+
+  @Test
+  void aControllerThatNoSwitchCouldReachDoesNotStart() {
+    try (ControlServer _ = ControlServer.open(config.withUsualSwitchPorts())) {
+      assertThatThrownBy(() -> ControlServer.open(config.withUsualSwitchPorts()))
+          .hasMessageContaining("no switch can connect");
+    } catch (IllegalStateException e) {
+      assertThat(e).hasMessageContaining("no switch can connect"); // Another program has the ports.
+    }
+  }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param datapath {@code system}, {@code netdev} or {@code dummy}
  * @param peers the controllers to dial, and the addresses at which to wait for them
+ * @param acceptsLoss takes a bridge from another controller or store, whose flows are then deleted
  */
 public record JoinOptions(
     String name,
@@ -21,7 +22,8 @@ public record JoinOptions(
     String datapath,
     String tunnelIp,
     List<Peer> peers,
-    @Nullable KeyFiles tls) {
+    @Nullable KeyFiles tls,
+    boolean acceptsLoss) {
 
   /** The switch's certificate and key, and the authority that signs those of controllers. */
   public record KeyFiles(Path certificate, Path key, Path trust) {}

@@ -33,18 +33,19 @@ public final class SwitchJoin {
 
   /** The switch as it is configured afterwards. */
   public record Joined(
-      String name,
-      String bridge,
-      String tunnelIp,
-      List<String> controllers,
-      boolean changed,
-      List<String> warnings) {}
+      String name, String bridge, String tunnelIp, List<String> controllers, boolean changed) {}
 
   private static final String TUNNEL = "quorate-vxlan";
   private static final String NAME = "external_ids:quorate-name";
   private static final String BRIDGE = "external_ids:quorate-bridge";
   private static final String TUNNEL_IP = "external_ids:quorate-tunnel-ip";
   private static final String DATAPATH_ID = "other_config:datapath-id";
+
+  /** A controller writes its store's id here. Any store may replace the value {@code any}. */
+  private static final String STORE = "external_ids:quorate-store";
+
+  /** The one flow of a bridge that has never had a controller. */
+  private static final String LEARNING = "priority=0 actions=NORMAL";
 
   /** Tells our controllers and managers from those of other programs. */
   private static final String MARK = "external_ids:quorate=join";
@@ -56,7 +57,6 @@ public final class SwitchJoin {
   private final List<String> prefix;
   private final Path socket;
   private final List<String> transaction = new ArrayList<>();
-  private final List<String> warnings = new ArrayList<>();
 
   private SwitchJoin(Shell shell, List<String> prefix, Path runDirectory) {
     this.shell = shell;
@@ -84,6 +84,11 @@ public final class SwitchJoin {
     String bridge = first(options.bridge(), setting(BRIDGE), "br-int");
     String tunnelIp = first(options.tunnelIp(), setting(TUNNEL_IP));
     String datapath = configureBridge(bridge, options.datapath(), !name.equals(setting(NAME)));
+    if (options.acceptsLoss()) {
+      add("set", "Bridge", bridge, STORE + "=any");
+    } else {
+      requireUnused(bridge);
+    }
     add("set", "Open_vSwitch", ".", NAME + "=" + name, BRIDGE + "=" + bridge);
     if (!tunnelIp.isEmpty()) {
       checkUnderlay(tunnelIp, datapath);
@@ -101,8 +106,63 @@ public final class SwitchJoin {
       }
     }
     List<String> controllers = vsctl("get-controller", bridge).lines().toList();
-    return new Joined(
-        name, bridge, tunnelIp, controllers, !version.equals(setting("next_cfg")), warnings);
+    return new Joined(name, bridge, tunnelIp, controllers, !version.equals(setting("next_cfg")));
+  }
+
+  /** OVN programs its bridge through the management socket, so flows alone show a user too. */
+  private void requireUnused(String bridge) {
+    if (get("Bridge", bridge, "name").isEmpty()) {
+      return;
+    }
+    Map<String, String> controllers = controllers(bridge);
+    boolean isClaimed = !get("Bridge", bridge, STORE).isEmpty();
+    controllers.forEach(
+        (target, uuid) -> {
+          if (!isOurs(uuid)) {
+            throw inUse(bridge, "another controller, " + target);
+          }
+        });
+    if (controllers.isEmpty() && !isClaimed && hasFlows(bridge)) {
+      throw inUse(bridge, "flows that another program may need");
+    }
+  }
+
+  private static TopologyException inUse(String bridge, String what) {
+    return new TopologyException(
+        "bridge %s has %s; name another --bridge, or add --accept-loss to take it and delete its flows"
+            .formatted(bridge, what));
+  }
+
+  private boolean isOurs(String controller) {
+    return !get("Controller", controller, "external_ids:quorate").isEmpty();
+  }
+
+  private boolean hasFlows(String bridge) {
+    Shell.Outcome dump =
+        shell.attempt(
+            "",
+            "ovs-ofctl",
+            "--timeout=20",
+            "--protocols=OpenFlow10,OpenFlow11,OpenFlow12,OpenFlow13,OpenFlow14,OpenFlow15",
+            "--no-stats",
+            "dump-flows",
+            "unix:" + socket.resolveSibling(bridge + ".mgmt"));
+    if (dump.exit() != 0) {
+      throw new TopologyException(
+          "the flows of bridge " + bridge + " cannot be read; is ovs-vswitchd running?");
+    }
+    return dump.output().lines().map(String::strip).anyMatch(each -> !each.equals(LEARNING));
+  }
+
+  /** The uuids of a bridge's controllers, by target. */
+  private Map<String, String> controllers(String bridge) {
+    Map<String, String> controllers = new LinkedHashMap<>();
+    for (String uuid : get("Bridge", bridge, "controller").split(", ", -1)) {
+      if (!uuid.isEmpty()) {
+        controllers.put(get("Controller", uuid, "target"), uuid);
+      }
+    }
+    return controllers;
   }
 
   /** Returns the bridge's datapath. */
@@ -158,7 +218,7 @@ public final class SwitchJoin {
     for (String each : vsctl("list-ifaces", underlay).lines().toList()) {
       if (get("Interface", each, "type").isEmpty()
           && !run("ip", "-o", "link", "show", each).contains("NOARP")) {
-        warnings.add(
+        throw new TopologyException(
             "%s answers ARP for %s too; run ip link set %1$s arp off".formatted(each, address));
       }
     }
@@ -184,11 +244,15 @@ public final class SwitchJoin {
       configureTls(files);
     }
     Map<String, String> controllers = new LinkedHashMap<>();
-    for (String uuid : get("Bridge", bridge, "controller").split(", ", -1)) {
-      if (!uuid.isEmpty()) {
-        controllers.put(get("Controller", uuid, "target"), uuid);
-      }
-    }
+    controllers(bridge)
+        .forEach(
+            (target, uuid) -> {
+              if (isOurs(uuid)) {
+                controllers.put(target, uuid);
+              } else {
+                add("remove", "Bridge", bridge, "controller", uuid);
+              }
+            });
     Map<String, String> managers = managers(MARK);
     // Earlier releases allowed a second.
     for (String table : List.of("Controller", "Manager")) {

@@ -129,7 +129,7 @@ public final class LabSwitch {
   /** As {@code quorate control join}; then the outside network gets a port in {@code br-int}. */
   public void join(List<JoinOptions.Peer> peers, JoinOptions.@Nullable KeyFiles tls) {
     List<String> inside = List.of("ip", "netns", "exec", namespace);
-    JoinOptions options = new JoinOptions(name(), "", datapathType, tunnelIp(), peers, tls);
+    JoinOptions options = new JoinOptions(name(), "", datapathType, tunnelIp(), peers, tls, false);
     var _ = SwitchJoin.run(group.shell(), inside, runDirectory(), options);
     run("ovs-vsctl --may-exist add-port br-int " + OUTSIDE_DEVICE);
   }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Joins a real Open vSwitch with the dummy datapath. */
 @Tag("real")
@@ -46,7 +48,7 @@ class SwitchJoinTest {
 
   private SwitchJoin.Joined join(
       String name, String datapath, String tunnelIp, List<JoinOptions.Peer> peers) {
-    JoinOptions options = new JoinOptions(name, "", datapath, tunnelIp, peers, null);
+    JoinOptions options = new JoinOptions(name, "", datapath, tunnelIp, peers, null, false);
     return SwitchJoin.run(new Shell(directory), List.of(), directory, options);
   }
 
@@ -87,6 +89,39 @@ class SwitchJoinTest {
       assertThat(ovs.tool("ovs-vsctl", "--bare", "--columns=max_backoff", "list", table).strip())
           .isEqualTo("8000");
     }
+  }
+
+  /** OVN programs its bridge through the management socket, so it has flows but no controller. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theBridgeOfAnotherProgramIsTakenOnlyWithAcceptLoss(boolean hasController)
+      throws IOException {
+    ovs.addBridge("br-int", 1);
+    if (hasController) {
+      ovs.tool("ovs-vsctl", "set-controller", "br-int", "tcp:127.0.0.1:" + silent.getLocalPort());
+    } else {
+      ovs.tool("ovs-ofctl", "add-flow", "br-int", "priority=77,actions=drop");
+    }
+    String before = ovs.tool("ovs-vsctl", "list", "bridge");
+
+    assertThatThrownBy(() -> join("s1", "", "", peers()))
+        .hasMessageContainingAll(
+            hasController ? "has another controller" : "has flows", "--accept-loss");
+
+    assertThat(ovs.tool("ovs-vsctl", "list", "bridge")).isEqualTo(before);
+    JoinOptions accepting = new JoinOptions("s1", "", "", "", peers(), null, true);
+    SwitchJoin.run(new Shell(directory), List.of(), directory, accepting);
+    assertThat(ovs.tool("ovs-vsctl", "get", "bridge", "br-int", "external_ids:quorate-store"))
+        .contains("any");
+    assertThat(join("", "", "", peers()).changed()).isFalse();
+  }
+
+  @Test
+  void aNewBridgeThatOnlyLearnsAddressesIsTaken() throws IOException {
+    ovs.tool(
+        "ovs-vsctl", "add-br", "br-int", "--", "set", "bridge", "br-int", "datapath_type=dummy");
+
+    assertThat(join("s1", "", "", peers()).changed()).isTrue();
   }
 
   @Test
