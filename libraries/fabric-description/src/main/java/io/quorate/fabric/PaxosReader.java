@@ -68,7 +68,7 @@ final class PaxosReader {
    *   <dd>The lease in ticks; after allowing for drift, it must exceed the heartbeat interval.
    *       Required with {@code reads: lease}.
    *   <dt>{@code drift}
-   *   <dd>How far the rate of a member's clock may be off, at most 50%. Default: 5%.
+   *   <dd>How far the rate of a member's clock may be off, at most 50%. Default: 10%.
    *   <dt>{@code backup}
    *   <dd>The member that is the first candidate when the leader fails.
    *   <dt>{@code hand-back}

@@ -10,7 +10,9 @@ import java.util.List;
 final class ReadsReader {
 
   private static final double PPM = 1_000_000;
-  private static final double DRIFT = 0.05;
+
+  /** By default, chrony slews a clock by up to 8.3%. */
+  private static final double DRIFT = 0.1;
 
   private final Fields fields;
   private final int heartbeatTicks;

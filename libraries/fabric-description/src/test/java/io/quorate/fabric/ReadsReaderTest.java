@@ -26,7 +26,7 @@ class ReadsReaderTest {
   @Test
   void aLeaseHasALengthAndABound() {
     assertThat(with("reads: lease\\n  lease: 40 ticks".translateEscapes()).group().reads().lease())
-        .isEqualTo(new Lease(40, 50_000));
+        .isEqualTo(new Lease(40, 100_000));
     assertThat(
             with("reads: lease\\n  lease: 40 ticks\\n  drift: 0.02%".translateEscapes())
                 .group()

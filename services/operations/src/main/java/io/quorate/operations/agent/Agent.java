@@ -158,8 +158,12 @@ public final class Agent {
     }
     if (key.isPresent() || (isOtherMachine && hasSameMachines)) {
       throw new TopologyException(
-          "%s holds the logs of another fabric file or machine, and \"%s\" cannot change; use the former file again. `quorate live down %s --delete-data` would delete the data on all machines"
-              .formatted(files.runDirectory(), key.orElse("machines"), options.fabric().name()));
+          "%s holds the logs of another fabric file or machine, and \"%s\" cannot change; write that key as in %s. `quorate live down %s --delete-data` would delete the data on all machines"
+              .formatted(
+                  files.runDirectory(),
+                  key.orElse("machines"),
+                  files.file("fabric.yaml"),
+                  options.fabric().name()));
     }
   }
 

@@ -6,6 +6,8 @@ import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.Switch;
 import io.quorate.fabric.Tenant;
+import io.quorate.fabric.file.Units;
+import io.quorate.paxos.Lease;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +52,13 @@ public final class StoredKeys {
     keys.put("paxos: window", ofGroups(fabric, PaxosGroup::windowSlots));
     keys.put("paxos: sessions, in-flight or batch", ofGroups(fabric, PaxosGroup::limits));
     keys.put("paxos: durability", ofGroups(fabric, PaxosGroup::durability));
+    for (Tenant each : fabric.services()) {
+      Lease lease = each.group().reads().lease();
+      if (lease.isOn()) {
+        // The default has changed, so the stored value may be in no file of the user's.
+        keys.put("paxos: drift: " + Units.probability(lease.driftPpm() / 1e6), true);
+      }
+    }
     keys.put("paxos: reads", ofGroups(fabric, PaxosGroup::reads));
     List<String> servers = new ArrayList<>();
     for (Host each : fabric.hosts()) {

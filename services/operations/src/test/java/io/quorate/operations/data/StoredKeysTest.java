@@ -8,6 +8,7 @@ import io.quorate.ovs.run.TestFabric;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,5 +38,22 @@ class StoredKeysTest {
 
     assertThat(StoredKeys.firstChanged(FabricFile.read(STORED), changed).orElse("none"))
         .isEqualTo(key);
+  }
+
+  /** Until release 0.8.0 the default was 5%. Members must agree on it, and their logs record it. */
+  @Test
+  void dataOfTheFormerDefaultDriftOpensOnceTheFileNamesIt(@TempDir Path folder) throws IOException {
+    Path named = TestFabric.SHIPPED.resolve("wan-three-kv-leases.yaml");
+    Path plain =
+        Files.writeString(
+            folder.resolve("plain.yaml"), Files.readString(named).replace("  drift: 5%\n", ""));
+    Fabric stored =
+        FabricFile.read(
+            Files.writeString(
+                folder.resolve("stored.yaml"), FabricFile.write(FabricFile.read(named))));
+
+    assertThat(StoredKeys.firstChanged(stored, FabricFile.read(plain)))
+        .contains("paxos: drift: 5%");
+    assertThat(StoredKeys.firstChanged(stored, FabricFile.read(named))).isEmpty();
   }
 }
