@@ -122,7 +122,7 @@ def serve(requests: int, options: list[str]) -> None:
 def hold(megabytes: int) -> None:
     fabric.PATIENCE_SECONDS += megabytes
     small_log = ("--host-log", "2MiB")
-    fabric.up(*small_log)
+    fabric.up(*small_log, server=fabric.REPLAYED)
     redis = Client()
     for each in range(megabytes):
         redis("EVAL", POPULATE, 0, each)
@@ -136,7 +136,7 @@ def hold(megabytes: int) -> None:
     for image in fabric.images("h3"):
         image.unlink()
     began = time.monotonic()
-    fabric.up(*small_log)
+    fabric.up(*small_log, server=fabric.REPLAYED)
     print(f"a start in which h3 needs another member's image takes {time.monotonic() - began:.1f} s")
     assert Client()("STRLEN", f"{megabytes - 1}:100") == "10000"
     fabric.assert_none_differed()

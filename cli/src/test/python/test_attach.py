@@ -63,6 +63,8 @@ for count in itertools.count(1):
 """
 
 # Answers with the number of requests so far, its time and a random number, after a moment.
+PRELOAD = (LAUNCHER, "preload", "--port", "7000", "--address", "10.0.0.100", "--")
+
 DRAWING_SERVER = """
 import itertools, secrets, socket, time
 server = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
@@ -289,7 +291,7 @@ class InAScript(Case):
         self.assertRegex(run.verdict.summary, r"hosts +2 received 6 packets, all the same")
 
     def test_the_logs_clock(self):
-        words = [LAUNCHER, "preload", "--port", "7000", "--", sys.executable, "-c", DRAWING_SERVER]
+        words = [*PRELOAD, sys.executable, "-c", DRAWING_SERVER]
         first, _ = [self.start(words, self.net[host].popen) for host in ("h2", "h3")]
         await_that(lambda: all(":7000" in self.net[host].cmd("ss -uln") for host in ("h2", "h3")))
         with quorate.attach(self.net, own_servers=True, deterministic=True) as run:
@@ -311,7 +313,7 @@ class InAScript(Case):
     def test_redis(self):
         redis = ["redis-server", "--port", "7000", "--protected-mode", "no", "--save", ""]
         for host in ("h2", "h3"):
-            self.start([LAUNCHER, "preload", "--port", "7000", "--", *redis], self.net[host].popen)
+            self.start([*PRELOAD, *redis], self.net[host].popen)
         await_that(lambda: all(":7000" in self.net[host].cmd("ss -uln") for host in ("h2", "h3")))
         with quorate.attach(self.net, own_servers=True, tcp=True) as run:
             counts = self.net["h1"].cmd("redis-cli -h 10.0.0.100 -p 7000 --raw -r 3 incr n")

@@ -38,7 +38,7 @@ def damage(image: Path) -> None:
         file.write(b"damaged")
 
 
-def blue_redis(server: object = fabric.RECIPE / "serve") -> Client:
+def blue_redis(server: object = fabric.REPLAYED) -> Client:
     """A Redis whose colour is only in its images."""
     fabric.up(*SMALL_LOG, server=server)
     redis = Client()
@@ -80,8 +80,8 @@ class Images(unittest.TestCase):
         fabric.live("stop")
         self.assertFalse(b"a secret blue" in fabric.images("h1")[-1].read_bytes())
         with self.assertRaisesRegex(AssertionError, "need CRIU"):
-            fabric.up(*SMALL_LOG, "--criu", "none")
-        fabric.up(*SMALL_LOG)
+            fabric.up(*SMALL_LOG, "--criu", "none", server=fabric.REPLAYED)
+        fabric.up(*SMALL_LOG, server=fabric.REPLAYED)
         self.assertEqual(Client()("GET", "colour"), "a secret blue")
 
     def test_damaged_images(self) -> None:
@@ -89,7 +89,7 @@ class Images(unittest.TestCase):
         fabric.live("stop")
         for image in (*fabric.images("h1"), fabric.images("h2")[-1], fabric.images("h3")[-1]):
             damage(image)
-        fabric.up(*SMALL_LOG)
+        fabric.up(*SMALL_LOG, server=fabric.REPLAYED)
         self.assertEqual(Client()("GET", "colour"), "a secret blue")
         for host in HOSTS:
             self.assertIn(f"{host} cannot be loaded: the image is damaged", fabric.switch_logs())

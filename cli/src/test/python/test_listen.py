@@ -95,10 +95,6 @@ class Listen(unittest.TestCase):
         self.assertIn("connections refused because there were too many", live("status"))
         until(lambda: "connected_clients:1\n" in run("sh", "-c", "redis-cli info clients || true"))
 
-    def test_forgotten_tcp(self) -> None:
-        with self.assertRaisesRegex(AssertionError, "warning: so far .* for TCP only"):
-            live("up", RECIPE / "fabric.yaml", "--server", RECIPE / "serve", "--start-timeout", "15s")
-
     def ask(self, client: socket.socket, request: bytes) -> list[str]:
         answers = []
 
@@ -138,10 +134,10 @@ class Listen(unittest.TestCase):
         self.assertEqual(self.ask(other, b"ee"), ["25", shown, "1025"])
 
     def test_udp_in_deterministic_mode(self) -> None:
-        self.check_udp("--deterministic")
+        self.check_udp()
 
     def test_udp(self) -> None:
-        self.check_udp()
+        self.check_udp("--no-deterministic")
 
 
 if __name__ == "__main__":

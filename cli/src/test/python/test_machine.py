@@ -29,13 +29,15 @@ class Machine(unittest.TestCase):
 
     def test_other_variables_and_folder(self) -> None:
         """Redis shows its first working directory in INFO. The recipe's path depends on that directory too."""
-        server = SERVE + " --dbfilename $COLOUR$SHADE"
+        server = SERVE + " --dbfilename $COLOUR$SHADE && exit"  # It declares no data in files.
         with mock.patch.dict(os.environ, COLOUR="blue"):
             fabric.up(server=server)
         self.assertIn(f"executable:{Path.cwd()}/", Client()("INFO", "server"))
         fabric.live("stop")
         with mock.patch.dict(os.environ, COLOUR="red", SHADE="dark"), contextlib.chdir(fabric.ROOT):
-            fabric.up(server=server)
+            with self.assertRaisesRegex(AssertionError, r"\$COLOUR, \$SHADE: changed"):
+                fabric.up(server=server)
+            fabric.up("--former-versions", server=server)
         self.assertEqual(Client()("CONFIG", "GET", "dbfilename"), "dbfilename blue")
 
     def test_removed_folder(self) -> None:
@@ -44,7 +46,7 @@ class Machine(unittest.TestCase):
             folder = shutil.copytree(RECIPE, Path(f"download{starts}"))
             folder.chmod(mode)
             with contextlib.chdir(folder):
-                fabric.up(*SMALL_LOG, server="./serve")
+                fabric.up(*SMALL_LOG, "--former-versions", server="./serve && exit")
             redis = Client()
             self.assertEqual(redis("INCR", "starts"), str(starts))
             former = fabric.images("h1")
@@ -56,7 +58,7 @@ class Machine(unittest.TestCase):
         folder = shutil.copytree(RECIPE, Path("büro"))
         for starts, locale in enumerate(("C.UTF-8", "C"), 1):
             with mock.patch.dict(os.environ, LC_ALL=locale), contextlib.chdir(folder):
-                fabric.up("--files", ".", server="./serve --requirepass 'señal'")
+                fabric.up("--files", ".", server="./serve --requirepass 'señal' && exit")
             redis = Client()
             self.assertEqual((redis("AUTH", "señal"), redis("INCR", "starts")), ("OK", str(starts)))
             fabric.live("stop")
@@ -74,7 +76,7 @@ class Machine(unittest.TestCase):
         facts = []
         for option in ("", "--uname-2.6"):
             Path("option").write_text(option)
-            fabric.up(server=f"exec setarch x86_64 $(cat option) {RECIPE}/serve")
+            fabric.up("--former-versions", server=f"exec setarch x86_64 $(cat option) {RECIPE}/serve")
             facts.append([line for line in Client()("INFO").splitlines() if line.startswith("os:")])
             fabric.live("stop")
         self.assertEqual(facts[0][0], facts[1][0])

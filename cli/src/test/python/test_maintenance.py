@@ -60,8 +60,8 @@ class Maintenance(unittest.TestCase):
         self.assertEqual(Client()("INCR", "n"), "3")
 
     def test_last_files_stay_after_a_failed_replay(self) -> None:
-        # No copy is kept of the text of a link.
-        server = f"{RECIPE}/serve --appendonly yes --timeout $(readlink /run/timeout)"
+        # No copy is kept of the text of a link. This command declares nothing, so each start replays the log.
+        server = f"umask 022; {RECIPE}/serve --appendonly yes --timeout $(readlink /run/timeout)"
         Path("/run/timeout").symlink_to("700")
         fabric.up("--criu", "none", server=server)
         Client()("CONFIG", "GET", "timeout")
@@ -97,7 +97,8 @@ class Maintenance(unittest.TestCase):
         client = '  - {client: web, on: S3, ip: 10.0.0.60, mac: "02:00:00:00:07:60"}\n'
         changed.write_text(text.replace("\nlinks:", f"\n{client}links:").replace("600", "700"))
 
-        fabric.start("--data-in-files", "--criu", "none", file=changed)
+        with self.assertRaisesRegex(AssertionError, "(?s)is running.*S2 has lost its log"):
+            fabric.start("--data-in-files", "--criu", "none", file=changed)
 
         self.assertEqual(Client()("INCR", "n"), "2")
         self.assertIn("S2 has lost its log", fabric.live("status"))
@@ -108,7 +109,7 @@ class Maintenance(unittest.TestCase):
 
     def test_failed_sync(self) -> None:
         disk = Disk(DATA, 600)
-        fabric.up("--criu", "none")
+        fabric.up("--criu", "none", server=fabric.REPLAYED)
         fabric.run("sync", "--file-system", DATA)
         redis = Client()
         for _ in range(10):
@@ -116,7 +117,7 @@ class Maintenance(unittest.TestCase):
         with filled(disk.pool):
             self.assertNotEqual(subprocess.run(["sync", *DATA.glob("switches/S*/0/hosts/log1-*")]).returncode, 0)
         fabric.live("stop")
-        fabric.up("--criu", "none")
+        fabric.up("--criu", "none", server=fabric.REPLAYED)
         # Only after so many bytes do the Paxos logs give the first requests up.
         redis = Client()
         for _ in range(200):
@@ -124,7 +125,7 @@ class Maintenance(unittest.TestCase):
 
         disk.cut_power()
 
-        fabric.up("--criu", "none")
+        fabric.up("--criu", "none", server=fabric.REPLAYED)
         self.assertEqual(Client()("STRLEN", "text"), "1000000")
 
     def test_images_after_a_restart_and_with_a_newer_glibc(self) -> None:
@@ -137,7 +138,7 @@ class Maintenance(unittest.TestCase):
         install_newer_glibc()
         disk.cut_power()
 
-        fabric.up("--data-in-files", "--host-log", "1MiB")
+        fabric.up("--data-in-files", "--host-log", "1MiB", "--former-versions")
 
         former = fabric.images("h1")
         Client().fill_log_until(lambda: fabric.images("h1") != former or "cannot be" in fabric.switch_logs())

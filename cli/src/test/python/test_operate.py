@@ -56,7 +56,7 @@ class Operate(unittest.TestCase):
             self.assertEqual(typed("client psql -XAtc 'select * from former, colours'"), "kept|blue\n")
 
     def test_halted_service(self) -> None:
-        fabric.up("--no-skip")
+        fabric.up("--no-skip", server=fabric.REPLAYED)
         redis = fabric.Client()
         redis("SET", "colour", "blue")
         with fabric.client_socket() as culprit:

@@ -67,7 +67,7 @@ class Pages(Case):
         self.assertRegex(self.type(block(page, "traceroute")), r"\d +10\.0\.2\.7 ")
 
     def test_a_fabric_on_disk(self):
-        commands = block("run/live.md", "--delete-data").replace("/srv/", "")
+        commands = block("run/live.md", "--delete-data")
         self.assertIn("deleting all data", self.type(commands))
 
     def test_keyed_frames(self):
@@ -89,13 +89,12 @@ class Pages(Case):
     def test_memcached_without_mininet(self):
         page = "run/services.md"
         self.assertRegex(self.type(block(page, "hosts-fail")), r"history +linearizable")
-        self.type(block(page, "--save"))
+        self.type(block(page, "live up"))
         await_that(lambda: self.type("quorate live status").count("3 of 3 hosts in step") == 3)
 
     def test_recipes(self):
         commands = block("run/recipes.md", "live up")
         self.assertIn("10.1.0.1", self.type(commands))
-        self.assertIn(block("run/deterministic.md", "live up"), commands)
 
     def test_redis(self):
         commands = block("../README.md", "--tcp")
@@ -103,11 +102,12 @@ class Pages(Case):
         # The first killed process may take others with it, and `kill` then fails for those.
         crash = block("run/listen.md", "colour").replace("-KILL", "-KILL || true")
         self.assertRegex(self.type(crash), r"(?m)^blue$")
-        page = "run/tcp.md"
-        self.assertEqual(block(page, "colour"), commands)
-        self.assertRegex(self.type(block(page, "live run").splitlines()[0]), r"history +linearizable")
+        self.assertRegex(self.type(block("run/tcp.md", "live run").splitlines()[0]), r"history +linearizable")
 
-        self.type(block(page, "--save").rstrip() + " --host-log 1MiB")
+    def test_saved_states_of_redis(self):
+        save = """--save 'cd $SERVER_DIR && redis-cli -e -s admin save && cp dump.rdb "$STATE_FILE"'"""
+        load = """--load 'cd $SERVER_DIR && cp "$STATE_FILE" dump.rdb && redis-cli -e -s admin debug reload nosave'"""
+        self.type(f"{block('../README.md', '--tcp').splitlines()[0]} {save} {load} --host-log 1MiB")
         client = "ip netns exec q-redis-c1 redis-cli -h 10.0.0.100 "
         self.type(client + "set colour blue")
         self.type(f"for n in $(seq 20); do head -c 100000 /dev/zero | {client} -x set filler || true; done")

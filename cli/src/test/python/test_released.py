@@ -139,7 +139,9 @@ class Released(unittest.TestCase):
     def assert_replays(self, release: str) -> None:
         """The log is replayed on the stored files, with the stored environment and the copy of the settings."""
         replies = unpack(release, "after-restart")
-        start_with("third")
+        with self.assertRaisesRegex(AssertionError, "changed after.*--former-versions"):
+            start_with("third")
+        start_with("third", "--former-versions")
         self.assertIn("/settings", fabric.live("status"))
         self.assert_goes_on(replies)
 
@@ -160,7 +162,7 @@ class Released(unittest.TestCase):
         """An image fits only one kind of processor, so the release makes the images here."""
         fabric.prepare_machine()
         with mock.patch.dict(os.environ, QUORATE=RELEASE):
-            redis = blue_redis()
+            redis = blue_redis(fabric.RECIPE / "serve")
             redis("SADD", "tickets", *range(1000))
             taken = redis("SPOP", "tickets")
             fabric.live("stop")
@@ -177,7 +179,7 @@ class Released(unittest.TestCase):
         """The release stored its own folder before the recipe, and gave the server no letters outside ASCII."""
         fabric.prepare_machine()
         for starts, launcher in enumerate((RELEASE, str(fabric.ROOT / "quorate")), 1):
-            with mock.patch.dict(os.environ, QUORATE=launcher, LC_ALL="C"):
+            with mock.patch.dict(os.environ, QUORATE=launcher, LC_ALL="C", REDISCLI_AUTH="se??al"):
                 fabric.up(server="examples/servers/redis/serve --requirepass 'señal'")
                 redis = Client()
                 self.assertEqual((redis("AUTH", "se??al"), redis("INCR", "starts")), ("OK", str(starts)))

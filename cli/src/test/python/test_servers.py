@@ -104,7 +104,7 @@ class Care(unittest.TestCase):
         self.assertEqual(os.getxattr(RUN / "servers/h2.files/redis.conf", "system.posix_acl_access"), acl)
 
     def test_umask_and_limits_of_the_first_start(self) -> None:
-        server = f"{RECIPE}/serve --dbfilename $(umask)-$(ulimit -s)"
+        server = f"{fabric.REPLAYED} --dbfilename $(umask)-$(ulimit -s)"
         for shell in ("umask 077; ulimit -Ss 16384", "umask 002"):
             words = ["--links", "direct", "--tcp", "--criu", "none", "--data", fabric.DATA, "--server", server]
             launcher = [os.environ["QUORATE"], "live", "up", RECIPE / "fabric.yaml"]

@@ -1,5 +1,6 @@
 """Takes Redis and PostgreSQL through the events of a year. MaintenanceIT runs each test on a machine of its own."""
 
+import contextlib
 import ctypes
 import os
 import re
@@ -77,7 +78,7 @@ class Year(unittest.TestCase):
 
     def up(self) -> None:
         server = f"exec setarch $(readlink {ETC}/kernel) {fabric.ROOT}/examples/servers/{self.command}"
-        fabric.start("--criu", "none", "--data-in-files", server=server)
+        fabric.start("--criu", "none", "--data-in-files", "--former-versions", server=server)
 
     def check(self) -> None:
         self.count += 1
@@ -98,7 +99,8 @@ class Year(unittest.TestCase):
     def start_without(self, member: str) -> None:
         if member:
             shutil.rmtree(DATA / "switches" / member)
-        self.up()
+        with self.assertRaisesRegex(AssertionError, "is running") if member else contextlib.nullcontext():
+            self.up()
         self.check()
         if member:
             fabric.live("replace", member)

@@ -7,6 +7,7 @@ import io.quorate.node.log.LogOptions;
 import io.quorate.operations.server.FirstFiles;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.run.LiveSettings;
+import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.ServersMain;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.DatapathKind;
@@ -38,9 +39,6 @@ final class LiveBuildOptions {
           "--server",
           "--files",
           "--criu",
-          "--data-in-files",
-          "--flush",
-          "--shut-down",
           "--start-timeout",
           "--ignore-seccomp",
           "--revision",
@@ -167,28 +165,32 @@ final class LiveBuildOptions {
     return place;
   }
 
+  @Nullable String server() {
+    return server;
+  }
+
+  /** As the options say, for a fabric whose files are in memory. */
   LaunchOptions launch() {
-    return launch(!silent, false);
+    return launch(false, false);
   }
 
-  /**
-   * For a machine's part, whose files are on its disk. Only deterministic mode lets its log grow.
-   */
-  LaunchOptions launchOfPart(Fabric fabric) {
-    return launch(
-        !silent, LiveFabrics.hasServiceHosts(fabric) && hosts.read(false).isDeterministic());
-  }
-
-  /** Only {@code live run} reads recordings, and it refuses a fabric with {@code --data}. */
-  LaunchOptions launchWithData(Fabric fabric) {
-    return launch(false, LiveFabrics.hasServiceHosts(fabric));
-  }
-
-  private LaunchOptions launch(boolean records, boolean isOnDisk) {
-    return new LaunchOptions(rawPort.kind(), seed, records, key, LogOptions.DEFAULT)
+  /** With {@code isDeterministic}, the servers run in that mode even if no option says so. */
+  LaunchOptions launch(boolean isOnDisk, boolean isDeterministic) {
+    HostOptions given = hosts.read(false, isOnDisk);
+    return new LaunchOptions(rawPort.kind(), seed, !silent, key, LogOptions.DEFAULT)
         .withFastPath(!noFastPath)
         .withServers(server, "")
-        .withHosts(serverData.complete(hosts.read(false, isOnDisk), server));
+        .withHosts(
+            serverData.complete(isDeterministic ? given.underTheLogsClock() : given, server));
+  }
+
+  boolean namesDeterministicMode() {
+    return hosts.read(false).isDeterministic();
+  }
+
+  /** Recordings would fill the disk of a fabric that lasts. */
+  void recordNothing() {
+    silent = true;
   }
 
   private static BadFile wrong(String what, String remedy) {
@@ -196,8 +198,8 @@ final class LiveBuildOptions {
   }
 
   /** For a fabric that stays up, and so has no summary. */
-  void nameIgnored(Fabric fabric, LinkMode mode, Console console) {
-    for (String text : new LiveSettings(fabric, mode, launch()).ignored().texts()) {
+  static void nameIgnored(Fabric fabric, LinkMode mode, LaunchOptions launch, Console console) {
+    for (String text : new LiveSettings(fabric, mode, launch).ignored().texts()) {
       console.complain("ignored: " + text);
     }
   }
@@ -214,7 +216,7 @@ final class LiveBuildOptions {
         throw BadFile.whole(
             option,
             "the fabric is already running",
-            "leave the option out, or delete the fabric and its data:  "
+            "leave the option out, or stop the fabric:  "
                 + ShellText.word(console.command())
                 + " live down");
       }

@@ -7,11 +7,14 @@ import io.quorate.fabric.machines.Part;
 import io.quorate.fabric.scenario.ProgramVersion;
 import io.quorate.operations.agent.Agent;
 import io.quorate.operations.agent.AgentOptions;
+import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.machine.MachineKeys;
+import io.quorate.operations.server.FirstFiles;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.UpOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -32,8 +35,8 @@ import picocli.CommandLine.Parameters;
           + " entry by its address. The first start waits until all machines answer and are"
           + " set up correctly. The command stays in the foreground, and restarts processes"
           + " that end.",
-      "Ctrl-C and SIGTERM keep the logs in /var/lib/quorate for the next start. `live"
-          + " down` on any machine deletes the logs on all machines (docs/run/machines.md)."
+      "The data is in /var/lib/quorate/NAME, and stays there for the next start"
+          + " (docs/run/machines.md)."
     },
     footer = {
       "  sudo ./quorate live join fabrics/three-machines.yaml --keys keys/m1",
@@ -64,6 +67,8 @@ final class LiveJoinVerb implements Callable<Integer> {
   @Mixin private ListenOption listen = new ListenOption();
 
   @Mixin private LiveBuildOptions building = new LiveBuildOptions();
+
+  @Mixin private LastingOptions lasting = new LastingOptions();
 
   private LiveJoinVerb(Console console) {
     this.console = console;
@@ -104,38 +109,56 @@ final class LiveJoinVerb implements Callable<Integer> {
           "has no group.key that this user can see",
           "give this machine's directory from `live keys`, and run as root");
     }
-    Fabric fabric = KeptTables.fabric(console, fabricName);
     if (insecure) {
       building.serverData.withoutSharedKey();
+      lasting.withoutSharedKey();
     }
-    LaunchOptions common = building.launchOfPart(fabric);
+    Fabric fabric = KeptTables.fabric(console, fabricName);
+    return LiveVerb.told(console, () -> join(fabric, machines));
+  }
+
+  private int join(Fabric fabric, Machines machines) {
+    UpOptions up = building.options().withRoot(AgentFiles.root());
+    Path folder = up.runDirectory(fabric.name());
+    if (new DataFolder(folder).isOurs()) {
+      throw BadFile.whole(
+          folder.toString(),
+          "holds the data of a fabric on one machine",
+          "give this fabric another name, or stop that fabric and move its folder");
+    }
+    boolean isDeterministic = lasting.isDeterministic(building, AgentOptions.hasPlainLog(folder));
+    // Only deterministic mode lets the log of a part grow.
+    boolean isOnDisk = isDeterministic && LiveFabrics.hasServiceHosts(fabric);
+    LaunchOptions common = lasting.addTo(building.launch(isOnDisk, isDeterministic), fabric);
     LiveFabrics.requireSupported(fabric, common);
     Part part = AgentOptions.partOfThisMachine(machines, fabricName);
     LaunchOptions launch = listen.addTo(common, fabric, part, metrics);
-    building.nameIgnored(fabric, building.options().links(), console);
+    LiveBuildOptions.nameIgnored(fabric, up.links(), launch, console);
+    new FirstFiles(folder, launch.hosts().files()).requireSameAsKept();
+    lasting
+        .changesToApply(folder, launch)
+        .ifPresent(
+            names ->
+                console.complain(
+                    "changed: " + names + "; `live restart` applies that on all machines at once"));
     AgentOptions options =
         new AgentOptions(
             fabric,
             part,
-            building.options().withRoot(AgentFiles.root()),
+            up,
             launch,
             keys == null ? null : new MachineKeys(keys.toAbsolutePath()),
             metrics.address(),
             ProgramVersion.ofJarWith(Agent.class));
-    return LiveVerb.told(
-        console,
-        () -> {
-          LiveFabrics.warnOfServers(
-              options.up().runDirectory(fabric.name()), launch, console::complain);
-          Agent agent = new Agent(options, console::complain);
-          if (launch.listen() != null) {
-            // If an earlier "live join" was killed, its leftover processes may still hold the
-            // --listen port. Stop them before checking that the port is free.
-            LiveFabric.stop(options.up().runDirectory(fabric.name()));
-            ListenOption.check(launch, console);
-          }
-          return keep(agent, fabric.name());
-        });
+    LiveFabrics.warnOfServers(folder, launch, console::complain);
+    Agent agent = new Agent(options, console::complain);
+    if (launch.listen() != null) {
+      // If an earlier "live join" was killed, its leftover processes may still hold the
+      // --listen port. Stop them before checking that the port is free.
+      LiveFabric.stop(folder);
+      ListenOption.check(launch, console);
+    }
+    return keep(agent, fabric.name());
   }
 
   private int keep(Agent agent, String name) {

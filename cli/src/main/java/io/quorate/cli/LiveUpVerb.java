@@ -15,9 +15,12 @@ import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
+import io.quorate.paxos.Durability;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,8 +32,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Creates bridges, namespaces, links, flows, replicas and servers, which stay until `live"
           + " down`.",
-      "With --data, the same command starts the fabric again with all its data, after `live stop`,"
-          + " a crash or a power cut (docs/run/live.md)."
+      "A --server keeps its data on a disk. The same command starts it again with all its data,"
+          + " after `live down`, a crash or a power cut (docs/run/live.md). The exit code is 3 if"
+          + " the service answers, but a part of it has not come back."
     },
     footer = {
       "  sudo ./quorate live up fabrics/wan-three.yaml",
@@ -40,6 +44,7 @@ final class LiveUpVerb implements Callable<Integer> {
   private final Console console;
 
   private volatile Runnable onSignal = () -> {};
+  private int exitCode = ExitCode.FINE;
 
   @Parameters(index = "0", paramLabel = "FABRIC", description = "Fabric file.")
   private String fabricName = "";
@@ -48,14 +53,14 @@ final class LiveUpVerb implements Callable<Integer> {
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Keep the fabric's data in this folder, restart processes that end, and record no"
-              + " inputs. Default: none; the data is lost when the fabric stops.")
+          "Folder for the fabric's data. Default: /var/lib/quorate/NAME for a --server, unless"
+              + " its group is volatile. Other fabrics are in memory, and end with `live down`.")
   private @Nullable Path data;
 
   @Option(
       names = "--foreground",
       description =
-          "With --data, do not return until the fabric is stopped, which Ctrl-C does too. Tell systemd when"
+          "Do not return until the fabric is stopped, which Ctrl-C does too. Tell systemd when"
               + " the service answers, and restart a watchdog that ends.")
   private boolean staysInForeground;
 
@@ -64,6 +69,7 @@ final class LiveUpVerb implements Callable<Integer> {
   @Mixin private BaselineOption baseline = new BaselineOption();
   @Mixin private ListenOption listen = new ListenOption();
   @Mixin private LiveBuildOptions building = new LiveBuildOptions();
+  @Mixin private LastingOptions servers = new LastingOptions();
 
   LiveUpVerb(Console console) {
     this.console = console;
@@ -76,24 +82,46 @@ final class LiveUpVerb implements Callable<Integer> {
       throw BadFile.whole(
           fabric.name(), "is a plain network, which has no metrics", "leave out --metrics");
     }
-    if (staysInForeground && data == null) {
-      throw BadFile.whole("--foreground", "needs --data", "name a folder, or leave the option out");
+    DataFolder folder = data == null ? defaultFolder(fabric) : DataFolder.named(data);
+    if (staysInForeground && folder == null) {
+      throw BadFile.whole(
+          "--foreground", "needs a fabric on disk", "give --data, or leave the option out");
     }
-    DataFolder folder = data == null ? null : DataFolder.named(data);
     try (ShutdownWork _ = new ShutdownWork(() -> onSignal.run())) {
-      return run(fabric, folder);
+      return LiveVerb.told(console, () -> run(fabric, folder));
     }
   }
 
+  /** A server's data is in memory only if the user has asked for volatile groups. */
+  private @Nullable DataFolder defaultFolder(Fabric fabric) {
+    boolean lasts =
+        building.server() != null
+            && fabric.hasPaxos()
+            && fabric.services().stream()
+                .anyMatch(each -> each.group().durability() == Durability.DURABLE);
+    return lasts ? DataFolder.byDefault(fabric.name()) : null;
+  }
+
+  private LaunchOptions launch(Fabric fabric, @Nullable DataFolder folder) {
+    if (folder != null) {
+      building.recordNothing();
+    }
+    LaunchOptions built =
+        building.launch(
+            folder != null && LiveFabrics.hasServiceHosts(fabric),
+            servers.isDeterministic(building, folder != null && folder.hasPlainLog()));
+    return listen.addTo(servers.addTo(built, fabric), fabric, Part.WHOLE, metrics);
+  }
+
   private int run(Fabric fabric, @Nullable DataFolder folder) {
-    LiveFabric live =
-        LiveVerb.told(console, () -> folder == null ? up(fabric) : up(fabric, folder));
+    LaunchOptions launch = launch(fabric, folder);
+    LiveFabric live = folder == null ? up(fabric, launch) : up(fabric, launch, folder);
     String end =
         folder == null
             ? "quorate live down removes it"
-            : "quorate live stop keeps its data in " + folder.path();
+            : "quorate live down keeps its data in " + folder.path();
     console.complain(LiveFabrics.describeDatapath(live));
-    building.nameIgnored(fabric, live.links(), console);
+    LiveBuildOptions.nameIgnored(fabric, live.links(), launch, console);
     console
         .out()
         .print(
@@ -103,20 +131,18 @@ final class LiveUpVerb implements Callable<Integer> {
       SystemdNotifier.sayReady(console);
       Watchdog.keepRunning(
           folder, building.standingOptions(fabric), metrics.address(), console::complain);
+      return ExitCode.FINE;
     }
-    return ExitCode.FINE;
+    return exitCode;
   }
 
-  private LiveFabric up(Fabric fabric) {
+  private LiveFabric up(Fabric fabric, LaunchOptions launch) {
     if (DataFolder.of(building.options().runDirectory(fabric.name())).isPresent()) {
       throw BadFile.whole(
-          fabric.name(),
-          "was started with --data",
-          "give the same --data, or run `live stop` first");
+          fabric.name(), "is running with its data on a disk", "run `live down` first");
     }
     UpOptions options = building.standingOptions(fabric);
     Watchdog.requireFree(metrics.address());
-    LaunchOptions launch = listen.addTo(building.launch(), fabric, Part.WHOLE, metrics);
     ListenOption.check(launch, console);
     try (LiveFabricHold hold = new LiveFabricHold(console, fabric.name())) {
       LiveFabric live = building.up(fabric, Path.of(fabricName), null, launch, hold);
@@ -127,14 +153,17 @@ final class LiveUpVerb implements Callable<Integer> {
     }
   }
 
-  private LiveFabric up(Fabric fabric, DataFolder folder) {
-    LaunchOptions launch =
-        listen.addTo(building.launchWithData(fabric), fabric, Part.WHOLE, metrics);
+  private LiveFabric up(Fabric fabric, LaunchOptions launch, DataFolder folder) {
     LiveFabrics.requireSupported(fabric, launch);
     LastingFabric lasting = new LastingFabric(folder);
     LiveFabric live;
+    Optional<String> changes = Optional.empty();
     try (LiveFabric.RunLock _ = folder.lock()) {
       DataPlan.Start plan = lasting.makeWay(fabric, building.options(), launch);
+      if (plan.origin() == DataPlan.Origin.REPLAY) {
+        servers.requireSameVariables(folder.path(), launch);
+        changes = servers.changesToApply(folder.path(), launch);
+      }
       Watchdog.requireFree(metrics.address());
       ListenOption.check(launch, console);
       live = start(lasting, plan, fabric, launch);
@@ -144,12 +173,33 @@ final class LiveUpVerb implements Callable<Integer> {
     }
     // Wait for the restarted servers to replay the packet log. The wait fails if another command
     // stops the fabric. Without --foreground, Ctrl-C ends only the wait.
-    ReplayWait.await(
-        new FabricProcesses(live, launch),
-        launch.hosts(),
-        () -> folder.runDirectory().isPresent(),
-        console::complain);
+    boolean areAllBack =
+        ReplayWait.await(
+            new FabricProcesses(live, launch),
+            launch.hosts(),
+            () -> folder.runDirectory().isPresent(),
+            console::complain);
+    if (!areAllBack) {
+      exitCode = ExitCode.UNKNOWN;
+    }
+    changes.ifPresent(names -> apply(names, fabric));
     return live;
+  }
+
+  private void keepSpareFiles(DataFolder folder) {
+    try {
+      folder.keepSpareFiles();
+    } catch (TopologyException e) {
+      console.complain("some files have no spare copy: " + e.getMessage());
+      exitCode = ExitCode.UNKNOWN;
+    }
+  }
+
+  /** A server that starts alone reads today's files, and so must the replicated one. */
+  private void apply(String changedFiles, Fabric fabric) {
+    console.complain("restarting the servers, to apply the changes of " + changedFiles);
+    int code = CommandLine.populateCommand(new LiveRestartVerb(console), fabric.name()).call();
+    exitCode = ExitCode.worse(exitCode, code);
   }
 
   private void stop(LastingFabric lasting) {
@@ -164,12 +214,6 @@ final class LiveUpVerb implements Callable<Integer> {
       LastingFabric lasting, DataPlan.Start plan, Fabric fabric, LaunchOptions launch) {
     UpOptions options = building.standingOptions(fabric);
     boolean isNew = plan.origin() == DataPlan.Origin.NEW;
-    if (!isNew && launch.hosts().files() != null) {
-      console.complain(
-          "warning: --files is not read, because "
-              + lasting.data().path()
-              + " has data already; to restore a backup, give --data a new folder");
-    }
     boolean hasStarted = false;
     ShutdownWork interruption = new ShutdownWork(lasting::abandon);
     try {
@@ -178,6 +222,7 @@ final class LiveUpVerb implements Callable<Integer> {
               () ->
                   lasting.start(
                       plan, fabric, Path.of(fabricName), options, launch, console::complain));
+      interruption.notDuring(() -> keepSpareFiles(lasting.data()));
       if (isNew) {
         new FabricProcesses(live, launch).awaitFirstStart();
       }

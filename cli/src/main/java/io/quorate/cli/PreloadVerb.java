@@ -8,7 +8,6 @@ import io.quorate.fabric.process.ServerFailure;
 import io.quorate.fabric.process.StartOptions;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,8 +25,8 @@ import picocli.CommandLine.Parameters;
           + " host."
     },
     footer = {
-      "  ./quorate preload --port 7000 -- memcached -u nobody -U 7000 -p 0",
-      "  ./quorate preload --port 53 >/etc/default/under-quorate"
+      "  ./quorate preload --port 7000 --address 10.0.0.100 -- memcached -u nobody -U 7000 -p 0",
+      "  ./quorate preload --port 53 --address 10.0.0.100 >/etc/default/under-quorate"
     })
 final class PreloadVerb implements Callable<Integer> {
 
@@ -40,10 +39,9 @@ final class PreloadVerb implements Callable<Integer> {
   @Option(
       names = "--address",
       paramLabel = "IPV4",
-      description =
-          "The service's address. The server then accepts steps only from this address."
-              + " Default: none; the server accepts steps from any address.")
-  private @Nullable String address;
+      required = true,
+      description = "The service's address. The server accepts steps only from this address.")
+  private String address = "";
 
   @Parameters(
       paramLabel = "-- COMMAND",
@@ -84,9 +82,7 @@ final class PreloadVerb implements Callable<Integer> {
 
   private String addressVariable() {
     try {
-      return address == null
-          ? ""
-          : "SERVICE_ADDRESS=" + Ipv4Address.format(Ipv4Address.parse(address)) + "\n";
+      return "SERVICE_ADDRESS=" + Ipv4Address.format(Ipv4Address.parse(address)) + "\n";
     } catch (IllegalArgumentException _) {
       throw BadFile.whole(
           "--address " + address, "is not an IPv4 address", "write one like 10.0.0.100");

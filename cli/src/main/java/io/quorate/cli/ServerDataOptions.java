@@ -36,29 +36,6 @@ final class ServerDataOptions {
               + " trimmed. Default: criu on the PATH, if it works and there is no --save.")
   private @Nullable String criu;
 
-  @Option(
-      names = "--data-in-files",
-      description =
-          "A new server can start from the files in $SERVER_DIR, without loss. `live restart` and"
-              + " `live stop` then replace the log by those files (docs/run/operate.md).")
-  private boolean isDataInFiles;
-
-  @Option(
-      names = "--flush",
-      paramLabel = "COMMAND",
-      description =
-          "Shell command that makes a server write its data to $SERVER_DIR, before a backup or a"
-              + " restart. Default: the script flush of a shipped recipe.")
-  private @Nullable String flush;
-
-  @Option(
-      names = "--shut-down",
-      paramLabel = "COMMAND",
-      description =
-          "Shell command that ends a server in order, before a restart. Default: SIGTERM to all"
-              + " its processes, or the script shut-down of a shipped recipe.")
-  private @Nullable String shutDown;
-
   @Mixin private final ServerStartOptions start = new ServerStartOptions();
 
   private boolean isTried;
@@ -67,9 +44,6 @@ final class ServerDataOptions {
   /** Machines without a shared key cannot tell each other's images from forged ones. */
   void withoutSharedKey() {
     refuseCriu("needs --keys");
-    if (isDataInFiles) {
-      throw BadFile.whole("--data-in-files", "needs --keys", "see docs/run/machines.md");
-    }
     criu = NONE;
   }
 
@@ -85,17 +59,16 @@ final class ServerDataOptions {
       throw BadFile.whole(start.words().getFirst(), "needs --server", "leave the option out");
     }
     if (start.read().ignoresSeccomp() && !hosts.isDeterministic()) {
-      throw BadFile.whole(
-          "--ignore-seccomp", "needs --deterministic or --tcp", "leave the option out");
+      throw BadFile.whole("--ignore-seccomp", "needs deterministic mode", "leave the option out");
     }
     if (start.read().revision() != null && !hosts.isDeterministic()) {
       throw BadFile.whole(
-          ServerStartOptions.REVISION, "needs --deterministic or --tcp", "leave the option out");
+          ServerStartOptions.REVISION, "needs deterministic mode", "leave the option out");
     }
     if (hosts.save() != null) {
       refuseCriu("contradicts --save");
     } else if (!hasServer || !hosts.isDeterministic()) {
-      refuseCriu("needs --server, and --deterministic or --tcp");
+      refuseCriu("needs --server in deterministic mode");
     } else if (!isTried && !NONE.equals(criu)) {
       working = criu == null ? onPath() : named(criu);
       isTried = true;
@@ -104,27 +77,7 @@ final class ServerDataOptions {
         working,
         files == null ? null : files.toAbsolutePath().normalize(),
         start.read(),
-        ownFiles(hosts, server));
-  }
-
-  private OwnFiles ownFiles(HostOptions hosts, @Nullable String server) {
-    if (server != null && hosts.isDeterministic()) {
-      String recipeFlush = ShippedRecipes.beside(server, "flush");
-      String recipeShutDown = ShippedRecipes.beside(server, "shut-down");
-      boolean isKnownRecipe = recipeFlush != null || recipeShutDown != null;
-      return new OwnFiles(
-          isDataInFiles,
-          isKnownRecipe || flush != null,
-          flush == null ? recipeFlush : flush,
-          shutDown == null ? recipeShutDown : shutDown);
-    }
-    if (isDataInFiles || flush != null || shutDown != null) {
-      throw BadFile.whole(
-          isDataInFiles ? "--data-in-files" : flush != null ? "--flush" : "--shut-down",
-          "needs --server, and --deterministic or --tcp",
-          "see docs/run/operate.md");
-    }
-    return OwnFiles.UNKNOWN;
+        OwnFiles.UNKNOWN);
   }
 
   private void refuseCriu(String why) {

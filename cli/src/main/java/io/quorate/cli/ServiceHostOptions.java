@@ -75,7 +75,8 @@ final class ServiceHostOptions {
       names = "--deterministic",
       description =
           "Give the servers their clock and their random numbers from the log, and run their"
-              + " threads one at a time (docs/run/deterministic.md).")
+              + " threads one at a time (docs/run/deterministic.md). `live up` and `live join` do"
+              + " that for every --server.")
   private boolean deterministic;
 
   @Option(

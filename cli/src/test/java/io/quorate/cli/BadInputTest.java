@@ -105,7 +105,7 @@ final class BadInputTest {
           replay EMPTY                                        | '' is not a file or directory name
           run WAN --sed 1                                     | unknown option '--sed'; did you mean --seed? See
           run WAN -u                                          | unknown option '-u'; see
-          preload --port 7000 memcached -u nobody             | write -- before the server's command
+          preload --port 7 --address 10.0.0.100 memcached     | write -- before the server's command
           run WAN more                                        | unexpected argument 'more'
           run WAN --out @a --no-out                           | mutually exclusive
           run WAN --seed 1 --seed 2                           | --seed

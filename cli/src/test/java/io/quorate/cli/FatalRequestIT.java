@@ -62,7 +62,7 @@ final class FatalRequestIT {
 
   @Test
   void redisGoesOnWithoutAShutdownAlsoInALaterReplay() throws IOException {
-    Object[] up = fabric.up("--tcp", "--server", TypedFabric.REDIS, "--data", "data");
+    Object[] up = fabric.up("--tcp", "--server", TypedFabric.REPLAYED_REDIS, "--data", "data");
     fabric.live(up);
     assertThat(fabric.redis("INCR n")).isEqualTo(":1");
 
@@ -120,12 +120,11 @@ final class FatalRequestIT {
 
   @Test
   void withoutDeterministicModeTheRequestIsNamed() throws IOException {
-    fabric.live(fabric.up("--server", adder()));
+    fabric.live(fabric.up("--no-deterministic", "--server", adder()));
     assertThat(ask("5")).isEqualTo("5");
     send("twelve").close();
 
     fabric.awaitStatus("halted: .*twelve");
-    assertThat(fabric.refused("skip")).contains("--deterministic");
-    assertThat(fabric.refused("stop")).contains("without --data");
+    assertThat(fabric.refused("skip")).contains("deterministic");
   }
 }

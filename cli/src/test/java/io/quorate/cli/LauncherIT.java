@@ -121,8 +121,9 @@ final class LauncherIT {
         .as(server.err())
         .containsExactly("SERVICE_ADDRESS=10.0.0.100", "SERVICE_PORT=7000", "sleep");
 
-    Invocation wrong = launch("preload", "--port", "0", "--", "touch", "started");
+    Invocation wrong = launch("preload", "--port", "7", "--", "touch", "started");
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(wrong.err()).contains("--address");
     Invocation named =
         launch("preload", "--port", "7", "--address", "vip", "--", "touch", "started");
     assertThat(named.err()).contains("is not an IPv4 address");

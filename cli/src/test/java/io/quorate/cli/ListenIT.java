@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 final class ListenIT extends BesideMininet {
   @ParameterizedTest
-  @ValueSource(strings = {"tcp", "forgotten_tcp", "udp_in_deterministic_mode", "udp"})
+  @ValueSource(strings = {"tcp", "udp_in_deterministic_mode", "udp"})
   void outsideClientsAreServed(String name) throws IOException, InterruptedException {
     var _ = Programs.require("redis-server", "redis-server");
     python(CASES.resolve("test_listen.py"), "Listen.test_" + name);

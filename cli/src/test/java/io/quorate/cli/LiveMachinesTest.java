@@ -21,6 +21,7 @@ import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.run.LiveScenario;
 import io.quorate.ovs.switchprocess.SwitchFiles;
 import io.quorate.ovs.switchprocess.SwitchRequest;
+import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -87,6 +88,9 @@ final class LiveMachinesTest {
     words.addAll(List.of("--links", "direct", "--request-id", "memcached", "--server", MEMCACHED));
     if (isDeterministic) {
       words.add("--deterministic");
+    } else if (!machines.launchers.containsKey(machine)
+        && !Files.exists(RunFile.SWITCHES.in(machines.runDirectory(machine, NAME)))) {
+      words.add("--no-deterministic"); // A machine that has a log keeps its mode.
     }
     if (!machines.launchers.containsKey(machine)) {
       words.addAll(List.of("--metrics", "127.0.0.1:" + METRICS_PORT));

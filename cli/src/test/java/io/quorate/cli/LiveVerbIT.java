@@ -273,6 +273,7 @@ final class LiveVerbIT {
   void linksAreEmulatedAndHostsAreTappedOnlyOnceARunNeedsThat() throws IOException {
     var _ = Programs.require("redis-server", "redis-server");
     try (TypedFabric fabric = new TypedFabric()) {
+      Files.writeString(fabric.file, Files.readString(fabric.file).replace("durable", "volatile"));
       fabric.live("up", fabric.file, "--tcp", "--server", TypedFabric.REDIS);
       assertThat(fabric.redis("set a b")).contains("OK");
       assertThat(fabric.status()).contains("DIRECT links");

@@ -165,15 +165,20 @@ final class PackageIT {
     Path library = file(place.resolve("share/quorate/clock"), ".so");
     String quorate = place + "/bin/quorate";
     String variables =
-        "LD_PRELOAD=" + library.toRealPath() + "\nSERVICE_PORT=7\nQUORATE_LIMITS=inherited\n";
+        "LD_PRELOAD="
+            + library.toRealPath()
+            + "\nSERVICE_PORT=7\nSERVICE_ADDRESS=10.0.0.100\nQUORATE_LIMITS=inherited\n";
 
-    assertThat(call(temp, "CC=none", quorate, "preload", "--port=7").out()).isEqualTo(variables);
+    assertThat(call(temp, "CC=none", quorate, "preload", "--port=7", "--address=10.0.0.100").out())
+        .isEqualTo(variables);
 
     Files.delete(library);
-    Invocation without = call(temp, "CC=none", quorate, "preload", "--port=7");
+    Invocation without =
+        call(temp, "CC=none", quorate, "preload", "--port=7", "--address=10.0.0.100");
     assertThat(without.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(without.err()).hasLineCount(1).contains("install gcc");
-    assertThat(call(temp, quorate, "preload", "--port=7").out()).isEqualTo(variables);
+    assertThat(call(temp, quorate, "preload", "--port=7", "--address=10.0.0.100").out())
+        .isEqualTo(variables);
   }
 
   @Test

@@ -20,6 +20,7 @@ final class RootPagesIT extends BesideMininet {
         "memcached_without_mininet",
         "recipes",
         "redis",
+        "saved_states_of_redis",
         "attach",
         "attach_redis",
         "controller",

@@ -21,6 +21,9 @@ final class ServiceHostOptionsTest {
           wan-three    | --load=true       | --load: needs --save
           wan-three    | --files=.         | --files: needs --server
           wan-three    | --criu=criu       | --criu: needs --server
+          wan-three    | --no-deterministic | --no-deterministic: needs --server
+          wan-three    | --data-in-files   | --data-in-files: needs --server
+          wan-three    | --foreground      | needs a fabric on disk
           wan-three-kv | --request-id=dns  | has no service hosts
           wan-three-kv | --tcp             | has no service hosts
           """)

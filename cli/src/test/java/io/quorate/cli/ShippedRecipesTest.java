@@ -26,6 +26,39 @@ final class ShippedRecipesTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          @redis/serve --requirepass 'a&b' 2>&1 # true
+          A=b exec sh '@postgresql/serve'       # true
+          @mariadb/serve                        # true
+          @dns/serve                            # true
+          @memcached/serve                      # false
+          @nats/serve                           # false
+          @redis/serve --port 1 & exec shop     # false
+          shop --cache @redis/serve             # false
+          redis-server --unixsocket admin       # false
+          """)
+  void onlyAScriptDeclaresThatItsDataIsInFiles(String command, boolean declares) {
+    String server = command.replace("@", Invocation.ROOT + "/examples/servers/");
+
+    assertThat(ShippedRecipes.declaresDataInFiles(server)).isEqualTo(declares);
+  }
+
+  @Test
+  void aCopyDeclaresTheSameUntilItRunsAnotherServer(@TempDir Path home) throws IOException {
+    String recipe = Files.readString(Invocation.ROOT.resolve("examples/servers/redis/serve"));
+    Path copy = Files.writeString(home.resolve("serve"), recipe);
+    Path wrapper = Files.writeString(home.resolve("wrapper"), "umask 077\nexec " + copy + "\n");
+    assertThat(ShippedRecipes.declaresDataInFiles("sh " + wrapper)).isTrue();
+
+    Files.writeString(copy, recipe.replaceAll("(?m)^(?!#)(.*)redis-server", "$1shop"));
+    assertThat(ShippedRecipes.declaresDataInFiles(copy.toString())).isFalse();
+  }
+
+  @ParameterizedTest
   @CsvSource({"redis,flush", "postgresql,shut-down", "mariadb,shut-down"})
   void anEditedCopyGetsTheScriptOfItsRecipe(String name, String script) throws IOException {
     Path recipes = Invocation.ROOT.resolve("examples/servers");

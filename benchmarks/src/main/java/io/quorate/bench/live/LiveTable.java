@@ -226,15 +226,15 @@ public final class LiveTable {
   }
 
   private void memcached() {
-    compare(contenders.memcached(), contenders.unreplicatedMemcached());
+    compare(contenders.memcached("--no-deterministic"), contenders.unreplicatedMemcached());
     compare(contenders.memcached("--deterministic"), contenders.unreplicatedMemcached());
-    compare(contenders.memcached("--deterministic"), contenders.memcached());
+    compare(contenders.memcached("--deterministic"), contenders.memcached("--no-deterministic"));
   }
 
   private void deterministic() {
     Entrant peer =
         BESIDE == null
-            ? contenders.memcached()
+            ? contenders.memcached("--no-deterministic")
             : contenders.memcached(Path.of(BESIDE), "--deterministic");
     compare(contenders.memcached("--deterministic"), peer);
   }

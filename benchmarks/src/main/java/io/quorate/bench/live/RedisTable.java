@@ -109,7 +109,7 @@ final class RedisTable implements AutoCloseable {
     String inMemory = fabric.replace("durability: durable", "durability: volatile");
     RedisBenchmark redis =
         switch (row) {
-          case README -> replicated(fabric, RUN, List.of());
+          case README -> replicated(fabric, disk, List.of());
           case DIRECT -> replicated(fabric, RUN, Testbed.TUNED);
           case DISK -> replicated(fabric, disk, Testbed.TUNED);
           case VOLATILE -> replicated(inMemory, RUN, Testbed.TUNED);

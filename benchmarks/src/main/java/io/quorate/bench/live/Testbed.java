@@ -6,6 +6,8 @@ import io.quorate.bench.Command;
 import io.quorate.fabric.FabricFile;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.operations.agent.LastingFabric;
+import io.quorate.operations.data.WatchdogProcess;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.port.PortKind;
 import io.quorate.ovs.switchprocess.FastPathStatus;
@@ -85,7 +87,7 @@ final class Testbed implements AutoCloseable {
           try {
             run(command, root);
           } catch (IllegalStateException e) {
-            LiveFabric.down(directory);
+            var _ = LastingFabric.remove(directory);
             throw e;
           }
           return LiveFabric.open(directory);
@@ -194,6 +196,7 @@ final class Testbed implements AutoCloseable {
       return;
     }
     gone = true;
+    new WatchdogProcess(live.runDirectory()).end();
     live.processes().forEach(each -> each.end(false)); // A paused process ignores SIGTERM.
     live.down();
     try {

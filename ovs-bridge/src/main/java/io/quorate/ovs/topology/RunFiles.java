@@ -57,7 +57,7 @@ public final class RunFiles {
   }
 
   /** Creates directories that unprivileged processes can enter, whatever the umask. */
-  static void makeOpen(Path directory) throws IOException {
+  public static void makeOpen(Path directory) throws IOException {
     Path above = directory.getParent();
     if (above != null && !Files.isDirectory(above)) {
       makeOpen(above);

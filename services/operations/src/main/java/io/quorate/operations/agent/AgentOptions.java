@@ -10,6 +10,7 @@ import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.machines.MachineReport;
 import io.quorate.fabric.machines.Part;
 import io.quorate.operations.machine.MachineKeys;
+import io.quorate.operations.server.FirstEnvironment;
 import io.quorate.operations.server.FirstFiles;
 import io.quorate.ovs.auth.GroupKey;
 import io.quorate.ovs.record.InputHeader;
@@ -21,6 +22,7 @@ import io.quorate.ovs.topology.UpOptions;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -42,6 +44,8 @@ public record AgentOptions(
     @Nullable MachineKeys keys,
     @Nullable InetSocketAddress metrics,
     String version) {
+  private static final String DETERMINISTIC = " --deterministic";
+
   /** The part of the machine that has its address in the fabric file. */
   public static Part partOfThisMachine(Machines machines, String file) {
     List<String> own =
@@ -66,6 +70,15 @@ public record AgentOptions(
     }
   }
 
+  /** True if the part in this run directory was begun outside deterministic mode. */
+  public static boolean hasPlainLog(Path runDirectory) {
+    // Releases up to 0.8.0 leave the mode out of the setup. Only that mode stores an environment.
+    return StoredState.ofFounded(new AgentFiles(runDirectory))
+            .filter(each -> !each.setup().options().contains(DETERMINISTIC))
+            .isPresent()
+        && !new FirstEnvironment(runDirectory).isStored();
+  }
+
   AgentFiles files() {
     return new AgentFiles(up.runDirectory(fabric.name()));
   }
@@ -79,10 +92,11 @@ public record AgentOptions(
     return new MachineReport.Setup(
         version,
         InputHeader.digestOf(FabricFile.write(fabric) + JsonText.write(part.machines())),
-        "--links %s --request-id %s%s%s%s%s, %s"
+        "--links %s --request-id %s%s%s%s%s%s, %s"
             .formatted(
                 up.links().name().toLowerCase(Locale.ROOT),
                 Objects.requireNonNullElse(launch.hosts().requestId(), "none"),
+                launch.hosts().isDeterministic() ? DETERMINISTIC : " --no-deterministic",
                 launch.hosts().hasStreams() ? " --tcp" : "",
                 launch.hosts().criu() == null ? "" : " --criu",
                 launch.hosts().start().ignoresSeccomp() ? " --ignore-seccomp" : "",

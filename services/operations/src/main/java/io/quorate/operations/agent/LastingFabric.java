@@ -5,7 +5,6 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.driver.RestartOrder;
-import io.quorate.operations.data.DataFiles;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.data.WatchdogProcess;
 import io.quorate.operations.plan.DataPlan;
@@ -57,7 +56,7 @@ public record LastingFabric(DataFolder data) {
         || fabric.services().stream()
             .anyMatch(each -> each.group().durability() != Durability.DURABLE)) {
       throw BadFile.whole(
-          "--data",
+          data.path().toString(),
           fabric.name()
               + (fabric.hasPaxos()
                   ? " has a volatile group, which keeps nothing on disk"
@@ -68,7 +67,8 @@ public record LastingFabric(DataFolder data) {
     }
     Path directory = up.runDirectory(fabric.name());
     Path root = DataFolder.named(up.root()).path();
-    if (data.path().startsWith(root) || root.startsWith(data.path())) {
+    if (!data.equals(DataFolder.byDefault(fabric.name()))
+        && (data.path().startsWith(root) || root.startsWith(data.path()))) {
       throw BadFile.whole(
           "--data " + data.path(),
           "overlaps the run directories in " + root,
@@ -80,9 +80,13 @@ public record LastingFabric(DataFolder data) {
           "%s is in use by the fabric in %s; `quorate live stop --data %s` stops that fabric"
               .formatted(data.path(), former.orElseThrow(), data.path()));
     }
-    DataPlan.Start start =
-        data.plan(fabric, replayOptions(launch), DataFiles.meansOf(launch.hosts()));
-    var _ = new FirstFiles(data.path(), launch.hosts().files()).digest();
+    DataPlan.Start start = data.plan(fabric, replayOptions(launch), launch.hosts());
+    FirstFiles files = new FirstFiles(data.path(), launch.hosts().files());
+    if (start.origin() == DataPlan.Origin.NEW) {
+      var _ = files.digest();
+    } else {
+      files.requireSameAsKept();
+    }
     former.ifPresent(each -> end(each, LastingFabric::requireReplay));
     if (LiveFabric.isOne(directory)) {
       throw new TopologyException(
@@ -128,11 +132,6 @@ public record LastingFabric(DataFolder data) {
     data.update(fabric, replayOptions(launch), launch.hosts().ownFiles().holdData());
     LiveFabric live = LiveFabric.up(fabric, file, up);
     LiveFabrics.startFrom(data, live, launch, logger);
-    try {
-      data.keepSpareFiles();
-    } catch (TopologyException e) {
-      logger.accept("warning: some files have no spare copy: " + e.getMessage());
-    }
     return live;
   }
 
@@ -170,7 +169,7 @@ public record LastingFabric(DataFolder data) {
         });
     if (!failures.isEmpty()) {
       throw new FilesNotStored(
-          "%s is stopped, and keeps its data in its log, but its next start applies no upgrade: %s"
+          "%s is stopped, and keeps its data in its log, because its files could not be stored: %s"
               .formatted(runDirectory.getFileName(), failures.getFirst()));
     }
   }

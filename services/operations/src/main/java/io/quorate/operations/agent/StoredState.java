@@ -48,6 +48,11 @@ record StoredState(
             () -> new StoredState(FORMAT, disk, setup, null, false, "", presentBootNs(), Map.of()));
   }
 
+  /** Empty until the machine takes part. */
+  static Optional<StoredState> ofFounded(AgentFiles files) {
+    return files.read(FILE, StoredState.class).filter(each -> each.founding() != null);
+  }
+
   private static long presentBootNs() {
     return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()) - System.nanoTime();
   }

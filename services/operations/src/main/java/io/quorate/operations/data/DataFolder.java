@@ -7,14 +7,18 @@ import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.json.JsonObject;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
+import io.quorate.base.text.ShellWord;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
 import io.quorate.operations.plan.DataPlan;
 import io.quorate.operations.plan.Holdings;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.DataMounts;
 import io.quorate.ovs.topology.FileLocks;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.RunFiles;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.IOException;
@@ -26,12 +30,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The {@code --data} folder, which lets a fabric on one machine survive a stop or a power cut.
- * {@link Holdings} lists its entries, and {@link DataMounts} shows them in the run directory. Only
- * root can enter the folder.
+ * The data folder, which lets a fabric on one machine survive a stop or a power cut. {@link
+ * Holdings} lists its entries, and {@link DataMounts} shows them in the run directory. Only root
+ * can enter the folder.
  */
 public record DataFolder(Path path) {
   private static final long FORMAT = 1;
@@ -63,6 +68,8 @@ public record DataFolder(Path path) {
       Pattern.compile(
           "(?<=^--server '|^--server 'exec )(?:/\\S*/(examples/servers/)|'/[^']*/(examples/servers/[^']*)')");
 
+  private static final Pattern RECIPE_NAME = Pattern.compile("examples/servers/[\\w-]+/");
+
   private record Manifest(long format, Map<String, String> options) {}
 
   private interface Work {
@@ -74,7 +81,12 @@ public record DataFolder(Path path) {
     return new DataFolder(UncheckedIo.get(() -> given.toFile().getCanonicalFile().toPath()));
   }
 
-  /** Empty for a fabric without {@code --data}. */
+  /** The folder of a fabric for which the user names none. */
+  public static DataFolder byDefault(String fabricName) {
+    return named(AgentFiles.root().resolve(fabricName));
+  }
+
+  /** Empty for a fabric whose files are in memory. */
   public static Optional<DataFolder> of(Path runDirectory) {
     return DataMounts.folderOf(runDirectory).map(DataFolder::new);
   }
@@ -118,6 +130,11 @@ public record DataFolder(Path path) {
     return hasData() || Files.exists(path.resolve(UNFINISHED));
   }
 
+  /** True if the folder's log was begun outside deterministic mode. */
+  public boolean hasPlainLog() {
+    return hasData() && manifest().options().getOrDefault("--deterministic", "").isEmpty();
+  }
+
   private DataFiles files() {
     return new DataFiles(path);
   }
@@ -126,11 +143,19 @@ public record DataFolder(Path path) {
    * Decides how the fabric starts, and restores lost files of a folder that has data. Throws unless
    * the folder is new, or holds this fabric with these options.
    */
-  public DataPlan.Start plan(Fabric fabric, Map<String, String> options, DataPlan.Means means) {
-    DataPlan.Start start = files().accept(DataPlan.start(holdings(), means));
+  public DataPlan.Start plan(Fabric fabric, Map<String, String> options, HostOptions hosts) {
+    if (new AgentFiles(path).exist()) {
+      throw new TopologyException(
+          path
+              + " holds a part of a fabric on several machines; use `quorate live join`, or give --data another folder");
+    }
+    DataPlan.Start start = files().accept(DataPlan.start(holdings(), DataFiles.meansOf(hosts)));
     if (start.origin() != DataPlan.Origin.NEW) {
       attempt(() -> files().apply(start.steps()));
-      requireSame(fabric, options, start.origin() == DataPlan.Origin.RESTART);
+      requireSame(
+          fabric,
+          options,
+          start.origin() == DataPlan.Origin.RESTART && hosts.ownFiles().holdData());
     }
     return start;
   }
@@ -149,25 +174,41 @@ public record DataFolder(Path path) {
     Optional<String> key = StoredKeys.firstChanged(FabricFile.read(description), fabric);
     if (key.isPresent()) {
       throw new TopologyException(
-          "%s holds the data of another fabric file, and \"%s\" cannot change; write that key as in %s"
-              .formatted(path, key.get(), description));
+          "%s holds the data of another fabric file, and \"%s\" cannot change; write that key as in %s%s"
+              .formatted(path, key.get(), description, orBeginAnew()));
     }
-    boolean restarts = isRestart && !options.getOrDefault("--server", "").isEmpty();
+    boolean restarts =
+        isRestart
+            && !areOtherRecipes(
+                stored.getOrDefault("--server", ""), options.getOrDefault("--server", ""));
     options.forEach(
         (option, now) -> {
           String was = stored.getOrDefault(option, "");
           if (!areSameWords(was, now) && !(restarts && OF_ONE_START.contains(option))) {
             throw new TopologyException(
-                "%s differs from the first start of %s, so the replay could differ; start the fabric %s%s"
+                "%s differs from the first start of %s, so the replay could differ; start the fabric %s%s%s"
                     .formatted(
                         option,
                         path,
                         was.isEmpty() ? "without " + option : "with " + was,
                         OF_ONE_START.contains(option)
-                            ? ". With --data-in-files, the option may change after `live stop`"
-                            : ""));
+                            ? ". With --data-in-files, the option may change after `live down`"
+                            : "",
+                        orBeginAnew()));
           }
         });
+  }
+
+  private String orBeginAnew() {
+    return ". For a new fabric, give --data another folder, or delete this one with `quorate live down --data %s --delete-data`"
+        .formatted(ShellWord.of(path.toString()));
+  }
+
+  /** A recipe's server cannot read the files of another recipe, and would start empty. */
+  private static boolean areOtherRecipes(String stored, String given) {
+    Matcher was = RECIPE_NAME.matcher(stored);
+    Matcher now = RECIPE_NAME.matcher(given);
+    return was.find() && now.find() && !was.group().equals(now.group());
   }
 
   /**
@@ -205,6 +246,9 @@ public record DataFolder(Path path) {
   public void begin(DataPlan.Start start, Fabric fabric, Map<String, String> options) {
     attempt(
         () -> {
+          if (path.startsWith(named(AgentFiles.root()).path())) {
+            RunFiles.makeOpen(AgentFiles.root()); // Other fabrics' processes pass through it.
+          }
           Files.createDirectories(path);
           makePrivate();
           files().apply(start.steps());

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -35,6 +36,12 @@ public record FirstEnvironment(Path runDirectory) {
       Pattern.compile("(replies\\d+|files\\d+|image\\d+|state)-.*");
 
   private static final Pattern RELATIVE_PROGRAM = Pattern.compile("[\\w.-]+/[\\w./-]+(?=\\s|$)");
+
+  private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z_]\\w*)");
+
+  /** These differ between two logins, or are set for each server anew. */
+  private static final Pattern OF_THE_SHELL =
+      Pattern.compile("PATH|HOME|PWD|USER|TMPDIR|LC_ALL|JAVA_HOME|(HOST|SERVICE|SERVER)_[A-Z]+");
 
   private static final String STAND_IN = "mkdir -p \"$0\" && mount --bind . \"$0\" && exec \"$@\"";
 
@@ -109,6 +116,25 @@ public record FirstEnvironment(Path runDirectory) {
     } else {
       AtomicFile.replaceDurably(file(), offer.record());
     }
+  }
+
+  /**
+   * The variables that this shell text names, and whose present value the servers will not get. A
+   * variable without a present value is no change.
+   */
+  public List<String> changedVariables(String text, Map<String, String> present) {
+    Stored first = isFinal() ? read() : null;
+    if (first == null) {
+      return List.of();
+    }
+    return VARIABLE
+        .matcher(text)
+        .results()
+        .map(each -> each.group(1))
+        .filter(name -> present.containsKey(name) && !OF_THE_SHELL.matcher(name).matches())
+        .filter(name -> !Objects.equals(present.get(name), first.variables().get(name)))
+        .distinct()
+        .toList();
   }
 
   /**

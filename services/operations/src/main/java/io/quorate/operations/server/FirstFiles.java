@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The files with which every new server starts, from {@code --files}. A replay needs the same files
- * for ever. So a fabric copies them at its first start, and never reads the user's folder again.
+ * for ever. So a fabric copies them at its first start, and never uses the user's folder again.
  *
  * @param given the user's folder; null for none
  */
@@ -44,15 +44,39 @@ public record FirstFiles(Path runDirectory, @Nullable Path given) {
    */
   public String digest() {
     try {
-      if (!Files.exists(digestFile())) {
-        return given == null ? "" : digestOf(fit(given));
+      if (Files.exists(digestFile())) {
+        return Files.readString(digestFile());
       }
-      String stored = Files.readString(digestFile());
-      if (given != null && stored.isEmpty()) {
+      return given == null ? "" : digestOf(fit(given));
+    } catch (IOException | UncheckedIOException e) {
+      throw unfit("cannot read " + e.getMessage() + "; run as root");
+    }
+  }
+
+  /** Names the user's folder. Releases up to 0.8.0 do not write it. */
+  private Path sourceFile() {
+    return RunFile.KEPT.in(runDirectory).resolve("files1.source");
+  }
+
+  /**
+   * Throws if the fabric has begun with other files than the given ones, which it would ignore. The
+   * folder from which it has begun may have been deleted.
+   */
+  public void requireSameAsKept() {
+    if (given == null || !Files.exists(digestFile())) {
+      return;
+    }
+    try {
+      boolean isSame =
+          Files.exists(given)
+              ? digestOf(fit(given)).equals(Files.readString(digestFile()))
+              : Files.exists(sourceFile())
+                  && Files.readString(sourceFile()).equals(given.toString());
+      if (!isSame) {
         throw unfit(
-            "the fabric was first started without files; leave the option out, or start a new fabric");
+            runDirectory
+                + " has data that did not begin with these files; to go on with that data, leave --files out. To restore the files, start a new fabric: give --data a new folder, or first run `quorate live down NAME --delete-data`");
       }
-      return stored;
     } catch (IOException | UncheckedIOException e) {
       throw unfit("cannot read " + e.getMessage() + "; run as root");
     }
@@ -72,6 +96,7 @@ public record FirstFiles(Path runDirectory, @Nullable Path given) {
         throw unfit("the files have changed during the copy; stop the program that writes them");
       }
       new Shell(runDirectory).run("sync", "--file-system", copy().toString());
+      AtomicFile.replaceDurably(sourceFile(), given.toString());
     }
     AtomicFile.replaceDurably(digestFile(), digest);
   }

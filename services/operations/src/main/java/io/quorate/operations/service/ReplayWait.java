@@ -26,7 +26,7 @@ public final class ReplayWait {
   private ReplayWait() {}
 
   /**
-   * Waits until all hosts have replayed the log. Returns false if some hosts cannot catch up.
+   * Waits until all hosts have replayed the log. Returns false if a host or member is missing.
    * Throws if no host can answer requests.
    */
   public static boolean await(
@@ -45,7 +45,7 @@ public final class ReplayWait {
                   : "")
               + " (docs/run/operate.md#when-no-host-comes-back)");
     }
-    return areAllBack;
+    return areAllBack && services.stream().allMatch(each -> each.lostMembers().isEmpty());
   }
 
   /**

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.base.disk.FileTrees;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.FabricFile;
-import io.quorate.operations.plan.DataPlan;
 import io.quorate.ovs.Live;
+import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunFiles;
@@ -28,7 +28,7 @@ final class DataMountsTest {
     Fabric fabric = FabricFile.read(file);
     DataFolder data = DataFolder.named(root.resolve("data"));
     Path run = root.resolve("run");
-    data.begin(data.plan(fabric, Map.of(), new DataPlan.Means(false, false)), fabric, Map.of());
+    data.begin(data.plan(fabric, Map.of(), HostOptions.DEFAULT), fabric, Map.of());
     data.attach(run);
     try {
       new RunFiles(run).write(fabric, file);

@@ -3,6 +3,7 @@ package io.quorate.operations.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.base.disk.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,25 @@ final class FirstFilesTest {
   void aFabricCannotGainFiles() throws IOException {
     new FirstFiles(temp.resolve("run"), null).keep();
 
-    assertThatThrownBy(() -> digest("a", "blue", 0))
-        .hasMessageContaining("first started without files");
+    var _ = digest("a", "blue", 0);
+
+    assertThatThrownBy(of("a")::requireSameAsKept).hasMessageContaining("did not begin with");
+  }
+
+  @Tag("real")
+  @Test
+  void onlyTheFirstFilesMayBeGivenAgain() throws IOException {
+    assertThat(digest("a", "blue", 0))
+        .isEqualTo(digest("copy", "blue", 0))
+        .isNotEqualTo(digest("backup", "grey", 0));
+    of("a").keep();
+
+    of("copy").requireSameAsKept();
+    assertThatThrownBy(of("backup")::requireSameAsKept).hasMessageContaining("a new folder");
+    assertThatThrownBy(of("typo")::requireSameAsKept).hasMessageContaining("a new folder");
+    Files.writeString(temp.resolve("a/dump"), "newer");
+    assertThatThrownBy(of("a")::requireSameAsKept).hasMessageContaining("a new folder");
+    FileTrees.delete(temp.resolve("a"));
+    of("a").requireSameAsKept();
   }
 }

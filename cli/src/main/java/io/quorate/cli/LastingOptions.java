@@ -1,0 +1,165 @@
+package io.quorate.cli;
+
+import io.quorate.base.text.Printable;
+import io.quorate.fabric.Fabric;
+import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.report.Line;
+import io.quorate.operations.server.FirstEnvironment;
+import io.quorate.operations.server.OutsideFiles;
+import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.server.OwnFiles;
+import io.quorate.ovs.switchprocess.LaunchOptions;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The options of {@code live up} and {@code live join} for a server that lasts: its mode, and
+ * whether it can start again from its own files.
+ */
+final class LastingOptions {
+  private static final int NAMED_FILES_MAX = 5;
+
+  @Option(
+      names = "--no-deterministic",
+      description =
+          "Run the server with its host's own clock, random numbers and threads. If its answers"
+              + " depend on those, a replay gives it other data (docs/run/services.md).")
+  private boolean isPlain;
+
+  @Option(
+      names = "--data-in-files",
+      description =
+          "A new server can start from the files in $SERVER_DIR, without loss. `live restart` and"
+              + " `live down` then replace the log by those files (docs/run/operate.md). A recipe"
+              + " declares that by itself.")
+  private boolean isDataInFiles;
+
+  @Option(
+      names = "--flush",
+      paramLabel = "COMMAND",
+      description =
+          "Shell command that makes a server write its data to $SERVER_DIR, before a backup or a"
+              + " restart. Default: the script flush of a shipped recipe.")
+  private @Nullable String flush;
+
+  @Option(
+      names = "--shut-down",
+      paramLabel = "COMMAND",
+      description =
+          "Shell command that ends a server in order, before a restart. Default: SIGTERM to all"
+              + " its processes, or the script shut-down of a shipped recipe.")
+  private @Nullable String shutDown;
+
+  @Option(
+      names = "--former-versions",
+      description =
+          "Let servers that replay their log go on with the former versions of changed programs,"
+              + " settings and passwords (docs/run/operate.md#upgrades).")
+  private boolean keepsFormerVersions;
+
+  private boolean canRestart = true;
+
+  /** Machines without a shared key cannot tell each other's files from forged ones. */
+  void withoutSharedKey() {
+    if (isDataInFiles) {
+      throw BadFile.whole("--data-in-files", "needs --keys", "see docs/run/machines.md");
+    }
+    canRestart = false;
+  }
+
+  /** {@code hasPlainLog} is true if the stored log was begun outside deterministic mode. */
+  boolean isDeterministic(LiveBuildOptions building, boolean hasPlainLog) {
+    if (building.namesDeterministicMode()) {
+      if (isPlain) {
+        throw BadFile.whole(
+            "--no-deterministic", "contradicts --deterministic and --tcp", "leave it out");
+      }
+      return true;
+    }
+    if (isPlain && building.server() == null) {
+      throw BadFile.whole("--no-deterministic", "needs --server", "leave the option out");
+    }
+    return building.server() != null && !isPlain && !hasPlainLog;
+  }
+
+  LaunchOptions addTo(LaunchOptions launch, Fabric fabric) {
+    HostOptions hosts = launch.hosts();
+    String server = launch.server();
+    if (server != null && hosts.isDeterministic()) {
+      boolean mayRestart = canRestart && hosts.save() == null && fabric.services().size() == 1;
+      OwnFiles own = ownFiles(server, mayRestart && ShippedRecipes.declaresDataInFiles(server));
+      return launch.withHosts(hosts.with(hosts.criu(), hosts.files(), hosts.start(), own));
+    }
+    if (isDataInFiles || flush != null || shutDown != null) {
+      throw BadFile.whole(
+          isDataInFiles ? "--data-in-files" : flush != null ? "--flush" : "--shut-down",
+          "needs --server in deterministic mode",
+          "see docs/run/operate.md");
+    }
+    return launch;
+  }
+
+  private OwnFiles ownFiles(String server, boolean isDeclared) {
+    String flushing = flush == null ? ShippedRecipes.beside(server, "flush") : flush;
+    String ending = shutDown == null ? ShippedRecipes.beside(server, "shut-down") : shutDown;
+    if (isDeclared && flushing == null && ending == null) {
+      flushing = "true"; // The recipe's server writes its data by itself, and may have none.
+    }
+    return new OwnFiles(
+        isDataInFiles || isDeclared, flushing != null || ending != null, flushing, ending);
+  }
+
+  /**
+   * Call before the servers replay the log in this folder, for which they get the former versions
+   * of changed files. Returns the names of the files whose changes a restart must then apply, and
+   * throws if no restart could.
+   */
+  Optional<String> changesToApply(Path folder, LaunchOptions launch) {
+    List<Path> changed = keepsFormerVersions ? List.of() : changedFiles(folder);
+    if (changed.isEmpty()) {
+      return Optional.empty();
+    }
+    String names =
+        changed.stream()
+                .limit(NAMED_FILES_MAX)
+                .map(each -> Printable.line(each.toString()))
+                .collect(Collectors.joining(", "))
+            + (changed.size() > NAMED_FILES_MAX
+                ? " and " + Line.counted(changed.size() - NAMED_FILES_MAX, "other file")
+                : "");
+    if (launch.hosts().ownFiles().holdData()) {
+      return Optional.of(names);
+    }
+    throw BadFile.whole(
+        names,
+        "changed after the servers had started, but their data comes back only by a replay with the former version",
+        "if $SERVER_DIR has all data, add --data-in-files to apply the change, or add --former-versions to go on without the change");
+  }
+
+  /** The installation of any package rewrites the index of the libraries. */
+  private static List<Path> changedFiles(Path folder) {
+    return new OutsideFiles(folder)
+        .changed().stream().filter(each -> !each.endsWith("ld.so.cache")).toList();
+  }
+
+  /** Throws if the replay of the log in this folder would ignore a variable of the command. */
+  void requireSameVariables(Path folder, LaunchOptions launch) {
+    String server = launch.server();
+    if (server == null || keepsFormerVersions) {
+      return;
+    }
+    List<String> changed =
+        new FirstEnvironment(folder)
+            .changedVariables(server + "\n" + ShippedRecipes.scripts(server), System.getenv());
+    if (!changed.isEmpty()) {
+      throw BadFile.whole(
+          "$" + String.join(", $", changed),
+          "changed after the servers had started, but their data comes back only by a replay with the former value",
+          "add --former-versions to go on without the change. If the data is in files, the start after the next `live down` applies it");
+    }
+  }
+}
