@@ -12,6 +12,7 @@ import io.quorate.ovs.topology.FileLocks;
 import io.quorate.ovs.topology.NetworkInterface;
 import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.ovs.topology.RunFile;
+import io.quorate.ovs.topology.RunUser;
 import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.Shell;
 import io.quorate.ovs.topology.Teardown;
@@ -115,6 +116,7 @@ public final class AttachedFabric implements Deployment {
 
   private void build(boolean hasCache) {
     try {
+      RunUser.closeToOthers(directory);
       Files.createDirectories(RunFile.LOGS.in(directory));
       Files.writeString(RunFile.DESCRIPTION.in(directory), FabricFile.write(fabric));
     } catch (IOException e) {

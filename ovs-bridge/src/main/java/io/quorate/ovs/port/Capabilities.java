@@ -54,12 +54,16 @@ public final class Capabilities {
    */
   public record Held(int threads, long capabilities, boolean root, boolean noNewPrivileges) {}
 
-  private static final int NOBODY = 65_534;
+  /**
+   * The number of Quorate's own user and group. It needs no account, and lies in a range from which
+   * neither Debian nor systemd gives out numbers.
+   */
+  private static final int OWN_ID = 65_527;
 
   private Capabilities() {}
 
   /**
-   * Makes all threads an ordinary user's: the one who called sudo, else {@code nobody}.
+   * Makes all threads an ordinary user's: the one who called sudo, else Quorate's own.
    *
    * @throws PortException as {@link #becomeUser}
    */
@@ -67,22 +71,22 @@ public final class Capabilities {
     becomeUser(ordinaryUser(), ordinaryGroup());
   }
 
-  /** Number of the user who called sudo, else of {@code nobody}. */
+  /** Number of the user who called sudo, else of Quorate's own user. */
   public static int ordinaryUser() {
     return idOf("SUDO_UID");
   }
 
-  /** Number of that user's group. */
+  /** Number of that user's private group; Quorate's own if the user shares a group with others. */
   public static int ordinaryGroup() {
-    return idOf("SUDO_GID");
+    return idOf("SUDO_GID") == ordinaryUser() ? ordinaryUser() : OWN_ID;
   }
 
   private static int idOf(String variable) {
     try {
       int id = Integer.parseInt(System.getenv().getOrDefault(variable, ""));
-      return id > 0 ? id : NOBODY;
+      return id > 0 ? id : OWN_ID;
     } catch (NumberFormatException e) {
-      return NOBODY;
+      return OWN_ID;
     }
   }
 

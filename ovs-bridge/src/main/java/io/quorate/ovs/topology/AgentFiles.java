@@ -65,6 +65,7 @@ public record AgentFiles(Path runDirectory) {
   }
 
   public void write(Fabric fabric, Part part) throws IOException {
+    RunUser.closeToOthers(runDirectory);
     RunFiles.makeOpen(RunFile.AGENT.in(runDirectory));
     AtomicFile.replace(file("fabric.yaml"), FabricFile.write(fabric));
     JsonText.write(file("part.json"), new StoredPart(FORMAT, part));

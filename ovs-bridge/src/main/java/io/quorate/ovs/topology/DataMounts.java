@@ -45,7 +45,7 @@ public final class DataMounts {
 
   /** The fabric that is built next in this run directory mounts the folder. */
   public static void attach(Path folder, Path runDirectory) throws IOException {
-    RunFiles.makeOpen(runDirectory);
+    RunUser.closeToOthers(runDirectory);
     Files.createSymbolicLink(RunFile.DATA.in(runDirectory), folder);
   }
 

@@ -12,6 +12,7 @@ import io.quorate.ovs.link.LinkProcess;
 import io.quorate.ovs.openflow.OpenFlowSwitch;
 import io.quorate.ovs.openflow.Scope;
 import io.quorate.ovs.openflow.SwitchTables;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,7 +90,7 @@ public final class LiveFabric implements Deployment {
       assert held.lock().isValid();
       if (RunState.exists(directory)) {
         throw new TopologyException(
-            "a live fabric " + fabric.name() + " already exists; " + removal(directory));
+            "a live fabric " + fabric.name() + " already exists; stop it with quorate live down");
       }
       LiveFabric live =
           new LiveFabric(fabric, directory, RunState.planned(fabric, directory, options));
@@ -109,14 +110,13 @@ public final class LiveFabric implements Deployment {
     }
   }
 
-  private static String removal(Path directory) {
-    return DataMounts.folderOf(directory).isPresent()
-        ? "stop it with quorate live stop"
-        : "remove it with quorate live down, which deletes its data";
-  }
-
   private void build(Path fabricFile, UpOptions options, Consumer<String> beforeStep) {
     beforeStep.accept("state");
+    try {
+      RunUser.closeToOthers(directory);
+    } catch (IOException e) {
+      throw new TopologyException("cannot write to " + directory + ": " + e.getMessage(), e);
+    }
     files.write(fabric, fabricFile);
     state.write(directory);
     beforeStep.accept("namespaces");
@@ -221,7 +221,7 @@ public final class LiveFabric implements Deployment {
     Path directory = runDirectory.toAbsolutePath().normalize();
     RunState state = RunState.read(directory);
     if (!state.ready()) {
-      throw new TopologyException(directory + " is incomplete; " + removal(directory));
+      throw new TopologyException(directory + " is incomplete; stop it with quorate live down");
     }
     return new LiveFabric(FabricFile.read(RunFile.DESCRIPTION.in(directory)), directory, state);
   }

@@ -28,8 +28,7 @@ public final class NamespaceGroup implements AutoCloseable {
     Path directory = runDirectory.toAbsolutePath().normalize();
     if (RunState.exists(directory)) {
       throw new TopologyException(
-          directory
-              + " holds a live fabric; remove it with quorate live down, which deletes its data");
+          directory + " holds a live fabric; stop it with quorate live down");
     }
     FileLocks.Held use =
         FileLocks.attempt(FileLocks.nameOfRun(directory) + "-use")
@@ -39,6 +38,7 @@ public final class NamespaceGroup implements AutoCloseable {
                         "another process is using " + directory + "; stop it first"));
     try {
       LiveFabric.down(directory);
+      RunUser.closeToOthers(directory);
       Files.createDirectories(RunFile.LOGS.in(directory));
       Files.createFile(RunFile.NAMESPACE_GROUP.in(directory));
       return new NamespaceGroup(directory, use);

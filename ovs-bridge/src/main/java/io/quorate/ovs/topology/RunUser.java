@@ -1,5 +1,6 @@
 package io.quorate.ovs.topology;
 
+import io.quorate.base.disk.PrivatePaths;
 import io.quorate.ovs.port.Capabilities;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The unprivileged user of the switch processes: the caller of sudo, else {@code nobody}. It owns
- * their files and the bridges' OpenFlow sockets.
+ * The unprivileged user of the switch processes: the caller of sudo, else Quorate's own. It owns
+ * their files and the bridges' OpenFlow sockets, and only its group may enter the run directory.
  */
 public record RunUser(int user, int group) {
 
@@ -27,11 +28,21 @@ public record RunUser(int user, int group) {
   private static final String UID = "unix:uid";
   private static final String GID = "unix:gid";
 
+  /** Creates a run directory if it is missing, and closes it to other users. */
+  public static void closeToOthers(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      RunFiles.makeOpen(directory.resolve("..").normalize());
+      PrivatePaths.createDirectory(directory);
+    }
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-x---"));
+  }
+
   static void settle(Path directory) throws IOException {
     RunUser user = new RunUser(Capabilities.ordinaryUser(), Capabilities.ordinaryGroup());
     for (RunFile each : OWN) {
-      user.own(Files.createDirectories(each.in(directory)));
+      user.ownAll(Files.createDirectories(each.in(directory)));
     }
+    Files.setAttribute(directory, GID, user.group());
     // Logs and recordings hold the servers' secret seed.
     for (RunFile each : List.of(RunFile.SWITCHES, RunFile.INPUTS)) {
       Files.setPosixFilePermissions(

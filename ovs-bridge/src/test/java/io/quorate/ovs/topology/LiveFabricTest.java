@@ -237,8 +237,7 @@ final class LiveFabricTest {
 
     assertThatThrownBy(() -> scratch.up("wan-three", DIRECT))
         .isInstanceOf(TopologyException.class)
-        .hasMessage(
-            "a live fabric wan-three already exists; remove it with quorate live down, which deletes its data");
+        .hasMessage("a live fabric wan-three already exists; stop it with quorate live down");
     assertThat(live.processes()).hasSize(2);
   }
 

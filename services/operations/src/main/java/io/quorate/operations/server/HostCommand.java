@@ -60,8 +60,8 @@ final class HostCommand implements Server {
     Path file = ServerOutput.fileOf(live.runDirectory(), on.host().name());
     this.output = ServerOutput.next(file);
     this.isPreloaded = variables.containsKey(PRELOAD);
-    List<String> words =
-        new ArrayList<>(List.of("nsenter", "--net=" + namespace, "--", "setsid", "env"));
+    List<String> words = new ArrayList<>(OpenFolders.prefix(live.runDirectory()));
+    words.addAll(List.of("nsenter", "--net=" + namespace, "--", "setsid", "env"));
     variables.forEach((name, value) -> words.add(name + "=" + value));
 
     ProcessBuilder builder =
