@@ -55,13 +55,13 @@ final class CheckAmbiguityTest {
           1 | --initial '"no"'  | append [1 "o"]; append [1 "n"]; get [1 nil] > [1 "noon"]
           1 | {1 "p", 2 "q"}    | append [1 "x"]; get [1 nil] > [1 "px"]; get [2 nil] > [2 "q"]
           1 | pn-counter        | add 4; read nil > 0; read nil > 4
-          0 | nil were ignored  | add 4; read nil > 4; read nil > nil
-          0 | an element twice  | add 4; read nil > [4 4]
+          1 | --reading knossos  | add 4; read nil > 4; read nil > nil
+          1 | an element twice  | add 4; read nil > [4 4]
           0 | of long-fork      | write [[:w 1 1]]; read [[:r 1] [:r 2]] > [[:r 1 1] [:r 2 nil]]
           0 | rw-register       | write [7 [[:w 1 1]]]; read [7 [[:r 1]]] > [7 [[:r 1 1]]]
           2 | --answers txn=ok  | txn [[:w 1 1]]; txn [[:r 1] [:w 2 1]] > nil
           1 | missing-balance   | transfer [0 1 4]; read nil > {0 nil, 1 nil}
-          0 | valid bank        | read nil > {0 nil, 1 nil}; transfer [0 1 4]; read nil > {0 1, 1 4}
+          3 | --total 5         | read nil > {0 nil, 1 nil}; transfer [0 1 4]; read nil > {0 1, 1 4}
           0 | linearizable      | add 4 ? 0; add 5 ? :timeout; read nil > 9
           0 | linearizable      | put [:p :q]; put [:q :p]; delete :p > :q; get :q > :p
           0 | linearizable      | write 4 > {:ok false :error :timeout}; read nil > 4

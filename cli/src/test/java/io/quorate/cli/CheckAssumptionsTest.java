@@ -60,6 +60,21 @@ final class CheckAssumptionsTest {
     assertThat(plain.exitCode()).as(plain.out()).isEqualTo(code);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          [0 :invoke :add 2] [0 :ok :add 999] [0 :invoke :read] [0 :ok :read 2]  | add=ok
+          [0 :invoke :pop] [0 :ok :pop :banana] [0 :invoke :push 1] [0 :ok :push 1] | pop=no:banana
+          """)
+  void aReplyThatMayBeWrongPassesOnlyWithItsMeaning(String events, String rule) throws IOException {
+    Path history = Files.writeString(temp.resolve("h.edn"), events);
+
+    assertThat(Invocation.of("check", history).exitCode()).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(Invocation.of("check", history, "--answers", rule).exitCode()).isZero();
+  }
+
   @Test
   void withoutInvocationsRealTimeIsUnknown() throws IOException {
     Path history =

@@ -314,7 +314,32 @@ final class ReplyConventions {
                       Vocabulary.TAKES.contains(call.f()) ? Meaning.NO : Meaning.FAIL, call, null)
                   : reading.apply(call));
     }
+    if (calls.stream().anyMatch(ReplyConventions::mayBeGarbage)) {
+      all.add(
+          call ->
+              mayBeGarbage(call)
+                  ? Meanings.read(Meaning.OK, call, answer(call))
+                  : reading.apply(call));
+    }
+    if (!returningState.contains("add")
+        && !statuses.contains("add")
+        && calls.stream()
+            .anyMatch(call -> call.f().equals("add") && answer(call) instanceof Long n && n > 1)) {
+      // Numbers that fit no sums may be a counter's wrong replies. Other models ignore them.
+      all.add(
+          call ->
+              call.f().equals("add") && answer(call) instanceof Long n
+                  ? Meanings.read(Meaning.NEW, call, n)
+                  : reading.apply(call));
+    }
     return all;
+  }
+
+  /** Whether a dequeue or pop has returned a word that nobody added, and that means nothing. */
+  private static boolean mayBeGarbage(Call call) {
+    return Vocabulary.TAKES.contains(call.f())
+        && answer(call) != null
+        && ReplyKind.of(answer(call)) == ReplyKind.AMBIGUOUS;
   }
 
   /** Assumes that the system does not reject every call of a function. */
