@@ -24,13 +24,13 @@ import java.util.function.Supplier;
  * docs/test/explore.md}.
  *
  * {@snippet :
- * Exploration.of(Raft::new).values(1).timeouts(2).crashes(1).check();
+ * Exploration.of(Raft::new).values(1).crashes(1).check();
  * }
  *
  * <p>Each count is for one run of the whole group, and is at most 31. By default there are three
- * members, one value, one time-out and no faults, so frames from one member to another arrive once
- * and in order. States are compared by reflection, so a protocol needs no {@code equals}; fields
- * that are {@code transient} are left out.
+ * members, two values, two time-outs and no faults, so frames from one member to another arrive
+ * once and in order. States are compared by reflection, so a protocol needs no {@code equals};
+ * fields that are {@code transient} are left out.
  *
  * @param <P> the protocol
  */
@@ -42,11 +42,11 @@ public final class Exploration<P extends OrderingProtocol> {
   private final Supplier<? extends P> protocols;
   private final List<GroupInvariant<P, ?>> invariants = new ArrayList<>();
   private int members = 3;
-  private int values = 1;
+  private int values = 2;
   private int losses;
   private int duplicates;
   private int reorderings;
-  private int timeouts = 1;
+  private int timeouts = 2;
   private int crashes;
   private boolean reduces = true;
   private Duration limit = Duration.ofMinutes(10);

@@ -71,9 +71,9 @@ final class ExplorationTest {
   @Tag("slow")
   @Test
   void aRaftThatElectsAnyLogBreaksAgreement() {
-    Exploration.of(() -> new Raft(Raft.UP_TO_DATE)).timeouts(2).keptIn(runs).check();
+    Exploration.of(() -> new Raft(Raft.UP_TO_DATE)).keptIn(runs).check();
 
-    assertThatThrownBy(Exploration.of(() -> new Raft((_, _) -> 0)).timeouts(2).keptIn(runs)::check)
+    assertThatThrownBy(Exploration.of(() -> new Raft((_, _) -> 0)).keptIn(runs)::check)
         .hasMessageContaining("Broken rule: agreement");
   }
 
@@ -143,7 +143,7 @@ final class ExplorationTest {
   @Test
   void aCrashFallsBetweenASendAndASave() {
     Exploration<SendsBeforeItSaves> twice =
-        Exploration.of(SendsBeforeItSaves::new).members(2).values(2).keptIn(runs);
+        Exploration.of(SendsBeforeItSaves::new).members(2).keptIn(runs);
     twice.check();
 
     assertThatThrownBy(twice.crashes(1)::check)
