@@ -5,6 +5,7 @@ import io.quorate.check.Engine;
 import io.quorate.check.command.CheckResult;
 import io.quorate.check.command.CheckSettings;
 import io.quorate.check.knossos.Knossos;
+import io.quorate.check.report.Page;
 import io.quorate.fabric.file.BadFile;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -149,6 +150,7 @@ final class CheckVerb implements Callable<Integer> {
     if (what != null) {
       throw BadFile.whole("--html " + page, what, "name another file");
     }
+    ResultFile.requireReplaceable("--html", page, "a page of Quorate", Page::isStart);
   }
 
   private static boolean isSame(Path file, Path other) {

@@ -114,6 +114,9 @@ final class QualifyVerb implements Callable<Integer> {
   public Integer call() throws IOException {
     StartScript.requireUnixLines(server);
     StartScript.requireUnixLines(client);
+    if (record != null) {
+      ResultFile.requireReplaceable("--record", record, "a recording", Recording::isRecording);
+    }
     Pattern spared =
         mayDiffer == null ? null : HostOptions.pattern(ServiceHostOptions.pattern(mayDiffer));
     long startNs = start.hasTimeout() ? start.read().timeout().toNanos() : 0;

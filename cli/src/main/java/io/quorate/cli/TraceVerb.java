@@ -19,10 +19,8 @@ import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.run.RebuiltTimeline;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -205,9 +203,8 @@ final class TraceVerb implements Callable<Integer> {
   }
 
   private void export(Path timeline, List<String> columns, Path file) {
-    if (Files.exists(file) && !isExport(file)) {
-      throw BadFile.whole("--perfetto " + file, "exists and is not a trace", "name another file");
-    }
+    ResultFile.requireReplaceable(
+        "--perfetto", file, "a trace", start -> start.startsWith(PerfettoWriter.START));
     long[] count = new long[1];
     try {
       AtomicFile.write(
@@ -227,19 +224,6 @@ final class TraceVerb implements Callable<Integer> {
         .print(
             "wrote %s with %s; open it at https://ui.perfetto.dev\n"
                 .formatted(file, Line.counted(count[0], "event")));
-  }
-
-  /** A mistyped name must not replace one of the run's files. */
-  private static boolean isExport(Path file) {
-    if (!Files.isRegularFile(file)) {
-      return false;
-    }
-    try (InputStream in = Files.newInputStream(file)) {
-      byte[] start = in.readNBytes(PerfettoWriter.START.length());
-      return PerfettoWriter.START.startsWith(new String(start, StandardCharsets.UTF_8));
-    } catch (IOException unreadable) {
-      return false;
-    }
   }
 
   /** Clients left, services right, as frames go. */

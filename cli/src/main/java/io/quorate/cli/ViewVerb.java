@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.base.disk.FileErrors;
+import io.quorate.check.report.Page;
 import io.quorate.fabric.cause.Cause;
 import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.file.BadFile;
@@ -8,7 +9,6 @@ import io.quorate.fabric.view.RunPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,9 @@ final class ViewVerb implements Callable<Integer> {
   @Override
   public Integer call() {
     Path page = out == null ? run.resolve(RunPage.NAME) : out;
-    requireHarmless(page);
+    if (out != null) {
+      ResultFile.requireReplaceable("--out", out, "a page of Quorate", Page::isStart);
+    }
     try {
       SavedRun saved = ExplainedRuns.open(run);
       RunPage.write(saved, Cause.of(saved), page, fromNs, RunPage.EVENTS_MAX);
@@ -72,14 +74,6 @@ final class ViewVerb implements Callable<Integer> {
     boolean opened = out != null || open(page.toAbsolutePath());
     console.out().print("wrote " + page + (opened ? "" : "; open it in a browser") + "\n");
     return ExitCode.FINE;
-  }
-
-  /** A mistyped {@code --out} must not replace one of the run's files. */
-  private static void requireHarmless(Path page) {
-    if (Files.exists(page) && !page.toString().matches("(?is).*\\.html?")) {
-      throw BadFile.whole(
-          "--out " + page, "exists and is not an HTML file", "name a new file or an .html file");
-    }
   }
 
   /** Starts a browser without waiting for it; returns false if there is none to start. */

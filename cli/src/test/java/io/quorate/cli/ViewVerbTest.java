@@ -55,12 +55,16 @@ final class ViewVerbTest {
   }
 
   @Test
-  void noFileOfTheRunIsReplaced() throws IOException {
-    Path history = run.resolve("history.edn");
-    String before = Files.readString(history);
+  void onlyAFormerPageIsReplaced() throws IOException {
+    Path mine = Files.writeString(temp.resolve("index.html"), "<!DOCTYPE html>");
+    Path page = temp.resolve("page.html");
 
-    assertThat(refusal(run, history)).contains("exists and is not an HTML file");
-    assertThat(history).hasContent(before);
+    assertThat(refusal(run, mine)).contains("exists and is not a page");
+    assertThat(Invocation.of("check", run, "--html", mine).exitCode())
+        .isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(mine).hasContent("<!DOCTYPE html>");
+    assertThat(Invocation.of("check", run, "--html", page).exitCode()).isZero();
+    assertThat(Invocation.of("view", run, "--out", page).exitCode()).isZero();
   }
 
   @Test

@@ -68,6 +68,12 @@ public final class Page {
     numbers(name, steps);
   }
 
+  /** True if a file that begins with this text is a page that this class has written. */
+  public static boolean isStart(String text) {
+    String template = resource(Page.class, "page.html");
+    return text.startsWith(template.substring(0, template.indexOf("<title>")));
+  }
+
   /** Shortens a text that is too long for a label. */
   public static String label(String text) {
     if (text.length() <= LABEL_CHARS_MAX) {
