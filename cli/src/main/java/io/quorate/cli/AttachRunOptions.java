@@ -112,18 +112,16 @@ final class AttachRunOptions {
   }
 
   /** Checks all that can be checked before the network is known. */
-  Function<FaultSchedule, AttachPlan> plan(Console console, boolean ownServers) {
+  Function<FaultSchedule, AttachPlan> plan(boolean ownServers) {
     knossos.requireUsable(!model.equals("none"));
     Workload parsed = workload(ownServers);
     long lengthNs = Objects.requireNonNullElse(durationNs, Long.MAX_VALUE);
     ScenarioOptions.requireLongEnough(lengthNs);
     Function<List<Datagram>, ObservedTraffic> reader = AttachPlan.reader(model, ownServers);
     MeasureOptions measured = measuring.read(lengthNs);
-    return schedule -> {
-      ScenarioOptions.warnOfLate(console, schedule, faults, lengthNs);
-      return new AttachPlan(
-          ownServers, parsed, lengthNs, schedule, reader, seed, check.budget(), measured);
-    };
+    return schedule ->
+        new AttachPlan(
+            ownServers, parsed, lengthNs, schedule, reader, seed, check.budget(), measured);
   }
 
   boolean asksKnossos() {

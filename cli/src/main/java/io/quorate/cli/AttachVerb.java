@@ -195,7 +195,7 @@ final class AttachVerb implements Callable<Integer>, Checkable {
   @Override
   public void check() {
     var _ = options();
-    var _ = run.plan(console, ownServers);
+    var _ = run.plan(ownServers);
     var _ = run.faults(console);
   }
 
@@ -207,7 +207,7 @@ final class AttachVerb implements Callable<Integer>, Checkable {
       return ExitCode.FINE;
     }
     AttachOptions options = options();
-    Function<FaultSchedule, AttachPlan> plan = run.plan(console, ownServers);
+    Function<FaultSchedule, AttachPlan> plan = run.plan(ownServers);
     Function<Fabric, FaultSchedule> faults = run.faults(console);
     return LiveVerb.told("attach", console, () -> attach(options, faults, plan));
   }

@@ -97,7 +97,9 @@ final class CollectVerb implements Callable<Integer> {
     } else {
       read(capture, collector);
     }
-    return ExitCode.FINE;
+    boolean isEmpty =
+        capture != null && collector.decoder().statistics().get(Statistic.DATAGRAMS) == 0;
+    return warned.isEmpty() && !isEmpty ? ExitCode.FINE : ExitCode.UNKNOWN;
   }
 
   private void read(Path file, Collector collector) {

@@ -16,7 +16,7 @@ final class ExitCode {
   /** The command line, or something that it names, cannot be used. */
   static final int BAD_INPUT = 2;
 
-  /** The checker ran out of time or memory, or a run recorded by another version differs. */
+  /** Nothing is known to be wrong, but the command has done or checked less than it was asked. */
   static final int UNKNOWN = 3;
 
   /** The command itself is broken. */
@@ -46,9 +46,7 @@ final class ExitCode {
     meanings.put(" " + VIOLATION, "a violation was found, or a replay differs");
     meanings.put(
         " " + BAD_INPUT, "usage error or bad input, described in one line on standard error");
-    meanings.put(
-        " " + UNKNOWN,
-        "unknown: the checker ran out of time or memory, or another version's run differs");
+    meanings.put(" " + UNKNOWN, "unknown: something was left out or could not be checked");
     meanings.put(" " + BROKEN, "internal error in quorate; please report it");
     return meanings;
   }

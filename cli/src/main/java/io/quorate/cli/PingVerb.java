@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
+import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.network.PingAll;
 import io.quorate.fabric.reach.ReachProbe;
 import io.quorate.fabric.reach.Reachability;
@@ -61,6 +62,10 @@ final class PingVerb implements Callable<Integer> {
   public Integer call() {
     Fabric fabric = KeptTables.plainNetwork(console, fabricName, "ping");
     Fabric other = against == null ? null : KeptTables.plainNetwork(console, against, "ping");
+    if (eachLinkDown && fabric.switchLinks().isEmpty()) {
+      throw BadFile.whole(
+          "--each-link-down", fabricName + " has no link between switches", "leave it out");
+    }
     List<ReachProbe> probes = ReachProbe.all(fabric);
     PingAll result = ping(fabric, probes);
     result.warnings().forEach(each -> console.complain("warning: " + each));
@@ -73,7 +78,13 @@ final class PingVerb implements Callable<Integer> {
       compareLinkFailures(report, fabric, probes, result.reachability());
     }
     console.out().print(report, json);
-    return report.isFine() ? ExitCode.FINE : ExitCode.VIOLATION;
+    if (!report.isFine()) {
+      return ExitCode.VIOLATION;
+    }
+    boolean isWhole =
+        other == null
+            || (extraHosts(fabric, other).isEmpty() && extraHosts(other, fabric).isEmpty());
+    return isWhole ? ExitCode.FINE : ExitCode.UNKNOWN;
   }
 
   private PingAll ping(Fabric fabric, List<ReachProbe> probes) {
@@ -93,20 +104,23 @@ final class PingVerb implements Callable<Integer> {
         before.reachability());
   }
 
-  private void warnOfExtraHosts(Fabric fabric, Fabric other, String file) {
+  private static List<String> extraHosts(Fabric fabric, Fabric other) {
     List<String> extra = new ArrayList<>(fabric.hosts().stream().map(Host::name).toList());
     extra.removeAll(other.hosts().stream().map(Host::name).toList());
+    return extra;
+  }
+
+  private void warnOfExtraHosts(Fabric fabric, Fabric other, String file) {
+    List<String> extra = extraHosts(fabric, other);
     if (!extra.isEmpty()) {
       console.complain(
-          "warning: not compared, because only " + file + " has them: " + String.join(", ", extra));
+          "not compared, because only " + file + " has them: " + String.join(", ", extra));
     }
   }
 
   private void compareLinkFailures(
       PingReport report, Fabric fabric, List<ReachProbe> probes, Reachability intact) {
-    if (fabric.switchLinks().isEmpty()) {
-      console.complain("warning: " + fabricName + " has no link between switches to take down");
-    }
+
     try (StatusLine line = new StatusLine(console)) {
       for (Link link : fabric.switchLinks()) {
         String what = link.name() + " down";

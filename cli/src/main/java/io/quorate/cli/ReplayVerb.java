@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.fabric.cause.SavedRun;
 import io.quorate.fabric.export.DatagramSink;
+import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.report.Report;
 import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.report.RunOutcome;
@@ -67,6 +68,10 @@ final class ReplayVerb implements Callable<Integer> {
   public Integer call() {
     if (LiveRunDirectory.isOne(run)) {
       server.requireNone("the replay of a live run starts no server");
+      if (out != null) {
+        throw BadFile.whole(
+            "--out", "the replay of a live run writes no directory", "leave it out");
+      }
       return live();
     }
     RunDirectory.Recorded recorded = server.read(run, classes);

@@ -10,6 +10,8 @@ import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.run.SimulatedReport;
 import io.quorate.ovs.sampling.ExportSocket;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -133,12 +135,16 @@ final class RunVerb implements Callable<Integer>, Checkable {
     knossos.requireUsable(scenario);
     MeasureOptions measured = measuring.read(scenario.fabric(), scenario.durationNs());
     Sampling sampling = scenario.fabric().sampling();
+    List<String> unsent = new ArrayList<>();
     try (ExportSocket collector =
-        new ExportSocket(sampling == null ? null : sampling.collector(), console::complain)) {
-      return run(
-          scenarios.command(console, seed) + measured.arguments(),
-          scenario,
-          new SimulatedRuns(console, options.budget(), collector, measured));
+        new ExportSocket(sampling == null ? null : sampling.collector(), unsent::add)) {
+      int code =
+          run(
+              scenarios.command(console, seed) + measured.arguments(),
+              scenario,
+              new SimulatedRuns(console, options.budget(), collector, measured));
+      unsent.forEach(console::complain);
+      return unsent.isEmpty() ? code : ExitCode.worse(code, ExitCode.UNKNOWN);
     }
   }
 

@@ -13,7 +13,6 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.campaign.FabricScenarios;
 import io.quorate.fabric.fault.FaultFile;
 import io.quorate.fabric.fault.FaultSchedule;
-import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.file.Units;
 import io.quorate.fabric.plan.FlowBook;
@@ -80,7 +79,8 @@ sealed class ScenarioOptions permits SimulatorOptions {
       converter = TimeConverter.class,
       description =
           "Time until all faults are healed: virtual in the simulator, real on a live fabric. With"
-              + " randomized settings, this is the maximum. Default: 8s; for the controller, 30s.")
+              + " randomized settings, this is the maximum. Default: 8s; for the controller, 30s;"
+              + " longer if the fault file needs it.")
   private @Nullable Long givenDurationNs;
 
   @Option(
@@ -147,7 +147,8 @@ sealed class ScenarioOptions permits SimulatorOptions {
     Fabric fabric =
         baseline.applyTo(KeptTables.fabric(console, files.foundFabric(fabricName), settings));
     boolean isController = ProvidedController.isIn(fabric);
-    long defaultNs = isController ? ProvidedController.DURATION_NS : DURATION_NS;
+    FaultSchedule faults = faults(files, fabric, faultsName);
+    long defaultNs = faults.covering(isController ? ProvidedController.DURATION_NS : DURATION_NS);
     long durationNs = Objects.requireNonNullElse(givenDurationNs, defaultNs);
     // Checks flows and apps before anything is written.
     var _ = new FlowBook(fabric);
@@ -165,7 +166,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
     if (isDeterministic()) {
       requireHosts(fabric, fabricName);
     }
-    Application served = application(console, fabric, asked);
+    Application served = application(fabric, asked);
     Application application = Objects.requireNonNullElse(ownProtocol(fabric, served), served);
     boolean drawsKnobs = knobs && fabric.hasPaxos() && !isController && faultsName.equals(RANDOM);
     LongFunction<Scenario> bySeed;
@@ -177,8 +178,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
     } else if (faultsName.equals(RANDOM)) {
       bySeed = seed -> withClock(Scenario.drawn(fabric, asked, seed, durationNs, application));
     } else {
-      FaultSchedule faults = faults(files, fabric, faultsName);
-      warnOfLate(console, faults, faultsName, durationNs);
+
       bySeed =
           seed -> withClock(new Scenario(fabric, asked, faults, seed, durationNs, application));
     }
@@ -235,7 +235,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
     }
   }
 
-  private Application application(Console console, Fabric fabric, Workload asked) {
+  private Application application(Fabric fabric, Workload asked) {
     RealServer server = realServer(asked);
     if (server != null) {
       if (service != null || model != null) {
@@ -244,8 +244,7 @@ sealed class ScenarioOptions permits SimulatorOptions {
             "cannot be combined with --service or --model",
             "check a real server against your model with the test kit (docs/test/servers.md)");
       }
-      RealServerRuns.requireAnswers(fabric, asked, server)
-          .ifPresent(each -> console.complain("warning: " + each));
+      RealServerRuns.requireAnswers(fabric, asked, server);
       return server;
     }
     if (service == null) {
@@ -296,25 +295,9 @@ sealed class ScenarioOptions permits SimulatorOptions {
   }
 
   private static FaultSchedule faults(ProjectFiles files, Fabric fabric, String name) {
-    return name.equals(NONE) ? FaultSchedule.NONE : FaultFile.parse(files.faults(name), fabric);
-  }
-
-  /** Warns of faults scheduled after healing. */
-  static void warnOfLate(Console console, FaultSchedule faults, String name, long durationNs) {
-    List<TimedFault> late =
-        faults.faults().stream()
-            .filter(fault -> fault.isTimed() && fault.atNs() >= durationNs)
-            .toList();
-    if (!late.isEmpty()) {
-      console.complain(
-          "warning: %s: %s of %s faults never happen, the first at %s; the run is healed at --duration %s"
-              .formatted(
-                  name,
-                  late.size(),
-                  faults.faults().size(),
-                  Units.time(late.getFirst().atNs()),
-                  Units.time(durationNs)));
-    }
+    return name.equals(NONE) || name.equals(RANDOM)
+        ? FaultSchedule.NONE
+        : FaultFile.parse(files.faults(name), fabric);
   }
 
   /** These options as a command line that means the same in any working directory. */

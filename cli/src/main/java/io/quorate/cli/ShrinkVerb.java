@@ -161,8 +161,7 @@ final class ShrinkVerb implements Callable<Integer> {
     if (real == null) {
       return scenario;
     }
-    RealServerRuns.requireAnswers(live.fabric(), live.workload(), real)
-        .ifPresent(each -> console.complain("warning: " + each));
+    RealServerRuns.requireAnswers(live.fabric(), live.workload(), real);
     return scenario.with(real);
   }
 

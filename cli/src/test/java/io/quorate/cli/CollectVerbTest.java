@@ -161,6 +161,7 @@ final class CollectVerbTest {
 
     Invocation read = Invocation.of("collect", "--read", file);
     assertThat(read.out()).contains("records-without-rate 1", "5.0 (5.0..?)", "700 (700..?)");
+    assertThat(read.exitCode()).isEqualTo(ExitCode.UNKNOWN);
     assertThat(read.err()).hasLineCount(1).contains("records-without-rate 1: ", "options interval");
     assertThat(Invocation.of("collect", "--read", file, "--json").out())
         .contains("\"unknown\":[\"rate\"]", "\"high\":" + Double.MAX_VALUE);

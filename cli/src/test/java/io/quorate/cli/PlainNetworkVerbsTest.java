@@ -63,6 +63,15 @@ final class PlainNetworkVerbsTest {
 
   @Tag("slow")
   @Test
+  void aHostThatOnlyOneVersionHasLeavesTheComparisonUnknown() throws IOException {
+    Invocation ping = Invocation.of("ping", CAMPUS, "--against", edited("h3", "h33"));
+
+    assertThat(ping.exitCode()).as(ping.out()).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(ping.err()).contains("not compared", "h33");
+  }
+
+  @Tag("slow")
+  @Test
   void eachLinkDownFindsALinkWithoutABackup() throws IOException {
     Invocation ping =
         Invocation.of(

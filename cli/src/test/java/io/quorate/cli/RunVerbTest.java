@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code run} and {@code replay}. */
 final class RunVerbTest {
@@ -245,18 +247,41 @@ final class RunVerbTest {
   }
 
   @Test
-  void faultsThatNeverHappenAreToldOfAndTheRunGoesOn() throws IOException {
-    Path faults = temp.resolve("late.yaml");
-    Files.writeString(faults, "faults:\n  - {at: 100ms, crash: S1}\n  - {at: 9s, crash: S2}\n");
+  void aRunThatLeavesOutAFaultOrARequestIsUnknown() throws IOException {
+    for (String at : List.of("9s", "when S2 leads for the 3rd time")) {
+      Path faults =
+          Files.writeString(temp.resolve("late.yaml"), "faults: [{at: " + at + ", crash: S3}]");
+      Invocation run =
+          Invocation.of("run", WAN_THREE, "--faults", faults, "--duration", "100ms", "--no-out");
+
+      assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.UNKNOWN);
+      assertThat(run.field("left out")).startsWith("1 of 1 fault");
+    }
+    Invocation many =
+        Invocation.of(
+            "run", WAN_THREE, "--workload", "kv:requests=9999", "--duration", "100ms", "--no-out");
+    assertThat(many.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1s", "10s"})
+  void theDefaultDurationCoversTheSchedule(String at) throws IOException {
+    Path faults =
+        Files.writeString(
+            temp.resolve("late.yaml"), "faults: [{at: " + at + ", crash: leader, for: 500ms}]");
 
     Invocation run =
         Invocation.of(
-            "run", WAN_THREE, "--faults", faults, "--duration", "200ms", "--no-out", "--json");
+            "run",
+            "wan-three-kv",
+            "--faults",
+            faults,
+            "--workload",
+            "kv:clients=1,think=100ms",
+            "--no-out");
 
-    assertThat(run.exitCode()).as(run.err()).isZero();
-    assertThat(run.err().lines()).hasSize(1);
-    assertThat(run.err())
-        .contains("warning: " + faults + ": 1 of 2 faults never happen, the first at 9s");
+    assertThat(run.exitCode()).as(run.out()).isZero();
+    assertThat(run.field("elections")).matches("[1-9].*");
   }
 
   @Tag("long")

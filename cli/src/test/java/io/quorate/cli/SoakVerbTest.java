@@ -172,12 +172,12 @@ final class SoakVerbTest {
   }
 
   @Test
-  void onlyFaultsThatBeganAreCountedAndWithoutAnyTheResultIsUnknown() throws IOException {
+  void onlyFaultsThatBeganAreCountedAndWithoutTheOthersTheResultIsUnknown() throws IOException {
     String late = "{at: 10s, crash: S2, for: 10ms}";
     Invocation some = soakWith(late + ", {at: 5ms, pause: S3, for: 1ms}");
     Invocation none = soakWith(late);
 
-    assertThat(some.exitCode()).isZero();
+    assertThat(some.exitCode()).isEqualTo(ExitCode.UNKNOWN);
     assertThat(some.field("faults")).isEqualTo("1: 1 pause");
     assertThat(some.field("left out")).startsWith("1 of 2 faults");
     assertThat(none.exitCode()).isEqualTo(ExitCode.UNKNOWN);

@@ -41,9 +41,6 @@ final class TrialCheck {
   /** The checker's budget per run. */
   private static final Budget BUDGET = Budget.of(Duration.ofSeconds(60));
 
-  /** How many different texts {@link io.quorate.spi.TextService#request} has by default. */
-  private static final int DEFAULT_REQUESTS = 10;
-
   private final TrialSettings<?> trial;
   private final LongFunction<Scenario> scenarios;
   private final SavedRuns saved;
@@ -111,7 +108,9 @@ final class TrialCheck {
     }
     requireTellingReplies(report);
     knossos.requireDecided(trial.name);
-    noteUnsentRequests(first.application());
+    if (only == null) {
+      requireFileSent(first.application());
+    }
     noteOpenRequests(report);
     return report;
   }
@@ -143,10 +142,7 @@ final class TrialCheck {
   private void tryOut(Scenario first) {
     if (first.application() instanceof RealServer server) {
       // Each run compares two copies, and a difference between them can be shrunk.
-      RealServerRuns.requireAnswers(first.fabric(), Workload.DEFAULT, server)
-          .ifPresent(
-              each ->
-                  System.getLogger(Trial.class.getName()).log(System.Logger.Level.WARNING, each));
+      RealServerRuns.requireAnswers(first.fabric(), Workload.DEFAULT, server);
     } else {
       firstResult = withSeed(first, () -> DeterminismCheck.check(first));
     }
@@ -268,8 +264,8 @@ final class TrialCheck {
     if (result.outcome() == RunResult.Outcome.VIOLATION) {
       throw withSeed(calm, failed(calm)::found);
     }
-    if (result.outcome() == RunResult.Outcome.UNKNOWN) {
-      throw inconclusive("the checker ran out of time on the run without faults");
+    if (result.checked() == RunResult.Outcome.UNKNOWN) {
+      throw inconclusive("in the run without faults, " + result.problems().getFirst());
     }
     long answered = result.count(Figure.ANSWERED);
     String text =
@@ -295,24 +291,18 @@ final class TrialCheck {
     // different replies suffice. Without a model, a reply must depend on an earlier request.
     Predicate<RunResult> isTelling = trial.model == null ? Replies::showState : Replies::differ;
     if (trial.sendsDefaultRequests() && !anyRun(report, isTelling)) {
-      String text =
+      throw inconclusive(
           "the clients sent the default requests, \"request 0\" to \"request 9\", and no reply"
-              + " depended on an earlier request; call requests(...) with requests of your service";
-      boolean hasRepeatedRequests =
-          report.total(Figure.ANSWERED) > DEFAULT_REQUESTS * report.done();
-      if (hasRepeatedRequests) {
-        throw inconclusive(text);
-      }
-      note(text);
+              + " depended on an earlier request; call requests(...) with requests of your service");
     }
   }
 
-  private void noteUnsentRequests(Application application) {
+  private void requireFileSent(Application application) {
     if (application instanceof RealServer server && server.script() != null) {
       List<String> all = server.script().bodies();
       List<String> unsent = all.stream().filter(each -> !sent.contains(each)).toList();
       if (!unsent.isEmpty()) {
-        note(
+        throw inconclusive(
             "no run sent %s of the file's %s, such as \"%s\"; use more runs, or raise longestRun"
                 .formatted(
                     unsent.size(),

@@ -1,14 +1,10 @@
 package io.quorate.testkit;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.fixture.Till;
 import io.quorate.spi.Step;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,16 +82,10 @@ class ServerTrialTest {
             .runs(2)
             .withoutFaults()
             .longestRun(Duration.ofMillis(300));
-    PrintStream before = System.err;
-    ByteArrayOutputStream notes = new ByteArrayOutputStream();
-    System.setErr(new PrintStream(notes, true, StandardCharsets.UTF_8));
-    try {
-      trial.check();
-    } finally {
-      System.setErr(before);
-    }
 
-    assertThat(notes.toString(StandardCharsets.UTF_8))
-        .contains("no run sent 1 of the file's 2 distinct requests, such as \"refund\"");
+    assertThatThrownBy(trial::check)
+        .isInstanceOf(InconclusiveTrial.class)
+        .hasMessageContaining(
+            "no run sent 1 of the file's 2 distinct requests, such as \"refund\"");
   }
 }

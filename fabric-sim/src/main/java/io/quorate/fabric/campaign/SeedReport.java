@@ -50,8 +50,10 @@ record SeedReport(
     begun.forEach(fault -> kinds.merge(fault.kind(), 1L, Long::sum));
     return new SeedReport(
         scenario.seed(),
-        result.outcome(),
-        SimulatedReport.problems(scenario, result),
+        result.checked(),
+        result.checked() == RunResult.Outcome.FINE
+            ? List.of()
+            : SimulatedReport.problems(scenario, result),
         figures,
         result.failOvers(),
         LostFrames.othersIn(result.drops()),

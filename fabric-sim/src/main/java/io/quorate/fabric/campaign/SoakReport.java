@@ -78,7 +78,12 @@ public record SoakReport(
     if (failure != null) {
       return Outcome.VIOLATION;
     }
-    return count(Outcome.UNKNOWN) > 0 ? Outcome.UNKNOWN : Outcome.FINE;
+    return count(Outcome.UNKNOWN) > 0 || lacksFaults() ? Outcome.UNKNOWN : Outcome.FINE;
+  }
+
+  /** True if so many faults were left out that one of them may have begun in no run. */
+  boolean lacksFaults() {
+    return failure() == null && done() > 0 && total(Figure.FAULTS_LEFT_OUT) >= done();
   }
 
   public long count(Outcome outcome) {

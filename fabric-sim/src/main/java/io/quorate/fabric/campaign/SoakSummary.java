@@ -34,11 +34,7 @@ public final class SoakSummary {
 
   /** {@code command} gives the command line that runs one seed. */
   public static Report of(SoakReport soak, LongFunction<String> command) {
-    boolean lacksFaults =
-        soak.failure() == null && scheduled(soak) > 0 && soak.total(Figure.FAULTS) == 0;
-    RunOutcome outcome =
-        SimulatedReport.outcome(soak.outcome(), soak.totals())
-            .worse(lacksFaults ? RunOutcome.UNKNOWN : RunOutcome.FINE);
+    RunOutcome outcome = SimulatedReport.outcome(soak.outcome(), soak.totals());
     boolean controller = soak.totals().containsKey(Figure.COMMITS);
     boolean paxos = !controller && !soak.totals().containsKey(Figure.PACKET_INS);
     List<Line> other =
@@ -69,8 +65,8 @@ public final class SoakSummary {
         .plus(
             Line.of(
                     Label.UNKNOWN,
-                    "no fault began in any run; use a longer --duration or earlier faults")
-                .when(lacksFaults))
+                    "the average run lacks a fault; use a longer --duration or earlier faults")
+                .when(soak.lacksFaults()))
         .plus(failure(soak, command));
   }
 

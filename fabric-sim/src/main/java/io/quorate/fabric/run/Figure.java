@@ -167,8 +167,9 @@ public enum Figure {
   FILE_REQUESTS("different requests in the file of requests"),
   FILE_REQUESTS_SENT("of these, requests that were sent"),
 
-  /** Counted only by campaigns. */
+  /** The next two are counted only if they are not 0. */
   FAULTS_LEFT_OUT("scheduled faults that did not begin"),
+  REQUESTS_LEFT_OUT("requests of the workload that were not sent"),
   WARM_UP_NS("the warm-up, if one was given (ns)"),
   INTERVAL_NS("the interval in which answers are counted, if one was given (ns)"),
 

@@ -57,7 +57,7 @@ final class HistoryLines {
               "slots", each.slots()));
     }
     List<Verdict> verdicts = result.services().stream().map(ServiceVerdict::verdict).toList();
-    lines.add(RunLines.despite(SimulatedReport.outcome(result.outcome()), verdicts));
+    lines.add(RunLines.despite(SimulatedReport.outcome(result.checked()), verdicts));
     lines.add(Line.field("groups", groups).when(several));
     return lines;
   }

@@ -45,11 +45,10 @@ public final class RealServerRuns {
    * Runs the server for a moment without faults, so that a mistake in the command or the requests
    * does not look like a failure of the fabric.
    *
-   * @return a warning if the server may have rejected every request
-   * @throws BadFile if the fabric does not suit, or the server does not start, or answers nothing
+   * @throws BadFile if the fabric does not suit, or the server does not start, answers nothing, or
+   *     gives all requests the same answer
    */
-  public static Optional<String> requireAnswers(
-      Fabric fabric, Workload workload, RealServer server) {
+  public static void requireAnswers(Fabric fabric, Workload workload, RealServer server) {
     requireHosts(fabric);
     String command = server.program().command();
     StartScript.requireUnixLines(command);
@@ -66,16 +65,19 @@ public final class RealServerRuns {
     }
     requireProtocol(server, result);
     if (fails(result)) {
-      return Optional.empty();
+      return;
     }
     if (hasTestedNothing(result.counts())) {
       throw unanswered(fabric, server, result);
     }
-    return onlyAnswer(result)
-        .map(
-            each ->
-                "in a short run without faults, different requests all got the answer '%s'; if that is an error, the runs test little"
-                    .formatted(Printable.line(each)));
+    Optional<String> only = onlyAnswer(result);
+    if (only.isPresent()) {
+      throw BadFile.whole(
+          "the server",
+          "different requests all got the answer '%s', so a run would test nothing"
+              .formatted(Printable.line(only.get())),
+          "fix that error, or add a request that reads the server's data");
+    }
   }
 
   /** A wrong answer among right ones is a finding. Nothing but wrong answers is a wrong command. */

@@ -31,7 +31,7 @@ public final class Run {
    */
   public static RunResult execute(
       Scenario scenario, Outputs outputs, Progress progress, Budget budget) {
-    return execute(scenario, outputs, progress, budget, Long.MAX_VALUE);
+    return execute(scenario, outputs, progress, budget, Long.MAX_VALUE).withLeftOut(scenario);
   }
 
   /** As above, but a Paxos run stops at a virtual time, without checking liveness beyond it. */

@@ -3,10 +3,12 @@ package io.quorate.fabric.run;
 import io.quorate.check.history.History;
 import io.quorate.check.judge.HistoryJudge;
 import io.quorate.check.verdict.Verdict;
+import io.quorate.fabric.fault.Disturbances;
 import io.quorate.fabric.fault.TimedMoment;
 import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.measure.Measurement;
 import io.quorate.fabric.observe.Violation;
+import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.sampling.SamplerResult;
 import io.quorate.fabric.tally.SwitchTally;
 import java.time.Duration;
@@ -145,7 +147,10 @@ public record RunResult(
     FINE,
     /** An invariant did not hold or the history is not linearizable. */
     VIOLATION,
-    /** No invariant was violated, but the checker's budget ended, or a saturation did not. */
+    /**
+     * No invariant was violated, but a fault or request was left out, the checker's budget ended,
+     * or a saturation did not.
+     */
     UNKNOWN
   }
 
@@ -167,11 +172,20 @@ public record RunResult(
     return services.getFirst().history();
   }
 
+  static final String LEFT_OUT =
+      "the run ended before it had all its faults and requests; lengthen it, or leave those out";
+
   static final String SATURATED =
       "the costs kept a member or a server saturated after healing, so liveness is unknown;"
           + " lengthen the timeouts, or lower the load";
 
   public Outcome outcome() {
+    boolean isWhole = count(Figure.FAULTS_LEFT_OUT) + count(Figure.REQUESTS_LEFT_OUT) == 0;
+    return checked() == Outcome.FINE && !isWhole ? Outcome.UNKNOWN : checked();
+  }
+
+  /** The outcome of the checks alone, whatever the run has left out. */
+  public Outcome checked() {
     if (!violations.isEmpty()) {
       return Outcome.VIOLATION;
     }
@@ -192,12 +206,46 @@ public record RunResult(
     return switch (outcome()) {
       case FINE -> List.of();
       case UNKNOWN ->
-          List.of(count(Figure.SATURATED) == 0 ? "the checker's budget was spent" : SATURATED);
+          List.of(
+              checked() == Outcome.FINE
+                  ? LEFT_OUT
+                  : count(Figure.SATURATED) == 0 ? "the checker's budget was spent" : SATURATED);
       case VIOLATION ->
           violations.isEmpty()
               ? verdict().explanation().lines().toList()
               : violations.stream().map(each -> each.invariant() + ": " + each.what()).toList();
     };
+  }
+
+  /** Counts what the scenario asks for, and this run did not have. A violation ends a run early. */
+  RunResult withLeftOut(Scenario scenario) {
+    if (!violations.isEmpty()) {
+      return this;
+    }
+    long faults = Disturbances.others(scenario.faults()).size() - count(Figure.FAULTS);
+    long requests =
+        counts.containsKey(Figure.OPERATIONS)
+            ? RunLines.requests(scenario.workload(), scenario.fabric()) - count(Figure.OPERATIONS)
+            : 0;
+    Map<Figure, Long> all = new TreeMap<>(counts);
+    if (faults > 0) {
+      all.put(Figure.FAULTS_LEFT_OUT, faults);
+    }
+    if (requests > 0) {
+      all.put(Figure.REQUESTS_LEFT_OUT, requests);
+    }
+    return new RunResult(
+        digest,
+        violations,
+        services,
+        all,
+        latency,
+        failOvers,
+        drops,
+        flows,
+        troubles,
+        moments,
+        samplers);
   }
 
   /** The throughput, latencies and waits of this run of the scenario. */

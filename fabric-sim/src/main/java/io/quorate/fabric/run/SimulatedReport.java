@@ -130,10 +130,11 @@ public final class SimulatedReport {
             Line.fields(FigureLines.byWord(result.counts(), Figure::word)))
         .plus(SetUpLines.baseline(scenario.fabric()), cost(), ignored())
         .plus(figures.lines())
-        .plus(RealServerRuns.lines(result.outcome(), result.counts(), 1))
+        .plus(RealServerRuns.lines(result.checked(), result.counts(), 1))
         .plus(figures.printed())
         .plus(LostFrames.in(result.drops()).line(), roles(), longWaits(), leftOut())
         .plus(samplers(), Line.of(Label.INVARIANTS, "all held").when(held()), violations())
+        .plus(Line.of(Label.UNKNOWN, RunResult.LEFT_OUT).when(result.outcome() != result.checked()))
         .plus(
             Line.of(Label.NOT_CHECKED, RunResult.SATURATED)
                 .when(result.count(Figure.SATURATED) > 0))

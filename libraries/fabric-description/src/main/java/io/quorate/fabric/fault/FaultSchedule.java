@@ -60,6 +60,23 @@ public record FaultSchedule(List<TimedFault> faults) {
             .toList());
   }
 
+  /**
+   * Returns the duration of a run that has all faults with fixed times in full. It is at least
+   * {@code usualNs}, and goes on for that long after a fault that begins later.
+   */
+  public long covering(long usualNs) {
+    long durationNs = usualNs;
+    for (TimedFault each : faults) {
+      if (each.isTimed() && each.atNs() >= usualNs) {
+        durationNs = Math.max(durationNs, each.atNs() + usualNs);
+      }
+      if (each.endNs() != TimedFault.UNTIL_HEALED) {
+        durationNs = Math.max(durationNs, each.endNs());
+      }
+    }
+    return durationNs;
+  }
+
   /** False for a moment of faults that are not among these. */
   public static boolean isPossible(Moment moment, List<TimedFault> faults) {
     return switch (moment) {
