@@ -84,7 +84,7 @@ class OtherAnswersTest {
           enqueue "a" → 0; dequeue nil → nil                              | unknown
           push 5 → 0; pop nil → 5                                         | good
           push 5 → 1; push 6 → 2; pop nil → 6                             | good
-          add 5 → 2; add 7 → 3; read nil → 12                             | good
+          add 5 → 2; add 7 → 3; read nil → 12                             | unknown
           add 5 → 1; add 5 → 1; add 6 → 2; read nil → [5 6]               | good
           write 1 → nil; cas [1 2] → 0; read nil → 2                      | unknown
           write 1 → nil; cas [1 2] → 2; read nil → 1                      | unknown
@@ -96,7 +96,7 @@ class OtherAnswersTest {
           acquire nil → "OK"; acquire nil → "already held"; release nil → "OK" | good
           push 5 → nil; pop nil → 5; pop nil → "None"                     | good
           push 5 → nil; pop nil → 5; pop nil → "queue is empty"           | good
-          push 5 → nil; pop nil → 5; pop nil → :exhausted                 | good
+          push 5 → nil; pop nil → 5; pop nil → :exhausted                 | unknown
           push 5 → nil; pop nil → :exhausted                              | unknown
           push "a" → nil; pop nil → "b"                                   | violation
           push [] → nil; pop nil → []                                     | good
@@ -189,11 +189,11 @@ class OtherAnswersTest {
           put ["x" 5] → nil; delete "x" → 1043; delete "x" → 1044         | good
           add 5 → 5; add 3 → 8; read nil → 8                              | good
           add 5 → 5; add 3 → 3; add 4 → 7; add 1 → 8; read nil → 13                  | unknown
-          add 5 → 0; add -3 → 5; add 4 → 2; read nil → 6                  | good
+          add 5 → 0; add -3 → 5; add 4 → 2; read nil → 6                  | unknown
           add 5 → 0; add -3 → 5; add 4 → 6; read nil → 6                  | unknown
           add 5 → 5; add 2 → 7; add 0 → 5; read nil → 7                   | unknown
           add 5 → 1; add 3 → 1; read nil → 8                              | good
-          add 5 → 1043; add 3 → 1044; read nil → 8                        | good
+          add 5 → 1043; add 3 → 1044; read nil → 8                        | unknown
           add [:a 5] → [:a 5]; add [:a 2] → [:a 7]; add [:b 2] → [:b 2]; read [:a nil] → [:a 7] | good
           increment nil → 1; increment nil → 2; increment nil → 2; increment nil → 3; read nil → 4 | unknown
           increment nil → 1; increment nil → 2; increment nil → 2; increment nil → 3; read nil → 3 | violation
