@@ -4,14 +4,12 @@
     sudo mininet/example.py
 """
 
-import sys
-
 from mininet.net import Mininet
 
 import quorate
 
 
-def main() -> int:
+def main() -> None:
     net = Mininet(topo=quorate.WanThree(), switch=quorate.QuorateSwitch, host=quorate.QuorateHost, controller=None)
     net.start()
     try:
@@ -24,8 +22,7 @@ def main() -> int:
     finally:
         net.stop()
     print(run.verdict)
-    return 0 if run.verdict.ok else 1
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

@@ -2,7 +2,6 @@
 
     with quorate.attach(net) as run:
         run.ask("h1", "me 1 put x 5")
-    assert run.verdict.ok, run.verdict
 
 `attach` works with any topology. This module also has the topology of fabrics/wan-three.yaml:
 
@@ -115,6 +114,14 @@ class Verdict(NamedTuple):
         return f"{self.summary}run directory  {self.directory}"
 
 
+class UnexpectedVerdict(AssertionError):
+    """The run's outcome is not the expected one, which is `fine` by default."""
+
+    def __init__(self, verdict: Verdict, expected: str) -> None:
+        super().__init__(f"the outcome is {verdict.outcome}, but expect={expected!r}\n{verdict!r}")
+        self.verdict = verdict
+
+
 def _read_verdict(directory: Path) -> Verdict:
     document = json.loads((directory / "live.json").read_text(encoding="utf-8"))
     summary = (directory / "summary.txt").read_text(encoding="utf-8")
@@ -216,6 +223,7 @@ def attach(
     net: Mininet,
     switches: Optional[Sequence[Union[str, Node]]] = None,
     service: Optional[str] = None,
+    expect: str = "fine",
     **options: Any,
 ) -> Iterator[Run]:
     """Runs `quorate attach` beside a started network for the length of a `with` block.
@@ -223,10 +231,13 @@ def attach(
     The options are the command's, and it chooses what they leave open: for example `switches`,
     `clients=["h1"]`, `own_servers=True`, `faults="random"` or `out="runs/mine"`. With
     `duration` (seconds, or a text like "10s") the end of the block waits for the built-in clients.
-    A violation raises no exception: check `verdict`.
+    The end of the block raises `UnexpectedVerdict` unless the outcome is `expect`: `fine`,
+    `violation` or `unknown`.
     """
     if "json" in options or "clean" in options:
         raise TypeError("attach() takes neither json nor clean")
+    if expect not in ("fine", "violation", "unknown"):
+        raise ValueError(f"expect={expect!r} is not fine, violation or unknown")
     options.update(switches=None if switches is None else list(switches), service=service)
     command = [_launcher(), "attach", "--mininet", *_arguments(options)]
     with tempfile.TemporaryFile() as errors:
@@ -258,6 +269,8 @@ def attach(
                 run._verdict = _read_verdict(Path(os.fsdecode(places[-1].strip())))
         if not places or process.returncode == 4:  # 4 is a bug in Quorate, as when Knossos disagrees.
             raise _failure(process, errors)
+        if run.verdict.outcome != expect:
+            raise UnexpectedVerdict(run.verdict, expect)
 
 
 # What `mn --custom` looks for.

@@ -256,9 +256,8 @@ class InAScript(Case):
 
     def test_one_wrong_server(self):
         self.serve(h2="5", h3="6")
-        with quorate.attach(self.net, own_servers=True, duration=1) as run:
+        with quorate.attach(self.net, own_servers=True, duration=1, expect="violation") as run:
             pass
-        self.assertEqual(run.verdict.outcome, "violation")
         self.assertNotRegex(run.verdict.summary, r"history +linearizable\n(?!  The run failed all the same)")
         self.assertIn("no majority answered request", run.verdict.violations[0])
 
@@ -278,7 +277,7 @@ class InAScript(Case):
 
     def test_restarted_server(self):
         first, _ = self.count_on("h2"), self.count_on("h3")
-        with quorate.attach(self.net, own_servers=True) as run:
+        with quorate.attach(self.net, own_servers=True, expect="violation") as run:
             counts = [run.ask("h1", "0", timeout=60) for _ in range(3)]
             first.kill()
             first.wait()
@@ -286,7 +285,6 @@ class InAScript(Case):
             counts += [run.ask("h1", "0", timeout=60) for _ in range(3)]
             await_that(lambda: "h2 is in step again" in command("live", "status").stdout)
         self.assertEqual(counts, ["1", "2", "3", "4", "5", "6"])
-        self.assertEqual(run.verdict.outcome, "violation")
         self.assertRegex(" ".join(run.verdict.violations), "^hosts: .*h2")
         self.assertRegex(run.verdict.summary, r"hosts +2 received 6 packets, all the same")
 
@@ -294,7 +292,7 @@ class InAScript(Case):
         words = [*PRELOAD, sys.executable, "-c", DRAWING_SERVER]
         first, _ = [self.start(words, self.net[host].popen) for host in ("h2", "h3")]
         await_that(lambda: all(":7000" in self.net[host].cmd("ss -uln") for host in ("h2", "h3")))
-        with quorate.attach(self.net, own_servers=True, deterministic=True) as run:
+        with quorate.attach(self.net, own_servers=True, deterministic=True, expect="violation") as run:
             await_that(lambda: command("live", "status").stdout.count("1 of 1 host in step") == 2)
             replies = [run.ask("h1", "draw", timeout=60) for _ in range(3)]
             first.kill()
@@ -315,7 +313,7 @@ class InAScript(Case):
         for host in ("h2", "h3"):
             self.start([*PRELOAD, *redis], self.net[host].popen)
         await_that(lambda: all(":7000" in self.net[host].cmd("ss -uln") for host in ("h2", "h3")))
-        with quorate.attach(self.net, own_servers=True, tcp=True) as run:
+        with quorate.attach(self.net, own_servers=True, tcp=True, expect="unknown") as run:
             counts = self.net["h1"].cmd("redis-cli -h 10.0.0.100 -p 7000 --raw -r 3 incr n")
         self.assertEqual(counts.split(), ["1", "2", "3"])
         self.assertEqual(run.verdict.violations, [])
@@ -335,7 +333,7 @@ class InAScript(Case):
         listener = self.start([sys.executable, "-c", LISTENING_CLIENT], self.net["h1"].popen)
         self.read_until(listener, "listening\n")
         sizes = [1374, 1375, 1472, 3000, 60000]
-        with quorate.attach(self.net, own_servers=True) as run:
+        with quorate.attach(self.net, own_servers=True, expect="unknown") as run:
             replies = [run.ask("h1", str(size).ljust(size), timeout=60) for size in sizes]
             send = "import socket; socket.socket(2, 2).sendto(bytes(4000), ('10.0.0.1', 9000))"
             self.net["h2"].popen([sys.executable, "-c", send]).communicate()
@@ -355,8 +353,9 @@ class InAScript(Case):
         for host in self.net.get("h2", "h3"):
             self.read_until(self.start([sys.executable, "-c", OLD_VALUE_SERVER], host.popen), "listening")
         workload = "kv:keys=1,puts=0,cas=0,deletes=0,requests=30"
-        with quorate.attach(self.net, own_servers=True, duration=120, workload=workload) as run:
-            pass
+        with self.assertRaisesRegex(quorate.UnexpectedVerdict, "the outcome is violation"):
+            with quorate.attach(self.net, own_servers=True, duration=120, workload=workload) as run:
+                pass
         self.assertEqual(run.verdict.violations, ["the history is not linearizable"], run.verdict)
         self.assert_readable(run.verdict.directory, check=1)
 
@@ -369,12 +368,12 @@ class InAScript(Case):
 
     def test_what_is_not_checked(self):
         self.serve(h2="5", h3="5")
-        with quorate.attach(self.net, own_servers=True) as run:
+        with self.assertRaises(quorate.UnexpectedVerdict), quorate.attach(self.net, own_servers=True) as run:
             run.ask("h1", "hello")
         self.assertEqual((run.verdict.outcome, run.verdict.linearizable), ("unknown", None), run.verdict)
         self.assertIn("neither kv nor memcached", run.verdict.not_checked[0])
         self.assertRegex(run.verdict.summary, r"hosts +2 received [1-9]")
-        with quorate.attach(self.net, own_servers=True) as run:
+        with quorate.attach(self.net, own_servers=True, expect="unknown") as run:
             run.ask("h1", "me 1 get x")
         self.assertIn("held data before", run.verdict.not_checked[0])
         self.assertRegex(run.verdict.summary, r"outcome +unknown")
