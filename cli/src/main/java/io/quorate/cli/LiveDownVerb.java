@@ -10,16 +10,17 @@ import io.quorate.operations.plan.Holdings;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.switchprocess.UnusedMark;
-import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
 import io.quorate.ovs.topology.RunningFabric;
 import io.quorate.ovs.topology.UpOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -77,19 +78,43 @@ final class LiveDownVerb implements Callable<Integer> {
       endIn(data);
     }
     if (data != null || !names.isEmpty()) {
-      names.forEach(deletes ? this::delete : this::stop);
+      endEach(names);
     } else if (deletes) {
       throw BadFile.whole("--delete-data", "no fabric is selected", "give its name, or --data");
     } else {
       LiveFabrics.requireAccess();
-      Stream.concat(
-              LiveFabrics.running().stream(),
-              JoinedFabric.names().stream()
-                  .filter(each -> JoinedFabric.named(each).orElseThrow().runsHere()))
-          .distinct()
-          .forEach(this::stop);
+      endEach(
+          Stream.concat(
+                  LiveFabrics.running().stream(),
+                  JoinedFabric.names().stream()
+                      .filter(each -> JoinedFabric.named(each).orElseThrow().runsHere()))
+              .distinct()
+              .toList());
     }
     return ExitCode.FINE;
+  }
+
+  /** A fabric that is refused does not keep the others running. */
+  private void endEach(List<String> chosen) {
+    Consumer<String> end = deletes ? this::delete : this::stop;
+    List<BadFile> failures = new ArrayList<>();
+    for (String name : chosen) {
+      try {
+        var _ =
+            LiveVerb.told(
+                console,
+                () -> {
+                  end.accept(name);
+                  return name;
+                });
+      } catch (BadFile failure) {
+        failures.add(failure);
+      }
+    }
+    if (!failures.isEmpty()) {
+      failures.stream().skip(1).forEach(failures.getFirst()::addSuppressed);
+      throw failures.getFirst();
+    }
   }
 
   private void endIn(Path given) {
@@ -172,7 +197,7 @@ final class LiveDownVerb implements Callable<Integer> {
   }
 
   private static DataFolder storedByDefault(String name) {
-    DataFolder folder = DataFolder.named(AgentFiles.root().resolve(name));
+    DataFolder folder = DataFolder.byDefault(name);
     if (!folder.isOurs()) {
       throw LiveFabrics.notRunning(name);
     }

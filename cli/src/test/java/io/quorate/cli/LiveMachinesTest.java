@@ -119,7 +119,11 @@ final class LiveMachinesTest {
 
     Report report = runDuringFailures(joined);
 
-    assertThat(report.outcome()).as(report.text()).isEqualTo(RunOutcome.FINE);
+    // The run was ended long before its schedule.
+    assertThat(report.outcome()).as(report.text()).isEqualTo(RunOutcome.UNKNOWN);
+    assertThat(report.text()).contains("of 900 faults");
+    assertThat(report.text().lines().filter(line -> line.startsWith("not checked")))
+        .allMatch(line -> line.contains("was away"));
     assertThat(report.text()).contains("linearizable", "all the same in the same order", "widened");
     assertThat(Files.readString(root.resolve("run/timeline.jsonl")))
         .contains("restart m3", "silence m2");
@@ -150,6 +154,16 @@ final class LiveMachinesTest {
       assertThat(machines.awaitExit(each)).as(machines.log(each)).isZero();
       assertThat(machines.runDirectory(each, NAME)).doesNotExist();
     }
+  }
+
+  @Test
+  void aMachineThatHasLostItsOwnStateKeepsTheLogs() throws IOException {
+    Path log = Files.createDirectories(machines.runDirectory("m1", NAME).resolve("switches/S1/0"));
+
+    boot("m1");
+
+    awaitLog("m1", "move that folder away");
+    assertThat(log).exists();
   }
 
   @Test

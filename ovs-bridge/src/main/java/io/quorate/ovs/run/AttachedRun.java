@@ -9,7 +9,9 @@ import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.measure.Load;
 import io.quorate.fabric.report.IgnoredSettings;
 import io.quorate.fabric.report.Label;
+import io.quorate.fabric.report.Line;
 import io.quorate.fabric.report.Report;
+import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.scenario.WaitCauses;
 import io.quorate.ovs.host.PortRecorder;
 import io.quorate.ovs.launch.Attachment;
@@ -288,6 +290,9 @@ public final class AttachedRun {
     figures.put(
         Label.FAULTS.word(), Long.toString(faults.player().injected() + outside.faults().size()));
     figures.putAll(faults.player().figures(attached.fabric()));
+    Line leftOut =
+        RunLines.leftOut(0, 0, plan.faults().faults().size(), faults.player().injected());
+    leftOut.texts().forEach(text -> figures.putIfAbsent(leftOut.label(), text));
     List<MergedHistory.FaultMark> marks = new ArrayList<>(faults.player().marks());
     marks.addAll(outside.marks());
     marks.sort(Comparator.comparingLong(MergedHistory.FaultMark::timeNs));

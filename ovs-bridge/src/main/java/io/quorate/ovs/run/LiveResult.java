@@ -3,6 +3,7 @@ package io.quorate.ovs.run;
 import io.quorate.check.history.History;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.report.Label;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.ovs.replay.ReplayedRun;
@@ -79,6 +80,7 @@ public record LiveResult(
       return RunOutcome.VIOLATION;
     }
     return !unchecked.isEmpty()
+            || figures.containsKey(Label.LEFT_OUT.word())
             || services.stream().anyMatch(each -> each.judged().outcome() == RunOutcome.UNKNOWN)
         ? RunOutcome.UNKNOWN
         : RunOutcome.FINE;

@@ -208,7 +208,7 @@ public record LastingFabric(DataFolder data) {
   private static void requireReplay(SwitchProcesses processes) {
     if (PacketLogs.ofAllServices(processes).stream().anyMatch(PacketLogs::areServersTheOnlyCopy)) {
       throw new TopologyException(
-          "no member of %s can replay its log, so the data would end with the servers; take the data out through a client, and only then delete it with `quorate live down`"
+          "no member of %s can replay its log, so the data would end with the servers; take the data out through a client, and only then delete it with `quorate live down NAME --delete-data`"
               .formatted(processes.fabric().name()));
     }
   }
