@@ -142,11 +142,6 @@ class Care(unittest.TestCase):
             fabric.live("restart")
         self.assertEqual((Client()("GET", "stock"), os.listdir("/srv")), ("75", []))
 
-    def test_link_to_a_temporary_folder(self) -> None:
-        up(server=f'ln -s "$TMPDIR" "$SERVER_DIR/fast"; exec {RECIPE}/serve')
-        with self.assertRaisesRegex(AssertionError, "the link fast leads .* to a temporary folder"):
-            fabric.live("restart")
-
     def test_wrong_clock(self) -> None:
         def ahead_days() -> int:
             return round((int(Client()("TIME").split()[0]) - time.time()) / 86_400)

@@ -30,7 +30,6 @@ final class ServerCareIT extends BesideMininet {
         "older_log_keeps_the_former_settings",
         "tablespace",
         "dump_outside_the_folder",
-        "link_to_a_temporary_folder",
         "wrong_clock",
         "revision_for_a_start_that_fails"
       })

@@ -49,12 +49,16 @@ final class HostCommand implements Server {
   /** True once an init was seen. It ends with the server's exit code, so it must get no signal. */
   private volatile boolean hasInit;
 
+  HostCommand(Deployment live, ServicePort on, String command, Map<String, String> variables) {
+    this(live, on, List.of(), command, variables);
+  }
+
   /**
    * Starts it, and appends what it prints to the host's file in {@code logs/}.
    *
    * @param variables for the shell, but not for the programs that lead to it
    */
-  HostCommand(Deployment live, ServicePort on, String command, Map<String, String> variables) {
+  HostCommand(Deployment live, ServicePort on, List<String> wrapper, String command, Map<String, String> variables) {
     this.live = live;
     this.namespace = live.hostNamespace(on.host().name());
     Path file = ServerOutput.fileOf(live.runDirectory(), on.host().name());
@@ -72,6 +76,7 @@ final class HostCommand implements Server {
     FirstEnvironment first = new FirstEnvironment(live.runDirectory());
     first.addMissing(builder.environment());
     String text = isPreloaded ? first.restore(builder, command) : command;
+    words.addAll(wrapper);
     words.addAll(List.of("sh", "-c", text));
     builder.command(words).environment().putAll(on.environment());
     builder
@@ -162,6 +167,11 @@ final class HostCommand implements Server {
             var _ = each.toFile().delete();
           });
     }
+  }
+
+  /** Empty outside deterministic mode, and under revision 1. */
+  OptionalLong initId() {
+    return inits().stream().mapToLong(RunningProcess::pid).findFirst();
   }
 
   private List<RunningProcess> inits() {

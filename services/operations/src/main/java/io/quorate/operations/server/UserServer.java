@@ -1,6 +1,5 @@
 package io.quorate.operations.server;
 
-import io.quorate.base.text.Printable;
 import io.quorate.fabric.process.PreloadedLibrary;
 import io.quorate.fabric.process.ServerFailure;
 import io.quorate.operations.data.ServerFolder;
@@ -31,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * before a start, has the server flush to it, and deletes old files. Thread-safe.
  */
 final class UserServer {
-  /** For find: the server's folders {@code own}, {@code tmp} and {@code shm}. */
-  private static final String PRIVATE_FOLDERS = "/run/quorate-server/[ots]*";
-
   private final Deployment live;
   private final ServicePort port;
   private final String command;
@@ -88,7 +84,10 @@ final class UserServer {
           filler);
       startedAt = Instant.now();
       HostCommand started =
-          new HostCommand(live, port, command, options.isDeterministic() ? preloading() : Map.of());
+          options.isDeterministic()
+              ? new HostCommand(live, port, command, preloading())
+              : new HostCommand(
+                  live, port, Confinement.wordsFor(live.runDirectory()), command, Map.of());
       server = started;
       return started;
     } catch (IOException e) {
@@ -124,31 +123,10 @@ final class UserServer {
   }
 
   private void requireAllInFolder() {
-    Optional<String> elsewhere = outside.describeWritten().or(this::describeTemporaryLink);
+    Optional<String> elsewhere = outside.describeWritten();
     if (elsewhere.isPresent()) {
       throw new TopologyException(elsewhere.orElseThrow());
     }
-  }
-
-  /** The server's private folders end with the server, and so would a tablespace in them. */
-  private Optional<String> describeTemporaryLink() {
-    return new Shell(live.runDirectory())
-        .attempt(
-            "",
-            "find",
-            folder.path().toString(),
-            "-lname",
-            PRIVATE_FOLDERS,
-            "-printf",
-            "link %P\\n")
-        .output()
-        .lines()
-        .filter(each -> each.startsWith("link "))
-        .findFirst()
-        .map(
-            each ->
-                "the %s leads from $SERVER_DIR to a temporary folder of the server; move its data into $SERVER_DIR"
-                    .formatted(Printable.line(each)));
   }
 
   /**
@@ -162,8 +140,13 @@ final class UserServer {
     boolean hasCommand = own.flush() != null || own.shutDown() != null;
     boolean isVouchedFor = hasCommand || own.holdData();
     Map<Path, BasicFileAttributes> before = isVouchedFor ? Map.of() : regularFiles();
-    try {
+    boolean hasSaved;
+    boolean hasData;
+    try (TemporaryFiles temporary = new TemporaryFiles(ending.initId(), folder.path())) {
       ending.withRunningClock(() -> end(ending, own));
+      hasSaved = isVouchedFor || hasSavedSince(before);
+      hasData = hasCommand || hasWrittenFile();
+      temporary.store();
     } catch (TopologyException e) {
       if (!ending.isAlive()) {
         folder.mark(FolderMark::doubted); // The save may have left half a file.
@@ -171,11 +154,11 @@ final class UserServer {
       throw e;
     }
     requireAllInFolder();
-    if (!isVouchedFor && !hasSavedSince(before)) {
+    if (!hasSaved) {
       throw new TopologyException(
           "the server has saved nothing as it ended, so its data may be only in memory; if $SERVER_DIR has all data, start the fabric with --data-in-files");
     }
-    if (!hasCommand && !hasWrittenFile()) {
+    if (!hasData) {
       throw new TopologyException(
           "the server has written no file since its start, so its data may be only in memory; give --flush a command, or `true` if nothing must be written");
     }
