@@ -7,7 +7,7 @@ import java.sql.Statement;
 /**
  * Inserts the numbers 1, 2, 3 and so on, and prints each number once it is committed. The argument
  * lists the machines, such as {@code m1:5432,m2:5432,m3:5432}. After an error, the driver chooses a
- * machine that answers.
+ * machine that answers. The password is in {@code $PGPASSWORD}.
  */
 public final class Writer {
   /** A dead machine sends nothing, so only these timeouts, in seconds, make the client move. */
@@ -17,9 +17,10 @@ public final class Writer {
 
   public static void main(String[] arguments) throws InterruptedException {
     String url = "jdbc:postgresql://" + arguments[0] + "/postgres?" + OPTIONS;
+    String password = System.getenv("PGPASSWORD");
     Writer writer = new Writer();
     while (true) {
-      try (Connection connection = DriverManager.getConnection(url, "postgres", "example")) {
+      try (Connection connection = DriverManager.getConnection(url, "postgres", password)) {
         writer.write(connection);
       } catch (SQLException e) {
         System.err.println(e.getMessage());

@@ -22,6 +22,8 @@ HOSTS = ("h1", "h2", "h3")
 SERVICE = "10.0.0.100"
 PATIENCE_SECONDS = 300
 
+os.environ.update(PGPASSWORD="example", MYSQL_PWD="example")
+
 
 def run(*words: object) -> str:
     done = subprocess.run([str(each) for each in words], capture_output=True, text=True, check=False)

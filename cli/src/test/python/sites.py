@@ -84,6 +84,7 @@ class ThreeMachines(Site):
 
     def __init__(self, server: str) -> None:
         self.server = server
+        os.environ["REDISCLI_AUTH"] = "example"  # Other machines reach these servers.
         self.disks = {each: Disk(Path(each).absolute(), DISK_MEGABYTES) for each in self.names}
         self.agents: dict[str, subprocess.Popen[bytes]] = {}
         shipped = (ROOT / "fabrics/three-machines.yaml").read_text()

@@ -46,8 +46,10 @@ def prepare() -> None:
 
 def exchange(site: Site, line: str) -> str:
     with socket.create_connection((site.host, site.port), fabric.PATIENCE_SECONDS) as connection:
-        connection.sendall(line.encode() + b"\r\n")
-        return connection.makefile().readline().strip()
+        lines = [line] if "REDISCLI_AUTH" not in os.environ else ["auth " + os.environ["REDISCLI_AUTH"], line]
+        connection.sendall("".join(each + "\r\n" for each in lines).encode())
+        replies = connection.makefile()
+        return [replies.readline().strip() for _ in lines][-1]
 
 
 class Server:

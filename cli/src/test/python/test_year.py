@@ -70,6 +70,7 @@ class Year(unittest.TestCase):
     def setUp(self) -> None:
         fabric.empty_run_folder()
         ETC.mkdir()
+        os.environ["SERVER_USER"] = "postgres"  # Redis reads the same key.
         issue_certificate("first")
         (ETC / "kernel").symlink_to("-R")
         self.disk = Disk(DATA, 1500)

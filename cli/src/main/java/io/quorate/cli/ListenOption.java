@@ -3,10 +3,16 @@ package io.quorate.cli;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.BadFile;
 import io.quorate.fabric.machines.Part;
+import io.quorate.operations.server.FirstEnvironment;
 import io.quorate.ovs.edge.ListenAddress;
 import io.quorate.ovs.edge.ListeningSwitch;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -15,6 +21,10 @@ import picocli.CommandLine.Option;
  * server.
  */
 final class ListenOption {
+  /** The options of Redis and NATS, which their recipes pass on. */
+  private static final Pattern PASSWORD_OPTION =
+      Pattern.compile("\\s--(requirepass|auth|pass) +(?!-|''|\"\")\\S");
+
   @Option(
       names = "--listen",
       paramLabel = "[ADDRESS:]PORT",
@@ -41,20 +51,44 @@ final class ListenOption {
   }
 
   /**
-   * Throws if the {@code --listen} port is in use. Warns if other machines can reach the port,
-   * because anybody there could use the server.
+   * Throws if the {@code --listen} port is in use, or if other machines could use a recipe's server
+   * without a password.
+   *
+   * @param folder where the fabric has stored the servers' environment, if it has run before
    */
-  static void check(LaunchOptions launch, Console console) {
+  static void check(LaunchOptions launch, Path folder) {
     ListenAddress address = launch.listen();
+    String server = launch.server();
     if (address == null) {
       return;
     }
+    if (!address.isLoopback() && server != null) {
+      requirePassword(address, server, new FirstEnvironment(folder)::gives);
+    }
     address.requireFree(launch.hosts().hasStreams());
-    if (!address.isLoopback()) {
-      console.complain(
-          "warning: everybody who reaches "
-              + address
-              + " can use the server, and the recipes have no or well-known passwords (docs/run/listen.md#access-rules)");
+  }
+
+  /** The recipe's line {@code # Declares: no-password} may name the variable that gives it one. */
+  static void requirePassword(ListenAddress address, String server, Predicate<String> isGiven) {
+    String variable =
+        Stream.of(server, ShippedRecipes.beside(server, "serve"))
+            .filter(Objects::nonNull)
+            .map(each -> ShippedRecipes.declared(each, "no-password"))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
+    if (variable == null || PASSWORD_OPTION.matcher(server).find()) {
+      return;
+    }
+    Pattern assignment = Pattern.compile(Pattern.quote(variable) + "=(?!;|''|\"\")\\S");
+    if (variable.isEmpty() || !(isGiven.test(variable) || assignment.matcher(server).find())) {
+      throw BadFile.whole(
+          "--listen " + address,
+          "would let other machines use a server that has no password",
+          variable.isEmpty()
+              ? "listen on 127.0.0.1; or copy the recipe, give its server a password, and delete its line `Declares: no-password`"
+              : "set $%s, as in `sudo %1$s=… quorate`, or listen on 127.0.0.1. A fabric with a log takes the variable at the start after `live down`"
+                  .formatted(variable));
     }
   }
 }

@@ -156,7 +156,7 @@ final class LiveJoinVerb implements Callable<Integer> {
       // If an earlier "live join" was killed, its leftover processes may still hold the
       // --listen port. Stop them before checking that the port is free.
       LiveFabric.stop(folder);
-      ListenOption.check(launch, console);
+      ListenOption.check(launch, folder);
     }
     return keep(agent, fabric.name());
   }

@@ -143,7 +143,7 @@ final class LiveUpVerb implements Callable<Integer> {
     }
     UpOptions options = building.standingOptions(fabric);
     Watchdog.requireFree(metrics.address());
-    ListenOption.check(launch, console);
+    ListenOption.check(launch, options.runDirectory(fabric.name()));
     try (LiveFabricHold hold = new LiveFabricHold(console, fabric.name())) {
       LiveFabric live = building.up(fabric, Path.of(fabricName), null, launch, hold);
       if (metrics.address() != null) {
@@ -165,7 +165,7 @@ final class LiveUpVerb implements Callable<Integer> {
         changes = servers.changesToApply(folder.path(), launch);
       }
       Watchdog.requireFree(metrics.address());
-      ListenOption.check(launch, console);
+      ListenOption.check(launch, folder.path());
       live = start(lasting, plan, fabric, launch);
     }
     if (staysInForeground) {

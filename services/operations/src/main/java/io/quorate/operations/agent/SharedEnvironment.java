@@ -31,7 +31,7 @@ record SharedEnvironment(AgentOptions options, Peers peers) {
     if (server == null || options.keys() == null) {
       throw new TopologyException("it shares no environment without --server and --keys");
     }
-    return own().offer(server);
+    return ownOffer(server);
   }
 
   /**
@@ -45,13 +45,18 @@ record SharedEnvironment(AgentOptions options, Peers peers) {
     }
     List<FirstEnvironment.Offer> offers = new ArrayList<>();
     options.part().machines().names().forEach(each -> ask(each).ifPresent(offers::add));
-    offers.add(own().offer(server));
+    offers.add(ownOffer(server));
     own()
         .adopt(
             offers.stream()
                 .filter(FirstEnvironment.Offer::isFinal)
                 .findFirst()
                 .orElse(offers.getFirst()));
+    own().requireOwnPasswords();
+  }
+
+  private FirstEnvironment.Offer ownOffer(String server) throws IOException {
+    return own().offer(server, options.launch().hosts().criu() != null);
   }
 
   private Optional<FirstEnvironment.Offer> ask(String machine) {

@@ -11,6 +11,7 @@ import io.quorate.ovs.topology.SystemPrograms;
 import io.quorate.ovs.topology.TopologyException;
 import java.io.File;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,8 @@ public record FirstEnvironment(Path runDirectory) {
       Pattern.compile("PATH|HOME|PWD|USER|TMPDIR|LC_ALL|JAVA_HOME|(HOST|SERVICE|SERVER)_[A-Z]+");
 
   private static final String STAND_IN = "mkdir -p \"$0\" && mount --bind . \"$0\" && exec \"$@\"";
+
+  private static final int CAP_SYS_RESOURCE = 24;
 
   private record Stored(String folder, boolean wasFolderEmpty, Map<String, String> variables) {
 
@@ -85,11 +88,11 @@ public record FirstEnvironment(Path runDirectory) {
    * Stores the environment variables and working directory for the servers, so that later starts
    * can reuse both. Call before the servers start, if the fabric runs on a single machine.
    */
-  void keep(String command) throws IOException {
-    adopt(offer(command));
+  void keep(String command, boolean takesImages) throws IOException {
+    adopt(offer(command, takesImages));
   }
 
-  public Offer offer(String command) throws IOException {
+  public Offer offer(String command, boolean takesImages) throws IOException {
     if (isFinal()) {
       return new Offer(isStored() ? Files.readString(file()) : "", true);
     }
@@ -99,7 +102,36 @@ public record FirstEnvironment(Path runDirectory) {
     variables.put("LC_ALL", Shell.locale());
     variables.put(ProcessLimits.VARIABLE, ProcessLimits.ofThisProcess());
     chooseLocale(command, variables);
+    if (takesImages && !canSaveOtherUsers()) {
+      variables.putIfAbsent("SERVER_USER", "root"); // The recipes run as that user.
+    }
     return new Offer(JsonText.write(new Stored(here(), isEmpty(here()), variables)), false);
+  }
+
+  /** CRIU reads the limits of another user's process, for which a container may lack the right. */
+  private static boolean canSaveOtherUsers() throws IOException {
+    return Files.readAllLines(Path.of("/proc/self/status")).stream()
+        .filter(each -> each.startsWith("CapEff:"))
+        .anyMatch(each -> new BigInteger(each.split("\\s+", -1)[1], 16).testBit(CAP_SYS_RESOURCE));
+  }
+
+  /** Throws if the environment of another machine lacks a password that this process was given. */
+  public void requireOwnPasswords() {
+    Stored first = read();
+    for (String name : List.of("REDISCLI_AUTH", "PGPASSWORD", "MYSQL_PWD", "SHARED_SECRET")) {
+      String own = System.getenv(name);
+      if (first != null && own != null && !own.equals(first.variables().get(name))) {
+        throw new TopologyException(
+            "the servers take their environment from another machine, whose $%s differs; give all machines the same password"
+                .formatted(name));
+      }
+    }
+  }
+
+  /** True if the next servers get a value in this variable. */
+  public boolean gives(String name) {
+    Stored first = isFinal() ? read() : null;
+    return !(first == null ? System.getenv() : first.variables()).getOrDefault(name, "").isEmpty();
   }
 
   /**

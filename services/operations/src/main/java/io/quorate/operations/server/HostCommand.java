@@ -58,7 +58,12 @@ final class HostCommand implements Server {
    *
    * @param variables for the shell, but not for the programs that lead to it
    */
-  HostCommand(Deployment live, ServicePort on, List<String> wrapper, String command, Map<String, String> variables) {
+  HostCommand(
+      Deployment live,
+      ServicePort on,
+      List<String> wrapper,
+      String command,
+      Map<String, String> variables) {
     this.live = live;
     this.namespace = live.hostNamespace(on.host().name());
     Path file = ServerOutput.fileOf(live.runDirectory(), on.host().name());

@@ -82,7 +82,9 @@ public final class MachineServers implements UserServers {
     if (command != null) {
       new FirstFiles(live.runDirectory(), options.files()).keep();
       if (options.isDeterministic() && live.part().isWhole()) {
-        new FirstEnvironment(live.runDirectory()).keep(command);
+        new FirstEnvironment(live.runDirectory()).keep(command, options.criu() != null);
+      } else if (!options.isDeterministic()) {
+        Confinement.beginUnlessServed(live.runDirectory());
       }
       DataFiles folder = new DataFiles(live.runDirectory());
       folder.apply(

@@ -22,7 +22,7 @@ public record PreparedRestart(String command, FirstEnvironment.Offer environment
   public static void mark(Path runDirectory, String command) throws IOException {
     if (!Files.exists(DataFolder.restartMark(runDirectory))) {
       PreparedRestart former =
-          new PreparedRestart(command, new FirstEnvironment(runDirectory).offer(command));
+          new PreparedRestart(command, new FirstEnvironment(runDirectory).offer(command, false));
       AtomicFile.replaceDurably(DataFolder.restartMark(runDirectory), JsonText.write(former));
     }
   }

@@ -33,7 +33,9 @@ final class TemporaryFiles implements AutoCloseable {
   private final Process holder;
   private final BufferedReader output;
 
-  /** Call while the server runs. A server without the library's {@code init} has no such folders. */
+  /**
+   * Call while the server runs. A server without the library's {@code init} has no such folders.
+   */
   TemporaryFiles(OptionalLong init, Path folder) throws IOException {
     String id = init.isPresent() ? Long.toString(init.getAsLong()) : "";
     holder =

@@ -41,6 +41,9 @@ final class RecipeFabric implements AutoCloseable {
   private static final Set<String> WITHOUT_TCP =
       Set.of("dns", "dhcp", "radius", "memcached", "coap");
 
+  private static final String PASSWORDS =
+      "export PGPASSWORD=example MYSQL_PWD=example SHARED_SECRET=example; ";
+
   final TestFabric fabric;
 
   /** A client's connection to the service, for a protocol of lines. */
@@ -80,7 +83,7 @@ final class RecipeFabric implements AutoCloseable {
     LaunchOptions options =
         new LaunchOptions(PortKind.FFM, SEED, false)
             .withHosts(WITHOUT_TCP.contains(recipe) ? hosts : hosts.withStreams())
-            .withServers("PATH=$PATH:/usr/sbin; " + server, "");
+            .withServers(PASSWORDS + "PATH=$PATH:/usr/sbin; " + server, "");
     fabric = new TestFabric(file(recipe, "fabric.yaml").toString(), links, faults, options);
   }
 
@@ -97,7 +100,12 @@ final class RecipeFabric implements AutoCloseable {
   /** Runs a shell command on a client. */
   Outcome attempt(String host, String command) {
     List<String> words =
-        List.of("nsenter", "--net=" + fabric.live.hostNamespace(host), "sh", "-ec", command);
+        List.of(
+            "nsenter",
+            "--net=" + fabric.live.hostNamespace(host),
+            "sh",
+            "-ec",
+            PASSWORDS + command);
     try {
       Process process = Programs.builder(words).redirectErrorStream(true).start();
       process.getOutputStream().close();
