@@ -116,7 +116,6 @@ final class ControlFileTest {
             """
             name: zürich
             data: d
-            switches: {}
             listen: http://127.0.0.1:0/
             switches: {openflow: "tcp:127.0.0.1:0", ovsdb: "tcp://127.0.0.1:0"}
             """);

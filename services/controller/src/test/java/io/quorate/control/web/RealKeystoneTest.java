@@ -80,7 +80,6 @@ final class RealKeystoneTest {
     String file =
         """
         data: data
-        switches: {}
         listen: 127.0.0.1:0
         switches: {openflow: "127.0.0.1:0", ovsdb: "127.0.0.1:0"}
         keystone: {url: "%s"}

@@ -88,7 +88,6 @@ final class TempestTest {
     String text =
         """
         data: data
-        switches: {}
         listen: 127.0.0.1:0
         switches: {openflow: "127.0.0.1:0", ovsdb: "127.0.0.1:0"}
         keystone: {url: "%s"}
