@@ -199,7 +199,7 @@ class AtThePrompt(Case):
         self.type("link s1 s2 down")
         self.read_until(attach, "link-down s1-s2 begins")
         print("exit", file=self.mn.stdin, flush=True)
-        self.assertRegex(self.finish(attach, 0), r"faults +2\n(.*\n)*history +linearizable")
+        self.assertRegex(self.finish(attach, 3), r"faults +2\n(.*\n)*history +linearizable\nnot checked")
 
     def test_clean_restores_a_link(self):
         Path("down.yaml").write_text("faults: [{at: 0s, link-down: s1-s2}]")

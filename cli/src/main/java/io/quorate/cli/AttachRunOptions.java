@@ -124,10 +124,6 @@ final class AttachRunOptions {
             ownServers, parsed, lengthNs, schedule, reader, seed, check.budget(), measured);
   }
 
-  boolean asksKnossos() {
-    return knossos.isAsked();
-  }
-
   Report withSecondOpinion(Report report, Path run) {
     return knossos.addTo(report, run, () -> ServiceSource.loadModel(model), check.budget());
   }

@@ -89,9 +89,7 @@ final class AttachSession implements AttachListener, AutoCloseable {
     report = options.withSecondOpinion(report, directory.place());
     failure =
         report.outcome() == RunOutcome.UNKNOWN ? ExitCode.FINE : ExitCode.of(report.outcome());
-    int code = console.print(report.plus(simulations(directory.place())), json);
-    // Scripts that only attach expect 0 when Mininet ends, whatever their clients speak.
-    return plan.workload() == null && !options.asksKnossos() ? failure : code;
+    return console.print(report.plus(simulations(directory.place())), json);
   }
 
   /** The commands that take the run's network to the simulator. */

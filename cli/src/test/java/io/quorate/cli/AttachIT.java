@@ -26,6 +26,13 @@ final class AttachIT extends BesideMininet {
 
   @Tag("long")
   @ParameterizedTest
+  @ValueSource(strings = {"test_persian_digits", "test_a_fault_that_never_began"})
+  void theExitCodeFitsTheRun(String name) throws IOException, InterruptedException {
+    python(CASES.resolve("test_attach_exit.py"), "Exit." + name);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
   @ValueSource(
       strings = {
         "AtThePrompt.test_ctrl_c",

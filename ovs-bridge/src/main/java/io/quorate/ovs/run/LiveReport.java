@@ -119,8 +119,7 @@ public final class LiveReport {
         switch (run.outcome()) {
           case "fine" -> RunOutcome.FINE;
           case "violation" -> RunOutcome.VIOLATION;
-          // A run with only the user's own clients passes even if its history got no verdict. The
-          // command "quorate attach" follows the same rule.
+          // A run with only the user's own clients passes even if its history got no verdict.
           default -> hasWorkload ? RunOutcome.UNKNOWN : RunOutcome.FINE;
         };
     List<String> histories =
