@@ -30,10 +30,6 @@ final class KnossosOption {
   @Option(names = NAME, description = DESCRIPTION)
   private boolean isAsked;
 
-  boolean isAsked() {
-    return isAsked;
-  }
-
   /**
    * Rejects {@code --knossos} before the run begins, if Knossos is missing or the run has no model.
    */
