@@ -102,7 +102,9 @@ long check_write(int folder, const char *path, enum use use) {
   bool is_new = error == -ENOENT && use & CREATES;
   /* A read-only mount would hide that there is nothing to remove. */
   if (error && !is_new) return error == -ENOENT && use & OF_NAME ? error : 0;
-  if (is_new || use & OF_NAME) return is_outside(open_parent(folder, path)) ? refuse_write(folder, path) : 0;
+  if (is_new || use & OF_NAME) {
+    return is_outside(open_parent(folder, path)) ? refuse_write(folder, path) : 0;
+  }
   bool is_stream = use & (OPENS | CREATES) && !S_ISREG(file.st_mode);
   if (!(use & CHANGES) || is_stream) return 0;
   int flags = use & FOLLOWS ? O_PATH : O_PATH | O_NOFOLLOW;

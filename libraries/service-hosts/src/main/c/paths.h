@@ -137,8 +137,8 @@ void put_back_temporary_files(void);
 void make_own_tmp(void);
 
 /*
- * Prepares a private entry at this path below /tmp, where the machine may have an entry too. True if
- * both are folders; the private one is then made, and the server sees the entries of both.
+ * Prepares a private entry at this path below /tmp, where the machine may have an entry too. True
+ * if both are folders; the private one is then made, and the server sees the entries of both.
  */
 bool cover_shared_entry(const char *rest, bool is_folder);
 

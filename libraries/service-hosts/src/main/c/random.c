@@ -169,9 +169,9 @@ static int make_temporary(char *name, int suffix, int flags) {
 }
 
 /* An older revision needs the former stack, so the compiler must make its call a jump. */
-#define TEMPORARY(type, function, parameters, drawn, ...)                          \
-  OVERRIDE(type, function, UNWRAPPED parameters) {                                 \
-    if (server && has(DRAWN_NAMES)) return drawn;                                  \
+#define TEMPORARY(type, function, parameters, drawn, ...)                            \
+  OVERRIDE(type, function, UNWRAPPED parameters) {                                   \
+    if (server && has(DRAWN_NAMES)) return drawn;                                    \
     return ((__typeof__(own_##function) *)dlsym(RTLD_NEXT, #function))(__VA_ARGS__); \
   }
 #define UNWRAPPED(...) __VA_ARGS__

@@ -89,6 +89,6 @@ enum change {
   KEPT_TMP = 5,
   /* mkstemp and mkdtemp draw their names. The C library derives them from a stack address. */
   DRAWN_NAMES = 5,
-  /* The recipes have secret passwords, and give up root. Before, the file OPEN_LOG prevents that. */
+  /* The recipes have secret passwords, and give up root. Before, OPEN_LOG prevents that. */
   PRIVATE_RECIPES = 5,
 };
