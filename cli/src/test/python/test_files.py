@@ -1,12 +1,14 @@
 """No host's files are trusted alone, and a failed save is no save. HostFilesIT runs each test on a machine of its own."""
 
 import os
+import re
 import socket
 import subprocess
 import unittest
 from pathlib import Path
 
 import redis_fabric as fabric
+from disks import filled
 from redis_fabric import DATA, RECIPE
 from sites import OneMachine, Site, ThreeMachines, attempt
 from test_floor import RECIPES, REMEDY, Postgresql, exchange, prepare
@@ -235,6 +237,42 @@ class Saves(Case):
             fabric.live("backup", "tuesday")
         self.assertEqual(redis("GET", "stock"), "76")
         fabric.until(fabric.are_all_in_step)
+
+
+class WayBack(Case):
+    def test_former_log(self) -> None:
+        """The operator has wrongly declared that the files hold the data."""
+        site = OneMachine(f"{PLAIN_REDIS} --save ''")
+        site.await_hosts()
+        exchange(site, "set stock 75")
+        words = ["redis-cli", "-p", str(site.port), "-r", "-1", "incr", "visits"]
+        with subprocess.Popen(words, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as load:
+            site.live("restart")
+            load.kill()
+        self.assertEqual(exchange(site, "incr stock"), ":1")
+        self.assertIn(f"former log: {DATA}/servers/former-0,", site.live("status"))
+
+        site.live("stop")
+        site.words[site.words.index(DATA)] = (DATA / "servers/former-0").rename(DATA / "back")
+        site.start()
+
+        self.assertEqual(exchange(site, "incr stock"), ":76", site.printed)
+        site.await_hosts()
+
+    def test_former_files(self) -> None:
+        site = OneMachine(f"{RECIPE}/serve")
+        for stock in (13, 75):
+            exchange(site, f"set stock {stock}")
+            site.live("restart")
+        exchange(site, "flushall")
+        fabric.until(lambda: len(list(DATA.glob("servers/former-*"))) == 1 and not any(DATA.glob("servers/*.last")))
+
+        saved = re.search(r"former files: (.*), saved", site.live("status"))
+        assert saved
+        self.assertEqual(stock_in(saved[1]), "75")
+
+        with filled(DATA, 250 << 20):
+            fabric.until(lambda: not any(DATA.glob("servers/*former*")))
 
 
 if __name__ == "__main__":

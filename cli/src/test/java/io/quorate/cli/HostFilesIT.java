@@ -48,4 +48,10 @@ final class HostFilesIT extends BesideMininet {
   void onlyACompleteSaveCounts(String name) throws IOException, InterruptedException {
     python(CASES.resolve("test_files.py"), "Saves.test_" + name);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"former_log", "former_files"})
+  void aRestartLeavesAWayBack(String name) throws IOException, InterruptedException {
+    python(CASES.resolve("test_files.py"), "WayBack.test_" + name);
+  }
 }

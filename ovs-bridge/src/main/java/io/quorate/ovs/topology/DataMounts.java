@@ -30,7 +30,7 @@ public final class DataMounts {
 
   /** The entries of {@code servers/} that hold data; see {@code Holdings}. */
   private static final Pattern LASTING =
-      Pattern.compile(".*\\.((files|last)(\\.mark)?|unproved|last-\\d+)");
+      Pattern.compile(".*\\.((files|last|former)(\\.mark)?|unproved|last-\\d+)|former-\\d+");
 
   private DataMounts() {}
 

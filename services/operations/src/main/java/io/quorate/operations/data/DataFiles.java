@@ -39,6 +39,8 @@ public record DataFiles(Path root) {
   private static final Pattern LISTED =
       Pattern.compile("servers|kept|quorate-spare(/kept)?|switches(/[^/]+(/[^/]+(/hosts)?)?)?");
 
+  private static final Pattern FORMER = Pattern.compile(Holdings.FORMER_OF_ALL);
+
   public Path path(String name) {
     boolean isKept = name.equals("kept") || name.startsWith("kept/");
     return (isKept ? RunFile.KEPT.in(root).resolveSibling(name) : root.resolve(name))
@@ -96,6 +98,8 @@ public record DataFiles(Path root) {
     for (FileStep step : steps) {
       switch (step) {
         case FileStep.Delete(String name) when name.startsWith("kept/") -> deleteShared(path(name));
+        case FileStep.Delete(String name) when FORMER.matcher(name).matches() ->
+            deleteWhole(path(name));
         case FileStep.Delete(String name) -> delete(path(name));
         case FileStep.Rename(String name, String newName) ->
             AtomicFile.renameDurably(path(name), path(newName));
@@ -111,6 +115,16 @@ public record DataFiles(Path root) {
   /** The threads of several hosts may delete the same entry. */
   private static synchronized void deleteShared(Path entry) throws IOException {
     delete(entry);
+  }
+
+  /** Half a folder must not pass for a way back. A start removes what is left of it. */
+  private static synchronized void deleteWhole(Path entry) throws IOException {
+    Path rest = entry.resolveSibling("deleted");
+    delete(rest);
+    if (Files.exists(entry, LinkOption.NOFOLLOW_LINKS)) {
+      AtomicFile.renameDurably(entry, rest);
+      delete(rest);
+    }
   }
 
   private static void delete(Path entry) throws IOException {

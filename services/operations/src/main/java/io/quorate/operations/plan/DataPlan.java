@@ -1,6 +1,7 @@
 package io.quorate.operations.plan;
 
 import static io.quorate.operations.plan.Holdings.BALLAST;
+import static io.quorate.operations.plan.Holdings.FORMER_LOG;
 import static io.quorate.operations.plan.Holdings.KEY;
 import static io.quorate.operations.plan.Holdings.MANIFEST;
 import static io.quorate.operations.plan.Holdings.MARK;
@@ -10,6 +11,7 @@ import static io.quorate.operations.plan.Holdings.RESTARTING;
 import static io.quorate.operations.plan.Holdings.RUNNING;
 import static io.quorate.operations.plan.Holdings.SPARES;
 import static io.quorate.operations.plan.Holdings.UNFINISHED;
+import static io.quorate.operations.plan.Holdings.former;
 import static io.quorate.operations.plan.Holdings.last;
 import static io.quorate.operations.plan.Holdings.present;
 import static io.quorate.operations.plan.Holdings.unproved;
@@ -215,9 +217,21 @@ public final class DataPlan {
       steps.add(new FileStep.Mark(present(host), mark));
       delete(unproved(host));
     }
-    delete(last(host));
+    discardLast(host, mark.point());
     steps.add(new FileStep.Mark(last(host), mark));
     steps.add(new FileStep.Rename(present(host), last(host)));
+  }
+
+  /** Files from before the restart at this point stay until the next restart. */
+  private void discardLast(String host, long point) {
+    FolderMark mark = held.markOf(last(host));
+    if (held.has(last(host)) && mark.isKnown() && mark.point() < point) {
+      delete(former(host));
+      steps.add(new FileStep.Mark(former(host), mark));
+      steps.add(new FileStep.Rename(last(host), former(host)));
+    } else {
+      delete(last(host));
+    }
   }
 
   /**
@@ -246,10 +260,19 @@ public final class DataPlan {
     DataPlan plan = new DataPlan(held);
     if (held.has(last(host))) {
       plan.steps.add(new FileStep.Sync(present(host)));
-      plan.delete(last(host));
+      plan.discardLast(host, point);
     }
     plan.delete(last(host) + MARK);
+    List<Long> replaced = held.formerLogs().stream().filter(each -> each < point).toList();
+    replaced.reversed().stream().skip(1).forEach(each -> plan.delete(FORMER_LOG + each));
     plan.outsideCopies().filter(each -> pointOf(each) < point).forEach(plan::delete);
+    return plan.steps;
+  }
+
+  /** The disk has no room for the files and the log from before the last restart. */
+  public static List<FileStep> dropFormer(Holdings held) {
+    DataPlan plan = new DataPlan(held);
+    held.matching(Holdings.FORMER_OF_ALL).forEach(plan::delete);
     return plan.steps;
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.operations.plan;
 
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
  *   servers/h1.last           meanwhile, the files of the last server that had caught up
  *   servers/h1.last-TIME      such files after the operator has waived the proof; they stay
  *   servers/h1.files.mark     a {@link FolderMark}, which {@code h1.last} has too
+ *   servers/h1.former         the host's files before the last restart, with their mark
+ *   servers/former-POINT/     a copy of the whole folder, with the log that began at that point
  *   servers/ballast           see {@link RestartRoom}
  * </pre>
  *
@@ -39,7 +42,11 @@ public record Holdings(
   public static final String KEY = "kept/image1.key";
   public static final String OUTSIDE = "kept/outside1-";
   public static final String BALLAST = "servers/ballast";
+  public static final String FORMER_LOG = "servers/former-";
   public static final String MARK = ".mark";
+
+  /** Matches all that is kept from before the last restart. */
+  public static final String FORMER_OF_ALL = FORMER_LOG + "\\d+|servers/[^/]+\\.former(\\.mark)?";
 
   /** Marks the copies with which a server has caught up. */
   public static final String PROVED = "/proved";
@@ -53,6 +60,18 @@ public record Holdings(
 
   public static String last(String host) {
     return "servers/" + host + ".last";
+  }
+
+  public static String former(String host) {
+    return "servers/" + host + ".former";
+  }
+
+  /** The points of the copies of former logs, in ascending order. */
+  public List<Long> formerLogs() {
+    return matching(FORMER_LOG + "\\d{1,18}")
+        .map(each -> Long.valueOf(each.substring(FORMER_LOG.length())))
+        .sorted()
+        .toList();
   }
 
   static String unproved(String host) {

@@ -32,12 +32,24 @@ public record RestartRoom(
     return Math.min(MARGIN_BYTES_MAX, diskBytes / MARGIN_PART);
   }
 
+  private long leastBytes() {
+    return (members + hosts) * filesBytes + marginBytes();
+  }
+
+  /**
+   * True if so many further bytes leave room for the next restart and for the logs. Otherwise the
+   * files and the log from before the last restart must give way.
+   */
+  public boolean canSpare(long bytes) {
+    return heldBytes + freeBytes - bytes >= leastBytes() + members * BACKLOG_BYTES + marginBytes();
+  }
+
   /**
    * The ballast takes at most half of the room that the logs can have, and nothing if that is too
    * little for the copies. It grows only into room that the logs can spare.
    */
   public long ballastBytes() {
-    long leastBytes = (members + hosts) * filesBytes + marginBytes();
+    long leastBytes = leastBytes();
     long mostBytes = (logBytes + heldBytes + freeBytes) / 2;
     long wantedBytes = Math.min(mostBytes, leastBytes + members * BACKLOG_BYTES);
     return leastBytes > mostBytes

@@ -2,6 +2,8 @@ package io.quorate.operations.server;
 
 import io.quorate.operations.data.DataFiles;
 import io.quorate.operations.data.ServerFolder;
+import io.quorate.operations.plan.DataPlan;
+import io.quorate.operations.plan.FileStep;
 import io.quorate.operations.plan.Holdings;
 import io.quorate.operations.plan.RestartRoom;
 import io.quorate.ovs.process.LogLine;
@@ -18,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -71,7 +74,7 @@ final class Ballast {
     for (long dueNs = System.nanoTime(); ; Wait.sleep(PAUSE_MS)) {
       long begunNs = System.nanoTime();
       if (begunNs - dueNs >= 0) {
-        filesBytes = largestFolderBytes();
+        filesBytes = largestFolderBytes(live);
         dueNs = begunNs + MEASURING_PARTS * (System.nanoTime() - begunNs);
       }
       try {
@@ -86,7 +89,7 @@ final class Ballast {
     }
   }
 
-  private long largestFolderBytes() {
+  static long largestFolderBytes(Deployment live) {
     return ServicePort.here(live).stream()
         .map(each -> new ServerFolder(live.runDirectory(), each.host().name()))
         .flatMap(each -> Stream.of(each.path(), each.last()))
@@ -95,23 +98,39 @@ final class Ballast {
         .orElse(0);
   }
 
+  static RestartRoom room(Deployment live, long logBytes, long filesBytes) {
+    File disk = RunFile.SERVERS.in(live.runDirectory()).toFile();
+    long members = live.fabric().group().members().stream().filter(live.part()::has).count();
+    return new RestartRoom(
+        filesBytes,
+        (int) members,
+        ServicePort.here(live).size(),
+        logBytes,
+        new DataFiles(live.runDirectory()).path(Holdings.BALLAST).toFile().length(),
+        disk.getUsableSpace(),
+        disk.getTotalSpace());
+  }
+
+  private void dropFormer() throws IOException {
+    DataFiles files = new DataFiles(live.runDirectory());
+    List<FileStep> steps = DataPlan.dropFormer(files.read());
+    if (!steps.isEmpty()) {
+      System.err.println(
+          LogLine.of("the disk is nearly full, so the former files and log are deleted"));
+      files.apply(steps);
+    }
+  }
+
   private synchronized void adjust(long logBytes, long filesBytes) throws IOException {
     if (System.nanoTime() - freeUntilNs < 0) {
       return;
     }
-    File disk = RunFile.SERVERS.in(live.runDirectory()).toFile();
-    long members = live.fabric().group().members().stream().filter(live.part()::has).count();
-    long held = file.toFile().length();
-    long wanted =
-        new RestartRoom(
-                filesBytes,
-                (int) members,
-                ServicePort.here(live).size(),
-                logBytes,
-                held,
-                disk.getUsableSpace(),
-                disk.getTotalSpace())
-            .ballastBytes();
+    RestartRoom room = room(live, logBytes, filesBytes);
+    if (!room.canSpare(0)) {
+      dropFormer();
+    }
+    long held = room.heldBytes();
+    long wanted = room.ballastBytes();
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       channel.truncate(wanted);

@@ -2,14 +2,18 @@ package io.quorate.operations.server;
 
 import io.quorate.base.text.Printable;
 import io.quorate.fabric.report.Line;
+import io.quorate.operations.data.DataFiles;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.data.ServerFolder;
+import io.quorate.operations.plan.Holdings;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.ServicePort;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.Deployment;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,11 +52,35 @@ public final class ServerFileNotes {
     Ballast.warning(live).ifPresent(lines::add);
     Path home =
         DataFolder.of(live.runDirectory()).map(DataFolder::path).orElse(live.runDirectory());
+    lines.addAll(former(live, new DataFiles(home)));
     for (ServicePort each : ServicePort.here(live)) {
       Path last = new ServerFolder(home, each.host().name()).last();
       if (Files.exists(last)) {
         lines.add(
             "last files: %s stays until %s has caught up".formatted(last, each.host().name()));
+      }
+    }
+    return lines;
+  }
+
+  private static List<String> former(Deployment live, DataFiles files) {
+    Holdings held;
+    try {
+      held = files.read();
+    } catch (IOException onlyForRoot) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>();
+    for (long point : held.formerLogs()) {
+      Path log = files.path(Holdings.FORMER_LOG + point);
+      Instant time = Instant.ofEpochSecond(log.toFile().lastModified() / 1_000);
+      lines.add("former log: %s, from %s".formatted(log, time));
+    }
+    for (ServicePort each : ServicePort.here(live)) {
+      String name = Holdings.former(each.host().name());
+      if (held.has(name)) {
+        String state = held.markOf(name).isSaved() ? "saved" : "as after a crash";
+        lines.add("former files: %s, %s".formatted(files.path(name), state));
       }
     }
     return lines;

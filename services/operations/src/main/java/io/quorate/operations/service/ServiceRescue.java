@@ -169,6 +169,7 @@ public final class ServiceRescue {
       if (failed.isPresent() && !restart.cancelAt(failed.get())) {
         throw new TopologyException("a server has started meanwhile; see `quorate live status`");
       }
+      restart.keepFormerLog(service.memberOf(chosen.host()), logger);
       var _ = ask(chosen.host(), ForRestart.Step.CHOOSE);
       order(service.memberOf(chosen.host()));
       return chosen.host();

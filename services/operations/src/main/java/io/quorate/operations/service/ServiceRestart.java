@@ -6,15 +6,24 @@ import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.supervision.RestartStatus;
 import io.quorate.fabric.hosts.supervision.RestartStatus.Stage;
+import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.plan.FolderVote;
+import io.quorate.operations.server.FormerLog;
 import io.quorate.operations.server.PreparedRestart;
+import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.server.ServerRequest;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
+import io.quorate.ovs.topology.LiveFabric;
+import io.quorate.ovs.topology.RunningProcess;
 import io.quorate.ovs.topology.SlowWait;
 import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.Wait;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -53,7 +62,36 @@ public record ServiceRestart(RunningService service) {
    */
   public void order(RestartOrder order, boolean acceptsLoss, Consumer<String> logger) {
     requireDataInFiles();
-    order(restarting().orElseGet(() -> chooseSource(order, acceptsLoss, logger)), order);
+    String source = restarting().orElse(null);
+    if (source == null) {
+      source = chooseSource(order, acceptsLoss, logger);
+      keepFormerLog(source, logger);
+    }
+    order(source, order);
+  }
+
+  /** The copy of a stop stays until the restart of that stop has succeeded. */
+  void keepFormerLog(String member, Consumer<String> logger) {
+    Path runDirectory = service.live().runDirectory();
+    DataFolder folder = DataFolder.of(runDirectory).orElse(null);
+    if (folder == null || Files.exists(DataFolder.restartMark(runDirectory))) {
+      return;
+    }
+    long base = service.restartAt(member).base();
+    List<Long> switches =
+        LiveFabric.open(runDirectory).processes().stream()
+            .filter(each -> each.name().startsWith(FabricProcesses.processName("")))
+            .map(RunningProcess::pid)
+            .distinct()
+            .toList();
+    try {
+      if (!new FormerLog(service.live(), folder).keep(base, switches)) {
+        logger.accept("the disk has no room to keep the former log");
+      }
+    } catch (IOException e) {
+      throw new TopologyException(
+          "cannot keep the former log: %s; check the disk".formatted(e.getMessage()), e);
+    }
   }
 
   private String chooseSource(RestartOrder order, boolean acceptsLoss, Consumer<String> logger) {

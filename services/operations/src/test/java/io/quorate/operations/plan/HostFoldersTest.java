@@ -84,6 +84,31 @@ final class HostFoldersTest {
     }
   }
 
+  @Test
+  void theFilesAndTheLogBeforeARestartStayUntilTheNextRestart() {
+    Content before = new Content(2, Health.SOUND);
+    SimulatedFolder folder =
+        SimulatedFolder.EMPTY
+            .with(Holdings.former(HOST), new Content(1, Health.SOUND))
+            .with(Holdings.FORMER_LOG + 0, Content.NOTHING)
+            .with(Holdings.FORMER_LOG + 5, Content.NOTHING)
+            .with(Holdings.FORMER_LOG + 9, Content.NOTHING)
+            .with(LAST, before)
+            .withMark(LAST, new FolderMark(2, 5, 2, false))
+            .with(PRESENT, new Content(3, Health.SOUND))
+            .withMark(PRESENT, new FolderMark(3, 9, -1, false));
+
+    SimulatedFolder restarted = folder.after(DataPlan.dropLast(folder.holdings(), HOST, 9));
+    SimulatedFolder crashed =
+        restarted.after(DataPlan.newServer(restarted.holdings(), HOST, 9, true));
+    SimulatedFolder replayed = crashed.after(DataPlan.dropLast(crashed.holdings(), HOST, 9));
+
+    assertThat(replayed.get(Holdings.former(HOST))).isEqualTo(before);
+    assertThat(replayed.holdings().formerLogs()).containsExactly(5L, 9L);
+    assertThat(restarted.after(DataPlan.dropFormer(restarted.holdings())).entries())
+        .containsOnlyKeys(PRESENT);
+  }
+
   private static Set<World> explore(SimulatedFolder first, int acknowledged) {
     Set<World> reached = new HashSet<>();
     Deque<World> open =

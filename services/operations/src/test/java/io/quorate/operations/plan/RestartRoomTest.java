@@ -36,6 +36,14 @@ final class RestartRoomTest {
   }
 
   @Test
+  void theFormerFilesGiveWayBeforeTheNextRestartLacksRoom() {
+    RestartRoom room = new RestartRoom(100 * MIB, 3, 3, 0, 1_000 * MIB, 300 * MIB, 8_192 * MIB);
+
+    assertThat(room.canSpare(44 * MIB)).isTrue();
+    assertThat(room.canSpare(45 * MIB)).isFalse();
+  }
+
+  @Test
   void itGivesWayToDataThatIsTooLargeForARestart() {
     assertThat(ballastMib(1_000, 100, 1_000, 4_000)).isZero();
   }
