@@ -50,8 +50,9 @@ final class LastingOptions {
       names = "--shut-down",
       paramLabel = "COMMAND",
       description =
-          "Shell command that ends a server in order, before a restart. Default: SIGTERM to all"
-              + " its processes, or the script shut-down of a shipped recipe.")
+          "Shell command that ends a server in order, before a backup or a restart. What still runs"
+              + " then gets SIGTERM. The command 'true' also accepts any exit code of the server."
+              + " Default: the script shut-down of a shipped recipe.")
   private @Nullable String shutDown;
 
   @Option(
@@ -109,8 +110,7 @@ final class LastingOptions {
     if (isDeclared && flushing == null && ending == null) {
       flushing = "true"; // The recipe's server writes its data by itself, and may have none.
     }
-    return new OwnFiles(
-        isDataInFiles || isDeclared, flushing != null || ending != null, flushing, ending);
+    return new OwnFiles(isDataInFiles || isDeclared, flushing, ending);
   }
 
   /**

@@ -205,6 +205,8 @@ final class LiveUpVerb implements Callable<Integer> {
   private void stop(LastingFabric lasting) {
     try (LiveFabric.RunLock _ = lasting.data().lock()) {
       lasting.data().runDirectory().ifPresent(each -> lasting.stop(each, console::complain));
+    } catch (LastingFabric.FilesNotStored e) {
+      console.complain(String.valueOf(e.getMessage()));
     } catch (TopologyException e) {
       console.complain("the fabric is not stopped: " + e.getMessage());
     }

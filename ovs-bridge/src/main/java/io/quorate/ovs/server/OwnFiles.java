@@ -6,11 +6,9 @@ import org.jspecify.annotations.Nullable;
  * The user's settings for saving and reusing the files in a server's data folder.
  *
  * @param holdData true if a new server can start from the files after a flush and a shutdown
- * @param suitBackups true if a copy of a running server's files, after a flush, has all data
  * @param flush shell command that makes a running server write its data to the files; null for none
  * @param shutDown shell command that shuts a server down cleanly; null for none
  */
-public record OwnFiles(
-    boolean holdData, boolean suitBackups, @Nullable String flush, @Nullable String shutDown) {
-  public static final OwnFiles UNKNOWN = new OwnFiles(false, false, null, null);
+public record OwnFiles(boolean holdData, @Nullable String flush, @Nullable String shutDown) {
+  public static final OwnFiles UNKNOWN = new OwnFiles(false, null, null);
 }
