@@ -271,7 +271,7 @@ class WayBack(Case):
         assert saved
         self.assertEqual(stock_in(saved[1]), "75")
 
-        with filled(DATA, 250 << 20):
+        with filled(DATA, 150 << 20):
             fabric.until(lambda: not any(DATA.glob("servers/*former*")))
 
 
