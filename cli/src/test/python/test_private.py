@@ -97,6 +97,13 @@ class Private(unittest.TestCase):
         self.assertEqual(run("redis-cli", "get", "stock"), "75\n")
         self.assertIn("WRONGPASS", Client()("AUTH", 'a "first" one'))
 
+    def test_redis_with_a_password_in_its_command(self):
+        fabric.start("--criu", "none", server=f"{RECIPE}/serve --requirepass secret")
+        redis = Client()
+        self.assertEqual((redis("AUTH", "secret"), redis("SET", "stock", 75)), ("OK", "OK"))
+        fabric.live("backup", "monday")
+        self.assertIn(b"stock", Path("monday/dump.rdb").read_bytes())
+
     def assert_draws_and_changes(self, name: str, variable: str) -> None:
         recipe = RECIPE.parent / name
         words = ["up", recipe / "fabric.yaml", "--links", "direct", "--tcp", "--server", recipe / "serve"]

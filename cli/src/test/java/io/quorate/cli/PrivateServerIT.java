@@ -15,6 +15,7 @@ final class PrivateServerIT extends BesideMininet {
     "journal_in_the_other_mode, python3, python3",
     "temporary_files, python3, python3",
     "redis_for_other_machines, redis-server, redis-server",
+    "redis_with_a_password_in_its_command, redis-server, redis-server",
     "postgresql, pg_ctlcluster, postgresql",
     "mariadb, mariadbd, mariadb-server",
     "dns, knotd, knot"
