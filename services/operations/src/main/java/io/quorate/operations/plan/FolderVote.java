@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -49,7 +50,8 @@ public record FolderVote(
           List<Optional<File>> copies =
               hosts.stream().map(each -> Optional.ofNullable(held.get(each))).toList();
           for (int i = 0; i < hosts.size(); i++) {
-            objection(name, copies.get(i), copies).ifPresent(objections.get(hosts.get(i))::add);
+            List<Objection> own = Objects.requireNonNull(objections.get(hosts.get(i)));
+            objection(name, copies.get(i), copies).ifPresent(own::add);
           }
           if (majority(copies, each -> each).isEmpty() && copies.stream().distinct().count() == 2) {
             ties.add(name);

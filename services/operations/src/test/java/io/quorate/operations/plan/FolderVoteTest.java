@@ -6,6 +6,7 @@ import io.quorate.operations.plan.FolderVote.File;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,10 @@ final class FolderVoteTest {
   }
 
   private final SequencedMap<String, List<File>> folders = new LinkedHashMap<>();
+
+  private List<File> filesOf(String host) {
+    return Objects.requireNonNull(folders.get(host));
+  }
 
   private void hosts(int count) {
     folders.clear();
@@ -77,7 +82,7 @@ final class FolderVoteTest {
         for (Runnable habit : habits) {
           hosts(count);
           habit.run();
-          damage.hit(folders.get("h" + host));
+          damage.hit(filesOf("h" + host));
 
           assertAllAreFitBut("h" + host);
         }
@@ -89,7 +94,7 @@ final class FolderVoteTest {
   void aFileThatDiffersOnAllHostsIsComparedByItsSize() {
     hosts(3);
     addFileThatDiffersOnAllHosts();
-    folders.get("h1").set(2, new File("cache", 10, 0));
+    filesOf("h1").set(2, new File("cache", 10, 0));
 
     assertAllAreFitBut("h1");
   }
@@ -97,8 +102,8 @@ final class FolderVoteTest {
   @Test
   void anEmptiedFileIsFoundAlsoIfAllSizesDiffer() {
     hosts(3);
-    folders.get("h2").set(0, new File("table", 101, 2));
-    Damage.TRUNCATED.hit(folders.get("h1"));
+    filesOf("h2").set(0, new File("table", 101, 2));
+    Damage.TRUNCATED.hit(filesOf("h1"));
 
     assertAllAreFitBut("h1");
   }
@@ -106,8 +111,8 @@ final class FolderVoteTest {
   @Test
   void twoHostsWithDifferentDamagedFilesLeaveTheThird() {
     hosts(3);
-    Damage.ALTERED.hit(folders.get("h1"));
-    folders.get("h2").removeLast();
+    Damage.ALTERED.hit(filesOf("h1"));
+    filesOf("h2").removeLast();
 
     assertAllAreFitBut("h1", "h2");
     assertThat(FolderVote.of(folders).contradicted().values())
@@ -117,9 +122,9 @@ final class FolderVoteTest {
   @Test
   void ifAllHostsAreDamagedTheLeastDamagedIsDoubted() {
     hosts(3);
-    Damage.ALTERED.hit(folders.get("h1"));
-    folders.get("h2").removeLast();
-    Damage.EXTRA.hit(folders.get("h3"));
+    Damage.ALTERED.hit(filesOf("h1"));
+    filesOf("h2").removeLast();
+    Damage.EXTRA.hit(filesOf("h3"));
 
     assertThat(FolderVote.of(folders).fit()).containsExactly("h3");
     assertThat(FolderVote.of(folders).doubt().orElseThrow()).contains("contradicts every host");
@@ -131,7 +136,7 @@ final class FolderVoteTest {
     hosts(2);
     assertAllAreFitBut();
 
-    damage.hit(folders.get("h1"));
+    damage.hit(filesOf("h1"));
 
     assertThat(FolderVote.of(folders).doubt().orElseThrow()).startsWith("no majority of h1, h2");
   }
