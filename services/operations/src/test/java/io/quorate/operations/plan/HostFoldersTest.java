@@ -100,13 +100,15 @@ final class HostFoldersTest {
 
     SimulatedFolder restarted = folder.after(DataPlan.dropLast(folder.holdings(), HOST, 9));
     SimulatedFolder crashed =
-        restarted.after(DataPlan.newServer(restarted.holdings(), HOST, 9, true));
+        restarted
+            .after(DataPlan.newServer(restarted.holdings(), HOST, 9, true))
+            .with(PRESENT, Content.FILE);
     SimulatedFolder replayed = crashed.after(DataPlan.dropLast(crashed.holdings(), HOST, 9));
 
     assertThat(replayed.get(Holdings.former(HOST))).isEqualTo(before);
     assertThat(replayed.holdings().formerLogs()).containsExactly(5L, 9L);
     assertThat(restarted.after(DataPlan.dropFormer(restarted.holdings())).entries())
-        .containsOnlyKeys(PRESENT);
+        .containsOnlyKeys("servers", PRESENT, PRESENT + Holdings.MARK);
   }
 
   private static Set<World> explore(SimulatedFolder first, int acknowledged) {
