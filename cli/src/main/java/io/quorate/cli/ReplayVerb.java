@@ -95,7 +95,7 @@ final class ReplayVerb implements Callable<Integer> {
     Report report = LiveReport.ofReplay(replayed, version).plus(LiveRunDirectory.measured(run));
     int code =
         console.print(
-            LiveReport.withVerdict(report, SavedRun.open(run), LiveRunDirectory.hasWorkload(run)),
+            LiveReport.withVerdict(report, SavedRun.open(run)),
             json);
     if (report.outcome() == RunOutcome.UNKNOWN) {
       console.complain("the difference may be harmless: " + RunLines.versions(version));

@@ -114,13 +114,12 @@ public final class LiveReport {
    * Adds a live run's original verdict to the report that {@code quorate replay} prints for the
    * run.
    */
-  public static Report withVerdict(Report replay, SavedRun run, boolean hasWorkload) {
+  public static Report withVerdict(Report replay, SavedRun run) {
     RunOutcome recorded =
         switch (run.outcome()) {
           case "fine" -> RunOutcome.FINE;
           case "violation" -> RunOutcome.VIOLATION;
-          // A run with only the user's own clients passes even if its history got no verdict.
-          default -> hasWorkload ? RunOutcome.UNKNOWN : RunOutcome.FINE;
+          default -> RunOutcome.UNKNOWN;
         };
     List<String> histories =
         run.histories().stream()

@@ -129,11 +129,6 @@ public final class LiveRunDirectory implements AutoCloseable {
     }
   }
 
-  /** True if a saved run used Quorate's built-in clients rather than the user's own. */
-  public static boolean hasWorkload(Path directory) {
-    return !field(directory, "workload", "").isEmpty();
-  }
-
   /** The figures that a saved run measured. Runs before 0.8.0 have none. */
   public static List<Line> measured(Path directory) {
     return read(directory, fields -> fields.has("answered") ? measured(fields) : List.of());

@@ -58,6 +58,10 @@ public final class LiveRebuild {
     return seen[0];
   }
 
+  public static boolean isLed(LiveFabric live) {
+    return FabricProcesses.sharing(live, LaunchOptions.of(live), FaultSchedule.NONE).isLed();
+  }
+
   public boolean isNeeded() {
     return groups.stream().anyMatch(GroupSurvivors::isLost);
   }
