@@ -57,7 +57,10 @@ final class LiveRebuildVerb implements Callable<Integer> {
       throw BadFile.whole(
           name, "nothing was changed", "add --accept-loss to rebuild and lose those writes");
     } else if (!LiveRebuild.isLed(live)) {
-      throw BadFile.whole(name, "has no leader, and nothing was changed", "add --accept-loss to restart its switches");
+      throw BadFile.whole(
+          name,
+          "has no leader, and nothing was changed",
+          "add --accept-loss to restart its switches");
     }
     return ExitCode.FINE;
   }

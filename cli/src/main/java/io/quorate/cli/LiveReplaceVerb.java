@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
           + " Then run this command on any other machine. The dead machine's disk must never"
           + " be used again. If the command is interrupted, run it again"
           + " (docs/run/machines.md).",
-      "On one machine with --data, name a member whose log is lost or damaged."
+      "For a fabric on disk on one machine, name a member whose log is lost or damaged."
     },
     footer = {"  sudo ./quorate live replace m3"})
 final class LiveReplaceVerb implements Callable<Integer> {

@@ -61,7 +61,7 @@ final class LiveVerb implements Runnable {
     throw new ParameterException(
         spec.commandLine(),
         "no command given; the commands are up, run, reload, status, resync, trust, skip, rebuild,"
-            + " backup, down, keys, join, replace");
+            + " restart, backup, down, keys, join, replace");
   }
 
   /** Turns failures into one-line errors; the remedy follows a semicolon in the message. */

@@ -93,10 +93,7 @@ final class ReplayVerb implements Callable<Integer> {
     ReplayedRun replayed = LiveRunDirectory.replay(run);
     String version = LiveRunDirectory.version(run);
     Report report = LiveReport.ofReplay(replayed, version).plus(LiveRunDirectory.measured(run));
-    int code =
-        console.print(
-            LiveReport.withVerdict(report, SavedRun.open(run)),
-            json);
+    int code = console.print(LiveReport.withVerdict(report, SavedRun.open(run)), json);
     if (report.outcome() == RunOutcome.UNKNOWN) {
       console.complain("the difference may be harmless: " + RunLines.versions(version));
     }

@@ -34,7 +34,7 @@ final class ServerStartOptions {
       paramLabel = "N",
       description =
           "In deterministic mode, let new servers see what they saw in an earlier release: 2 for"
-              + " 0.6, and 3 for 0.7. Default: 4.")
+              + " 0.6, 3 for 0.7, and 4 for 0.8. They can then write outside their folders. Default: 5.")
   private @Nullable Integer revision;
 
   StartOptions read() {

@@ -219,7 +219,7 @@ public final class SwitchFiles {
         throw BadFile.whole(
             file.toString(),
             "is lost, so the switch does not know what it has done before",
-            "on one machine with --data, run `quorate live stop` and the same `live up`; on several machines, use `quorate live replace`");
+            "for a fabric on disk on one machine, run `quorate live down` and the same `live up`; on several machines, use `quorate live replace`");
       }
     }
   }

@@ -114,6 +114,7 @@ public final class PreloadedLibrary {
 
   /**
    * Revision 2 catches system calls by syscall user dispatch, which x86-64 has since Linux 5.11.
+   * Revision 5 makes all mounts read-only by one call of Linux 5.12.
    */
   static int newestRevision(String machine, String kernel) {
     Matcher version = KERNEL_VERSION.matcher(kernel);
@@ -122,7 +123,10 @@ public final class PreloadedLibrary {
     }
     int major = Integer.parseInt(version.group(1));
     int minor = Integer.parseInt(version.group(2));
-    return major > 5 || (major == 5 && minor >= 11) ? Revision.NEWEST : Revision.FIRST;
+    if (major == 5 && minor == 11) {
+      return Revision.FOURTH;
+    }
+    return major > 5 || (major == 5 && minor > 11) ? Revision.NEWEST : Revision.FIRST;
   }
 
   /** The jar or the folder that has this module's classes. */

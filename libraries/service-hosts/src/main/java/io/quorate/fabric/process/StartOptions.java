@@ -41,9 +41,10 @@ public record StartOptions(
   }
 
   public StartOptions withRevision(int number) {
-    if (number < Revision.SECOND || number > Revision.NEWEST) {
+    int oldest = Math.min(Revision.SECOND, PreloadedLibrary.newestRevision());
+    if (number < oldest || number > Revision.NEWEST) {
       throw new IllegalArgumentException(
-          "a revision is from %s to %s".formatted(Revision.SECOND, Revision.NEWEST));
+          "a revision is from %s to %s".formatted(oldest, Revision.NEWEST));
     }
     return new StartOptions(timeoutSeconds, ignoresSeccomp, number);
   }
@@ -51,6 +52,13 @@ public record StartOptions(
   /** The revision of new servers on a machine that can run none after {@code newest}. */
   public int revisionUpTo(int newest) {
     return revision == null ? newest : Math.min(revision, newest);
+  }
+
+  /**
+   * Whether a machine whose newest revision is this would run an older one than the user expects.
+   */
+  public boolean fallsBackOn(int newest) {
+    return revision == null && newest < Revision.NEWEST;
   }
 
   /** A clause for the message about a server that has ended during its start; may be empty. */

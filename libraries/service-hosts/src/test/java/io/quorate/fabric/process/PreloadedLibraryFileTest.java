@@ -58,16 +58,18 @@ final class PreloadedLibraryFileTest {
 
   @ParameterizedTest
   @CsvSource({
-    "amd64, 5.11.0-1-generic, true",
-    "amd64, 6.1, true",
-    "amd64, 5.10.226, false",
-    "amd64, 5.4.0, false",
-    "amd64, 4.18.0-553.el8, false",
-    "aarch64, 6.8.0, false"
+    "amd64, 5.11.0-1-generic, 4",
+    "amd64, 5.12.0, 5",
+    "amd64, 6.1, 5",
+    "amd64, 5.10.226, 1",
+    "amd64, 5.4.0, 1",
+    "amd64, 4.18.0-553.el8, 1",
+    "aarch64, 6.8.0, 1"
   })
   void theRevisionOfANewLogDependsOnProcessorAndKernel(
-      String machine, String kernel, boolean isNewest) {
-    assertThat(PreloadedLibrary.newestRevision(machine, kernel))
-        .isEqualTo(isNewest ? Revision.NEWEST : Revision.FIRST);
+      String machine, String kernel, int revision) {
+    assertThat(PreloadedLibrary.newestRevision(machine, kernel)).isEqualTo(revision);
+    assertThat(StartOptions.DEFAULT.fallsBackOn(revision)).isEqualTo(revision < Revision.NEWEST);
+    assertThat(StartOptions.DEFAULT.withRevision(4).fallsBackOn(revision)).isFalse();
   }
 }

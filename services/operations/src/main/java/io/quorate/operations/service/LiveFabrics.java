@@ -9,7 +9,6 @@ import io.quorate.fabric.Service;
 import io.quorate.fabric.app.ProvidedStore;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.process.PreloadedLibrary;
@@ -269,6 +268,15 @@ public final class LiveFabrics {
               + " and --tcp");
     }
     if (launch.server() != null && launch.hosts().isDeterministic()) {
+      int newest = PreloadedLibrary.newestRevision();
+      if (launch.hosts().start().fallsBackOn(newest)) {
+        throw BadFile.whole(
+            "--server",
+            "cannot be confined to its own folders without x86-64 and Linux 5.12",
+            "to run it all the same, add --revision "
+                + newest
+                + " (docs/run/deterministic.md#revisions)");
+      }
       try {
         var _ = PreloadedLibrary.installed();
       } catch (ServerFailure e) {
@@ -289,20 +297,14 @@ public final class LiveFabrics {
   }
 
   /**
-   * Warns if deterministic mode has only limited features on this machine, or if the servers'
-   * environment may surprise the user. Call before the servers of a fabric start.
+   * Warns if the servers' environment may surprise the user. Call before the servers of a fabric
+   * start.
    */
   public static void warnOfServers(
       Path runDirectory, LaunchOptions launch, Consumer<String> logger) {
     String command = launch.server();
     if (command == null || !launch.hosts().isDeterministic()) {
       return;
-    }
-    if (PreloadedLibrary.newestRevision() == Revision.FIRST) {
-      logger.accept(
-          "warning: this machine lacks x86-64 or Linux 5.11, so a log that it begins keeps"
-              + " revision 1: fewer servers work, and there are no images or backups"
-              + " (docs/run/deterministic.md#revisions)");
     }
     new FirstEnvironment(runDirectory)
         .warning(command)

@@ -117,7 +117,7 @@ public final class Retention {
           (hasOverflowed
                   ? "the packet log has overflowed, so"
                   : "the packet log is two thirds full; once it overflows,")
-              + " a host that fails cannot come back without --save and --load (docs/run/services.md), images or --data");
+              + " a host that fails cannot come back without --save and --load (docs/run/services.md), images or a disk");
     }
   }
 }

@@ -22,6 +22,9 @@ public final class Revision {
   /** The revision in which deterministic mode behaves as in release 0.7.0. */
   public static final int THIRD = 3;
 
+  /** The last revision that lets a server write outside its own folders. */
+  public static final int FOURTH = 4;
+
   /**
    * The latest revision of deterministic mode's behaviour. {@code revisions.h} lists the changes
    * since revision 2.
