@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.file.BadFile;
+import io.quorate.fabric.hosts.driver.Upkeep;
 import io.quorate.node.log.LogOptions;
 import io.quorate.operations.server.FirstFiles;
 import io.quorate.operations.service.LiveFabrics;
@@ -177,11 +178,14 @@ final class LiveBuildOptions {
   /** With {@code isDeterministic}, the servers run in that mode even if no option says so. */
   LaunchOptions launch(boolean isOnDisk, boolean isDeterministic) {
     HostOptions given = hosts.read(false, isOnDisk);
+    HostOptions all =
+        serverData.complete(isDeterministic ? given.underTheLogsClock() : given, server);
+    // Only a saved state can take the place of the oldest requests.
+    boolean mustGrow = isOnDisk && all.criu() == null && all.save() == null;
     return new LaunchOptions(rawPort.kind(), seed, !silent, key, LogOptions.DEFAULT)
         .withFastPath(!noFastPath)
         .withServers(server, "")
-        .withHosts(
-            serverData.complete(isDeterministic ? given.underTheLogsClock() : given, server));
+        .withHosts(mustGrow ? all.on(Upkeep.Storage.DISK) : all);
   }
 
   boolean namesDeterministicMode() {

@@ -127,8 +127,7 @@ final class LiveJoinVerb implements Callable<Integer> {
           "give this fabric another name, or stop that fabric and move its folder");
     }
     boolean isDeterministic = lasting.isDeterministic(building, AgentOptions.hasPlainLog(folder));
-    // Only deterministic mode lets the log of a part grow.
-    boolean isOnDisk = isDeterministic && LiveFabrics.hasServiceHosts(fabric);
+    boolean isOnDisk = LiveFabrics.hasServiceHosts(fabric);
     LaunchOptions common = lasting.addTo(building.launch(isOnDisk, isDeterministic), fabric);
     LiveFabrics.requireSupported(fabric, common);
     Part part = AgentOptions.partOfThisMachine(machines, fabricName);

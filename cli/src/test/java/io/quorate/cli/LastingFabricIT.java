@@ -119,14 +119,18 @@ final class LastingFabricIT {
   }
 
   @Test
-  void aStopIsRefusedOnceALimitedLogHasOverflowed() throws Exception {
-    fabric.live(
+  void aLogWithoutImagesGrowsBeyondItsSize() throws Exception {
+    Object[] words =
         redisIn(
-            fabric.root.resolve("data"), "--host-log", HostSetup.LOG_BYTES_MIN, "--criu", "none"));
+            fabric.root.resolve("data"), "--host-log", HostSetup.LOG_BYTES_MIN, "--criu", "none");
+    fabric.live(words);
     RedisWriters writers = new RedisWriters(fabric.client());
-    fabric.awaitStatus("no replay");
+    writers.awaitMore(3_000); // Each write has more than 1,000 bytes.
+    writers.stop();
 
-    assertThat(fabric.refused("stop")).contains("the data would end with the servers");
+    fabric.live("stop");
+    fabric.live(words);
+
     writers.assertNothingIsLost();
   }
 

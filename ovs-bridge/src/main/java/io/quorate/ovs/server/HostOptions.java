@@ -139,6 +139,23 @@ public record HostOptions(
         otherOwnFiles);
   }
 
+  public HostOptions on(Upkeep.Storage storage) {
+    return new HostOptions(
+        requestId,
+        logBytes,
+        save,
+        load,
+        ownServers,
+        mayDiffer,
+        deterministic,
+        tcp,
+        upkeep.on(storage),
+        criu,
+        files,
+        start,
+        ownFiles);
+  }
+
   /** Reads a pattern for requests, which are bytes and have no lines. */
   public static Pattern pattern(String mayDiffer) {
     return Pattern.compile(mayDiffer, Pattern.DOTALL);
