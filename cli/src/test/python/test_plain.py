@@ -4,6 +4,7 @@ import contextlib
 import os
 import signal
 import socket
+import subprocess
 import time
 import unittest
 from pathlib import Path
@@ -122,6 +123,16 @@ class Plain(unittest.TestCase):
         fabric.live("down")
         run("rm", "-r", FOLDER / "switches/S2")
         self.assertIn("S2 has lost its log", self.up(MEMCACHED, code=3))
+
+    def test_failed_save_in_the_foreground(self):
+        words = [QUORATE, "live", "up", RECIPE / "fabric.yaml", "--server", RECIPE / "serve", "--tcp", "--foreground"]
+        with subprocess.Popen([*words, "--flush", "false"], stdout=subprocess.PIPE, stderr=subprocess.PIPE) as up:
+            self.assertIn(b"is running", up.stdout.readline())
+            up.terminate()
+            printed = up.stderr.read().decode()
+        self.assertEqual(up.returncode, 2, printed)
+        self.assertIn("is stopped, and keeps its data in its log", printed)
+        self.assertNotIn("not stopped", printed)
 
     def test_forgotten_tcp(self):
         self.assertIn("add --tcp", self.up(RECIPE / "serve", code=2))

@@ -202,13 +202,15 @@ final class LiveUpVerb implements Callable<Integer> {
     exitCode = ExitCode.worse(exitCode, code);
   }
 
+  /** Runs in the shutdown hook, where only a halt can replace the signal's exit code. */
   private void stop(LastingFabric lasting) {
     try (LiveFabric.RunLock _ = lasting.data().lock()) {
       lasting.data().runDirectory().ifPresent(each -> lasting.stop(each, console::complain));
-    } catch (LastingFabric.FilesNotStored e) {
-      console.complain(String.valueOf(e.getMessage()));
     } catch (TopologyException e) {
-      console.complain("the fabric is not stopped: " + e.getMessage());
+      console.complain(
+          (e instanceof LastingFabric.FilesNotStored ? "" : "the fabric is not stopped: ")
+              + e.getMessage());
+      Runtime.getRuntime().halt(ExitCode.BAD_INPUT);
     }
   }
 

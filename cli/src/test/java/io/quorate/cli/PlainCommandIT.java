@@ -23,6 +23,7 @@ final class PlainCommandIT extends BesideMininet {
         "other_mode",
         "former_password",
         "lost_member",
+        "failed_save_in_the_foreground",
         "forgotten_tcp"
       })
   void theServerLasts(String name) throws IOException, InterruptedException {
