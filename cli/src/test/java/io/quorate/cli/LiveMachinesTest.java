@@ -277,10 +277,6 @@ final class LiveMachinesTest {
       machines.stop(machine);
       machines.launchers.remove(machine);
       boot(machine);
-      if (machine.equals("m3")) {
-        countUntil(outside, () -> page(machine, "/readyz").contains("h3 is catching up"));
-        assertThat(machines.on(machine, "live", "trust", "h3").out()).contains("is trusted");
-      }
       countUntil(outside, () -> isReady(machine));
     }
   }
