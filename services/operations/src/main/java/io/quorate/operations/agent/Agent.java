@@ -96,6 +96,7 @@ public final class Agent {
     requireNoOtherLogs();
     StoredState state = StoredState.read(files, setup);
     requireSame(state.setup(), setup);
+    ReplayOptions.of(options.launch()).requireSameAsStored(files);
     this.roster =
         new Roster(options.fabric(), options.part(), setup, state.disk(), state.founding());
     this.kept = new KeptPart(options, state, news::release, logger);
@@ -184,6 +185,7 @@ public final class Agent {
       peers.start();
       Thread watcher = Thread.ofPlatform().daemon().name("roster").start(this::watch);
       try {
+        Thread.ofPlatform().daemon().name("options").start(this::storeOptions);
         keepPart();
       } finally {
         stop();
@@ -194,6 +196,19 @@ public final class Agent {
     }
     if (deletesData) {
       var _ = LiveFabric.down(files.runDirectory());
+    }
+  }
+
+  private void storeOptions() {
+    while (!Wait.atMost(Duration.ofMillis(TICK_MS), () -> stopping)) {
+      if (health().fault().isEmpty()) {
+        try {
+          ReplayOptions.of(options.launch()).store(files);
+        } catch (IOException e) {
+          logger.accept(unwritable(e).getMessage());
+        }
+        return;
+      }
     }
   }
 

@@ -3,7 +3,6 @@ package io.quorate.operations.agent;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.data.WatchdogProcess;
@@ -16,7 +15,6 @@ import io.quorate.operations.service.ServiceRestart;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
-import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
@@ -28,9 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -80,7 +76,7 @@ public record LastingFabric(DataFolder data) {
           "%s is in use by the fabric in %s; `quorate live stop --data %s` stops that fabric"
               .formatted(data.path(), former.orElseThrow(), data.path()));
     }
-    DataPlan.Start start = data.plan(fabric, replayOptions(launch), launch.hosts());
+    DataPlan.Start start = data.plan(fabric, ReplayOptions.of(launch).words(), launch.hosts());
     FirstFiles files = new FirstFiles(data.path(), launch.hosts().files());
     if (start.origin() == DataPlan.Origin.NEW) {
       var _ = files.digest();
@@ -97,25 +93,6 @@ public record LastingFabric(DataFolder data) {
     return start;
   }
 
-  /** The options that decide what a log means, and what a server makes of the log. */
-  private static Map<String, String> replayOptions(LaunchOptions launch) {
-    HostOptions hosts = launch.hosts();
-    Map<String, String> words = new TreeMap<>();
-    words.put("--server", launch.server() == null ? "" : "--server '" + launch.server() + "'");
-    words.put("--request-id", hosts.requestId() == null ? "" : "--request-id " + hosts.requestId());
-    words.put("--tcp", hosts.hasStreams() ? "--tcp" : "");
-    words.put("--deterministic", hosts.isDeterministic() ? "--deterministic or --tcp" : "");
-    words.put("--ignore-seccomp", hosts.start().ignoresSeccomp() ? "--ignore-seccomp" : "");
-    words.put("--save", hosts.save() == null ? "" : "--save and --load");
-    // The log's size decides which requests count as retries.
-    words.put(
-        "--host-log",
-        hosts.requestId() == null || hosts.logBytes() == HostSetup.LOG_BYTES_DEFAULT
-            ? ""
-            : "--host-log " + hosts.logBytes());
-    return words;
-  }
-
   /** Builds the fabric and starts its processes. After a failure, call {@link #abandon}. */
   public LiveFabric start(
       DataPlan.Start start,
@@ -125,11 +102,11 @@ public record LastingFabric(DataFolder data) {
       LaunchOptions launch,
       Consumer<String> logger) {
     if (start.origin() == DataPlan.Origin.NEW) {
-      data.begin(start, fabric, replayOptions(launch));
+      data.begin(start, fabric, ReplayOptions.of(launch).words());
     }
     Keeper.warnOf(start, logger);
     data.attach(up.runDirectory(fabric.name()));
-    data.update(fabric, replayOptions(launch), launch.hosts().ownFiles().holdData());
+    data.update(fabric, ReplayOptions.of(launch).words(), launch.hosts().ownFiles().holdData());
     LiveFabric live = LiveFabric.up(fabric, file, up);
     LiveFabrics.startFrom(data, live, launch, logger);
     return live;

@@ -215,7 +215,7 @@ public record DataFolder(Path path) {
    * True if an option has the same value as at the fabric's earlier start. Ignores where Quorate's
    * recipes are installed, and accepts a stored value whose non-ASCII bytes release 0.6.0 garbled.
    */
-  private static boolean areSameWords(String stored, String given) {
+  public static boolean areSameWords(String stored, String given) {
     String typed = RECIPE.matcher(given).replaceFirst("$1$2");
     return List.of(
             typed, new String(typed.getBytes(StandardCharsets.UTF_8), StandardCharsets.US_ASCII))
