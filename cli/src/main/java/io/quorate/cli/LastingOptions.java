@@ -1,18 +1,14 @@
 package io.quorate.cli;
 
-import io.quorate.base.text.Printable;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.file.BadFile;
-import io.quorate.fabric.report.Line;
+import io.quorate.operations.server.ChangedFiles;
 import io.quorate.operations.server.FirstEnvironment;
-import io.quorate.operations.server.OutsideFiles;
 import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.OwnFiles;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -21,8 +17,6 @@ import picocli.CommandLine.Option;
  * whether it can start again from its own files.
  */
 final class LastingOptions {
-  private static final int NAMED_FILES_MAX = 5;
-
   @Option(
       names = "--no-deterministic",
       description =
@@ -113,41 +107,13 @@ final class LastingOptions {
     return new OwnFiles(isDataInFiles || isDeclared, flushing, ending);
   }
 
-  /**
-   * Call before the servers replay the log in this folder, for which they get the former versions
-   * of changed files. Returns the names of the files whose changes a restart must then apply, and
-   * throws if no restart could.
-   */
-  Optional<String> changesToApply(Path folder, LaunchOptions launch) {
-    List<Path> changed = keepsFormerVersions ? List.of() : changedFiles(folder);
-    if (changed.isEmpty()) {
-      return Optional.empty();
-    }
-    String names =
-        changed.stream()
-                .limit(NAMED_FILES_MAX)
-                .map(each -> Printable.line(each.toString()))
-                .collect(Collectors.joining(", "))
-            + (changed.size() > NAMED_FILES_MAX
-                ? " and " + Line.counted(changed.size() - NAMED_FILES_MAX, "other file")
-                : "");
-    if (launch.hosts().ownFiles().holdData()) {
-      return Optional.of(names);
-    }
-    throw BadFile.whole(
-        names,
-        "changed after the servers had started, but their data comes back only by a replay with the former version",
-        "if $SERVER_DIR has all data, add --data-in-files to apply the change, or add --former-versions to go on without the change");
-  }
-
-  /** The installation of any package rewrites the index of the libraries. */
-  private static List<Path> changedFiles(Path folder) {
-    return new OutsideFiles(folder)
-        .changed().stream().filter(each -> !each.endsWith("ld.so.cache")).toList();
+  /** The changes that the servers would miss if they replayed the log in this folder. */
+  ChangedFiles changes(Path folder) {
+    return keepsFormerVersions ? ChangedFiles.NONE : ChangedFiles.in(folder);
   }
 
   /** Throws if the replay of the log in this folder would ignore a variable of the command. */
-  void requireSameVariables(Path folder, LaunchOptions launch) {
+  void requireSameVariables(Path folder, LaunchOptions launch, String remedy) {
     String server = launch.server();
     if (server == null || keepsFormerVersions) {
       return;
@@ -159,7 +125,7 @@ final class LastingOptions {
       throw BadFile.whole(
           "$" + String.join(", $", changed),
           "changed after the servers had started, but their data comes back only by a replay with the former value",
-          "add --former-versions to go on without the change. If the data is in files, the start after the next `live down` applies it");
+          "add --former-versions to go on without the change. " + remedy);
     }
   }
 }

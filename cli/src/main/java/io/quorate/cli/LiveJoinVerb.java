@@ -134,12 +134,8 @@ final class LiveJoinVerb implements Callable<Integer> {
     LaunchOptions launch = listen.addTo(common, fabric, part, metrics);
     LiveBuildOptions.nameIgnored(fabric, up.links(), launch, console);
     new FirstFiles(folder, launch.hosts().files()).requireSameAsKept();
-    lasting
-        .changesToApply(folder, launch)
-        .ifPresent(
-            names ->
-                console.complain(
-                    "changed: " + names + "; `live restart` applies that on all machines at once"));
+    lasting.requireSameVariables(
+        folder, launch, "To apply it, begin a new fabric, with a backup as --files");
     AgentOptions options =
         new AgentOptions(
             fabric,
@@ -150,7 +146,7 @@ final class LiveJoinVerb implements Callable<Integer> {
             metrics.address(),
             ProgramVersion.ofJarWith(Agent.class));
     LiveFabrics.warnOfServers(folder, launch, console::complain);
-    Agent agent = new Agent(options, console::complain);
+    Agent agent = new Agent(options, lasting.changes(folder), console::complain);
     if (launch.listen() != null) {
       // If an earlier "live join" was killed, its leftover processes may still hold the
       // --listen port. Stop them before checking that the port is free.

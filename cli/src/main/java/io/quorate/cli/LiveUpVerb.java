@@ -7,6 +7,7 @@ import io.quorate.operations.agent.LastingFabric;
 import io.quorate.operations.agent.Watchdog;
 import io.quorate.operations.data.DataFolder;
 import io.quorate.operations.plan.DataPlan;
+import io.quorate.operations.server.ChangedFiles;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.operations.service.ReplayWait;
 import io.quorate.ovs.launch.FabricProcesses;
@@ -17,7 +18,6 @@ import io.quorate.ovs.topology.TopologyException;
 import io.quorate.ovs.topology.UpOptions;
 import io.quorate.paxos.Durability;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -157,12 +157,18 @@ final class LiveUpVerb implements Callable<Integer> {
     LiveFabrics.requireSupported(fabric, launch);
     LastingFabric lasting = new LastingFabric(folder);
     LiveFabric live;
-    Optional<String> changes = Optional.empty();
+    ChangedFiles changes = ChangedFiles.NONE;
     try (LiveFabric.RunLock _ = folder.lock()) {
       DataPlan.Start plan = lasting.makeWay(fabric, building.options(), launch);
       if (plan.origin() == DataPlan.Origin.REPLAY) {
-        servers.requireSameVariables(folder.path(), launch);
-        changes = servers.changesToApply(folder.path(), launch);
+        servers.requireSameVariables(
+            folder.path(),
+            launch,
+            "If the data is in files, the start after the next `live down` applies it");
+        changes = servers.changes(folder.path());
+        if (!changes.isEmpty() && !launch.hosts().ownFiles().holdData()) {
+          throw changes.refusal();
+        }
       }
       Watchdog.requireFree(metrics.address());
       ListenOption.check(launch, folder.path());
@@ -182,7 +188,9 @@ final class LiveUpVerb implements Callable<Integer> {
     if (!areAllBack) {
       exitCode = ExitCode.UNKNOWN;
     }
-    changes.ifPresent(names -> apply(names, fabric));
+    if (!changes.isEmpty()) {
+      apply(changes.names(), fabric);
+    }
     return live;
   }
 

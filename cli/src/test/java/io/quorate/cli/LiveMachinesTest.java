@@ -205,6 +205,58 @@ final class LiveMachinesTest {
   }
 
   @Test
+  void aChangedPasswordOutlastsTheRebootOfOneMachineButNotThatOfAll() throws Exception {
+    // A server has a /tmp of its own.
+    Path settings =
+        Files.createTempFile(Invocation.ROOT.resolve("cli/target"), "redis", ".conf").toRealPath();
+    Files.writeString(settings, "requirepass leaked\n");
+    String redis = "exec redis-server " + settings + " --port $SERVICE_PORT --dir $SERVER_DIR";
+    for (String each : TestMachines.NAMES) {
+      bootTcp(each, redis);
+    }
+    TestMachines.NAMES.forEach(each -> Patience.until(each + " is not ready", () -> isReady(each)));
+    exchangeOnce("AUTH leaked\r\nSET stock 75", "+OK\r\n+OK");
+    Files.writeString(settings, "requirepass renewed\n");
+
+    machines.stop("m3");
+    bootTcp("m3", redis);
+    awaitLog("m3", settings + "; the servers keep the former versions");
+    Patience.until("m3 is not back", () -> isReady("m3"));
+
+    TestMachines.NAMES.forEach(machines::stop);
+    bootTcp("m1", redis);
+    bootTcp("m2", redis + " --maxmemory 1mb");
+    assertThat(List.of(machines.awaitExit("m1"), machines.awaitExit("m2"))).containsOnly(2);
+    assertThat(machines.log("m1")).contains(settings.toString(), "add --data-in-files");
+    assertThat(machines.log("m2")).contains("--server differs");
+
+    for (String each : TestMachines.NAMES) {
+      bootTcp(each, redis, "--data-in-files");
+    }
+    Patience.until(
+        "no machine restarts the servers",
+        () ->
+            TestMachines.NAMES.stream()
+                .anyMatch(each -> machines.log(each).contains("the changes are applied")));
+    exchangeOnce("AUTH renewed\r\nINCR stock", "+OK\r\n:76");
+    Files.delete(settings);
+  }
+
+  private void bootTcp(String machine, String server, String... more) throws IOException {
+    List<String> words = new ArrayList<>(List.of(FILE, "--keys", "keys/" + machine, "--tcp"));
+    words.addAll(List.of("--links=direct", "--metrics=127.0.0.1:" + METRICS_PORT));
+    words.addAll(List.of("--server", server));
+    words.addAll(List.of(more));
+    machines.boot(machine, words.toArray(String[]::new));
+  }
+
+  private void exchangeOnce(String commands, String answers) throws IOException {
+    try (Socket outside = NetworkNamespace.callIn(machines.namespace("lan"), TestMachines::dial)) {
+      exchange(outside, commands, answers);
+    }
+  }
+
+  @Test
   void aScheduleHitsTheLeaderAndThenItsSuccessor() throws Exception {
     for (String each : TestMachines.NAMES) {
       machines.boot(each, FILE, "--keys", "keys/" + each, "--links", "direct");

@@ -10,6 +10,7 @@ import io.quorate.net.socket.ControlSocket;
 import io.quorate.operations.data.StoredKeys;
 import io.quorate.operations.machine.AgentRequest;
 import io.quorate.operations.machine.MachineRequest;
+import io.quorate.operations.server.ChangedFiles;
 import io.quorate.operations.server.HeldServers;
 import io.quorate.ovs.openflow.OpenFlowException;
 import io.quorate.ovs.server.ServerRequest;
@@ -69,6 +70,7 @@ public final class Agent {
   private final Peers peers;
   private final KeptPart kept;
   private final TunnelProbe probe;
+  private final PendingChanges pending;
 
   /** Guarded by itself. */
   private final Roster roster;
@@ -86,7 +88,7 @@ public final class Agent {
   private volatile boolean stopping;
 
   /** Takes the control port, which also keeps a second agent away from the files. */
-  public Agent(AgentOptions options, Consumer<String> logger) {
+  public Agent(AgentOptions options, ChangedFiles changed, Consumer<String> logger) {
     this.options = options;
     this.files = options.files();
     this.logger = logger;
@@ -97,6 +99,7 @@ public final class Agent {
     StoredState state = StoredState.read(files, setup);
     requireSame(state.setup(), setup);
     ReplayOptions.of(options.launch()).requireSameAsStored(files);
+    this.pending = new PendingChanges(options, changed, () -> stopping, logger);
     this.roster =
         new Roster(options.fabric(), options.part(), setup, state.disk(), state.founding());
     this.kept = new KeptPart(options, state, news::release, logger);
@@ -185,6 +188,7 @@ public final class Agent {
       peers.start();
       Thread watcher = Thread.ofPlatform().daemon().name("roster").start(this::watch);
       try {
+        pending.admit(() -> kept.built() != null);
         Thread.ofPlatform().daemon().name("options").start(this::storeOptions);
         keepPart();
       } finally {
@@ -434,6 +438,7 @@ public final class Agent {
           case MachineRequest.AskServers(ServerRequest.ForRestart step) ->
               HeldServers.ask(files.runDirectory(), step);
           case MachineRequest.Environment() -> new SharedEnvironment(options, peers).offer();
+          case MachineRequest.Changes() -> pending.answer();
           case MachineRequest.Origin() -> kept.origin();
           case MachineRequest.CanSucceed(Founding founding) -> canSucceed(founding);
           case MachineRequest.Succeed order -> succeed(order);

@@ -59,6 +59,12 @@ public sealed interface MachineRequest {
    */
   record Environment() implements MachineRequest {}
 
+  /** Asks whether the machine has started with changed files that a restart must still apply. */
+  record Changes() implements MachineRequest {
+    /** {@code checksum} is that of the new versions; null if there are none. */
+    public record Answer(@Nullable Long checksum) {}
+  }
+
   /** Refused if a {@link Succeed} with this founding would be; it changes nothing. */
   record CanSucceed(Founding founding) implements MachineRequest {}
 
