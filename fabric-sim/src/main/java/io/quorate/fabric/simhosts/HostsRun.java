@@ -132,7 +132,7 @@ public final class HostsRun {
   /** Starts the service on one of its hosts. */
   public void serve(HostNode host) {
     ServedPort server = host.serve(serviceFabric.service().udpPort(), () -> start(host.name()));
-    server.behave(ofHosts.of(host.name()));
+    server.behave(ofHosts.of(host.name()), refusals.flawsOf(host.name()));
     if (clocked == null) {
       watchWhileSpared(host.name(), server);
     }
@@ -147,6 +147,7 @@ public final class HostsRun {
   }
 
   private SimulatedServer start(String host) {
+    refusals.forget(host);
     return clocked == null
         ? new PlainServer(
             ofHosts.started(

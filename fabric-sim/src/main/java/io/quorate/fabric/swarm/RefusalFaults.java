@@ -102,6 +102,22 @@ public final class RefusalFaults {
     return new Round(writeNs, readsNs, endNs);
   }
 
+  /**
+   * Adds a round in which the refusing host's link loses the refusal, and its state may be copied.
+   * A witness is away for long, and clients read the key only after that witness is back.
+   */
+  public Round addRoundOfCopies(long startNs) {
+    long writeNs = startNs + timeouts(1, 2);
+    add(
+        writeNs - momentNs(),
+        writeNs + timeouts(1, 2),
+        new Fault.Partition(List.of(refuser.name()), List.of(refuser.attachedTo()), true));
+    long backNs = writeNs + timeouts(14, 20);
+    add(writeNs + timeouts(2, 10), backNs, new Fault.HostCrash(pick(witnesses).name()));
+    long endNs = backNs + timeouts(14, 18);
+    return new Round(writeNs, List.of(endNs - 2 * timeoutNs, endNs - timeoutNs), endNs);
+  }
+
   /** Returns the time from which the witnesses may fall silent. */
   private long addPlot(Plot plot, long writeNs, Host writer) {
     Host one = pick(witnesses);
