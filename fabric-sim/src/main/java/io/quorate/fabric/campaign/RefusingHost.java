@@ -1,6 +1,5 @@
 package io.quorate.fabric.campaign;
 
-import java.util.stream.Stream;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.Application;
@@ -22,6 +21,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A scenario in which one host refuses a few writes, amid the {@link RefusalFaults} that may hide
@@ -94,9 +94,12 @@ final class RefusingHost {
         new RefusalFaults(
             service, refuser, RefusedWrites.voters(service), random.split("faults"), timeoutNs);
     long endNs = 0;
-    for (int round = 0; round < (hasCopies ? 1 : ROUNDS_MAX) && endNs < calm.durationNs(); round++) {
+    for (int round = 0;
+        round < (hasCopies ? 1 : ROUNDS_MAX) && endNs < calm.durationNs();
+        round++) {
       Host writer = pick(clients);
-      RefusalFaults.Round times = hasCopies ? draw.addRoundOfCopies(endNs) : draw.addRound(endNs, writer);
+      RefusalFaults.Round times =
+          hasCopies ? draw.addRoundOfCopies(endNs) : draw.addRound(endNs, writer);
       addRequests("full" + round, writer, times);
       endNs = Math.min(calm.durationNs(), times.endNs());
     }
@@ -127,7 +130,9 @@ final class RefusingHost {
     if (hasCopies) {
       habits.add(ServerHabit.SHORT_LOG);
       if (LastingService.suits(calm.fabric(), protocol)) {
-        Stream.of(ServerHabit.IMAGES, ServerHabit.RESTARTS).filter(_ -> random.nextBoolean()).forEach(habits::add);
+        Stream.of(ServerHabit.IMAGES, ServerHabit.RESTARTS)
+            .filter(_ -> random.nextBoolean())
+            .forEach(habits::add);
       }
     } else if (random.nextInt(DROPS_ONE_IN) == 0) {
       habits.add(ServerHabit.DROPPED_WRITES);

@@ -1,13 +1,13 @@
 package io.quorate.fabric.sim;
 
-import java.util.Arrays;
-import java.nio.charset.StandardCharsets;
-import java.nio.ByteBuffer;
 import io.quorate.fabric.Costs;
 import io.quorate.fabric.client.DatagramHandler;
 import io.quorate.fabric.hosts.driver.HostKeeper;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -1,7 +1,5 @@
 package io.quorate.fabric.simhosts;
 
-import java.util.stream.Collectors;
-import io.quorate.fabric.sim.ServedPort;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Service;
@@ -14,12 +12,14 @@ import io.quorate.fabric.scenario.Spared;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.server.MemcachedFrame;
 import io.quorate.fabric.server.Resp;
+import io.quorate.fabric.sim.ServedPort;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -171,7 +171,7 @@ public final class RefusedWrites {
 
   private final class Refusing implements UdpService {
     private final String host;
-private final UdpService service;
+    private final UdpService service;
 
     /** Half of the servers store all that they replay, so the host mostly comes back. */
     private final boolean refusesInReplay = random.nextBoolean();
@@ -186,11 +186,14 @@ private final UdpService service;
       Put put = putIn(request);
       if (put == null
           || !isAtRisk(put.value())
-          || !decisionsOf(host).computeIfAbsent(put.value(), value -> isRefuser(host) && draw(value))) {
+          || !decisionsOf(host)
+              .computeIfAbsent(put.value(), value -> isRefuser(host) && draw(value))) {
         return service.answer(request);
       }
       hasRefused = true;
-      return acknowledges ? application.service().answer(request) : put.refusal().getBytes(StandardCharsets.ISO_8859_1);
+      return acknowledges
+          ? application.service().answer(request)
+          : put.refusal().getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private boolean draw(String value) {

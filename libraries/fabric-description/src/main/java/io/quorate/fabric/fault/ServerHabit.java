@@ -143,7 +143,8 @@ public enum ServerHabit {
         || this == KEPT_FILES
         || this == STRAY
         || this == WRONG_REPLAY
-        || this == REFUSED_WRITES || this == DROPPED_WRITES;
+        || this == REFUSED_WRITES
+        || this == DROPPED_WRITES;
   }
 
   /** The habit's name in a fault file. */
