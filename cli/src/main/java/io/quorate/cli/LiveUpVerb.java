@@ -128,11 +128,10 @@ final class LiveUpVerb implements Callable<Integer> {
         .print(
             "live: %s is running in %s; %s%n"
                 .formatted(fabric.name(), live.runDirectory(), ShellText.asCalled(console, end)));
-    if (staysInForeground && folder != null) {
+    if (staysInForeground && folder != null && exitCode != ExitCode.BAD_INPUT) {
       SystemdNotifier.sayReady(console);
       Watchdog.keepRunning(
           folder, building.standingOptions(fabric), metrics.address(), console::complain);
-      return ExitCode.FINE;
     }
     return exitCode;
   }
