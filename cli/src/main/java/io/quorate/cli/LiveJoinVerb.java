@@ -162,7 +162,7 @@ final class LiveJoinVerb implements Callable<Integer> {
       agent.run();
       exit.pass();
     }
-    console.out().print("live: %s is gone%n".formatted(name));
+    console.out().print("live: %s has stopped on this machine%n".formatted(name));
     return ExitCode.FINE;
   }
 }
