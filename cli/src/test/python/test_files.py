@@ -1,4 +1,4 @@
-"""No host's files are trusted alone, and a failed save is no save. HostFilesIT runs each test on a machine of its own."""
+"""No host's files are trusted alone, and a failed save is no save. HostFilesIT gives each test its own machine."""
 
 import os
 import re

@@ -33,7 +33,7 @@ final class HelpTest {
         .contains(
             "usage error or bad input",
             "a violation was found",
-            "the checker ran out of time or memory");
+            "something was left out or could not be checked");
     assertThat(help.out().lines()).allSatisfy(line -> assertThat(line).hasSizeLessThan(101));
   }
 

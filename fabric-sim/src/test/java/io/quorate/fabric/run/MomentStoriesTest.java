@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.TimedMoment;
+import io.quorate.fabric.run.RunResult.Outcome;
 import io.quorate.fixture.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -75,8 +76,10 @@ class MomentStoriesTest {
             .asking("requests=5")
             .lasting("5s")
             .at("when S3 leads for the 9th time", "crash: S3")
-            .isFine();
+            .run();
 
+    assertThat(run.checked()).isEqualTo(Outcome.FINE);
+    assertThat(run.outcome()).as("the fault was left out").isEqualTo(Outcome.UNKNOWN);
     assertThat(run.count(Figure.FAULTS)).isZero();
     assertThat(run.count(Figure.END_NS)).isLessThan(1_000 * MS);
     assertThat(run.moments().getFirst().moment())
