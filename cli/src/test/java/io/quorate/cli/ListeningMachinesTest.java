@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
@@ -165,8 +166,8 @@ final class ListeningMachinesTest {
   }
 
   @Test
-  void clientsAreServedThroughARollingUpgradeFromRelease080() throws Exception {
-    Path former = TestMachines.release("d9dec00fc");
+  void afterARollingUpgradeFromRelease070OneHostServesAlone() throws Exception {
+    Path former = TestMachines.release("b9c56866");
     TestMachines.NAMES.forEach(each -> machines.launchers.put(each, former));
     start("redis");
     assertLinearizableUnderRandomFaults(
@@ -178,9 +179,13 @@ final class ListeningMachinesTest {
             awaitAllReady();
             IntStream.range(0, answers.length()).forEach(each -> awaitAnswers(answers, each));
           }
-          signal("STOP", "m1");
+          signal("STOP", "m1", "m2");
           awaitAnswers(answers, 0);
-          signal("CONT", "m1");
+          Path log = machines.runDirectory("m3", "three-machines").resolve("logs/switch-S3.log");
+          assertThat(log).content().contains("h3 votes alone");
+          signal("CONT", "m1", "m2");
+          Patience.until(
+              "h3 stays alone", () -> contentOf(log.toFile()).contains("all hosts vote"));
         });
   }
 

@@ -113,7 +113,10 @@ final class PaxosRun implements Simulation {
         outageNs = context.serviceRuns.stream().mapToLong(each -> each.hosts.outageNs()).sum();
       }
       boolean isOverdue = context.simulator.nowNs() >= dueNs + outageNs;
-      if (isOverdue || isStorming()) {
+      if (isOverdue && context.serviceRuns.stream().anyMatch(each -> each.hosts.trustAHost())) {
+        sinceNs = context.simulator.nowNs();
+        limitFrames();
+      } else if (isOverdue || isStorming()) {
         context.realServers().forEach(RealCopies::requireService);
         context.violated(unanswered());
       } else {

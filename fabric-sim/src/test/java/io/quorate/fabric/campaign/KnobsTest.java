@@ -119,11 +119,7 @@ final class KnobsTest {
         .flatMap(each -> List.of(each, LastingService.of(each)))
         .flatMap(each -> ServerHabit.in(each.faults()))
         .hasSameElementsAs(
-            EnumSet.complementOf(
-                EnumSet.of(
-                    ServerHabit.ODD_STREAMS,
-                    ServerHabit.REFUSED_WRITES,
-                    ServerHabit.DROPPED_WRITES)));
+            EnumSet.complementOf(EnumSet.of(ServerHabit.ODD_STREAMS, ServerHabit.REFUSED_WRITES)));
   }
 
   @Test

@@ -32,7 +32,7 @@ final class Catalogue {
               MemoryBugs.ALL,
               SwitchBugs.ALL,
               HostBugs.ALL,
-              VoteBugs.ALL,
+              ViewBugs.ALL,
               ReadBugs.ALL,
               SessionBugs.ALL,
               LeadBugs.ALL,

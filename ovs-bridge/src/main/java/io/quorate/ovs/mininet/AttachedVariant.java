@@ -49,7 +49,7 @@ public record AttachedVariant(Baseline baseline, long linkDelayNs, List<FabricSe
   static List<String> addedNodes(Fabric fabric) {
     return Stream.concat(
             MemberHost.in(fabric).stream().map(MemberHost::name),
-            AddedHosts.servers(fabric).stream().map(Host::name))
+            LinkMode.movedServers(fabric).stream().map(Host::name))
         .toList();
   }
 

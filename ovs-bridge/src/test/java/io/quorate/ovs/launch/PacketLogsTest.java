@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.supervision.HostStatus;
+import io.quorate.fabric.hosts.views.ViewStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.paxos.message.Message.Refusal;
 import java.util.List;
@@ -33,12 +34,11 @@ final class PacketLogsTest {
   }
 
   @Test
-  void theStatusNamesEachUncheckedHost() {
-    List<String> unchecked = List.of("h1 cannot show a reply");
-    PacketLogs logs =
-        new PacketLogs(Map.of("S1", member(true, HostStatus.State.IN_STEP, unchecked)));
+  void theStatusShowsTheViewAndEachWarning() {
+    ViewStatus view = new ViewStatus(List.of("h1"), true, List.of("h2 cannot vote alone"));
+    PacketLogs logs = new PacketLogs(Map.of("S1", member(true, HostStatus.State.IN_STEP, view)));
 
-    assertThat(logs.describe()).contains("unchecked: h1 cannot show a reply");
+    assertThat(logs.describe()).contains("view: h1 votes alone", "view: h2 cannot vote alone");
   }
 
   private static InstanceStatus member(boolean canReplay, HostStatus.State state) {
@@ -46,10 +46,10 @@ final class PacketLogsTest {
   }
 
   private static InstanceStatus member(
-      boolean canReplay, HostStatus.State state, @Nullable List<String> unchecked) {
+      boolean canReplay, HostStatus.State state, @Nullable ViewStatus view) {
     List<HostStatus> hosts = List.of(new HostStatus("h", state, 1, 0, ""));
     LogStatus log =
-        new LogStatus(100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, null, unchecked, null);
+        new LogStatus(100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, null, view, null);
     return new InstanceStatus(
         0,
         1,

@@ -126,15 +126,9 @@ public enum ServerHabit {
 
   /**
    * One host's servers refuse a few writes that the others store, as on a full disk, and say so in
-   * their replies. A state that such a server saves lacks those writes too.
+   * their replies. The servers are {@link #UNSAVED}.
    */
-  REFUSED_WRITES,
-
-  /**
-   * As {@link #REFUSED_WRITES}, but the servers acknowledge those writes. The servers are {@link
-   * #UNSAVED}.
-   */
-  DROPPED_WRITES;
+  REFUSED_WRITES;
 
   /** True if a server with this habit may fail to repeat its replies, and is then kept out. */
   public boolean breaksConditions() {
@@ -143,8 +137,7 @@ public enum ServerHabit {
         || this == KEPT_FILES
         || this == STRAY
         || this == WRONG_REPLAY
-        || this == REFUSED_WRITES
-        || this == DROPPED_WRITES;
+        || this == REFUSED_WRITES;
   }
 
   /** The habit's name in a fault file. */
@@ -169,9 +162,8 @@ public enum ServerHabit {
         habits, EnumSet.of(UNLIMITED_LOG, BAD_DISK, RESTARTS, FAILED_SYNCS))) {
       habits.add(ON_DISK);
     }
-    if (habits.contains(DROPPED_WRITES)) {
-      // No switch can tell that a state lacks a write which no reply has missed yet.
-      habits.add(REFUSED_WRITES);
+    if (habits.contains(REFUSED_WRITES)) {
+      // A simulated saved state is a list of requests, which does not show a refusal.
       habits.add(UNSAVED);
       habits.remove(RESTARTS);
     }

@@ -155,7 +155,7 @@ final class MemberHosts {
     if (!usesStates()) {
       shelf.states().deleteUnused();
     }
-    dueNs = Math.min(dueNs, votes.pump());
+    dueNs = Math.min(dueNs, votes.pump(isServing));
     shelf.files().deleteUnused(doServersWork());
     retention.pump(!local.isEmpty(), isHeldUp());
     dueNs = Math.min(dueNs, copyStates());
@@ -187,7 +187,7 @@ final class MemberHosts {
   private long feed() {
     long dueNs = Long.MAX_VALUE;
     long tickNs = Long.MAX_VALUE;
-    Health health = health();
+    Health health = shelf.states().areImages() ? health() : Health.FINE;
     for (HostSupervisor each : local) {
       dueNs = Math.min(dueNs, each.pump(!usesStates(), health));
       if (each.feed instanceof StepFeed steps && each.isVoting()) {
@@ -216,15 +216,13 @@ final class MemberHosts {
   private long copyStates() {
     boolean isAwaited = false;
     boolean savesItself = false;
-    boolean isUnchecked = false;
     boolean wantsFresh = false;
     for (HostSupervisor each : local) {
-      isAwaited |= isServing && each.awaitsState();
-      savesItself |= isServing && each.isWorking() && each.doubt().isEmpty();
-      isUnchecked |= isServing && !each.doubt().isEmpty();
+      isAwaited |= isServing && (each.awaitsState() || each.feed.seat.isHeld()); // It may replay.
+      savesItself |= isServing && each.isWorking();
       wantsFresh |= isServing && each.isWorking() && each.shortcut.isWanted();
     }
-    return shelf.copy().pump(isAwaited, savesItself, isUnchecked, wantsFresh);
+    return shelf.copy().pump(isAwaited, savesItself, wantsFresh);
   }
 
   private Health health() {
@@ -295,11 +293,7 @@ final class MemberHosts {
       case Note.StateWanted wanted when isPeer ->
           shelf
               .copy()
-              .serve(
-                  node,
-                  wanted,
-                  isServing
-                      && local.stream().anyMatch(each -> each.isFit() && each.doubt().isEmpty()));
+              .serve(node, wanted, isServing && local.stream().anyMatch(HostSupervisor::isFit));
       case Note.FilesWanted wanted when isPeer -> shelf.copy().serve(node, wanted);
       case Note.Restarting restarting when isPeer -> restarts.take(restarting);
       case Note.StatePart part when isPeer -> shelf.copy().take(node, part);
@@ -365,7 +359,7 @@ final class MemberHosts {
         halted == null || fatal == null ? null : fatal.stanceOn(halted),
         restarts.status(),
         local.stream().anyMatch(HostSupervisor::hasFailedToSave),
-        local.stream().map(HostSupervisor::doubt).filter(each -> !each.isEmpty()).toList(),
+        votes.status(),
         ClockReadings.warning(site, log.clock()));
   }
 
@@ -407,7 +401,7 @@ final class MemberHosts {
 
   void distrust() {
     local.forEach(HostSupervisor::distrust);
-
+    votes.distrust();
     if (fatal != null) {
       fatal.finished.distrust();
     }

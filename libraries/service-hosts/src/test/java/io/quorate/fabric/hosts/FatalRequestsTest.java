@@ -98,8 +98,7 @@ final class FatalRequestsTest {
 
     sendBad();
 
-    assertThat(rack.node("S3").log().skipped()).isOne();
-    assertThat(rack.status("h3").hasAll()).isTrue();
+    assertNextCountIs(2);
   }
 
   @Test

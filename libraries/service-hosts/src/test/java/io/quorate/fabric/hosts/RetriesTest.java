@@ -69,10 +69,11 @@ class RetriesTest {
   }
 
   @Test
-  void aRetryIsKnownAfterRestartsAndAnsweredWhileMostSwitchesHaveTheFirstReply() {
+  void aRetryIsKnownAfterRestartsAndAnsweredByASwitchThatHasTheFirstReply() {
     Rack rack = withRequestIds();
     rack.ask("01add");
     rack.node("S1").start();
+    rack.node("S2").start();
 
     assertThat(rack.ask("01add")).containsExactly("01=1");
     rack.node("S3").start();
@@ -81,10 +82,10 @@ class RetriesTest {
   }
 
   @Test
-  void aRetryThatAReplayAnswersIsNotRememberedAsTheReplyToAnotherRequest() {
+  void aRetryThatOneSwitchAnswersIsNotRememberedAsTheReplyToAnotherRequest() {
     Rack rack = withRequestIds();
     List.of("01add", "02add").forEach(rack::ask);
-    rack.node("S1").start();
+    List.of("S1", "S2").forEach(name -> rack.node(name).start());
     rack.server("h3").restart();
     rack.run(1_000);
     assertThat(rack.ask("01add")).containsExactly("01=1");

@@ -62,9 +62,12 @@ public record ServiceRestart(RunningService service) {
    */
   public void order(RestartOrder order, boolean acceptsLoss, Consumer<String> logger) {
     requireDataInFiles();
-    restarting()
-        .ifPresentOrElse(
-            source -> order(source, order), () -> compareAndOrder(order, acceptsLoss, logger));
+    String source = restarting().orElse(null);
+    if (source == null) {
+      source = chooseSource(order, acceptsLoss, logger);
+      keepFormerLog(source, logger);
+    }
+    order(source, order);
   }
 
   /** The copy of a stop stays until the restart of that stop has succeeded. */
@@ -91,7 +94,7 @@ public record ServiceRestart(RunningService service) {
     }
   }
 
-  private void compareAndOrder(RestartOrder order, boolean acceptsLoss, Consumer<String> logger) {
+  private String chooseSource(RestartOrder order, boolean acceptsLoss, Consumer<String> logger) {
     HostComparison comparison = new HostComparison(service, logger);
     boolean isStop = order == RestartOrder.AT_NEXT_START;
     comparison.awaitEnoughHosts(isStop ? PATIENCE.multipliedBy(2) : Duration.ofDays(1));
@@ -112,8 +115,7 @@ public record ServiceRestart(RunningService service) {
         .filter(each -> service.memberOf(each).equals(source))
         .forEach(service::resync);
     awaitEndOfPause(source);
-    keepFormerLog(source, logger);
-    order(source, vote.doubt().isPresent() && !isStop ? RestartOrder.UNCHECKED : order);
+    return source;
   }
 
   void awaitEndOfPause(String member) {
@@ -137,7 +139,7 @@ public record ServiceRestart(RunningService service) {
       throw new TopologyException(
           (order == RestartOrder.FROM_CHOSEN_FILES
                   ? "the restart has failed, and all files and the log stay: "
-                  : order != RestartOrder.AT_NEXT_START
+                  : order == RestartOrder.NOW
                       ? "the restart has failed, and the former servers go on: "
                       : "")
               + (after.failure().isEmpty() ? "another member has cancelled it" : after.failure())

@@ -213,8 +213,11 @@ final class Replacement extends HostPart {
       return;
     }
     life.enter(Phase.WRONG);
-    states.setAside(origin);
-    if (!isFirstTry) {
+    boolean hasOtherState = states.holdLog();
+    if (hasOtherState) {
+      states.setAside(origin);
+    }
+    if (!isFirstTry || !hasOtherState) {
       calls.backoff.extend();
     }
     calls.report("loaded", failure);

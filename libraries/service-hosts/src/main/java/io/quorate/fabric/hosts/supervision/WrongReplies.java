@@ -49,7 +49,7 @@ public final class WrongReplies extends HostPart {
     judged = verdict.request().offset();
     contradicted(
         verdict.isSure() ? Kind.CONTRADICTED : Kind.IN_DOUBT,
-        verdict.request().describe() + " otherwise than a majority",
+        verdict.request().describe() + " otherwise than " + verdict.others(),
         verdict.hasOriginal() || !feed.voter().isOriginal());
   }
 
@@ -90,8 +90,7 @@ public final class WrongReplies extends HostPart {
     if (life.phase() == Phase.WRONG) {
       calls.backoff.extend();
     }
-    // After a second failure, all of this member's earlier states may have the same flaw.
-    if ((isInDoubt || feed.demands.failures() > 1) && replacement.loaded.offset() > 0) {
+    if (isInDoubt && replacement.loaded.offset() > 0) {
       states.setAsideUpTo(failure.request().offset());
     } else {
       states.setAside(replacement.loaded);

@@ -115,12 +115,14 @@ final class ReplyVotesTest {
   }
 
   @Test
-  void noVoteLowersTheMajorityThatAnotherHasNamed() {
+  void theVoteOfAHostThatHasTakenTheRequestOverIsEnough() {
     vote("refused", 1);
+    vote("stored", 0);
+
     viewSize = 1;
     vote("stored", 0);
 
-    assertThat(edge.replies).isEmpty();
+    assertThat(edge.replies).containsExactly("stored");
   }
 
   @Test
@@ -258,13 +260,14 @@ final class ReplyVotesTest {
 
   @Test
   void aDatagramThatALossHasMovedForwardIsNotPassedOnAgain() {
-    start("1", false);
-    vote("first", 0);
-    voteAt(1, "same", 0, 2);
-    voteAt(2, "first", 2);
-    voteAt(3, "last", 2);
+    vote("first", 0, 1, 2);
+    voteAt(1, "third", 0, 1);
 
-    assertThat(edge.replies).containsExactly("first", "same", "last");
+    viewSize = 1;
+    voteAt(2, "third", 2);
+    voteAt(3, "fourth", 2);
+
+    assertThat(edge.replies).containsExactly("first", "third", "fourth");
   }
 
   @Test
@@ -619,7 +622,7 @@ final class ReplyVotesTest {
 
     waits(1);
 
-    assertThat(edge.sent(Note.VotesWanted.class)).isNotEmpty();
+    assertThat(edge.sent(Note.Overdue.class)).isNotEmpty();
   }
 
   @Test
@@ -628,7 +631,7 @@ final class ReplyVotesTest {
 
     waits(1);
 
-    assertThat(edge.sent(Note.VotesWanted.class)).isEmpty();
+    assertThat(edge.sent(Note.Overdue.class)).isEmpty();
   }
 
   @Test
@@ -649,13 +652,20 @@ final class ReplyVotesTest {
     vote("stored", 0);
     vote("refused", 1);
     waits(1);
-    assertThat(edge.sent(Note.VotesWanted.class)).isEmpty();
+    assertThat(edge.sent(Note.Overdue.class)).isEmpty();
 
     request = 2;
     vote("stored", 0);
     waits(1);
-    assertThat(edge.sent(Note.VotesWanted.class))
-        .contains(new Note.VotesWanted(2, edge.socket(port)));
+    assertThat(edge.sent(Note.Overdue.class))
+        .contains(new Note.Overdue(2, edge.socket(port), false));
+
+    waits(1);
+    request = 3;
+    vote("stored", 0);
+    waits(1);
+    assertThat(edge.sent(Note.Overdue.class))
+        .contains(new Note.Overdue(3, edge.socket(port), true));
   }
 
   @Test

@@ -20,9 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A switch that only keeps what the shipped classes send. It has no keeper. */
-final class VoteSwitch implements HostOutput {
+final class ViewSwitch implements HostOutput {
   static final int HOSTS = 3;
 
   private static final int NOTE_BYTES_MAX = 1_400;
@@ -40,11 +41,12 @@ final class VoteSwitch implements HostOutput {
   final List<byte[]> toMembers = new ArrayList<>();
   final List<Note.Vote> votes = new ArrayList<>();
   final List<String> toClient = new ArrayList<>();
+  byte @Nullable [] proposal;
 
   private final long[] registers = new long[ServiceHosts.registers(HOSTS)];
   private long nowNs;
 
-  VoteSwitch(Fabric fabric, String name, boolean isStepped) {
+  ViewSwitch(Fabric fabric, String name, boolean isStepped) {
     HostSetup.Deterministic sources =
         new HostSetup.Deterministic(() -> 0, () -> new Step.Seed(0, 0), false, Revision.NEWEST);
     HostSetup setup =
@@ -72,7 +74,7 @@ final class VoteSwitch implements HostOutput {
     files.names().forEach(files::delete);
     List.of(toMembers, votes, toClient).forEach(List::clear);
     Arrays.fill(registers, 0);
-
+    proposal = null;
     nowNs = 0;
   }
 
@@ -104,7 +106,8 @@ final class VoteSwitch implements HostOutput {
 
   @Override
   public boolean propose(byte[] value) {
-    throw new AssertionError("only the search orders values");
+    proposal = value;
+    return true;
   }
 
   @Override
