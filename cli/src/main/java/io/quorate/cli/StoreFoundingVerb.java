@@ -13,6 +13,7 @@ import io.quorate.store.transfer.StoreContents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -240,7 +241,7 @@ abstract class StoreFoundingVerb extends NodeVerb.Subcommand {
       String[] parts = passwordFile == null ? login.split(":", 2) : new String[] {login};
       String password = parts.length > 1 ? parts[1] : password();
       etcd.authenticate(parts[0], password);
-      return Access.ofAdministrator(parts[0], password);
+      return Access.ofAdministrator(parts[0], password, new SecureRandom());
     }
 
     private static String advice(String reason) {

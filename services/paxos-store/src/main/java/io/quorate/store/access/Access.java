@@ -7,11 +7,11 @@ import io.quorate.store.proto.Caller;
 import io.quorate.store.proto.Role;
 import io.quorate.store.proto.User;
 import io.quorate.store.status.EtcdError;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** The users and roles at one moment. Immutable. What is not allowed throws etcd's error. */
@@ -39,11 +39,11 @@ public final class Access {
    * Authentication is on. The user has the role {@code root}, and so has the user {@code root}, who
    * must exist; both have this password.
    */
-  public static Access ofAdministrator(String name, String password) {
+  public static Access ofAdministrator(String name, String password, RandomGenerator random) {
     Passwords passwords = new Passwords(Passwords.USUAL_COST);
-    AccessState.Builder state = DISABLED.state.toBuilder().setTokenKey(Token.newKey());
+    AccessState.Builder state = DISABLED.state.toBuilder().setTokenKey(Token.newKey(random));
     for (String each : new TreeSet<>(List.of(name, ROOT))) {
-      ByteString hash = passwords.hash(password, new SecureRandom());
+      ByteString hash = passwords.hash(password, random);
       state.addUsers(User.newBuilder().setName(each).setPasswordHash(hash).addRoles(ROOT));
     }
     return new Access(state.addRoles(Role.newBuilder().setName(ROOT)).build());

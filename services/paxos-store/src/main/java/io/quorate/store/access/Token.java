@@ -6,8 +6,8 @@ import com.google.protobuf.ByteString;
 import io.quorate.store.proto.User;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.random.RandomGenerator;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +25,9 @@ public record Token(String user, long expiresAt, String signature) {
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
   /** A random key for signing. */
-  public static ByteString newKey() {
+  public static ByteString newKey(RandomGenerator random) {
     byte[] key = new byte[KEY_BYTES];
-    new SecureRandom().nextBytes(key);
+    random.nextBytes(key);
     return ByteString.copyFrom(key);
   }
 

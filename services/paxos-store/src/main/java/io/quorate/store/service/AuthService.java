@@ -67,7 +67,10 @@ final class AuthService {
   void addTo(RpcRoutes routes) {
     Api.of(routes, AuthProto.getDescriptor(), "Auth")
         .unary(
-            "AuthEnable", NOTHING, changing(_ -> change().setEnable(Token.newKey())), "auth/enable")
+            "AuthEnable",
+            NOTHING,
+            changing(_ -> change().setEnable(Token.newKey(new SecureRandom()))),
+            "auth/enable")
         .unary(
             "AuthDisable", NOTHING, changing(change -> change().setDisable(change)), "auth/disable")
         .unary("AuthStatus", NOTHING, (from, _) -> read(from, this::status), "auth/status")
