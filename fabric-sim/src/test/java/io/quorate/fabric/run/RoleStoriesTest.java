@@ -100,7 +100,11 @@ final class RoleStoriesTest {
             .at("100ms", "crash: leader")
             .at("100ms", "crash: follower")
             .at("200ms", "pause: leader");
-    assertThat(SimulatedReport.of(story.scenario(), story.isFine()).text())
+    RunResult run = story.run();
+
+    assertThat(run.checked()).isEqualTo(RunResult.Outcome.FINE);
+    assertThat(run.outcome()).isEqualTo(RunResult.Outcome.UNKNOWN);
+    assertThat(SimulatedReport.of(story.scenario(), run).text())
         .contains("the pause never began", "1 of 3 faults");
   }
 
