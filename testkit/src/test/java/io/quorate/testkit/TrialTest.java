@@ -228,7 +228,11 @@ class TrialTest {
   @Tag("slow")
   @Test
   void aTrialThatCouldNotFailFails() {
-    Trial brief = quick(Trial.service(Tickets::new)).runs(1).longestRun(Duration.ofMillis(1));
+    Trial brief =
+        quick(Trial.service(Tickets::new))
+            .requests(_ -> "next")
+            .runs(1)
+            .longestRun(Duration.ofMillis(1));
     long silent =
         Seeds.first(
             "no client sends a request", seed -> catchThrowable(brief.seed(seed)::check) != null);
