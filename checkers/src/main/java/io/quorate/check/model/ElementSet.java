@@ -65,7 +65,10 @@ record ElementSet(Reading reading) implements Model<ValueMap<Boolean>> {
       case "add", "remove" -> change(set, call);
       case "contains" ->
           Boolean.valueOf(set.get(call.input()) != null).equals(call.output()) ? set : null;
-      default -> elements(call) instanceof Set<?> seen && holds(set, seen) ? set : null;
+      default -> {
+        Set<?> seen = elements(call);
+        yield seen != null && holds(set, seen) ? set : null;
+      }
     };
   }
 
@@ -115,7 +118,10 @@ record ElementSet(Reading reading) implements Model<ValueMap<Boolean>> {
           Boolean.FALSE.equals(changed(call))
               ? new Move.Touch(call.input())
               : new Move.Add(call.input());
-      case "read" -> elements(call) instanceof Set<?> seen ? new Move.ReadSet(seen) : null;
+      case "read" -> {
+        Set<?> seen = elements(call);
+        yield seen == null ? null : new Move.ReadSet(seen);
+      }
       case "remove", "contains" -> new Move.Touch(call.input());
       default -> null;
     };
