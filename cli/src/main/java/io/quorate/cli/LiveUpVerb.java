@@ -244,6 +244,9 @@ final class LiveUpVerb implements Callable<Integer> {
       interruption.pass();
       if (!hasStarted && lasting.data().runDirectory().isPresent()) {
         lasting.abandon();
+        if (isNew) {
+          lasting.data().forgetIfUnused(fabric);
+        }
         console.complain(
             "the start has failed; the logs are in " + RunFile.LOGS.in(lasting.data().path()));
       }

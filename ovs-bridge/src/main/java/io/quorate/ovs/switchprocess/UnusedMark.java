@@ -29,7 +29,11 @@ public final class UnusedMark {
   /** True if no switch of this machine can have had an application's request. */
   public static boolean isOnAll(Deployment live) {
     return live.switches().stream()
-        .allMatch(each -> Files.exists(new UnusedMark(new SwitchFiles(live, each.name())).file));
+        .allMatch(each -> new UnusedMark(new SwitchFiles(live, each.name())).exists());
+  }
+
+  public boolean exists() {
+    return Files.exists(file);
   }
 
   /** Throws unless {@link #isOnAll}. */

@@ -13,6 +13,8 @@ import io.quorate.fabric.FabricFile;
 import io.quorate.operations.plan.DataPlan;
 import io.quorate.operations.plan.Holdings;
 import io.quorate.ovs.server.HostOptions;
+import io.quorate.ovs.switchprocess.SwitchFiles;
+import io.quorate.ovs.switchprocess.UnusedMark;
 import io.quorate.ovs.topology.AgentFiles;
 import io.quorate.ovs.topology.DataMounts;
 import io.quorate.ovs.topology.FileLocks;
@@ -351,6 +353,17 @@ public record DataFolder(Path path) {
           files().apply(DataPlan.erase(holdings()));
           var _ = path.toFile().delete();
         });
+  }
+
+  /**
+   * Call after a failed first start, when its processes have ended. Unless an application has sent
+   * a request, the next start begins anew, and so may have another command.
+   */
+  public void forgetIfUnused(Fabric fabric) {
+    if (fabric.switches().stream()
+        .allMatch(each -> new UnusedMark(new SwitchFiles(path, each.name())).exists())) {
+      attempt(() -> Files.writeString(path.resolve(UNFINISHED), ""));
+    }
   }
 
   private void attempt(Work work) {
