@@ -18,7 +18,6 @@ final class Experiments {
 
   private final Conditions base;
   private final Transcript first;
-  private final @Nullable Pattern mayDiffer;
   private final Comparison comparison;
   private final Feeds feeds;
   private final Findings findings;
@@ -29,7 +28,6 @@ final class Experiments {
   Experiments(Transcript first, Feeds feeds, @Nullable Pattern mayDiffer, Findings findings) {
     this.base = first.conditions;
     this.first = first;
-    this.mayDiffer = mayDiffer;
     this.comparison = new Comparison(first, mayDiffer);
     this.feeds = feeds;
     this.findings = findings;

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -39,9 +40,9 @@ record SideFile(Path path) {
 
   void write(List<String> lines) {
     try {
-      Path folder = path.toAbsolutePath().getParent();
+      Path folder = Objects.requireNonNull(path.toAbsolutePath().getParent());
       if (!Files.isDirectory(folder)) {
-        Files.createDirectories(folder.getParent());
+        Files.createDirectories(Objects.requireNonNull(folder.getParent()));
         PrivatePaths.createDirectory(folder);
       }
       Path next = folder.resolve(path.getFileName() + AtomicFile.NEXT);
