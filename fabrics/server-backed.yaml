@@ -1,7 +1,7 @@
 # Two fast switches, and a server that takes over when the leader's switch is down.
 #
 #   client c1..c3 ── WAN0 ── S1 ── S2
-#                      │     │      │      h1, h2 on S1; h3, h4 on S2
+#                      │     │      │      h1, h2 on S1; h3, h4 on S2; h5 on V1
 #                      └──── V1 ────┘      a software switch on a server: slower, but always there
 #
 # S1 leads. When it stops responding, V1 is the first candidate and takes over; when S1 has followed
@@ -32,6 +32,7 @@ hosts:
   - {clients: [c1, c2, c3], on: WAN0, latency: 400us..900us, bandwidth: 100Mbit/s}
   - {service-hosts: [h1, h2], on: S1, latency: 15us..25us}
   - {service-hosts: [h3, h4], on: S2, latency: 15us..25us}
+  - {service-host: h5, on: V1, latency: 15us..25us}   # any two switches have most of the hosts
 
 links:
   - {between: [WAN0, S1], latency: 300us..450us, bandwidth: 1Gbit/s}

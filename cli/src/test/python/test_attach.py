@@ -171,7 +171,7 @@ class AtThePrompt(Case):
         os.killpg(attach.pid, signal.SIGINT)
         summary = self.finish(attach, 130)
         self.assertRegex(summary, r"history +linearizable\nrun directory")
-        self.assertRegex(summary, r"hosts +2 received \d+ packets, all the same in the same order")
+        self.assertRegex(summary, r"hosts +3 received \d+ packets, all the same in the same order")
         self.assertRegex(summary, r"latency +p50 \d")
         self.assertIn('"operations":2,"answered":2,', Path("run/live.json").read_text())
         self.assertIn("link-down: s2-s3", Path("run/faults.yaml").read_text())

@@ -182,7 +182,7 @@ class NoOptions(Network):
 
     def test_single(self):
         self.mn("single,3")
-        self.assertIn("service hosts: h2, h3 (--hosts)", self.verdict())
+        self.assertRegex(self.verdict(), r"service hosts: h2, h3 \(--hosts\).*\n.*no fault is tolerated")
 
     def test_linear_2(self):
         self.mn("linear,2")

@@ -50,6 +50,7 @@ final class AttachChoices {
                 hosts(Host.Role.CLIENT)
                     .map(each -> routed.contains(each) ? each + " behind a router" : each)),
             listed("service hosts: %s (--hosts), at " + address(), hosts(Host.Role.SERVICE)),
+            limitOfHosts(),
             timeouts())
         .filter(each -> !each.isEmpty())
         .map(each -> each + System.lineSeparator())
@@ -72,6 +73,12 @@ final class AttachChoices {
           "with two replicas, the service stops while either is down or cut off; three survive one failure";
       default -> "";
     };
+  }
+
+  private String limitOfHosts() {
+    return fabric.baseline().isReplicated() && hosts(Host.Role.SERVICE).count() < 3
+        ? "with fewer than three service hosts, no fault is tolerated: the service stops while one is down or cut off"
+        : "";
   }
 
   private String address() {

@@ -133,6 +133,7 @@ final class LiveJoinVerb implements Callable<Integer> {
     Part part = AgentOptions.partOfThisMachine(machines, fabricName);
     LaunchOptions launch = listen.addTo(common, fabric, part, metrics);
     LiveBuildOptions.nameIgnored(fabric, up.links(), launch, console);
+    LiveBuildOptions.nameTooFewHosts(fabric, console);
     new FirstFiles(folder, launch.hosts().files()).requireSameAsKept();
     lasting.requireSameVariables(
         folder, launch, "To apply it, begin a new fabric, with a backup as --files");

@@ -10,8 +10,8 @@ import picocli.CommandLine.Mixin;
     header = "Lets a service host vote again, although its replies have differed.",
     description = {
       "A host that is kept out continues with its current state. A host that is"
-          + " replaying the log is not checked against the replies that clients got. A host that"
-          + " cannot show its replies may vote alone. Clients"
+          + " replaying the log is not checked against the replies that clients got. The data of an"
+          + " unchecked host may be copied to other hosts. Clients"
           + " may then see different data than before (docs/run/services.md)."
     },
     footer = {"  sudo ./quorate live trust h2"})

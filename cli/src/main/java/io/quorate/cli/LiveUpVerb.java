@@ -122,6 +122,7 @@ final class LiveUpVerb implements Callable<Integer> {
             : "quorate live down keeps its data in " + folder.path();
     console.complain(LiveFabrics.describeDatapath(live));
     LiveBuildOptions.nameIgnored(fabric, live.links(), launch, console);
+    LiveBuildOptions.nameTooFewHosts(fabric, console);
     console
         .out()
         .print(

@@ -1,7 +1,6 @@
 package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.contentOf;
 
 import io.quorate.base.disk.FileTrees;
 import io.quorate.base.disk.UncheckedIo;
@@ -166,8 +165,8 @@ final class ListeningMachinesTest {
   }
 
   @Test
-  void afterARollingUpgradeFromRelease070OneHostServesAlone() throws Exception {
-    Path former = TestMachines.release("b9c56866");
+  void clientsAreServedThroughARollingUpgradeFromRelease080() throws Exception {
+    Path former = TestMachines.release("d9dec00fc");
     TestMachines.NAMES.forEach(each -> machines.launchers.put(each, former));
     start("redis");
     assertLinearizableUnderRandomFaults(
@@ -179,13 +178,9 @@ final class ListeningMachinesTest {
             awaitAllReady();
             IntStream.range(0, answers.length()).forEach(each -> awaitAnswers(answers, each));
           }
-          signal("STOP", "m1", "m2");
+          signal("STOP", "m1");
           awaitAnswers(answers, 0);
-          Path log = machines.runDirectory("m3", "three-machines").resolve("logs/switch-S3.log");
-          assertThat(log).content().contains("h3 votes alone");
-          signal("CONT", "m1", "m2");
-          Patience.until(
-              "h3 stays alone", () -> contentOf(log.toFile()).contains("all hosts vote"));
+          signal("CONT", "m1");
         });
   }
 

@@ -128,14 +128,12 @@ final class RunPageTest {
     String faults =
         """
         faults:
-        - {at: 50ms, pause: h2, for: 600ms}
-        - {at: 50ms, pause: h3, for: 600ms}
+        - {at: 50ms, reconfigure: {remove: S3}}
         """;
     Path run = saved(scenario("three-machines", "kv:clients=1,think=5ms", faults, 1_500 * MS, 1));
 
     assertThat(open(run, "#at=" + 20 * MS).text("#topology")).contains("all hosts vote");
-    assertThat(open(run, "#at=" + 600 * MS).text("#topology")).contains("h1 votes alone");
-    assertThat(open(run, "#at=" + 1_400 * MS).text("#topology")).contains("all hosts vote");
+    assertThat(open(run, "#at=" + 1_400 * MS).text("#topology")).contains("the voters are h1, h2");
   }
 
   @Test

@@ -21,18 +21,24 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A scenario in which one host refuses a few writes, amid the {@link RefusalFaults} that may hide
  * that. Random clients would soon read or overwrite the refused key, which exposes the host or
  * mends it. So the requests are listed, and leave the key alone until that host is the only one
- * that runs.
+ * that runs, or until its state may have been copied.
  */
 final class RefusingHost {
 
   private static final int ROUNDS_MAX = 3;
   private static final int OTHER_FAULTS_ONE_IN = 6;
   private static final int HABIT_ONE_IN = 8;
+  private static final int COPIES_ONE_IN = 3;
+  private static final int DROPS_ONE_IN = 4;
+
+  /** Where states are to be copied, so many more requests fill the short log. */
+  private static final int COPIES_LOAD = 12;
 
   /** Each client host has a process for other keys, one for the write, and two that read it. */
   private static final int PROCESSES = 4;
@@ -51,6 +57,7 @@ final class RefusingHost {
   private final long timeoutNs;
   private final List<Host> clients;
   private final List<ListedRequest> requests = new ArrayList<>();
+  private final boolean hasCopies;
   private int values;
 
   private RefusingHost(Scenario calm, Application application) {
@@ -62,6 +69,7 @@ final class RefusingHost {
     this.serviceIndex = services.indexOf(service);
     this.timeoutNs = ServiceHosts.patienceNs(service.group());
     this.clients = service.hosts().stream().filter(e -> e.role() == Host.Role.CLIENT).toList();
+    this.hasCopies = random.nextInt(COPIES_ONE_IN) == 0;
   }
 
   /** True if a service of the fabric can have the habit, and a run is long enough for a round. */
@@ -86,9 +94,12 @@ final class RefusingHost {
         new RefusalFaults(
             service, refuser, RefusedWrites.voters(service), random.split("faults"), timeoutNs);
     long endNs = 0;
-    for (int round = 0; round < ROUNDS_MAX && endNs < calm.durationNs(); round++) {
+    for (int round = 0;
+        round < (hasCopies ? 1 : ROUNDS_MAX) && endNs < calm.durationNs();
+        round++) {
       Host writer = pick(clients);
-      RefusalFaults.Round times = draw.addRound(endNs, writer);
+      RefusalFaults.Round times =
+          hasCopies ? draw.addRoundOfCopies(endNs) : draw.addRound(endNs, writer);
       addRequests("full" + round, writer, times);
       endNs = Math.min(calm.durationNs(), times.endNs());
     }
@@ -98,23 +109,33 @@ final class RefusingHost {
       faults.addAll(new HostFaults(service, random.split("hosts"), 0, endNs).beside(faults));
     }
     Protocol protocol =
-        written.equals(Workload.DEFAULT) && given == Protocol.KEY_VALUE
+        written.equals(Workload.DEFAULT) && given == Protocol.KEY_VALUE && !hasCopies
             ? pick(List.of(given, given, Protocol.MEMCACHED, Protocol.MEMCACHED_RETRY))
             : given;
     boolean isKept = !written.equals(Workload.DEFAULT.withProtocol(written.protocol()));
     return new Scenario(
         calm.fabric(),
         isKept ? written : listed(protocol, endNs),
-        DrawnServers.with(habits(), FaultSchedule.inOrder(faults)),
+        DrawnServers.with(habits(protocol), FaultSchedule.inOrder(faults)),
         calm.seed(),
         endNs,
         protocol);
   }
 
-  private Set<ServerHabit> habits() {
+  private Set<ServerHabit> habits(Protocol protocol) {
     Set<ServerHabit> habits = EnumSet.of(ServerHabit.REFUSED_WRITES);
     if (random.nextBoolean()) {
       habits.add(ServerHabit.DETERMINISTIC);
+    }
+    if (hasCopies) {
+      habits.add(ServerHabit.SHORT_LOG);
+      if (LastingService.suits(calm.fabric(), protocol)) {
+        Stream.of(ServerHabit.IMAGES, ServerHabit.RESTARTS)
+            .filter(_ -> random.nextBoolean())
+            .forEach(habits::add);
+      }
+    } else if (random.nextInt(DROPS_ONE_IN) == 0) {
+      habits.add(ServerHabit.DROPPED_WRITES);
     }
     HARMLESS.stream().filter(_ -> random.nextInt(HABIT_ONE_IN) == 0).forEach(habits::add);
     return habits;
@@ -143,7 +164,8 @@ final class RefusingHost {
 
   /** A host shows as silent only while a request waits for it. */
   private void addOtherRequests(long endNs) {
-    for (long atNs = 0; atNs < endNs; atNs += random.nextLong(timeoutNs)) {
+    long gapNs = timeoutNs / (hasCopies ? COPIES_LOAD : 1);
+    for (long atNs = 0; atNs < endNs; atNs += random.nextLong(gapNs)) {
       String key = "k" + random.nextInt(OTHER_KEYS);
       add(
           pick(clients),

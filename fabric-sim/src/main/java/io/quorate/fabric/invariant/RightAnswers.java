@@ -45,7 +45,7 @@ public final class RightAnswers implements Observer {
   }
 
   private final Service service;
-  private final BooleanSupplier mayLackVotes;
+
   private final BooleanSupplier hasRefused;
   private final ViolationSink report;
   private final Reassembly fragments = new Reassembly();
@@ -60,17 +60,13 @@ public final class RightAnswers implements Observer {
   private final Map<Answer, Integer> due = new LinkedHashMap<>();
 
   /**
-   * @param mayLackVotes tells whether faults may have left a stray host's vote alone
    * @param hasRefused tells whether a host has refused a write; the history then judges the replies
    */
-  public RightAnswers(
-      Service service,
-      BooleanSupplier mayLackVotes,
-      BooleanSupplier hasRefused,
-      ViolationSink report) {
+  public RightAnswers(Service service, BooleanSupplier hasRefused, ViolationSink report) {
+
     this.hasRefused = hasRefused;
     this.service = service;
-    this.mayLackVotes = mayLackVotes;
+
     this.report = report;
   }
 
@@ -143,9 +139,7 @@ public final class RightAnswers implements Observer {
   }
 
   private boolean isExcused(Answer answer) {
-    return hasRefused.getAsBoolean()
-        || answer.bytes().startsWith(NONCE)
-        || (answer.bytes().startsWith(STRAY) && mayLackVotes.getAsBoolean());
+    return hasRefused.getAsBoolean() || answer.bytes().startsWith(NONCE);
   }
 
   @Override

@@ -113,10 +113,7 @@ final class PaxosRun implements Simulation {
         outageNs = context.serviceRuns.stream().mapToLong(each -> each.hosts.outageNs()).sum();
       }
       boolean isOverdue = context.simulator.nowNs() >= dueNs + outageNs;
-      if (isOverdue && context.serviceRuns.stream().anyMatch(each -> each.hosts.trustAHost())) {
-        sinceNs = context.simulator.nowNs();
-        limitFrames();
-      } else if (isOverdue || isStorming()) {
+      if (isOverdue || isStorming()) {
         context.realServers().forEach(RealCopies::requireService);
         context.violated(unanswered());
       } else {

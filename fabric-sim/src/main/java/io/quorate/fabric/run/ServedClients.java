@@ -21,7 +21,6 @@ import io.quorate.fabric.scenario.ServiceBound;
 import io.quorate.fabric.sim.Aftereffects;
 import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.SimulatedKeeper;
-import io.quorate.fabric.simhosts.RefusedWrites;
 import io.quorate.fabric.switchprogram.ProgramCounters.Reason;
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Replica;
@@ -120,13 +119,15 @@ final class ServedClients {
     HealthyQuorum quorum = new HealthyQuorum(fabric, now.conditions());
     List<Host> servers =
         now.hosts().stream().filter(host -> quorum.canAnswer(host, client)).toList();
-    if (!quorum.serves(client) || !suffice(servers) || mayAllLackReply(servers, processes)) {
+    if (!quorum.serves(client) || !suffice(withReply(servers, processes))) {
       return;
     }
     long nowNs = context.simulator.nowNs();
     long sinceNs = Math.max(steadySinceNs, processes.waitingSinceNs());
-    if (servers.size() == 1) { // The other hosts may have failed while this one was being saved.
-      sinceNs = Math.max(sinceNs, service.hosts.saves.pausedNs(servers.getFirst().name()));
+    if (servers.size() == service.hosts.needed()) { // No other host covers a pause for an image.
+      for (Host each : servers) {
+        sinceNs = Math.max(sinceNs, service.hosts.saves.pausedNs(each.name()));
+      }
     }
     long ledSinceNs = Long.MAX_VALUE;
     for (Map.Entry<String, Term> each : terms.entrySet()) {
@@ -167,11 +168,11 @@ final class ServedClients {
     }
   }
 
-  /** A retry is not executed, so it gets no reply if the link of every server has lost that. */
-  private boolean mayAllLackReply(List<Host> servers, ClientProcesses processes) {
-    return !servers.isEmpty()
-        && servers.stream()
-            .allMatch(each -> unpluggedNs.getOrDefault(each, -1L) >= processes.waitingSinceNs());
+  /** A retry is not executed, so a host cannot answer it if its link has lost the first reply. */
+  private List<Host> withReply(List<Host> servers, ClientProcesses processes) {
+    return servers.stream()
+        .filter(each -> unpluggedNs.getOrDefault(each, -1L) < processes.waitingSinceNs())
+        .toList();
   }
 
   private void noteTerm(SimulatedInstance member, long nowNs) {
@@ -212,24 +213,6 @@ final class ServedClients {
                     log != null
                         && log.restart() != null
                         && log.restart().stage() != RestartStatus.Stage.NONE);
-  }
-
-  /** A minority of the hosts cannot answer if each says that it cannot vote alone. */
-  private boolean suffice(List<Host> hosts) {
-    return hosts.size() >= hostsNeeded()
-        && (hosts.isEmpty()
-            || 2 * hosts.size() > RefusedWrites.voters(fabric).size()
-            || !hosts.stream().allMatch(each -> service.hosts.awaitsTrust(each.name())));
-  }
-
-  /** Once a server has differed, one host may be unable to show that it agrees with the clients. */
-  private int hostsNeeded() {
-    if (service.hosts.breaksConditions()) {
-      return Math.max(fabric.service().agree(), RefusedWrites.voters(fabric).size() / 2 + 1);
-    }
-    return fabric.service().delivery() == Service.Delivery.PACKETS
-        ? Math.max(1, fabric.service().agree())
-        : 0;
   }
 
   private List<Host> hostsInStep() {
@@ -275,5 +258,10 @@ final class ServedClients {
         && service.members().stream()
             .flatMap(member -> member.hosts().stream())
             .allMatch(host -> host.behind() > Feed.WINDOW);
+  }
+
+  private boolean suffice(List<Host> hosts) {
+    return fabric.service().delivery() != Service.Delivery.PACKETS
+        || hosts.size() >= service.hosts.needed();
   }
 }

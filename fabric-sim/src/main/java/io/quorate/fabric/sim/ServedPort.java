@@ -3,8 +3,11 @@ package io.quorate.fabric.sim;
 import io.quorate.fabric.Costs;
 import io.quorate.fabric.client.DatagramHandler;
 import io.quorate.fabric.hosts.driver.HostKeeper;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -68,6 +71,15 @@ public final class ServedPort implements DatagramHandler {
     }
   }
 
+  /** What a saved state holds beside its requests, because the server has differed. */
+  public interface Flaws {
+    default String save() {
+      return "";
+    }
+
+    default void load(String saved) {}
+  }
+
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   record Datagram(int sourceIp, int sourcePort, byte[] payload) {}
 
@@ -105,6 +117,7 @@ public final class ServedPort implements DatagramHandler {
   private final ArrayDeque<Datagram> unsent = new ArrayDeque<>();
 
   private Manner manner = new Manner() {};
+  private Flaws flaws = new Flaws() {};
 
   /** The socket whose server is spending the cost of its next datagram; 0 for none. */
   private long busySocket;
@@ -218,8 +231,9 @@ public final class ServedPort implements DatagramHandler {
     host.send(port, next.sourceIp(), next.sourcePort(), next.payload());
   }
 
-  public void behave(Manner other) {
+  public void behave(Manner other, Flaws ofStates) {
     manner = other;
+    flaws = ofStates;
   }
 
   /** From now on the server takes this long for each datagram of a reply. */
@@ -293,10 +307,28 @@ public final class ServedPort implements DatagramHandler {
     return images > 0;
   }
 
+  /** The server's state, behind its flaws. */
+  byte[] save() {
+    byte[] own = flaws.save().getBytes(StandardCharsets.ISO_8859_1);
+    byte[] state = server.save();
+    ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + own.length + state.length);
+    return out.putInt(own.length).put(own).put(state).array();
+  }
+
+  /** Gives the present server the flaws of what was saved, and returns the rest. */
+  byte[] inherit(byte[] saved) {
+    if (saved.length == 0) {
+      return saved;
+    }
+    int length = ByteBuffer.wrap(saved).getInt();
+    flaws.load(new String(saved, Integer.BYTES, length, StandardCharsets.ISO_8859_1));
+    return Arrays.copyOfRange(saved, Integer.BYTES + length, saved.length);
+  }
+
   /** False if the server cannot take a state now. */
   boolean load(byte[] saved) {
     manner.loads(true);
-    boolean isLoaded = server.load(saved);
+    boolean isLoaded = server.load(inherit(saved));
     manner.loads(false);
     return isLoaded;
   }

@@ -258,7 +258,7 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
           done.accept(failure);
         },
         server -> {
-          byte[] state = server.server().save();
+          byte[] state = server.save();
           files.delete(file);
           return files.append(file, hasChecksums() ? SimulatedImages.seal(state) : state)
               ? ""
@@ -337,7 +337,7 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
           if (!port.isRunning() || port.socket() != socket || random.nextInt(FAILS_ONE_IN) == 0) {
             return STOPPED;
           }
-          byte[] saved = SimulatedImages.seal(port.server().save());
+          byte[] saved = SimulatedImages.seal(port.save());
           if (random.nextBoolean()) {
             // Simulate a server that exits when it is told to write its data to disk.
             port.restart();
@@ -365,7 +365,7 @@ public final class SimulatedKeeper implements HostKeeper, FilesKeeper {
           if (!port.restartWithSocket() || fails || saved == null) {
             return saved == null ? DAMAGED : STOPPED;
           }
-          ((ClockedServer) port.server()).giveFiles(saved);
+          ((ClockedServer) port.server()).giveFiles(port.inherit(saved));
           return "";
         });
   }

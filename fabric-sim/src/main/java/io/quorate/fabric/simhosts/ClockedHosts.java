@@ -9,9 +9,7 @@ import io.quorate.fabric.app.UdpService;
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.breach.ServiceFailure;
 import io.quorate.fabric.client.RetryIds;
-import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.ServerHabit;
-import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.hosts.step.Step;
 import io.quorate.fabric.hosts.step.StepReport;
@@ -56,12 +54,6 @@ public final class ClockedHosts {
   public static final int IDLE_TICKS_MAX = 2;
   private static final int STRAY_ONE_IN = 64;
 
-  /**
-   * How long a client's switch may still treat a host as unresponsive after a fault has ended, in
-   * reply timeouts.
-   */
-  private static final int RECOVERY_PATIENCES = 10;
-
   final RightAnswers answers;
   public final SameSteps steps;
 
@@ -88,7 +80,6 @@ public final class ClockedHosts {
   private final Map<String, Map<Long, Runnable>> unchecked = new TreeMap<>();
 
   private boolean hasStrayed;
-  private long strayedNs;
 
   /** The latest timer that was to get a tick. */
   private long latestTimerNs;
@@ -109,8 +100,7 @@ public final class ClockedHosts {
     this.habits = context.habits();
     this.report = report;
     this.random = new SeededRandom(context.seed()).split("stray");
-    this.answers =
-        new RightAnswers(fabric.service(), this::mayStrayVoteAlone, refusals::hasRefused, report);
+    this.answers = new RightAnswers(fabric.service(), refusals::hasRefused, report);
     this.streams =
         application.hasStreams()
             ? new StreamsRun(context, fabric, serviceIndex, refusals::hasRefused, report)
@@ -204,7 +194,7 @@ public final class ClockedHosts {
                   && random.nextInt(STRAY_ONE_IN) == 0
                   && areInStep.getAsBoolean();
           hasStrayed |= does;
-          strayedNs = does ? context.simulator().nowNs() : strayedNs;
+
           return does;
         };
     return new ClockedServer(
@@ -288,22 +278,6 @@ public final class ClockedHosts {
     } catch (ServiceFailure e) {
       throw new BrokenRule(EqualAnswers.about(step, e.breach().at(host)));
     }
-  }
-
-  /**
-   * True if a client may have got a wrong reply from a server whose state has diverged. That can
-   * happen if faults or frame loss kept the correct servers' replies from outvoting the wrong
-   * reply.
-   */
-  private boolean mayStrayVoteAlone() {
-    long sinceNs = strayedNs - RECOVERY_PATIENCES * ServiceHosts.patienceNs(fabric.group());
-    return context.losesFramesWithoutFaults()
-        || context.schedule().faults().stream()
-            .filter(each -> each.atNs() <= context.simulator().nowNs())
-            .filter(each -> each.endNs() >= sinceNs || each.fault() instanceof Fault.Reconfigure)
-            .map(TimedFault::fault)
-            .anyMatch(
-                each -> !(each instanceof Fault.Servers || each instanceof Fault.Duplication));
   }
 
   boolean hasStrayed() {

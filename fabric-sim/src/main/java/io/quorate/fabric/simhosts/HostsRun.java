@@ -10,12 +10,9 @@ import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.client.RetryIds;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.ServerHabit;
-import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.ServiceHosts;
 import io.quorate.fabric.hosts.driver.HostEvent;
-import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.supervision.HostStatus;
-import io.quorate.fabric.hosts.views.ViewStatus;
 import io.quorate.fabric.invariant.RightAnswers;
 import io.quorate.fabric.observe.HostAgreement;
 import io.quorate.fabric.observe.Observer;
@@ -34,7 +31,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -79,11 +75,6 @@ public final class HostsRun {
 
   private final Map<String, Integer> missesInARow = new TreeMap<>();
 
-  /** The hosts whose new servers may have got requests before their switch saw the restart. */
-  private final Set<String> restartedWhileFed = new TreeSet<>();
-
-  private boolean hasTrusted;
-
   /** {@code isLearner} tells by a switch's name whether the newest configuration has it learn. */
   public HostsRun(
       Surroundings context,
@@ -111,7 +102,7 @@ public final class HostsRun {
       observers.add(clocked.answers);
       listener = clocked.steps;
     } else if (hasHosts && context.application() instanceof Protocol shipped) {
-      RightAnswers answers = new RightAnswers(service, () -> false, refusals::hasRefused, report);
+      RightAnswers answers = new RightAnswers(service, refusals::hasRefused, report);
       observers.add(answers);
       listener = answers.expecting(withHabits(shipped.service()));
     }
@@ -132,7 +123,7 @@ public final class HostsRun {
   /** Starts the service on one of its hosts. */
   public void serve(HostNode host) {
     ServedPort server = host.serve(serviceFabric.service().udpPort(), () -> start(host.name()));
-    server.behave(ofHosts.of(host.name()));
+    server.behave(ofHosts.of(host.name()), refusals.flawsOf(host.name()));
     if (clocked == null) {
       watchWhileSpared(host.name(), server);
     }
@@ -147,6 +138,7 @@ public final class HostsRun {
   }
 
   private SimulatedServer start(String host) {
+    refusals.forget(host);
     return clocked == null
         ? new PlainServer(
             ofHosts.started(
@@ -179,9 +171,6 @@ public final class HostsRun {
             () -> {
               if (status(server).state() == HostStatus.State.OUT_OF_STEP) {
                 server.restart();
-              } else if (isBarred(server)) {
-                restartedWhileFed.add(server.host().name());
-                server.restart();
               }
               attend(server);
             });
@@ -205,7 +194,7 @@ public final class HostsRun {
       Excuse harmed = new Excuse(context::faults, fault -> harms(fault, host, links));
       server.watch(
           (port, _, _, payload) -> {
-            if (!harmed.holds() && !restartedWhileFed.contains(host)) {
+            if (!harmed.holds()) {
               agreement.handed(host, port.receivedCount() - 1, payload);
             }
           });
@@ -269,30 +258,17 @@ public final class HostsRun {
     return status(server).state() == HostStatus.State.GIVEN_UP;
   }
 
-  /** True if only a replay would give the host its vote back, and the log has overflowed. */
-  private boolean isBarredForGood(ServedPort server) {
-    LogStatus log = memberOf(server).logStatus();
-    return isBarred(server) && log != null && !log.canReplay();
-  }
-
   /**
    * Returns the hosts that must be serving clients again by the end of the run. A host is exempt if
    * it cannot be expected to recover: the log lacks requests that the host needs, a server was
-   * nondeterministic, or the host's replies to replayed requests cannot be verified. While such a
-   * host is out, no barred server is restarted, so a barred host is exempt too.
+   * nondeterministic, or the host's replies to replayed requests cannot be verified.
    */
   private Stream<ServedPort> awaited() {
-    boolean isAnyOut = served().anyMatch(this::isOut);
-    return served().filter(each -> !isOut(each) && !(isAnyOut && isBarred(each)));
-  }
-
-  /** True if the host lacks a reply of a lone host, and its status asks for a replay. */
-  private boolean isBarred(ServedPort server) {
-    return warns(server, server.host().name() + " cannot vote,");
+    return served().filter(each -> !isOut(each));
   }
 
   private boolean isOut(ServedPort server) {
-    return (mayBeGivenUp() && (isGivenUp(server) || isBarredForGood(server)))
+    return (mayBeGivenUp() && isGivenUp(server))
         || isOutrun(server)
         || (breaksConditions() && isKeptOut(server))
         || isKeptOutInDoubt(server);
@@ -334,21 +310,17 @@ public final class HostsRun {
   }
 
   /**
-   * Returns the extra time that the run allows for a host to come back. A host whose replies could
-   * not be verified repeats its replay. After a change of the view, a host waits for a lost reply
-   * until that can no longer be late.
+   * The extra time for clients: none while enough hosts are in step, or else that of repeated
+   * replays.
+   */
+  public long outageNs() {
+    return count(HostStatus.State.IN_STEP) >= needed() ? 0 : doubtNs();
+  }
+
+  /**
+   * The extra time for a host whose replies could not be verified, and which repeats its replay.
    */
   public long doubtNs() {
-    long lateNs = Site.LATE_PATIENCES * ServiceHosts.patienceNs(serviceFabric.group());
-    return Math.max(repeatedReplaysNs(), count(HostEvent.Kind.VIEW) > 0 ? lateNs : 0);
-  }
-
-  /** The extra time for clients: none while a host is in step, or else that of repeated replays. */
-  public long outageNs() {
-    return count(HostStatus.State.IN_STEP) > 0 ? 0 : repeatedReplaysNs();
-  }
-
-  private long repeatedReplaysNs() {
     long failures = count(HostEvent.Kind.UNPROVEN) + count(HostEvent.Kind.IN_DOUBT);
     return (mayLeaveDoubt() || ofHosts.replays.hasSpoiled()) && failures > 0
         ? DOUBT_PATIENCES * ServiceHosts.patienceNs(serviceFabric.group())
@@ -365,47 +337,21 @@ public final class HostsRun {
     return status(server).state() == HostStatus.State.KEPT_OUT;
   }
 
+  /** How many hosts must send a reply under the newest configuration. */
+  public int needed() {
+    int agree = serviceFabric.service().agree();
+    return agree == Service.MAJORITY ? (int) served().count() / 2 + 1 : agree;
+  }
+
   /** True if the hosts cannot answer any more: too few have the state, at switches that learn. */
   public boolean areLost() {
     boolean areTooFew =
         (mayBeGivenUp() || served().anyMatch(this::isKeptOutInDoubt))
-            && (awaited().count() < Math.max(1, serviceFabric.service().agree())
-                || (2 * awaited().count() <= served().count()
-                    && awaited().allMatch(each -> awaitsTrust(each.host().name()))));
+            && awaited().count() < needed();
     // A fabric on disks must never lose its data.
     boolean areAllGone =
         served().allMatch(each -> isGivenUp(each) && !habits.contains(ServerHabit.ON_DISK));
     return !servers.isEmpty() && (areTooFew || areAllGone);
-  }
-
-  /** True if the host cannot show what clients have got, and its status names the remedy. */
-  public boolean awaitsTrust(String host) {
-    return warns(serverOf(host), "`quorate live trust " + host + "`");
-  }
-
-  private boolean warns(ServedPort server, String words) {
-    LogStatus log = memberOf(server).logStatus();
-    ViewStatus view = log == null ? null : log.view();
-    return view != null && view.warnings().stream().anyMatch(each -> each.contains(words));
-  }
-
-  /**
-   * Follows the status's advice once in a run, as an operator would while the service waits. False
-   * if no status asks for trust, or a server may really differ.
-   */
-  public boolean trustAHost() {
-    if (hasTrusted || breaksConditions()) {
-      return false;
-    }
-    for (ServedPort each : served().toList()) {
-      boolean works = status(each).state() == HostStatus.State.IN_STEP || isBarred(each);
-      if (works && awaitsTrust(each.host().name())) {
-        memberOf(each).trust(each.host().name());
-        hasTrusted = true;
-        break;
-      }
-    }
-    return hasTrusted;
   }
 
   /** True if every awaited host has handled all requests, and counts. */

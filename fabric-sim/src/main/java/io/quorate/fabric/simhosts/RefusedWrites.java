@@ -12,12 +12,14 @@ import io.quorate.fabric.scenario.Spared;
 import io.quorate.fabric.server.DuplicateRequestCache;
 import io.quorate.fabric.server.MemcachedFrame;
 import io.quorate.fabric.server.Resp;
+import io.quorate.fabric.sim.ServedPort;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,11 +49,16 @@ public final class RefusedWrites {
   /** The values at risk that a server of that host has had. */
   private final Set<String> met = new TreeSet<>();
 
+  /** By host and value, whether the present server refuses the put. A retry fares alike. */
+  private final Map<String, Map<String, Boolean>> decisions = new TreeMap<>();
+
+  private final boolean acknowledges;
   private boolean hasRefused;
 
   RefusedWrites(Surroundings context, Fabric service) {
     long seed = context.seed();
     this.application = context.application();
+    this.acknowledges = context.habits().contains(ServerHabit.DROPPED_WRITES);
     this.random = new SeededRandom(seed).split("refusals");
     this.refuser =
         context.habits().contains(ServerHabit.REFUSED_WRITES) && suits(service, application)
@@ -98,7 +105,7 @@ public final class RefusedWrites {
 
   /** True if this host's state may differ from that of the others. */
   public boolean mayDiffer(String host) {
-    return hasRefused && isRefuser(host);
+    return hasRefused && (isRefuser(host) || decisionsOf(host).containsValue(true));
   }
 
   private boolean isRefuser(String host) {
@@ -107,7 +114,34 @@ public final class RefusedWrites {
 
   /** The service of a server that starts on this host. */
   UdpService started(String host, UdpService service) {
-    return isRefuser(host) ? new Refusing(service) : service;
+    return refuser == null ? service : new Refusing(host, service);
+  }
+
+  private Map<String, Boolean> decisionsOf(String host) {
+    return decisions.computeIfAbsent(host, _ -> new TreeMap<>());
+  }
+
+  /** The host gets an empty server. */
+  void forget(String host) {
+    decisionsOf(host).clear();
+  }
+
+  /** A server that loads a state lacks the puts that the state's server has refused. */
+  ServedPort.Flaws flawsOf(String host) {
+    Map<String, Boolean> own = decisionsOf(host);
+    return new ServedPort.Flaws() {
+      @Override
+      public String save() {
+        return own.keySet().stream()
+            .map(value -> (own.get(value) ? "-" : "+") + value)
+            .collect(Collectors.joining("\n"));
+      }
+
+      @Override
+      public void load(String saved) {
+        saved.lines().forEach(each -> own.put(each.substring(1), each.startsWith("-")));
+      }
+    };
   }
 
   private @Nullable Put putIn(byte[] request) {
@@ -136,15 +170,14 @@ public final class RefusedWrites {
   }
 
   private final class Refusing implements UdpService {
+    private final String host;
     private final UdpService service;
 
     /** Half of the servers store all that they replay, so the host mostly comes back. */
     private final boolean refusesInReplay = random.nextBoolean();
 
-    /** By value, whether this server refuses the put. A retry fares like the first request. */
-    private final Map<String, Boolean> refuses = new TreeMap<>();
-
-    Refusing(UdpService service) {
+    Refusing(String host, UdpService service) {
+      this.host = host;
       this.service = service;
     }
 
@@ -153,11 +186,14 @@ public final class RefusedWrites {
       Put put = putIn(request);
       if (put == null
           || !isAtRisk(put.value())
-          || !refuses.computeIfAbsent(put.value(), this::draw)) {
+          || !decisionsOf(host)
+              .computeIfAbsent(put.value(), value -> isRefuser(host) && draw(value))) {
         return service.answer(request);
       }
       hasRefused = true;
-      return put.refusal().getBytes(StandardCharsets.ISO_8859_1);
+      return acknowledges
+          ? application.service().answer(request)
+          : put.refusal().getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private boolean draw(String value) {

@@ -103,7 +103,7 @@ public final class DrawnServers {
           BATCHES,
           ODD_STREAMS ->
           4;
-      case WRONG_REPLAY, REFUSED_WRITES -> 3;
+      case WRONG_REPLAY, REFUSED_WRITES, DROPPED_WRITES -> 3;
       case CLOCK, RANDOM, KEPT_FILES, NO_QUICK_CHECK -> 6;
       case DETERMINISTIC,
           ON_DISK,
@@ -144,7 +144,7 @@ public final class DrawnServers {
           RESTARTS,
           FAILED_SYNCS ->
           false; // See LastingService.
-      case REFUSED_WRITES -> false; // See RefusingHost.
+      case REFUSED_WRITES, DROPPED_WRITES -> false; // See RefusingHost.
       case STRAY ->
           application == Protocol.REDIS
               || (isKeyValue && others.contains(ServerHabit.DETERMINISTIC));

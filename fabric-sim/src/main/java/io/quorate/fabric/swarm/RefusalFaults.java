@@ -22,7 +22,7 @@ public final class RefusalFaults {
 
   private static final int EXTRA_ONE_IN = 6;
 
-  /** Late witnesses get further rounds, because they seldom meet a seal at the right moment. */
+  /** Late witnesses get further rounds, because they seldom answer at the right moment. */
   private static final int LATE_ONE_IN = 6;
 
   /** A moment is up to half a reply timeout, or half of that, and so on. */
@@ -40,11 +40,11 @@ public final class RefusalFaults {
     WITNESSES_END,
     /** The refusal does not reach the edge. */
     LOST_VOTE,
-    /** The write waits at the witnesses, which answer after the refusing host was alone. */
+    /** The write waits at the witnesses, which answer long after the refusing host. */
     WITNESSES_LATE,
-    /** One witness serves alone. The refusing host comes back, and replays or catches up. */
+    /** One witness runs the write. The refusing host comes back, and replays or catches up. */
     REFUSER_LATE,
-    /** The refusing host answers alone. The witnesses lose their replies, and stay to vote. */
+    /** The witnesses run the write late, lose their replies, and stay to vote. */
     UNSEEN_WITNESSES
   }
 
@@ -102,6 +102,22 @@ public final class RefusalFaults {
     return new Round(writeNs, readsNs, endNs);
   }
 
+  /**
+   * Adds a round in which the refusing host's link loses the refusal, and its state may be copied.
+   * A witness is away for long, and clients read the key only after that witness is back.
+   */
+  public Round addRoundOfCopies(long startNs) {
+    long writeNs = startNs + timeouts(1, 2);
+    add(
+        writeNs - momentNs(),
+        writeNs + timeouts(1, 2),
+        new Fault.Partition(List.of(refuser.name()), List.of(refuser.attachedTo()), true));
+    long backNs = writeNs + timeouts(14, 20);
+    add(writeNs + timeouts(2, 10), backNs, new Fault.HostCrash(pick(witnesses).name()));
+    long endNs = backNs + timeouts(14, 18);
+    return new Round(writeNs, List.of(endNs - 2 * timeoutNs, endNs - timeoutNs), endNs);
+  }
+
   /** Returns the time from which the witnesses may fall silent. */
   private long addPlot(Plot plot, long writeNs, Host writer) {
     Host one = pick(witnesses);
@@ -118,7 +134,6 @@ public final class RefusalFaults {
       case WITNESSES_END -> writeNs + momentNs();
       case LOST_VOTE -> loseVote(justBeforeNs, writeNs, writer);
       case WITNESSES_LATE -> {
-        // A host that replays the write needs longer to vote alone, and does not take it over.
         boolean replays = random.nextBoolean();
         long overNs = writeNs + (replays ? timeouts(4, 6) : timeouts(1, 4));
         stall(witnesses, justBeforeNs, overNs);

@@ -119,7 +119,11 @@ final class KnobsTest {
         .flatMap(each -> List.of(each, LastingService.of(each)))
         .flatMap(each -> ServerHabit.in(each.faults()))
         .hasSameElementsAs(
-            EnumSet.complementOf(EnumSet.of(ServerHabit.ODD_STREAMS, ServerHabit.REFUSED_WRITES)));
+            EnumSet.complementOf(
+                EnumSet.of(
+                    ServerHabit.ODD_STREAMS,
+                    ServerHabit.REFUSED_WRITES,
+                    ServerHabit.DROPPED_WRITES)));
   }
 
   @Test

@@ -77,6 +77,6 @@ final class RefusingHostTest {
     assertThat(LongStream.range(0, 50).mapToObj(campaign::refusing))
         .flatMap(each -> ServerHabit.in(each.faults()))
         .filteredOn(ServerHabit::breaksConditions)
-        .containsOnly(ServerHabit.REFUSED_WRITES);
+        .containsOnly(ServerHabit.REFUSED_WRITES, ServerHabit.DROPPED_WRITES);
   }
 }

@@ -32,7 +32,7 @@ final class Catalogue {
               MemoryBugs.ALL,
               SwitchBugs.ALL,
               HostBugs.ALL,
-              ViewBugs.ALL,
+              VoteBugs.ALL,
               ReadBugs.ALL,
               SessionBugs.ALL,
               LeadBugs.ALL,

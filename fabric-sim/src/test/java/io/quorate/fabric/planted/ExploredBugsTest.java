@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.TestFabrics;
 import io.quorate.fabric.explore.NamedScope;
-import io.quorate.fabric.explore.ViewTrial;
+import io.quorate.fabric.explore.VoteTrial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,9 +94,9 @@ final class ExploredBugsTest {
   }
 
   @ParameterizedTest
-  @FieldSource("io.quorate.fabric.planted.ViewBugs#ALL")
-  void aBugOfViewsGivesClientsTwoHistories(PlantedBug bug) {
-    List<String> run = Mutant.of(bug).make(ViewTrial.class).apply("write seal alone all read", 0L);
+  @FieldSource("io.quorate.fabric.planted.VoteBugs#ALL")
+  void aBugOfTheVoteGivesClientsTwoHistories(PlantedBug bug) {
+    List<String> run = Mutant.of(bug).make(VoteTrial.class).apply("write read", 0L);
 
     assertThat(run).last().asString().startsWith("clients get");
   }

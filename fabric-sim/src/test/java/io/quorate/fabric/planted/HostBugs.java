@@ -14,10 +14,8 @@ final class HostBugs {
                   "The client gets the first reply, whatever the other hosts say.")
               .in(
                   "fabric/hosts/votes/ReplyVotes",
-                  "each.isAlone || each.hosts.cardinality() >= site.quorumOf(poll.viewSize)",
+                  "each.hosts.cardinality() >= site.quorumOf(poll.viewSize)",
                   "true"),
-          named("silent-host-waited-for", "The view keeps all hosts, however long most are silent.")
-              .in("fabric/hosts/votes/ReplyVotes", "alarm(poll);", ""),
           named(
                   "host-goes-on-after-a-gap",
                   "A switch that went on with a snapshot logs what comes next.")

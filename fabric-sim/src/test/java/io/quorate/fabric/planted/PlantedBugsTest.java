@@ -159,7 +159,7 @@ final class PlantedBugsTest {
     if (bug.name().equals("all-unanswered-sent-again")) {
       return Hunt.QUIET;
     }
-    if (ViewBugs.ALL.contains(bug)) {
+    if (VoteBugs.ALL.contains(bug)) {
       return Hunt.REFUSING;
     }
     return StreamBugs.ALL.contains(bug)

@@ -24,8 +24,7 @@ final class ServiceReader {
    *       {@code packets}.
    *   <dt>{@code agree}
    *   <dd>With {@code packets}, how many hosts must give the same reply before the client gets it:
-   *       a number, or {@code majority}, with which one host can also vote alone. Default: {@code
-   *       majority}.
+   *       a number, or {@code majority}. Default: {@code majority}.
    *   <dt>{@code machine}
    *   <dd>With {@code state machine}: {@code kv}, or in the simulator {@code store}. With {@code
    *       packets}: {@code controller}, which simulates the network controller. Default: {@code

@@ -47,7 +47,8 @@ public final class Attachment implements AutoCloseable {
       LaunchOptions processes,
       Function<Fabric, FaultSchedule> faults,
       AttachListener listener) {
-    AttachedFabric attached = AttachedFabric.up(options, faults, listener);
+    AttachedFabric attached =
+        AttachedFabric.up(options, !processes.hosts().ownServers(), faults, listener);
     return new Attachment(attached, processes, faults.apply(attached.fabric()));
   }
 

@@ -4,7 +4,6 @@ import io.quorate.base.unit.SizeUnits;
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.supervision.RestartStatus;
-import io.quorate.fabric.hosts.views.ViewStatus;
 import io.quorate.fabric.report.Line;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;
@@ -208,7 +207,11 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
               + (cannotReplay() ? "" : "; " + describeReplay())
               + (skipped() == 0 ? "" : "; " + Line.counted(skipped(), "request") + " skipped"));
     }
-    lines.addAll(describeView());
+    logs().stream()
+        .map(LogStatus::unchecked)
+        .filter(Objects::nonNull)
+        .flatMap(List::stream)
+        .forEach(each -> lines.add("unchecked: " + each));
     if (isRestarting()) {
       lines.add("restarting: requests wait until a server has started from the saved files");
     }
@@ -219,23 +222,6 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
         .ifPresent(each -> lines.add("wrong time: " + each));
     lines.addAll(obstacles());
     return lines;
-  }
-
-  /** A lagging member may know only an old view, so the member with the longest log is believed. */
-  private List<String> describeView() {
-    Stream<String> present =
-        members.values().stream()
-            .max(Comparator.comparingLong(InstanceStatus::nextSlot))
-            .map(InstanceStatus::packetLog)
-            .map(LogStatus::view)
-            .map(ViewStatus::words)
-            .stream();
-    Stream<String> warnings =
-        logs().stream()
-            .map(LogStatus::view)
-            .filter(Objects::nonNull)
-            .flatMap(each -> each.warnings().stream());
-    return Stream.concat(present, warnings).map(each -> "view: " + each).toList();
   }
 
   private String describeReplay() {

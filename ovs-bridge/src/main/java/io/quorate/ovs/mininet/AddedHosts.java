@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Builds and removes what a baseline adds to an existing network.
+ * Builds and removes what a baseline or a {@link ThirdCopy} adds to an existing network.
  *
  * <pre>
  *   h2 ── s2 ── s2-host ── h2'
@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 final class AddedHosts {
 
   /** Interfaces are named after nodes, with a prefix and a suffix. */
-  private static final int NAME_CHARS_MAX = 10;
+  static final int NAME_CHARS_MAX = 10;
 
   private static final String SERVER_DEVICE = "eth0";
 
@@ -47,6 +47,14 @@ final class AddedHosts {
     this.fabric = fabric;
     this.shell = shell;
     this.ovs = ovs;
+  }
+
+  /** The servers that run in new namespaces. */
+  static List<Host> servers(Fabric fabric) {
+    List<Host> moved = LinkMode.movedServers(fabric);
+    return fabric.hosts().stream()
+        .filter(each -> moved.contains(each) || ThirdCopy.is(each))
+        .toList();
   }
 
   boolean isBridge(String name) {
@@ -61,8 +69,7 @@ final class AddedHosts {
       }
       refuseTaken(found, each.switchName(), uplink(each), downlink(each), each.name());
     }
-    LinkMode.movedServers(fabric)
-        .forEach(each -> refuseTaken(found, each.name(), port(each), farEnd(each)));
+    servers(fabric).forEach(each -> refuseTaken(found, each.name(), port(each), farEnd(each)));
   }
 
   private static void refuseTaken(Mininet found, String node, String... interfaces) {
@@ -101,8 +108,7 @@ final class AddedHosts {
   void build(AttachedVariant variant, AttachedLinks links, Consumer<HostEnd> started) {
     MemberHost.in(fabric).forEach(this::addBridge);
     Map<Host, Path> namespaces = new LinkedHashMap<>();
-    LinkMode.movedServers(fabric)
-        .forEach(each -> namespaces.put(each, startServerHost(each, started)));
+    servers(fabric).forEach(each -> namespaces.put(each, startServerHost(each, started)));
     fabric.switches().forEach(each -> plugInto(each.name()));
     // Only now, because Open vSwitch removes the queueing discipline of a new port.
     for (MemberHost each : MemberHost.in(fabric)) {
@@ -139,7 +145,7 @@ final class AddedHosts {
         plug(each.link(), bridge, downlink(each));
       }
     }
-    LinkMode.movedServers(fabric).stream()
+    servers(fabric).stream()
         .filter(each -> each.attachedTo().equals(bridge))
         .forEach(each -> plug(linkOf(each), bridge, port(each)));
   }
@@ -209,7 +215,7 @@ final class AddedHosts {
 
   /** Needs a running Open vSwitch. */
   void removeBridgesAndPorts() {
-    for (Host each : LinkMode.movedServers(fabric)) {
+    for (Host each : servers(fabric)) {
       ovs.vsctl("--if-exists", "del-port", port(each));
     }
     for (MemberHost each : MemberHost.in(fabric)) {
@@ -221,7 +227,7 @@ final class AddedHosts {
   /** A server's pair also ends with its namespace, but only after a while. */
   void removeVeths(Path namespace) {
     MemberHost.in(fabric).forEach(each -> removeVeth(namespace, downlink(each)));
-    LinkMode.movedServers(fabric).forEach(each -> removeVeth(namespace, port(each)));
+    servers(fabric).forEach(each -> removeVeth(namespace, port(each)));
   }
 
   private void removeVeth(Path namespace, String name) {

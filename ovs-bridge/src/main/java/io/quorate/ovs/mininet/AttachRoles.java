@@ -29,6 +29,9 @@ final class AttachRoles {
   /** In a larger one these do: each costs a process, and the network needs the processors. */
   private static final int VOTERS = 3;
 
+  /** The fewest servers that have a majority without one of them. */
+  private static final int TOLERANT_SERVERS = 3;
+
   private static final int SERVERS_EACH_MAX = 3;
   private static final int LEARNERS_MAX = 3;
   private static final String USUAL_ADDRESS = "10.0.0.100";
@@ -257,6 +260,10 @@ final class AttachRoles {
 
   /** A free one in the subnet from which requests come; the usual one if it can be. */
   private String chooseAddress() {
+    return freeAddresses().findFirst().orElse(USUAL_ADDRESS);
+  }
+
+  private Stream<String> freeAddresses() {
     NetworkInterface entry =
         Stream.concat(gateways.values().stream(), clients.stream()).findFirst().orElseThrow().end();
     int mask = Ipv4Address.prefixMask(entry.prefixBits());
@@ -268,9 +275,7 @@ final class AttachRoles {
                 IntStream.rangeClosed(1, Math.min(USUAL_HOST_NUMBER, last)))
             .mapToObj(number -> Ipv4Address.format(subnet + number));
     return Stream.concat(Stream.of(USUAL_ADDRESS).filter(entry::isInNetwork), inSubnet)
-        .filter(each -> found.ownerOf(each).isEmpty())
-        .findFirst()
-        .orElse(USUAL_ADDRESS);
+        .filter(each -> found.ownerOf(each).isEmpty());
   }
 
   /** Any route will do for a client on the segment, whose switch takes its requests. */
@@ -336,6 +341,25 @@ final class AttachRoles {
 
   List<FoundHost> servers() {
     return servers;
+  }
+
+  /**
+   * A third host for a service that would otherwise stop with either of two. It goes to a voter
+   * without a server. Empty if the options name the hosts.
+   */
+  Optional<ThirdCopy> thirdCopy() {
+    if (!options.hosts().isEmpty()
+        || servers.size() != TOLERANT_SERVERS - 1
+        || voters.size() < TOLERANT_SERVERS) {
+      return Optional.empty();
+    }
+    Optional<String> address =
+        freeAddresses().filter(each -> !each.equals(serviceAddress)).findFirst();
+    return voters.stream()
+        .filter(each -> servers.stream().noneMatch(server -> server.switchName().equals(each)))
+        .flatMap(each -> address.map(ip -> new ThirdCopy(each, ip)).stream())
+        .filter(each -> each.name().length() <= AddedHosts.NAME_CHARS_MAX)
+        .findFirst();
   }
 
   /** The clients, and then the service hosts. */

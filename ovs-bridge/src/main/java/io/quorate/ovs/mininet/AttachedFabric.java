@@ -69,10 +69,14 @@ public final class AttachedFabric implements Deployment {
   /**
    * Finds the switches and their hosts and adds the ports. A failure leaves nothing behind.
    *
+   * @param startsServers true unless the servers are the user's; Quorate may then add a host
    * @param faults throws for a fabric that they do not fit
    */
   public static AttachedFabric up(
-      AttachOptions options, Function<Fabric, FaultSchedule> faults, AttachListener listener) {
+      AttachOptions options,
+      boolean startsServers,
+      Function<Fabric, FaultSchedule> faults,
+      AttachListener listener) {
     Path directory = options.runDirectory().toAbsolutePath().normalize();
     try (FileLocks.Held held = FileLocks.ofRun(directory, "is attaching or detaching")) {
       assert held.lock().isValid();
@@ -83,7 +87,7 @@ public final class AttachedFabric implements Deployment {
       }
       Shell shell = new Shell(directory);
       String name = String.valueOf(directory.getFileName());
-      Discovery discovery = Discovery.of(name, options, shell, faults, listener);
+      Discovery discovery = Discovery.of(name, options, startsServers, shell, faults, listener);
       Fabric fabric = discovery.fabric();
       AttachedState state = AttachedState.planned(discovery, options.ovsDirectory(), shell);
       AttachedFabric attached = new AttachedFabric(directory, fabric, state, false);

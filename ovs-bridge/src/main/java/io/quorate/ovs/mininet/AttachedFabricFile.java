@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -51,6 +52,7 @@ final class AttachedFabricFile {
   private final AttachOptions options;
   private final Map<Trunk, Long> delaysNs;
   private final Predicate<Trunk> blocked;
+  private final Optional<ThirdCopy> copy;
   private final List<RoutedClient> routed = new ArrayList<>();
 
   AttachedFabricFile(
@@ -59,7 +61,9 @@ final class AttachedFabricFile {
       AttachRoles roles,
       AttachOptions options,
       Map<Trunk, Long> delaysNs,
-      Predicate<Trunk> blocked) {
+      Predicate<Trunk> blocked,
+      boolean startsServers) {
+    this.copy = roles.thirdCopy().filter(_ -> startsServers);
     this.found = found;
     this.shell = shell;
     this.roles = roles;
@@ -149,6 +153,7 @@ final class AttachedFabricFile {
     text.append("hosts:\n");
     roles.clients().forEach(each -> text.append(host("client", each)));
     roles.servers().forEach(each -> text.append(host("service-host", each)));
+    copy.ifPresent(each -> text.append(host(each)));
     text.append(trunks.isEmpty() ? "" : "links:\n");
     trunks.forEach(each -> text.append(link(each)));
     return text.toString();
@@ -186,21 +191,33 @@ final class AttachedFabricFile {
     routed.stream()
         .filter(each -> each.switchName().equals(switchName))
         .forEach(each -> ports.put(each.planned(), each.name()));
+    if (copy.isPresent() && copy.get().switchName().equals(switchName)) {
+      int free = 1; // AttachedVariant then moves it past the ports that the fabric does not use.
+      while (ports.containsKey(free)) {
+        free++;
+      }
+      ports.put(free, copy.get().name());
+    }
     StringBuilder text = new StringBuilder("  - name: " + switchName + "\n    ports:\n");
     ports.forEach((number, to) -> text.append("      %s: %s\n".formatted(number, to)));
     return text.toString();
   }
 
   private String host(String role, FoundHost host) {
-    Shaping shaping = Shaping.read(shell, host.namespace(), host.end());
+    String on = roles.portOf(host).switchName();
+    return host(role, host.name(), on, host.end().ipv4(), host.end().mac(), host);
+  }
+
+  private String host(ThirdCopy third) {
+    FoundHost first = roles.servers().getFirst();
+    return host("service-host", third.name(), third.switchName(), third.ip(), ThirdCopy.MAC, first);
+  }
+
+  /** Its link is like that of {@code model}. */
+  private String host(String role, String name, String on, String ip, String mac, FoundHost model) {
+    Shaping shaping = Shaping.read(shell, model.namespace(), model.end());
     return "  - {%s: %s, on: %s, ip: %s, mac: \"%s\"%s}\n"
-        .formatted(
-            role,
-            host.name(),
-            roles.portOf(host).switchName(),
-            host.end().ipv4(),
-            host.end().mac(),
-            properties(shaping.delayNs(), shaping));
+        .formatted(role, name, on, ip, mac, properties(shaping.delayNs(), shaping));
   }
 
   /** The simulator has no spanning tree, and uses a backup link as it would a blocked one. */

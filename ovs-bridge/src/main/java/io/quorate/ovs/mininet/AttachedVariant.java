@@ -49,7 +49,7 @@ public record AttachedVariant(Baseline baseline, long linkDelayNs, List<FabricSe
   static List<String> addedNodes(Fabric fabric) {
     return Stream.concat(
             MemberHost.in(fabric).stream().map(MemberHost::name),
-            LinkMode.movedServers(fabric).stream().map(Host::name))
+            AddedHosts.servers(fabric).stream().map(Host::name))
         .toList();
   }
 

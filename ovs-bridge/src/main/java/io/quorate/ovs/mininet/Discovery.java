@@ -41,6 +41,7 @@ record Discovery(
   static Discovery of(
       String name,
       AttachOptions options,
+      boolean startsServers,
       Shell shell,
       Function<Fabric, FaultSchedule> faults,
       AttachListener listener) {
@@ -60,7 +61,7 @@ record Discovery(
     refuseCut(found, trunks, roles);
     tree.requireSettled(listener);
     AttachedFabricFile file =
-        new AttachedFabricFile(found, shell, roles, options, delaysNs, tree::blocks);
+        new AttachedFabricFile(found, shell, roles, options, delaysNs, tree::blocks, startsServers);
     Durability wanted =
         roles.voters().size() < VOLATILE_VOTERS_MIN ? Durability.DURABLE : options.durability();
     Fabric fabric =

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.LogStatus;
 import io.quorate.fabric.hosts.supervision.HostStatus;
-import io.quorate.fabric.hosts.views.ViewStatus;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.paxos.message.Message.Refusal;
 import java.util.List;
@@ -34,11 +33,12 @@ final class PacketLogsTest {
   }
 
   @Test
-  void theStatusShowsTheViewAndEachWarning() {
-    ViewStatus view = new ViewStatus(List.of("h1"), true, List.of("h2 cannot vote alone"));
-    PacketLogs logs = new PacketLogs(Map.of("S1", member(true, HostStatus.State.IN_STEP, view)));
+  void theStatusNamesEachUncheckedHost() {
+    List<String> unchecked = List.of("h1 cannot show a reply");
+    PacketLogs logs =
+        new PacketLogs(Map.of("S1", member(true, HostStatus.State.IN_STEP, unchecked)));
 
-    assertThat(logs.describe()).contains("view: h1 votes alone", "view: h2 cannot vote alone");
+    assertThat(logs.describe()).contains("unchecked: h1 cannot show a reply");
   }
 
   private static InstanceStatus member(boolean canReplay, HostStatus.State state) {
@@ -46,10 +46,10 @@ final class PacketLogsTest {
   }
 
   private static InstanceStatus member(
-      boolean canReplay, HostStatus.State state, @Nullable ViewStatus view) {
+      boolean canReplay, HostStatus.State state, @Nullable List<String> unchecked) {
     List<HostStatus> hosts = List.of(new HostStatus("h", state, 1, 0, ""));
     LogStatus log =
-        new LogStatus(100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, null, view, null);
+        new LogStatus(100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, null, unchecked, null);
     return new InstanceStatus(
         0,
         1,

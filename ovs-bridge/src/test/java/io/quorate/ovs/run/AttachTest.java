@@ -161,7 +161,7 @@ final class AttachTest {
 
       // Every service host was sent the same packets, in the same order.
       List<Path> logs = serverLogs();
-      assertThat(logs).hasSize(2);
+      assertThat(logs).hasSize(3);
       Patience.until(
           "no host has both requests", () -> logs.stream().allMatch(AttachTest::isWhole));
       Patience.until("the hosts' packets differ", () -> isSame(logs.getFirst(), logs.getLast()));

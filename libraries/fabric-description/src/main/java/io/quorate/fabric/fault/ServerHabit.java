@@ -126,9 +126,15 @@ public enum ServerHabit {
 
   /**
    * One host's servers refuse a few writes that the others store, as on a full disk, and say so in
-   * their replies. The servers are {@link #UNSAVED}.
+   * their replies. A state that such a server saves lacks those writes too.
    */
-  REFUSED_WRITES;
+  REFUSED_WRITES,
+
+  /**
+   * As {@link #REFUSED_WRITES}, but the servers acknowledge those writes. The servers are {@link
+   * #UNSAVED}.
+   */
+  DROPPED_WRITES;
 
   /** True if a server with this habit may fail to repeat its replies, and is then kept out. */
   public boolean breaksConditions() {
@@ -137,7 +143,8 @@ public enum ServerHabit {
         || this == KEPT_FILES
         || this == STRAY
         || this == WRONG_REPLAY
-        || this == REFUSED_WRITES;
+        || this == REFUSED_WRITES
+        || this == DROPPED_WRITES;
   }
 
   /** The habit's name in a fault file. */
@@ -162,8 +169,9 @@ public enum ServerHabit {
         habits, EnumSet.of(UNLIMITED_LOG, BAD_DISK, RESTARTS, FAILED_SYNCS))) {
       habits.add(ON_DISK);
     }
-    if (habits.contains(REFUSED_WRITES)) {
-      // A simulated saved state is a list of requests, which does not show a refusal.
+    if (habits.contains(DROPPED_WRITES)) {
+      // No switch can tell that a state lacks a write which no reply has missed yet.
+      habits.add(REFUSED_WRITES);
       habits.add(UNSAVED);
       habits.remove(RESTARTS);
     }

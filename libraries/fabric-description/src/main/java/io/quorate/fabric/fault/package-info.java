@@ -58,9 +58,11 @@
  *   <li>{@code wrong-replay}: The servers change or omit a single reply in most replays.
  *   <li>{@code refused-writes}: The servers of one host refuse about one put in 64, as on a full
  *       disk, and say so in their replies. They may refuse again in a replay. The seed chooses the
- *       host. From the first refusal on, the replies are judged only by the clients' history. The
- *       servers are {@code unsaved}, and have no {@code restarts}. For {@code kv}, {@code
- *       memcached} and {@code redis}, with at least three hosts, and not with {@code agree: 1}.
+ *       host. From the first refusal on, the replies are judged only by the clients' history. A
+ *       saved state lacks what its server has refused. For {@code kv}, {@code memcached} and {@code
+ *       redis}, with at least three hosts, and not with {@code agree: 1}.
+ *   <li>{@code dropped-writes}: As {@code refused-writes}, but the servers acknowledge those puts.
+ *       The servers are {@code unsaved}, and have no {@code restarts}.
  *   <li>{@code deterministic}: The servers run in deterministic mode, as with {@code
  *       --deterministic}. Then {@code late}, {@code connected} and {@code batches} have no effect.
  *   <li>{@code stray}: The servers include one server that sends one wrong datagram. That datagram

@@ -2,7 +2,7 @@ package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.hosts.site.Stance;
 import io.quorate.fabric.hosts.supervision.RestartStatus;
-import io.quorate.fabric.hosts.views.ViewStatus;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param restart the progress of a restart of all servers from saved files; null from a member of
  *     release 0.6.0, which cannot restart servers from files
  * @param savesFail true if the last save of a local host has failed; null from release 0.6.0
- * @param view the hosts that vote; null from release 0.7.0 and older ones
+ * @param unchecked why the states of local hosts are not copied, each with its remedy; null from
+ *     release 0.8.0
  * @param wrongClock names a large difference of the clocks, or is empty; null from release 0.7.0
  */
 public record LogStatus(
@@ -38,7 +39,7 @@ public record LogStatus(
     @Nullable Stance stance,
     @Nullable RestartStatus restart,
     @Nullable Boolean savesFail,
-    @Nullable ViewStatus view,
+    @Nullable List<String> unchecked,
     @Nullable String wrongClock) {
   /**
    * True while the log accepts no request, because all servers are restarting from a copy of one

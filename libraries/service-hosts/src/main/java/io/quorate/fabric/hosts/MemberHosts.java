@@ -155,7 +155,7 @@ final class MemberHosts {
     if (!usesStates()) {
       shelf.states().deleteUnused();
     }
-    dueNs = Math.min(dueNs, votes.pump(isServing));
+    dueNs = Math.min(dueNs, votes.pump());
     shelf.files().deleteUnused(doServersWork());
     retention.pump(!local.isEmpty(), isHeldUp());
     dueNs = Math.min(dueNs, copyStates());
@@ -187,7 +187,7 @@ final class MemberHosts {
   private long feed() {
     long dueNs = Long.MAX_VALUE;
     long tickNs = Long.MAX_VALUE;
-    Health health = shelf.states().areImages() ? health() : Health.FINE;
+    Health health = health();
     for (HostSupervisor each : local) {
       dueNs = Math.min(dueNs, each.pump(!usesStates(), health));
       if (each.feed instanceof StepFeed steps && each.isVoting()) {
@@ -216,13 +216,15 @@ final class MemberHosts {
   private long copyStates() {
     boolean isAwaited = false;
     boolean savesItself = false;
+    boolean isUnchecked = false;
     boolean wantsFresh = false;
     for (HostSupervisor each : local) {
-      isAwaited |= isServing && (each.awaitsState() || each.feed.seat.isHeld()); // It may replay.
-      savesItself |= isServing && each.isWorking();
+      isAwaited |= isServing && each.awaitsState();
+      savesItself |= isServing && each.isWorking() && each.doubt().isEmpty();
+      isUnchecked |= isServing && !each.doubt().isEmpty();
       wantsFresh |= isServing && each.isWorking() && each.shortcut.isWanted();
     }
-    return shelf.copy().pump(isAwaited, savesItself, wantsFresh);
+    return shelf.copy().pump(isAwaited, savesItself, isUnchecked, wantsFresh);
   }
 
   private Health health() {
@@ -293,7 +295,11 @@ final class MemberHosts {
       case Note.StateWanted wanted when isPeer ->
           shelf
               .copy()
-              .serve(node, wanted, isServing && local.stream().anyMatch(HostSupervisor::isFit));
+              .serve(
+                  node,
+                  wanted,
+                  isServing
+                      && local.stream().anyMatch(each -> each.isFit() && each.doubt().isEmpty()));
       case Note.FilesWanted wanted when isPeer -> shelf.copy().serve(node, wanted);
       case Note.Restarting restarting when isPeer -> restarts.take(restarting);
       case Note.StatePart part when isPeer -> shelf.copy().take(node, part);
@@ -359,7 +365,7 @@ final class MemberHosts {
         halted == null || fatal == null ? null : fatal.stanceOn(halted),
         restarts.status(),
         local.stream().anyMatch(HostSupervisor::hasFailedToSave),
-        votes.status(),
+        local.stream().map(HostSupervisor::doubt).filter(each -> !each.isEmpty()).toList(),
         ClockReadings.warning(site, log.clock()));
   }
 
@@ -401,7 +407,7 @@ final class MemberHosts {
 
   void distrust() {
     local.forEach(HostSupervisor::distrust);
-    votes.distrust();
+
     if (fatal != null) {
       fatal.finished.distrust();
     }

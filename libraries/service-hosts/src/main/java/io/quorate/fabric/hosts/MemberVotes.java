@@ -2,23 +2,18 @@ package io.quorate.fabric.hosts;
 
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.OrderedPackets;
-import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.HostRegisters;
-import io.quorate.fabric.hosts.site.HostReport;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.supervision.HostSupervisor;
 import io.quorate.fabric.hosts.views.Seat;
 import io.quorate.fabric.hosts.views.ViewChanges;
-import io.quorate.fabric.hosts.views.ViewStatus;
 import io.quorate.fabric.hosts.votes.LocalVotes;
 import io.quorate.paxos.Configuration;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The part of {@link MemberHosts} that lets replies vote: digests, seats and the view. */
@@ -40,9 +35,6 @@ final class MemberVotes {
   /** Questions wait until the log and the digests that their answers rely on are written. */
   private final List<Question> questions = new ArrayList<>();
 
-  /** After a power cut, the members whose logs may show how far the lost digests reach. */
-  private final BitSet unheard = new BitSet();
-
   /** The caller fills {@code local}, with the hosts that have these indexes. */
   MemberVotes(Site site, OrderedPackets packets, int[] indexes, List<HostSupervisor> local) {
     this.site = site;
@@ -50,7 +42,7 @@ final class MemberVotes {
     this.local = local;
     this.digests = new ReplyDigests(site, packets.log);
     this.votes = new LocalVotes(site, indexes, this::isVoting);
-    this.changes = new ViewChanges(site, packets, seats);
+    this.changes = new ViewChanges(site, packets);
   }
 
   Seat newSeat(int index, HostRegisters registers) {
@@ -73,49 +65,30 @@ final class MemberVotes {
   }
 
   /** Call after the hosts were fed. Returns when to call again. */
-  long pump(boolean isServing) {
-    mayHaveLost(digests.keep());
+  long pump() {
+    digests.keep();
     seats.forEach(Seat::release);
     if (!packets.isDiskFull()) {
-      questions.forEach(each -> answer(each.node, each.note, isServing));
+      questions.forEach(each -> answer(each.node, each.note));
     }
     questions.clear();
-    long dueNs = Math.min(changes.pump(), votes.pump());
-    for (HostSupervisor each : local) {
-      if (changes.needsReplay(each.feed.seat)) {
-        each.replayToVote();
-      }
-    }
-    return dueNs;
+    return Math.min(changes.pump(), votes.pump());
   }
 
-  private void answer(int node, Note question, boolean isServing) {
+  private void answer(int node, Note question) {
     if (question instanceof Note.VotesWanted(long request, long socket)) {
       seats.forEach(each -> each.again(request, socket));
     } else if (question instanceof Note.DigestsWanted wanted) {
       HostSupervisor host = local(wanted.host());
-      if (host != null || wanted.host() < 0) {
-        digests.serve(
-            node,
-            wanted,
-            host == null ? null : host.report(packets.log.end(), isServing, isRemoved));
+      if (host != null) {
+        digests.serve(node, wanted, host.report(isRemoved));
       }
     }
-  }
-
-  private void mayHaveLost(long number) {
-    seats.forEach(each -> each.mayHaveLost(number));
   }
 
   void configure(Configuration group) {
     isRemoved = !group.isLearner(site.node);
     changes.configure(group);
-  }
-
-  /** The digests may lack their latest changes, or all of them. */
-  void distrust() {
-    mayHaveLost(packets.log.requests());
-    unheard.set(1, site.members + 1);
   }
 
   /** False if the note is not about votes, or its sender cannot have sent it. */
@@ -126,33 +99,8 @@ final class MemberVotes {
         return outvoted(verdict);
       }
       case Note.VotesWanted _ -> questions.add(new Question(node, note));
-      case Note.Overdue overdue -> {
-        questions.add(
-            new Question(node, new Note.VotesWanted(overdue.request(), overdue.socket())));
-        changes.take(overdue);
-      }
-      case Note.Settled(long number) -> mayHaveLost(Math.min(number, packets.log.requests()));
-      case Note.ReadsViews reads when isMember -> changes.roll.take(node, reads);
-      case Note.DigestsWanted wanted when isMember -> {
-        mayHaveLost(unheard.get(node) ? wanted.requests() : 0);
-        unheard.clear(node);
-        questions.add(new Question(node, note));
-      }
-      case Note.Digests part when site.nodeOf(part.report().voter().host()) == node -> {
-        changes.roll.take(part.report());
-        copy(part);
-      }
-      case Note.DigestsPart(long from, byte[] bytes) when isMember && node != site.node ->
-          IntStream.range(0, site.hosts.size())
-              .filter(host -> site.nodeOf(host) == node)
-              .forEach(
-                  host ->
-                      copy(
-                          new Note.Digests(
-                              HostReport.unknown(host),
-                              from,
-                              from + bytes.length / ReplyDigest.BYTES,
-                              bytes)));
+      case Note.DigestsWanted _ when isMember -> questions.add(new Question(node, note));
+      case Note.Digests part when site.nodeOf(part.report().voter().host()) == node -> copy(part);
       default -> {
         return false;
       }
@@ -179,9 +127,5 @@ final class MemberVotes {
               : "a request that has left the log");
     }
     return host != null;
-  }
-
-  ViewStatus status() {
-    return changes.status();
   }
 }

@@ -30,6 +30,7 @@ import io.quorate.fabric.hosts.votes.LocalVotes;
 import io.quorate.fabric.packet.Ethernet;
 import io.quorate.fabric.packet.Udp;
 import io.quorate.fabric.stream.Segment;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -176,16 +177,23 @@ public final class Bench implements HostOutput {
     return Request.of(offset, packets.log.requests(), packet);
   }
 
-  /** Appends a view in which a host votes alone, or {@link View#ALL}, or {@link View#SEAL}. */
+  /** What release 0.8.0 proposes for a view of one host, {@link View#ALL} or {@link View#SEAL}. */
+  public static byte[] proposal(View before, int host, long from) {
+    byte[] proposal = before.proposal(0);
+    ByteBuffer.wrap(proposal).position(1 + Long.BYTES).putLong(from).putShort((short) host);
+    return proposal;
+  }
+
+  /** Appends such a view. */
   public View logsView(int host, long from) {
-    append(packets.views.latest().proposal(host, from));
+    append(proposal(packets.views.latest(), host, from));
     assertThat(packets.views.latest().host()).isEqualTo(host);
     return packets.views.latest();
   }
 
   /** Appends a view of all hosts in which the group has lost the switch S3, and h3 with it. */
   public void logsViewWithoutHost2() {
-    append(packets.views.latest().proposal(View.ALL, 0, 1 << 1 | 1 << 2));
+    append(packets.views.latest().proposal(1 << 1 | 1 << 2));
   }
 
   public void append(byte[] value) {
@@ -212,17 +220,14 @@ public final class Bench implements HostOutput {
   }
 
   /** A member's answer about all requests of the log; its digests count as copied. */
-  public Note.Digests answer(int host, long done, long audited, long lostUpTo) {
-    long end = packets.log.end();
-    HostReport report =
-        new HostReport(
-            new Note.Voter(host, 0), end, end, done, audited, lostUpTo, true, true, true);
+  public Note.Digests answer(int host, long done) {
+    HostReport report = new HostReport(new Note.Voter(host, 0), done, done, true, true);
     return new Note.Digests(report, 1, packets.log.requests() + 1, new byte[0]);
   }
 
   /** The same from a member whose host votes on none of them any more. */
   public Note.Digests finalAnswer(int host) {
-    return answer(host, packets.log.end(), 0, 0);
+    return answer(host, packets.log.end());
   }
 
   @Override

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.fabric.hosts.driver.HostEvent.Kind;
 import io.quorate.fabric.hosts.driver.HostOutput.Count;
 import io.quorate.fabric.hosts.driver.MemoryFiles;
-import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.supervision.HostStatus.State;
 import java.util.List;
 import java.util.Random;
@@ -36,7 +35,8 @@ class ComebackTest {
   private void assertAllInStep() {
     rack.run(3_000);
     for (String host : List.of("h1", "h2", "h3")) {
-      assertThat(rack.status(host)).isEqualTo(new HostStatus(host, State.IN_STEP, added, 0, ""));
+      assertThat(rack.status(host))
+          .matches(each -> each.hasAll() && each.packets() == added && each.reason().isEmpty());
       assertThat(rack.server(host).handled).hasSize(added).isEqualTo(rack.server("h1").handled);
     }
     assertThat(rack.replies).doesNotHaveDuplicates();
@@ -297,7 +297,6 @@ class ComebackTest {
     rack.node("S1").act(hosts -> hosts.resync("h1"));
     assertAllInStep();
 
-    rack.node("S2").isOff = true;
     rack.stall("h3");
     assertThat(rack.ask("zzget")).containsExactly("zz=3");
   }

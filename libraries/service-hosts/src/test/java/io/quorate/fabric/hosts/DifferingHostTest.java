@@ -2,11 +2,7 @@ package io.quorate.fabric.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.fabric.hosts.driver.HostEvent;
 import io.quorate.fabric.hosts.driver.RequestId;
-import io.quorate.fabric.hosts.site.Note;
-import io.quorate.fabric.hosts.states.SavedStates;
-import io.quorate.fabric.hosts.supervision.HostStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -131,102 +127,6 @@ class DifferingHostTest {
     }
   }
 
-  @Test
-  void aLostReplyDoesNotExcuseAHostThatDiffersFromTheOneThatVotedAlone() {
-    rack =
-        new Rack(
-                "majority",
-                host -> store(host).andThen(withIds -> List.of(withIds.getFirst().substring(3))))
-            .started();
-    rack.server("h1").loses = "=none"::equals;
-    rack.ask("01 get");
-    fullDisks.add("h2");
-    pause("h1", "h3");
-    assertThat(rack.ask("02 put blue")).containsExactly("refused");
-
-    resume("h1");
-    rack.run(10_000);
-
-    assertThat(rack.status("h1").state()).isEqualTo(HostStatus.State.KEPT_OUT);
-  }
-
-  /** h1 and h3 store a write that h2 has refused alone, and their links lose their replies. */
-  private void othersDifferUnseen() {
-    fullDisks.add("h2");
-    pause("h1", "h3");
-    assertThat(rack.ask("90 put blue")).containsExactly("90 refused");
-    assertThat(rack.ask("91 ping")).containsExactly("91 pong");
-    Stream.of("h1", "h3").forEach(each -> rack.server(each).loses = e -> e.contains("stored"));
-
-    resume("h1", "h3");
-    rack.run(3_000);
-    Stream.of("h1", "h3").forEach(each -> rack.server(each).loses = _ -> false);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"PACKETS,true", "PACKETS,false", "DETERMINISTIC,true", "DETERMINISTIC,false"})
-  void hostsWhoseRepliesAreLostDoNotOutvoteTheOneThatVotedAlone(Mode mode, boolean canRestart) {
-    start(mode);
-    rack.canRestart = canRestart;
-
-    othersDifferUnseen();
-
-    assertThat(rack.ask("92 get")).containsExactly("92 =none");
-    rack.run(10_000);
-    assertThat(rack.ask("93 get")).containsExactly("93 =none");
-    assertThat(rack.events(HostEvent.Kind.CONTRADICTED)).isEmpty();
-    assertThat(rack.status("h1").state()).isNotEqualTo(HostStatus.State.IN_STEP);
-  }
-
-  @Test
-  void aHostThatMayDifferUnseenIsNotSaved() {
-    start(Mode.DETERMINISTIC);
-    rack.canRestart = false;
-    rack.canSave = true;
-    othersDifferUnseen();
-
-    rack.runUntil(
-        () -> {
-          send("ping " + "x".repeat(1_000));
-          return rack.events(HostEvent.Kind.SAVED).size() >= 3;
-        });
-
-    assertThat(rack.events(HostEvent.Kind.SAVED)).allMatch(each -> each.startsWith("h2"));
-  }
-
-  @Test
-  void aHostThatMayDifferUnseenHoldsUpNoSaveOfItsMember() {
-    start(Mode.DETERMINISTIC);
-    rack.canRestart = false;
-    rack.canSave = true;
-    othersDifferUnseen();
-
-    for (int i = 0; i < 1_000; i++) {
-      send("ping " + "x".repeat(1_000));
-      rack.run(1);
-    }
-
-    assertThat(rack.node("S1").files.names())
-        .doesNotContain(SavedStates.draft(rack.fabric.host("h1")));
-  }
-
-  @Test
-  void aHostThatMayDifferUnseenGetsAnotherHostsStateForItsReplay() {
-    start(Mode.DETERMINISTIC);
-    rack.canRestart = false;
-    rack.canSave = true;
-    othersDifferUnseen();
-    for (int i = 0; i < 2_000; i++) {
-      send("ping " + "x".repeat(1_000));
-      rack.run(1);
-    }
-
-    rack.canRestart = true;
-    rack.runUntil(() -> HOSTS.stream().allMatch(each -> rack.status(each).hasAll()));
-
-    assertThat(rack.ask("93 get")).containsExactly("93 =none");
-  }
-
   private void whileAlone(String host, Runnable action) {
     String[] others = HOSTS.stream().filter(each -> !each.equals(host)).toArray(String[]::new);
     pause(others);
@@ -344,28 +244,6 @@ class DifferingHostTest {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void theMachineThatAnsweredAloneEndsAndAnotherHostRefusesInItsReplay(Mode mode) {
-    start(mode);
-    end("h2", "h3");
-    readTwice();
-    rack.replies.clear();
-    writeIsAcknowledged();
-    rack.node("S1").isOff = true;
-    rack.node("W").start(); // The edge is on that machine, so the client moves to a new one.
-    end("h1");
-    fullDisks.add("h2");
-    startAgain("h2");
-
-    readTwice();
-    readTwice();
-    rack.node("S1").start();
-    startAgain("h1", "h3");
-
-    assertClientSawOneServer();
-  }
-
-  @ParameterizedTest
   @CsvSource({"PACKETS,false", "DETERMINISTIC,false", "DETERMINISTIC,true"})
   void aMemberLearnsOfTheWriteAfterTheEdgeHasRestarted(Mode mode, boolean replays) {
     start(mode);
@@ -423,55 +301,6 @@ class DifferingHostTest {
     assertClientSawOneServer();
   }
 
-  @Test
-  void aMemberThatHasMissedTheSealRepeatsAReplyThatNeverHadAMajority() {
-    rack.requestId = RequestId.FIRST_TWO_BYTES;
-    start(Mode.PACKETS);
-    rack.isCut = (from, to) -> from.equals("S3") || to.equals("S3");
-    readTwice();
-    rack.replies.clear();
-    pause("h2", "h3");
-    fullDisks.add("h1");
-    rack.losesNote =
-        note -> note instanceof Note.Vote vote && Rack.text(vote.bytes()).endsWith("refused");
-    rack.send(send("put blue") + " put blue");
-    rack.node("S3").lag(true);
-    readTwice();
-    assertThat(rack.replies).as("the replies of h1 alone").isNotEmpty();
-
-    resume("h2");
-    rack.isCut = (_, _) -> false;
-    rack.run(2_000);
-    resume("h3");
-    rack.run(100);
-    rack.node("S3").lag(false);
-
-    assertClientSawOneServer();
-  }
-
-  @Test
-  void aHostWhoseLinkHasLostAReplyIsAskedWhatTheLoneHostHasAnswered() {
-    start(Mode.PACKETS);
-    rack.run(5_000);
-    pause("h2", "h3");
-    fullDisks.add("h1");
-    String write = send("put blue");
-    rack.runUntil(() -> repliesTo(write).contains("refused"));
-    rack.isCut = (from, to) -> from.equals("S1") && to.equals("S2");
-    rack.server("h3").loses = text -> text.endsWith("stored");
-    resume("h3");
-    rack.run(10_000);
-    rack.node("S1").isOff = true;
-    resume("h2");
-
-    readTwice();
-    readTwice();
-    rack.isCut = (_, _) -> false;
-    rack.node("S1").start();
-
-    assertClientSawOneServer();
-  }
-
   /** A lock without request ids, which goes to the first who asks. h1 refuses that client. */
   private static Function<String, List<String>> lock(String host) {
     String[] owner = {""};
@@ -505,25 +334,5 @@ class DifferingHostTest {
     }
     assertThat(last).as("the reply to the last read").isNotEmpty();
     assertThat(Stream.concat(owners.stream(), last.stream())).containsOnly("=ann");
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void aLoneHostMustReplayTheReplyThatItHasGivenToARetry(Mode mode) {
-
-    rack.requestId = RequestId.FIRST_TWO_BYTES;
-    start(mode);
-    end("h1", "h2", "h3");
-    rack.run(200);
-    String write = send("put blue");
-    rack.run(200);
-    startAgain("h2");
-    rack.runUntil(() -> !rack.ask(write + " put blue").isEmpty());
-
-    fullDisks.add("h2");
-    rack.server("h2").restart();
-    rack.run(2_000);
-
-    assertThat(rack.ask("90 get")).isEmpty();
   }
 }

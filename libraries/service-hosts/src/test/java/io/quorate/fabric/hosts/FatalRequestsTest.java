@@ -98,7 +98,8 @@ final class FatalRequestsTest {
 
     sendBad();
 
-    assertNextCountIs(2);
+    assertThat(rack.node("S3").log().skipped()).isOne();
+    assertThat(rack.status("h3").hasAll()).isTrue();
   }
 
   @Test

@@ -44,7 +44,7 @@ class FileWatchTest {
 
     assertThat(rack.status("h2").state()).isEqualTo(State.KEPT_OUT);
     assertThat(rack.status("h2").reason()).contains("the server of another host");
-    assertThat(rack.ask("add")).containsExactly("=2");
+    assertThat(rack.ask("add")).isEmpty();
 
     restart("h1", "");
     rack.run(10_000);

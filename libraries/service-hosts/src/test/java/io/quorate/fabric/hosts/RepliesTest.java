@@ -99,23 +99,10 @@ class RepliesTest {
     assertThat(h1.waitedMax).as("requests that waited behind another").isLessThan(2);
   }
 
-  @Test
-  void theLastLivingHostServesAndOnlyTheFirstRequestWaitsForTheOthers() {
-    Rack rack = counters();
-    rack.server("h1").stall(true);
-    rack.node("S2").isOff = true;
-
-    assertThat(rack.ask("add")).containsExactly("=1");
-    rack.send("add");
-    rack.run(1);
-
-    assertThat(rack.replies).containsExactly("=1", "=2");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"no learner", "paused", "off"})
   void aServerThatRestartedWhileItsSwitchDidNotLookGivesNoWrongAnswer(String absence) {
-    Rack rack = counters();
+    Rack rack = new Rack("1", Programs::counter).started();
     Rack.Node member = rack.node("S3");
     rack.server("h1").stall(true);
     rack.node("S2").isOff = true;
@@ -155,7 +142,10 @@ class RepliesTest {
     rack.server("h3").stall(true);
     rack.ask("add");
     rack.server("h1").restart();
+    rack.ask("get");
+    rack.run(5_000);
 
+    assertThat(rack.replies).doesNotContain("=0");
     assertThat(rack.ask("get")).containsExactly("=1");
     assertThat(rack.events(Kind.SPLIT)).isEmpty();
   }
@@ -372,37 +362,6 @@ class RepliesTest {
 
     assertThat(rack.ask("parts 3")).containsExactly("=0.0", "=0.1", "=0.2");
     assertThat(rack.events).isEmpty();
-  }
-
-  @Test
-  void aDatagramThatTheOnlyHostSentARoundEarlyIsNotPassedOnAgain() {
-    Rack rack = counters();
-    rack.server("h1").loses = "=0.0"::equals;
-    List.of("h2", "h3").forEach(each -> rack.server(each).stall(true));
-    assertThat(rack.ask("parts 2")).containsExactly("=0.1");
-
-    List.of("h2", "h3").forEach(each -> rack.server(each).stall(false));
-    rack.run(333);
-
-    assertThat(rack.replies).containsExactly("=0.1");
-  }
-
-  @Test
-  void hostsThatLoseDifferentDatagramsOfALoneHostsReplyComeBackWithoutBlame() {
-    Rack rack = counters();
-    rack.server("h1").loses = "=0.0"::equals;
-    rack.server("h3").loses = "=0.1"::equals;
-    List.of("h2", "h3").forEach(each -> rack.server(each).stall(true));
-    rack.ask("parts 2");
-
-    List.of("h2", "h3").forEach(each -> rack.server(each).stall(false));
-    rack.run(100);
-    rack.server("h3").loses = _ -> false;
-    rack.run(3_000);
-
-    rack.assertAllInStep();
-    assertThat(rack.events(HostEvent.Kind.CONTRADICTED)).isEmpty();
-    assertThat(rack.failedProofs()).isEmpty();
   }
 
   @Test

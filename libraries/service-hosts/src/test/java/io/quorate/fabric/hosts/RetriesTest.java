@@ -69,11 +69,10 @@ class RetriesTest {
   }
 
   @Test
-  void aRetryIsKnownAfterRestartsAndAnsweredByASwitchThatHasTheFirstReply() {
+  void aRetryIsKnownAfterRestartsAndAnsweredWhileMostSwitchesHaveTheFirstReply() {
     Rack rack = withRequestIds();
     rack.ask("01add");
     rack.node("S1").start();
-    rack.node("S2").start();
 
     assertThat(rack.ask("01add")).containsExactly("01=1");
     rack.node("S3").start();
@@ -82,10 +81,10 @@ class RetriesTest {
   }
 
   @Test
-  void aRetryThatOneSwitchAnswersIsNotRememberedAsTheReplyToAnotherRequest() {
+  void aRetryThatAReplayAnswersIsNotRememberedAsTheReplyToAnotherRequest() {
     Rack rack = withRequestIds();
     List.of("01add", "02add").forEach(rack::ask);
-    List.of("S1", "S2").forEach(name -> rack.node(name).start());
+    rack.node("S1").start();
     rack.server("h3").restart();
     rack.run(1_000);
     assertThat(rack.ask("01add")).containsExactly("01=1");

@@ -24,7 +24,7 @@ class StalledLinksTest {
   static IntStream seeds() {
     return IntStream.concat(
         IntStream.range(0, Integer.getInteger("seeds", 20)),
-        IntStream.of(164, 198, 451, 480, 701, 1_150, 2_043));
+        IntStream.of(164, 198, 451, 480, 633, 701, 1_150, 2_043));
   }
 
   @ParameterizedTest
@@ -37,7 +37,7 @@ class StalledLinksTest {
 
   /** In these runs, the switches cannot tell from a host's first replies that the host is sound. */
   @ParameterizedTest
-  @ValueSource(ints = {134, 633, 1_136})
+  @ValueSource(ints = {134, 1_136})
   void aHostInDoubtComesBackByAReplay(int seed) {
     play(seed);
 

@@ -28,7 +28,7 @@ final class UnseenRestartTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void theOnlyHostThatCountsRestarts(boolean hasQuickCheck) {
-    Rack rack = withOneAddition("majority", hasQuickCheck);
+    Rack rack = withOneAddition("1", hasQuickCheck);
     rack.server("h1").stall(true);
     rack.server("h2").stall(true);
     assertThat(rack.ask("get")).containsExactly("=1");

@@ -198,13 +198,13 @@ class UnsureRepliesTest {
 
   @ParameterizedTest
   @CsvSource({"false,0", "true,4000"})
-  void aHostWhoseReplyMayDifferStillAnswersAlone(boolean losesFirstExemptions, int afterMs) {
+  void aHostWhoseReplyMayDifferStillVotes(boolean losesFirstExemptions, int afterMs) {
     rack.mayDiffer = Pattern.compile("stats");
     rack.losesNote = note -> losesFirstExemptions && note instanceof Note.Exempt;
     rack.started().ask("stats of h2");
     rack.losesNote = _ -> false;
     rack.run(afterMs);
-    rack.stall("h1", "h3");
+    rack.stall("h1");
 
     assertThat(rack.ask("write")).containsExactly("done");
   }
@@ -367,7 +367,7 @@ class UnsureRepliesTest {
       rack.run(333);
     }
 
-    rack.run(4_000);
+    rack.run(14_000);
 
     assertThat(rack.events(Kind.IN_DOUBT)).hasSize(3);
     assertThat(hosts).anyMatch(host -> rack.server(host).starts == 1);
@@ -389,15 +389,14 @@ class UnsureRepliesTest {
 
   @ParameterizedTest
   @CsvSource({"h2,h3,true", "h3,h2,true", "h2,h3,false", "h3,h2,false"})
-  void ofTwoHostsThatAreLeftOnlyTheOneThatHasStoredTheWriteAnswers(
-      String wrong, String right, boolean isSilent) {
+  void onlyTheHostsThatHaveStoredTheWriteAnswer(String wrong, String right, boolean isSilent) {
     refusal = isSilent ? List.of() : refusal;
     refuseAWriteOn(wrong);
     rack.stall("h1", right);
     assertThat(rack.ask("get")).isEmpty();
 
     rack.stall(wrong);
-    rack.server(right).stall(false);
+    List.of("h1", right).forEach(each -> rack.server(each).stall(false));
     rack.run(1_000);
 
     assertThat(rack.ask("get")).isNotEmpty().containsOnly("=3");

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -58,6 +59,18 @@ public record FolderVote(
           }
         });
     return decide(objections, ties);
+  }
+
+  /** The same vote, in which only these hosts' files may be taken. */
+  public FolderVote amongChecked(Set<String> checked) {
+    List<String> left = fit.stream().filter(checked::contains).toList();
+    if (!left.isEmpty()) {
+      return new FolderVote(left, contradicted, doubt);
+    }
+    String why =
+        "no host with good files has shown the majority's reply to every request, and only `quorate live trust %s` accepts such a host"
+            .formatted(fit.getFirst());
+    return new FolderVote(fit, contradicted, doubt.or(() -> Optional.of(why)));
   }
 
   private static Optional<Objection> objection(

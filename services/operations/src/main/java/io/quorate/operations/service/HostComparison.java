@@ -17,11 +17,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The real driver of {@link FolderVote}: lists the hosts' files at one step, on all machines. */
 final class HostComparison {
   private static final long POLL_MS = 20;
+  private static final Duration AUDIT = Duration.ofSeconds(5);
 
   /** So many hosts can outvote a damaged one. */
   private static final int ENOUGH_HOSTS = 3;
@@ -92,7 +95,7 @@ final class HostComparison {
       throw new TopologyException(
           "no host has had all acknowledged requests; see `quorate live status`");
     }
-    FolderVote vote = vote(folders);
+    FolderVote vote = vote(folders).amongChecked(checked());
     return folders.size() > 1 || service.hosts().size() == 1
         ? vote
         : new FolderVote(
@@ -101,6 +104,15 @@ final class HostComparison {
             Optional.of(
                 "no other host is in step to confirm the files of "
                     + folders.firstEntry().getKey()));
+  }
+
+  /** The hosts whose servers are checked, once the audits have had time for the last requests. */
+  private Set<String> checked() {
+    var _ = Wait.atMost(AUDIT, () -> candidates().stream().allMatch(HostStatus::checked));
+    return candidates().stream()
+        .filter(HostStatus::checked)
+        .map(HostStatus::name)
+        .collect(Collectors.toSet());
   }
 
   /** The host of a member whose disk is full does not get the rest of the log. */

@@ -62,12 +62,9 @@ public record ServiceRestart(RunningService service) {
    */
   public void order(RestartOrder order, boolean acceptsLoss, Consumer<String> logger) {
     requireDataInFiles();
-    String source = restarting().orElse(null);
-    if (source == null) {
-      source = chooseSource(order, acceptsLoss, logger);
-      keepFormerLog(source, logger);
-    }
-    order(source, order);
+    restarting()
+        .ifPresentOrElse(
+            source -> order(source, order), () -> compareAndOrder(order, acceptsLoss, logger));
   }
 
   /** The copy of a stop stays until the restart of that stop has succeeded. */
@@ -94,7 +91,7 @@ public record ServiceRestart(RunningService service) {
     }
   }
 
-  private String chooseSource(RestartOrder order, boolean acceptsLoss, Consumer<String> logger) {
+  private void compareAndOrder(RestartOrder order, boolean acceptsLoss, Consumer<String> logger) {
     HostComparison comparison = new HostComparison(service, logger);
     boolean isStop = order == RestartOrder.AT_NEXT_START;
     comparison.awaitEnoughHosts(isStop ? PATIENCE.multipliedBy(2) : Duration.ofDays(1));
@@ -115,7 +112,8 @@ public record ServiceRestart(RunningService service) {
         .filter(each -> service.memberOf(each).equals(source))
         .forEach(service::resync);
     awaitEndOfPause(source);
-    return source;
+    keepFormerLog(source, logger);
+    order(source, vote.doubt().isPresent() && !isStop ? RestartOrder.UNCHECKED : order);
   }
 
   void awaitEndOfPause(String member) {
@@ -139,7 +137,7 @@ public record ServiceRestart(RunningService service) {
       throw new TopologyException(
           (order == RestartOrder.FROM_CHOSEN_FILES
                   ? "the restart has failed, and all files and the log stay: "
-                  : order == RestartOrder.NOW
+                  : order != RestartOrder.AT_NEXT_START
                       ? "the restart has failed, and the former servers go on: "
                       : "")
               + (after.failure().isEmpty() ? "another member has cancelled it" : after.failure())

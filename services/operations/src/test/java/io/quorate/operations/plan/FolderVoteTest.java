@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -139,5 +140,16 @@ final class FolderVoteTest {
     damage.hit(filesOf("h1"));
 
     assertThat(FolderVote.of(folders).doubt().orElseThrow()).startsWith("no majority of h1, h2");
+  }
+
+  @Test
+  void onlyTheFilesOfACheckedHostAreTaken() {
+    hosts(3);
+    Damage.ALTERED.hit(Objects.requireNonNull(folders.get("h3")));
+    FolderVote vote = FolderVote.of(folders);
+
+    assertThat(vote.amongChecked(Set.of("h2", "h3")).fit()).containsExactly("h2");
+    assertThat(vote.amongChecked(Set.of("h2", "h3")).doubt()).isEmpty();
+    assertThat(vote.amongChecked(Set.of("h3")).doubt()).get().asString().contains("live trust h1");
   }
 }

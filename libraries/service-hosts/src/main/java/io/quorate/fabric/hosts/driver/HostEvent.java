@@ -75,7 +75,7 @@ public record HostEvent(Kind kind, String host, String text, List<String> dump) 
     SAVED,
     /** A host counts again. */
     BACK,
-    /** A host begins or ceases to vote alone. */
+    /** Other hosts vote, because the group has changed. */
     VIEW
   }
 }

@@ -4,6 +4,9 @@ package io.quorate.fabric.hosts.driver;
 public enum RestartOrder {
   /** Restart all servers now, each from a copy of the data files of one host's server. */
   NOW,
+
+  /** As {@link #NOW}, but the operator accepts the files of a server that is not checked. */
+  UNCHECKED,
   /**
    * Save the data files of one host's server now, and restart all servers from those files when the
    * fabric next starts.

@@ -1,6 +1,5 @@
 package io.quorate.fabric.hosts.feed;
 
-import io.quorate.fabric.hosts.log.OrderedPackets;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.ReplyDigests;
@@ -21,7 +20,6 @@ public final class Demands {
   private final Site site;
   private final int host;
   private final ReplyDigests digests;
-  private final OrderedPackets packets;
 
   /** When the members are asked again about a request on which hosts have differed. */
   private long againNs = Long.MIN_VALUE;
@@ -40,8 +38,8 @@ public final class Demands {
     this.site = seat.site;
     this.host = seat.host;
     this.digests = seat.digests;
-    this.packets = seat.packets;
-    this.fetch = new DigestFetch(site, packets, digests);
+
+    this.fetch = new DigestFetch(site, seat.packets, digests);
   }
 
   /** While this is on, no reply fails the proof. */
@@ -99,20 +97,10 @@ public final class Demands {
   public ReplyDigest of(Request request) {
     Tally tally = tally(request);
     ReplyDigest reply = tally.isUnknown() ? digests.of(request.number(), host) : tally.demanded();
-    reply = reply.hasReply() || site.setup.requestId() == null ? reply : ofLoneHost(request);
+
     return site.isStepped || !reply.hasReply()
         ? reply
         : reply.timedAs(reply.merged(digests.merged(request.number())));
-  }
-
-  /** A host that has voted alone since may have given its own reply to a retry of the request. */
-  private ReplyDigest ofLoneHost(Request request) {
-    return packets
-        .views
-        .aloneIn(request.offset(), request.offset() + packets.retryReachBytes())
-        .map(view -> digests.of(request.number(), view.host()))
-        .filter(ReplyDigest::hasReply)
-        .reduce(ReplyDigest.NONE, (_, later) -> later);
   }
 
   /** True if no client may have got the demanded reply after all, as an absent host could show. */
@@ -122,7 +110,8 @@ public final class Demands {
   }
 
   private Tally tally(Request request) {
-    return fetch.tally(request.offset(), request.number(), host);
+    return fetch.tally(
+        request.offset(), request.number(), host, each -> each.done() > request.offset());
   }
 
   /** False if the operator has waived the proof, for this host or for such requests. */

@@ -271,7 +271,7 @@ public abstract class Feed {
 
   /** True if its replies vote, and it is not far behind. */
   public boolean isInStep() {
-    return hasCounted() && log.requests() - read() <= BEHIND_MAX && !seat.isHeld();
+    return hasCounted() && log.requests() - read() <= BEHIND_MAX;
   }
 
   /** The offset at which the server's starting files were saved; 0 for the initial files. */

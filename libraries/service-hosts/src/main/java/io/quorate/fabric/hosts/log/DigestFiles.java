@@ -60,7 +60,6 @@ public final class DigestFiles {
 
   private final List<Page> dirty = new ArrayList<>();
   private @Nullable Page latest;
-  private long unwritten;
 
   public DigestFiles(HostFiles files, int hosts, Consumer<Count> counts) {
     this.files = files;
@@ -144,7 +143,7 @@ public final class DigestFiles {
     Page page = pages.get(first);
     if (page == null) {
       if (pages.size() == PAGES_MAX) {
-        var _ = flush();
+        flush();
         pages.pollFirstEntry();
       }
       page = new Page(first);
@@ -199,8 +198,8 @@ public final class DigestFiles {
     return (int) crc.getValue();
   }
 
-  /** Writes what is new. Returns the last request whose digests the disk has ever refused, or 0. */
-  public long flush() {
+  /** Writes what is new. */
+  public void flush() {
     for (Page page : dirty) {
       ByteBuffer out = ByteBuffer.allocate((page.dirtyTo - page.dirtyFrom) * SLOT_BYTES);
       for (int slot = page.dirtyFrom; slot < page.dirtyTo; slot++) {
@@ -210,12 +209,10 @@ public final class DigestFiles {
       long at = (page.first % PER_FILE * hosts + page.dirtyFrom) * SLOT_BYTES;
       if (!files.write(file(page, FORMAT), at, out.array())) {
         counts.accept(Count.DIGESTS_NOT_KEPT);
-        unwritten = Math.max(unwritten, page.first + (page.dirtyTo - 1) / hosts);
       }
       page.dirtyFrom = Integer.MAX_VALUE;
       page.dirtyTo = 0;
     }
     dirty.clear();
-    return unwritten;
   }
 }

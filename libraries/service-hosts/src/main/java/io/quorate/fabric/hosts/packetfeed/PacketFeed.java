@@ -274,7 +274,7 @@ public final class PacketFeed extends Feed {
       }
       LogEntry entry = waiting != null && waitingAt == offset ? waiting : log.writtenAt(offset);
       isBlocked = false;
-      if (entry == null || (counts(offset) && !seat.mayGet(offset))) {
+      if (entry == null) {
         return Long.MAX_VALUE;
       }
       long untilNs =

@@ -61,20 +61,10 @@ public sealed interface Note {
     public static final int NO_REPLY = 0xffff;
   }
 
-  /** To every member: send the edge of this client's socket the votes on a step, if any. */
+  /** To every member: send the edge of this client's socket the votes on a request, if any. */
   record VotesWanted(long request, long socket) implements Note {}
 
-  /**
-   * To every member: too few hosts have come to this request within a reply timeout.
-   *
-   * @param isRepeated true if that is no single lost reply
-   */
-  record Overdue(long request, long socket, boolean isRepeated) implements Note {}
-
-  /** To every other member: the sender can read views, and perhaps knows that all members can. */
-  record ReadsViews(boolean doAll) implements Note {}
-
-  /** One of the notes of release 0.7.0 that views have made needless. */
+  /** The greeting of a member of release 0.8.0, which needs no answer. */
   record Retired() implements Note {}
 
   /**
@@ -101,24 +91,13 @@ public sealed interface Note {
   /** To every member, repeatedly: a server that is kept out has read its predecessor's file. */
   record KeepsFiles() implements Note {}
 
-  /** From an edge of release 0.7.0 or older, which may have passed on one host's reply. */
-  record Settled(long number) implements Note {}
-
-  /**
-   * Asks a member for one host's report, and for its digests of a range of requests.
-   *
-   * @param host -1 from a member of release 0.7.0 or older
-   * @param requests the number of the last request in the asker's log
-   */
-  record DigestsWanted(long from, long below, int host, long requests) implements Note {}
+  /** Asks a member for one host's report, and for its digests of a range of requests. */
+  record DigestsWanted(long from, long below, int host) implements Note {}
 
   /** The answer. A member sends itself no digests, since it has them. */
   record Digests(HostReport report, long from, long below, byte[] bytes) implements Note {
     static final int HEADER_BYTES = 1 + VOTER_BYTES + HostReport.BYTES + 2 * Long.BYTES;
   }
-
-  /** The answer between releases up to 0.7.0 and later ones, with one digest for all hosts. */
-  record DigestsPart(long from, byte[] bytes) implements Note {}
 
   /** To a member: send your log from this offset on. */
   record LogWanted(long from) implements Note {}

@@ -4,7 +4,6 @@ import static io.quorate.fabric.hosts.site.Note.HEADER_BYTES;
 import static io.quorate.fabric.hosts.site.Note.VOTER_BYTES;
 
 import io.quorate.fabric.hosts.site.Note.Digests;
-import io.quorate.fabric.hosts.site.Note.DigestsPart;
 import io.quorate.fabric.hosts.site.Note.DigestsWanted;
 import io.quorate.fabric.hosts.site.Note.End;
 import io.quorate.fabric.hosts.site.Note.EndWanted;
@@ -16,13 +15,10 @@ import io.quorate.fabric.hosts.site.Note.LogPart;
 import io.quorate.fabric.hosts.site.Note.LogWanted;
 import io.quorate.fabric.hosts.site.Note.MayJoin;
 import io.quorate.fabric.hosts.site.Note.Outvoted;
-import io.quorate.fabric.hosts.site.Note.Overdue;
 import io.quorate.fabric.hosts.site.Note.Reading;
-import io.quorate.fabric.hosts.site.Note.ReadsViews;
 import io.quorate.fabric.hosts.site.Note.RefeedFails;
 import io.quorate.fabric.hosts.site.Note.Restarting;
 import io.quorate.fabric.hosts.site.Note.Retired;
-import io.quorate.fabric.hosts.site.Note.Settled;
 import io.quorate.fabric.hosts.site.Note.Skipped;
 import io.quorate.fabric.hosts.site.Note.Split;
 import io.quorate.fabric.hosts.site.Note.StatePart;
@@ -57,31 +53,26 @@ final class NoteCodec {
     ByteBuffer out =
         switch (note) {
           case Vote vote -> write(vote);
-          case Retired _ -> begin(2, 0);
-          case Overdue(long request, long socket, boolean isRepeated) ->
-              begin(32, 0).putLong(request).putLong(socket).put(flag(isRepeated));
-          case ReadsViews(boolean doAll) -> begin(33, 0).put(flag(doAll));
+          case Retired _ -> begin(33, 0);
           case Outvoted outvoted -> write(outvoted);
           case Exempt(long request) -> begin(30, 0).putLong(request);
           case Unproven(Voter voter, long request, byte[] bytes) ->
               put(begin(9, bytes.length), voter).putLong(request).put(bytes);
           case RefeedFails _ -> begin(10, 0);
-          case Settled(long number) -> begin(11, 0).putLong(number);
-          case DigestsWanted(long from, long below, int host, long requests) ->
+
+          case DigestsWanted(long from, long below, int host) ->
               begin(12, 0)
                   .putLong(from)
                   .putLong(below)
                   .put(flag(false))
                   .putShort((short) host)
-                  .putLong(requests);
+                  .putLong(0);
           case Digests(HostReport report, long from, long below, byte[] bytes) ->
               report
                   .put(put(begin(31, HostReport.BYTES + bytes.length), report.voter()))
                   .putLong(from)
                   .putLong(below)
                   .put(bytes);
-          case DigestsPart(long from, byte[] bytes) ->
-              begin(13, bytes.length).putLong(from).put(bytes);
           case VotesWanted(long request, long socket) ->
               begin(15, 0).putLong(request).putLong(socket);
           case TurnWanted(long round, long newest) -> begin(16, 0).putLong(round).putLong(newest);
@@ -176,7 +167,7 @@ final class NoteCodec {
     try {
       return switch (in.get()) {
         case 1 -> vote(in, hosts, false);
-        case 2, 18, 29 -> new Retired();
+
         case 4 -> new LogWanted(offset(in));
         case 5 -> new LogPart(offset(in), in.get() != 0, in.get() != 0, rest(in));
         case 6 -> stateWanted(in);
@@ -185,11 +176,11 @@ final class NoteCodec {
         case 8 -> outvoted(in, hosts);
         case 9 -> new Unproven(voter(in, hosts), offset(in), rest(in));
         case 10 -> new RefeedFails();
-        case 11 -> new Settled(offset(in));
+
         case 12 -> digestsWanted(in, hosts);
-        case 13 -> new DigestsPart(offset(in), rest(in));
+
         case 14 -> vote(in, hosts, true);
-        case 15 -> new VotesWanted(offset(in), offset(in));
+        case 15, 32 -> new VotesWanted(offset(in), offset(in));
         case 16 -> new TurnWanted(in.getLong(), offset(in));
         case 17 -> new Turn(in.getLong(), constant(in, Health.values()));
         case 19 ->
@@ -212,8 +203,7 @@ final class NoteCodec {
         case 30 -> new Exempt(offset(in));
         case 31 ->
             new Digests(HostReport.get(voter(in, hosts), in), offset(in), offset(in), rest(in));
-        case 32 -> new Overdue(offset(in), offset(in), in.get() != 0);
-        case 33 -> new ReadsViews(in.get() != 0);
+        case 33 -> new Retired();
         case 50 -> new Reading(offset(in), in.get() != 0);
         default -> null;
       };
@@ -243,16 +233,13 @@ final class NoteCodec {
         request, datagram, mayDiffer, size, isOfStep, tos, length, from, voters, rest(in));
   }
 
-  /** Releases up to 0.7.0 write at most a flag behind the range, and ignore what follows it. */
   private static DigestsWanted digestsWanted(ByteBuffer in, int hosts) {
     long from = offset(in);
     long below = offset(in);
-    if (in.remaining() <= 1) {
-      return new DigestsWanted(from, below, -1, 0);
-    }
-    int host = in.position(in.position() + 1).getShort();
+    var _ = in.get(); // Unused, as are the 8 bytes behind the host.
+    int host = in.getChar();
     require(host < hosts);
-    return new DigestsWanted(from, below, host, offset(in));
+    return new DigestsWanted(from, below, host);
   }
 
   private static Outvoted outvoted(ByteBuffer in, int hosts) {

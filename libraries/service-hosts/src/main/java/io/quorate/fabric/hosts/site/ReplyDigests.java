@@ -5,17 +5,13 @@ import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import java.nio.ByteBuffer;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A member's {@link ReplyDigest}s for the requests in its packet log: one for each host. It records
  * those of its own hosts, and keeps copies of those that other members have sent.
  */
 public final class ReplyDigests {
-  private static final int LATE_REQUESTS_MAX = 1 << 10;
 
   private final Site site;
   private final DigestFiles files;
@@ -45,21 +41,6 @@ public final class ReplyDigests {
         .reduce(ReplyDigest.NONE, ReplyDigest::merged);
   }
 
-  /**
-   * True if other hosts gave this host's reply to an earlier request, for which the host lacks it.
-   */
-  public boolean mayBeLate(long number, int host) {
-    ReplyDigest reply = of(number, host);
-    Predicate<ReplyDigest> isSame = each -> each.hasReply() && each.first() == reply.first();
-    return !reply.isBinding()
-        && LongStream.range(Math.max(oldest, Math.max(1, number - LATE_REQUESTS_MAX)), number)
-            .filter(earlier -> !isSame.test(of(earlier, host)))
-            .anyMatch(
-                earlier ->
-                    IntStream.range(0, site.hosts.size())
-                        .anyMatch(other -> isSame.test(of(earlier, other))));
-  }
-
   /** Replaces a host's digest, unless the request is far from the log. */
   public void put(long number, int host, ReplyDigest digest) {
     if (number >= oldest && number <= log.requests() + DigestFiles.PER_FILE) {
@@ -78,19 +59,15 @@ public final class ReplyDigests {
     }
   }
 
-  /**
-   * Writes what is new, and deletes the files of requests that have left the log. Returns the last
-   * request whose digests the disk has refused, or 0.
-   */
-  public long keep() {
+  /** Writes what is new, and deletes the files of requests that have left the log. */
+  public void keep() {
     LogEntry first = log.start() == logStart ? null : log.peek(log.start());
-    long unwritten = files.flush();
+    files.flush();
     if (first != null) {
       logStart = log.start();
       oldest = first.number();
       files.dropBefore(oldest);
     }
-    return unwritten;
   }
 
   /** How many digests fit a note. */
@@ -98,8 +75,8 @@ public final class ReplyDigests {
     return Math.max(1, (site.noteBytesMax - Note.Digests.HEADER_BYTES) / ReplyDigest.BYTES);
   }
 
-  /** Answers with a local host's report, or without one to a member of an older release. */
-  public void serve(int node, Note.DigestsWanted wanted, @Nullable HostReport report) {
+  /** Answers with a local host's report, and its digests. */
+  public void serve(int node, Note.DigestsWanted wanted, HostReport report) {
     int perNote = perNote(site);
     long end =
         Math.clamp(wanted.below(), wanted.from(), wanted.from() + (long) Peers.BURST * perNote);
@@ -109,13 +86,9 @@ public final class ReplyDigests {
       int count = node == site.node ? 0 : (int) (below - from);
       ByteBuffer out = ByteBuffer.allocate(count * ReplyDigest.BYTES);
       for (long number = from; number < from + count; number++) {
-        (report == null ? merged(number) : of(number, report.voter().host())).put(out);
+        of(number, report.voter().host()).put(out);
       }
-      Note note =
-          report == null
-              ? new Note.DigestsPart(from, out.array())
-              : new Note.Digests(report, from, below, out.array());
-      site.output.toMember(node, note.encode());
+      site.output.toMember(node, new Note.Digests(report, from, below, out.array()).encode());
       from = below;
     } while (from < end);
   }

@@ -129,9 +129,9 @@ public final class Site {
         .reduce(0, (one, other) -> one | other);
   }
 
-  /** The view of all hosts that get requests under this configuration. */
-  public View allOf(Configuration group) {
-    return new View(0, 0, View.ALL, withHosts(group) == firstMembers ? 0 : withHosts(group));
+  /** The {@link View#members} whose hosts get requests under this configuration. */
+  public long votersOf(Configuration group) {
+    return withHosts(group) == firstMembers ? 0 : withHosts(group);
   }
 
   public boolean isIn(View view, int host) {

@@ -12,8 +12,8 @@ import io.quorate.fabric.hosts.site.Site;
  * Decides which entries must stay in a member's packet log although it is full, and warns when the
  * log or its disk has no more room.
  *
- * <p>With images, and on a disk, the log reaches back to the second newest saved state. So the
- * member can rebuild a server by itself, even if the newest state is damaged.
+ * <p>If servers can be saved, the log reaches back to the second newest saved state. So the member
+ * can rebuild a server by itself, even if the newest state is damaged.
  */
 public final class Retention {
 
@@ -88,11 +88,11 @@ public final class Retention {
 
   private long neededFrom() {
     boolean hasOverflowed = hadOverflowed && log.start() > log.base();
-    if (!states.holdLog() && (upkeep.storage() != Upkeep.Storage.DISK || hasOverflowed)) {
+    if (!states.canSave() && (upkeep.storage() != Upkeep.Storage.DISK || hasOverflowed)) {
       Restart restart = log.restart();
       return restart == null ? Long.MAX_VALUE : restart.point();
     }
-    long fallback = states.holdLog() ? states.fallback().offset() : 0;
+    long fallback = states.canSave() ? states.fallback().offset() : 0;
     long needed = Math.min(Math.max(fallback, files.provedBase()), derivableFrom());
     return upkeep.isOnDisk() ? needed : Math.max(needed, log.end() - memoryBytes());
   }

@@ -150,4 +150,10 @@ public final class SaveTimes {
     cut = Math.max(cut, offset);
     return offset > states.newest().offset();
   }
+
+  /** True if a save is due, and the log since the last state will soon exceed its limit. */
+  public boolean isPressing(long offset) {
+    long bytes = offset - Math.max(states.newest().offset(), log.base());
+    return bytes >= site.setup.logBytes() / 4 * 3 && intervals(offset) >= 1;
+  }
 }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The snapshots of servers that a member has stored. A new server loads a snapshot, and so need not
  * replay the log from its start. A snapshot is a process image, or the output of the user's save
- * command. {@code HostSaves} makes snapshots, and {@link StateCopy} fetches other members'.
+ * command. Only a checked server is saved, so any host may load any snapshot. {@code HostSaves}
+ * makes snapshots, and {@link StateCopy} fetches other members'.
  */
 public final class SavedStates {
 
@@ -108,11 +109,6 @@ public final class SavedStates {
         && !(areImages && clock != null && clock.revision() == Revision.FIRST);
   }
 
-  /** True if the log must reach back to the {@link #fallback}. */
-  public boolean holdLog() {
-    return canSave() && (areImages || site.setup.upkeep().isOnDisk());
-  }
-
   public State newest() {
     return trusted.isEmpty() ? State.EMPTY : trusted.last();
   }
@@ -182,11 +178,11 @@ public final class SavedStates {
     files.rename(file, file(state));
     trusted.add(state);
     doubtedUpTo = 0;
-    while (trusted.size() > (holdLog() ? 2 : 1)) {
+    while (trusted.size() > 2) {
       trusted.removeFirst();
     }
     aside.remove(state);
-    if (trusted.size() > 1 || !holdLog()) {
+    if (trusted.size() > 1) {
       aside.clear();
     }
     hasUnusedFiles = true;

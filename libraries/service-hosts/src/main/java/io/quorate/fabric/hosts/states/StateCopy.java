@@ -81,9 +81,11 @@ public final class StateCopy {
    *
    * @param isAwaited true if a local host needs a new server
    * @param savesItself true if this switch could take a snapshot of one of its own servers
+   * @param isUnchecked true if a local server works, but must not be saved
    * @param wantsFresh true if a local host wants a newer image, to shorten a long replay
    */
-  public long pump(boolean isAwaited, boolean savesItself, boolean wantsFresh) {
+  public long pump(
+      boolean isAwaited, boolean savesItself, boolean isUnchecked, boolean wantsFresh) {
     if (!wantsFresh) {
       freshFrom = 0;
     }
@@ -101,7 +103,10 @@ public final class StateCopy {
       askForFresh();
     } else {
       // Without a newer state the log would grow for ever.
-      boolean isOld = !savesItself && states.holdLog() && times.isFarOverdue(log.end());
+      boolean isOld =
+          !savesItself
+              && states.canSave()
+              && (isUnchecked ? times.isDue(log.end()) : times.isFarOverdue(log.end()));
       least =
           isOld
               ? Math.max(

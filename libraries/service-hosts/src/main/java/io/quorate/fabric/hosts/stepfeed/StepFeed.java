@@ -183,7 +183,7 @@ public final class StepFeed extends Feed {
   private long offerEntries(long nowNs) {
     for (int left = ENTRIES_MAX; left > 0; left--) {
       LogEntry entry = foundNs == Long.MAX_VALUE ? log.writtenAt(next) : null;
-      if (entry == null || (counts(next) && !seat.mayGet(next))) {
+      if (entry == null) {
         return Long.MAX_VALUE;
       }
       long untilNs = offer(entry);

@@ -11,7 +11,10 @@ import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.states.SavedStates.State;
 import org.jspecify.annotations.Nullable;
 
-/** Pauses one host's feed, has its server's state taken, and keeps that once it is durable. */
+/**
+ * Pauses one host's feed, has its server's state taken, and keeps that once it is durable and
+ * checked.
+ */
 final class HostSaves extends HostPart {
 
   /** CRIU cannot save some servers at all, and each try pauses a host. */
@@ -73,7 +76,7 @@ final class HostSaves extends HostPart {
             && states.canSave()
             && isOfPresentServers()
             && !life.isSilent()
-            && !feed.seat.isHeld()
+            && feed.seat.audit.unshown() == 0
             && backoff.isOver();
     boolean isDue = isFit && shelf.times().isDue(feed.sent());
     if (site.hasStreams && !states.areImages()) {
@@ -87,6 +90,24 @@ final class HostSaves extends HostPart {
     if (stage == Stage.DRAINING && feed.isIdle() && !calls.isBusy()) {
       take();
     }
+  }
+
+  /**
+   * True if the log needs a newer state, no member has supplied one, and only a replay can give
+   * this host a server that may be saved. All other hosts are then in step, and the last original
+   * is never given up.
+   */
+  boolean needsReplay(Health local) {
+    return feed.seat.audit.unshown() > 0
+        && states.canSave()
+        && shelf.times().isPressing(feed.sent())
+        && local == Health.FINE
+        && isOfPresentServers()
+        && keeper.canRestart()
+        && states.origin() != null
+        && !life.warnings.failure().isOn()
+        && (!feed.voter().isOriginal() || feed.seat.audit.knowsOtherOriginal())
+        && shelf.turns().tryToBegin(Needs.ALL);
   }
 
   /** False during a restart from files, and until the new server has been sent an entry. */
@@ -162,13 +183,14 @@ final class HostSaves extends HostPart {
     if (!isFed() || life.isSilent()) {
       cancel();
     }
-    isDistrusted |= (!isFed() || feed.seat.isHeld()) && !feed.seat.audit.hasPassed(takenAt);
+    isDistrusted |= !isFed() && !feed.seat.audit.hasPassed(takenAt);
+    isDistrusted |= feed.seat.audit.unshown() > 0;
   }
 
   /** Call often. */
   void finish() {
     State state = unchecked;
-    if (state != null && (isDistrusted || feed.seat.audit.hasPassed(state.offset()))) {
+    if (state != null && (isDistrusted || feed.seat.audit.isChecked(state.offset()))) {
       unchecked = null;
       keep(state);
     }

@@ -12,6 +12,8 @@ import java.util.Objects;
  * @param revision the version of deterministic mode that the switch's log uses; 0 if the log has
  *     none, or the switch does not say
  * @param halted true if the server waits before a fatal request, and has had all earlier ones
+ * @param checked true if the server has shown the majority's reply to every request that it has
+ *     read
  */
 public record HostStatus(
     String name,
@@ -20,15 +22,17 @@ public record HostStatus(
     long behind,
     String reason,
     Integer revision,
-    Boolean halted) {
+    Boolean halted,
+    Boolean checked) {
 
   public HostStatus {
     revision = Objects.requireNonNullElse(revision, 0); // Older processes lack the fields.
     halted = Objects.requireNonNullElse(halted, false);
+    checked = Objects.requireNonNullElse(checked, true);
   }
 
   public HostStatus(String name, State state, long packets, long behind, String reason) {
-    this(name, state, packets, behind, reason, 0, false);
+    this(name, state, packets, behind, reason, 0, false, true);
   }
 
   public enum State {

@@ -115,30 +115,38 @@ public final class HostSupervisor extends HostPart {
   private long audit() {
     Audit audit = feed.seat.audit;
     long checked = audit.next();
+    if (log.restart() != null) {
+      var _ = audit.hasPassed(log.end()); // Clients wait, so the audit must hurry.
+    }
     long dueNs = audit.pump(feed.readAt(), feed::settled);
     Audit.Verdict verdict = audit.verdict();
     if (verdict != null) {
       wrongReplies.audited(verdict);
     }
-    return audit.next() == checked ? dueNs : site.nowNs(); // The feed may have waited for it.
+    return audit.next() == checked ? dueNs : site.nowNs(); // A restart may have waited for it.
   }
 
   /** What the host's member tells the others. A new server votes on no entry that the log has. */
-  public HostReport report(long logEnd, boolean isServed, boolean isRemoved) {
+  public HostReport report(boolean isRemoved) {
     boolean isUnused = life.phase() == Phase.EMPTY && feed.voter().epoch() == 0;
-    long replayEnd = Math.min(logEnd, registers.get(HostRegisters.Field.COUNTS_FROM));
-    long done = isFed() ? Math.max(feed.settled(), replayEnd) : isUnused ? 0 : logEnd;
-    boolean counts = isServed && isWorking() && feed.hasCounted();
-    return feed.seat.report(logEnd, isRemoved ? Long.MAX_VALUE : done, isFed(), counts);
+    long replayEnd = Math.min(log.end(), registers.get(HostRegisters.Field.COUNTS_FROM));
+    long settled = isFed() ? feed.settled() : 0;
+    long done = isFed() ? Math.max(settled, replayEnd) : isUnused ? 0 : log.end();
+    return new HostReport(
+        feed.voter(),
+        settled,
+        isRemoved ? Long.MAX_VALUE : done,
+        isFed(),
+        feed.seat.audit.isSound());
   }
 
-  /** Only a replay can show that this host agrees with what clients have got. */
-  public void replayToVote() {
-    boolean mayRestart = keeper.canRestart() && !life.warnings.failure().isOn();
-    if (isWorking() && mayRestart && states.origin() != null) {
-      String why = "must replay the log, because it cannot show its reply to request ";
-      life.spoil(Kind.MISSED, why + feed.seat.audit.unshown());
-    }
+  /** Why the server's state must not leave its host, and what to do; empty if it may. */
+  public String doubt() {
+    long request = isFed() ? feed.seat.audit.unshown() : 0;
+    return request == 0
+        ? ""
+        : "%1$s cannot show the majority's reply to request %2$s, so its data is not copied. Replay the log with `quorate live resync %1$s`, or accept the data with `quorate live trust %1$s`"
+            .formatted(host.name(), request);
   }
 
   private long lookNs() {
@@ -161,6 +169,11 @@ public final class HostSupervisor extends HostPart {
     }
     if (!saves.isPaused() && shortcut.take()) {
       life.spoil(Kind.MISSED, "leaves its replay for a newer image");
+      return Long.MAX_VALUE;
+    }
+    if (saves.needsReplay(local)) {
+      String why = "must replay the log, because it cannot show its reply to request ";
+      life.spoil(Kind.MISSED, why + feed.seat.audit.unshown());
       return Long.MAX_VALUE;
     }
     if (site.nowNs() < replacement.readyNs) {
@@ -324,7 +337,7 @@ public final class HostSupervisor extends HostPart {
 
   /**
    * Starts to archive the server's files. Returns false, and does nothing, while the server is busy
-   * or has not handled the whole log.
+   * or is not checked for the whole log.
    */
   boolean tryToSaveFiles(FilesKeeper filesKeeper, String file, Consumer<String> done) {
     boolean isReady =
@@ -332,7 +345,7 @@ public final class HostSupervisor extends HostPart {
             && feed.read() == log.requests()
             && !calls.isBusy()
             && !saves.isPaused()
-            && feed.seat.audit.hasPassed(starting.point());
+            && feed.seat.audit.isChecked(starting.point());
     if (isReady) {
       filesKeeper.saveFiles(host, feed.socket(), starting.point(), file, calls.answer(done));
     }

@@ -213,11 +213,8 @@ final class Replacement extends HostPart {
       return;
     }
     life.enter(Phase.WRONG);
-    boolean hasOtherState = states.holdLog();
-    if (hasOtherState) {
-      states.setAside(origin);
-    }
-    if (!isFirstTry || !hasOtherState) {
+    states.setAside(origin);
+    if (!isFirstTry) {
       calls.backoff.extend();
     }
     calls.report("loaded", failure);

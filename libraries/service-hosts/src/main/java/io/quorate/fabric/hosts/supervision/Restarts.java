@@ -13,6 +13,7 @@ import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.site.UrgentProposal;
 import io.quorate.fabric.hosts.states.Shelf;
 import io.quorate.paxos.Configuration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -185,7 +186,7 @@ public final class Restarts {
     source =
         local.stream()
             .filter(each -> isOwn && (areFilesChosen() || each.isFit()))
-            .findFirst()
+            .min(Comparator.comparing(each -> !areFilesChosen() && !each.doubt().isEmpty()))
             .orElse(null);
     order = null;
     hasBegunSave = false;
@@ -242,9 +243,14 @@ public final class Restarts {
     long saved = point;
     FilesKeeper keeper = Objects.requireNonNull(site.setup.keeper().filesKeeper());
     Consumer<String> done = why -> saved(host, saved, why);
+    if (kind == RestartOrder.UNCHECKED) {
+      host.feed.seat.audit.begin(packets.log.end());
+    }
     if (areFilesChosen()) {
       hasBegunSave = true;
       keeper.saveFiles(host.host, FilesKeeper.CHOSEN_FILES, saved, draft(saved), done);
+    } else if (!host.doubt().isEmpty()) {
+      cancel(host.doubt());
     } else if (host.isFit()) {
       hasBegunSave = host.tryToSaveFiles(keeper, draft(saved), done);
     } else {

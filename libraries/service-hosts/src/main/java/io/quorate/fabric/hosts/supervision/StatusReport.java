@@ -4,6 +4,7 @@ import io.quorate.fabric.hosts.driver.HostKeeper.Look;
 import io.quorate.fabric.hosts.feed.Phase;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.supervision.HostStatus.State;
+import io.quorate.fabric.hosts.views.Audit;
 
 /** Builds a host's status for the operator, with the reason if the host's replies are ignored. */
 final class StatusReport extends HostPart {
@@ -44,14 +45,14 @@ final class StatusReport extends HostPart {
     long behind = Math.max(0, feed.log.requests() - read);
     LogEntry.Clock clock = feed.log.clock();
     int revision = clock == null ? 0 : clock.revision();
-    return new HostStatus(host.name(), state, read, behind, why, revision, isHalted);
+    Audit audit = feed.seat.audit;
+    boolean isChecked = isFed() && audit.unshown() == 0 && audit.next() >= feed.readAt();
+    return new HostStatus(host.name(), state, read, behind, why, revision, isHalted, isChecked);
   }
 
   private String awaited() {
     if (feed.packets.hasGap()) {
       return "its switch lacks packets";
-    } else if (feed.seat.isHeld()) {
-      return "it must first show that it agrees with the host that has voted alone";
     } else if (awaitsState() && !starting.areReady()) {
       return "it waits for the files of a restart";
     }

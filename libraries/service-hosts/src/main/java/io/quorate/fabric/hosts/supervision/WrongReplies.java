@@ -49,7 +49,7 @@ public final class WrongReplies extends HostPart {
     judged = verdict.request().offset();
     contradicted(
         verdict.isSure() ? Kind.CONTRADICTED : Kind.IN_DOUBT,
-        verdict.request().describe() + " otherwise than " + verdict.others(),
+        verdict.request().describe() + " otherwise than a majority",
         verdict.hasOriginal() || !feed.voter().isOriginal());
   }
 
@@ -90,7 +90,8 @@ public final class WrongReplies extends HostPart {
     if (life.phase() == Phase.WRONG) {
       calls.backoff.extend();
     }
-    if (isInDoubt && replacement.loaded.offset() > 0) {
+    // After a second failure, all of this member's earlier states may have the same flaw.
+    if ((isInDoubt || feed.demands.failures() > 1) && replacement.loaded.offset() > 0) {
       states.setAsideUpTo(failure.request().offset());
     } else {
       states.setAside(replacement.loaded);

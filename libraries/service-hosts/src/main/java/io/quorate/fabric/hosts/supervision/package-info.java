@@ -39,8 +39,8 @@
  *       get a late reply.
  * </ol>
  *
- * <p>The replies to later requests then vote, as far as the package {@code views} allows. The
- * status says <em>in step</em> once the host is also near the end of the log.
+ * <p>The replies to later requests then vote. The status says <em>in step</em> once the host is
+ * also near the end of the log.
  *
  * <h2>When a host is kept out</h2>
  *
@@ -67,8 +67,8 @@
  *
  * <h2>The other classes</h2>
  *
- * <p>{@code HostSaves} saves a server now and then, and {@code FatalSteps} skips a request that
- * ends all servers. {@code Restarts} lets all servers begin anew from the files of one host.
+ * <p>{@code HostSaves} saves a checked server now and then, and {@code FatalSteps} skips a request
+ * that ends all servers. {@code Restarts} lets all servers begin anew from the files of one host.
  *
  * <p>A skip waits until every working host has tried the request. Hosts that are kept out or cannot
  * load a state are ignored. A restarted machine copies the log that it has missed before it feeds

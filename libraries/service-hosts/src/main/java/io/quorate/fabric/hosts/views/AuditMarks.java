@@ -7,6 +7,7 @@ import java.util.Arrays;
 
 /** How far one host's audit has come. A small file keeps that across a restart of the switch. */
 final class AuditMarks {
+  /** The last two are unused. */
   private static final int FIELDS = 5;
 
   /** The offset at which the present server has begun, and that of its next entry to check. */
@@ -16,11 +17,6 @@ final class AuditMarks {
 
   /** A request for which the present server cannot show its reply; 0 for none. */
   long unshown;
-
-  /** As in a {@code HostReport}. */
-  long audited;
-
-  long lostUpTo;
 
   private final HostFiles files;
   private final String name;
@@ -34,18 +30,16 @@ final class AuditMarks {
     long[] fields = new long[FIELDS];
     ByteBuffer.wrap(Arrays.copyOf(stored, FIELDS * Long.BYTES)).asLongBuffer().get(fields);
     if (!Arrays.equals(stored, encode(fields))) {
-      fields = new long[] {read, read, stored.length == 0 ? 0 : requests, 0, requests};
+      fields = new long[] {read, read, stored.length == 0 ? 0 : requests, 0, 0};
     }
     base = fields[0];
     next = fields[1];
     unshown = fields[2];
-    audited = fields[3];
-    lostUpTo = fields[4];
   }
 
   /** {@code owed} is stored as unshown, since a later process could not pay that debt. */
   void store(long owed) {
-    byte[] bytes = encode(base, next, unshown == 0 ? owed : unshown, audited, lostUpTo);
+    byte[] bytes = encode(base, next, unshown == 0 ? owed : unshown, 0, 0);
     if (!Arrays.equals(bytes, stored) && files.write(name, 0, bytes)) {
       stored = bytes;
     }

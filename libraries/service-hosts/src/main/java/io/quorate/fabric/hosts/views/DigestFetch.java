@@ -9,11 +9,11 @@ import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.Peers;
 import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
-import io.quorate.fabric.hosts.views.Tally.Standing;
 import io.quorate.fabric.hosts.views.Tally.Witness;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,10 +75,7 @@ public final class DigestFetch {
         source.askedBelow = Math.min(last + 1, source.sentBelow + ahead);
         source.againNs = site.nowNs() + retryNs;
         source.silentNs = Math.min(source.silentNs, site.nowNs());
-        site.toMemberOf(
-            host,
-            new Note.DigestsWanted(
-                source.sentBelow, source.askedBelow, host, packets.log.requests()));
+        site.toMemberOf(host, new Note.DigestsWanted(source.sentBelow, source.askedBelow, host));
       }
     }
   }
@@ -132,47 +129,20 @@ public final class DigestFetch {
    * The votes on the entry at this offset, which is the request with this number or a retry of it.
    *
    * @param own the host that is judged, whose later votes cannot contradict it
+   * @param isClosed tells by a host's report whether to wait for no reply of that host
    */
-  public Tally tally(long offset, long number, int own) {
+  public Tally tally(long offset, long number, int own, Predicate<HostReport> isClosed) {
     View view = packets.views.at(offset);
     List<Witness> witnesses = new ArrayList<>(sources.length);
     for (int host = 0; host < sources.length; host++) {
+      ReplyDigest reply = digests.of(number, host);
       // Without views, a host that has joined later votes too.
-      if (site.isIn(view, host) || (!site.isByMajority() && digests.of(number, host).hasReply())) {
+      if (site.isIn(view, host) || (!site.isByMajority() && reply.hasReply())) {
+        HostReport report = report(host, number);
         witnesses.add(
-            view.isAlone()
-                ? alone(view, offset, number, own)
-                : witness(host, view, offset, number, own));
+            new Witness(reply, host != own && (report == null || !isClosed.test(report))));
       }
     }
     return new Tally(witnesses, site.quorumOf(witnesses.size()), site.isStepped);
-  }
-
-  private Witness witness(int host, View view, long offset, long number, int own) {
-    HostReport report = reportIn(view, host, number);
-    boolean isLost = report == null || number <= report.lostUpTo();
-    boolean isDone = host == own || (report != null && report.done() > offset);
-    return new Witness(
-        digests.of(number, host), isDone ? isLost ? Standing.LOST : Standing.DONE : Standing.OPEN);
-  }
-
-  /** If the view's host cannot say what it has answered, a host that has seen the same can. */
-  private Witness alone(View view, long offset, long number, int own) {
-    Witness witness = witness(view.host(), view, offset, number, own);
-    for (int host = 0; witness.standing() != Standing.DONE && host < sources.length; host++) {
-      HostReport report = reportIn(view, host, number);
-      ReplyDigest reply = witness.reply().hasReply() ? witness.reply() : digests.of(number, host);
-      boolean mayBeMissed = !reply.hasReply() && digests.of(number, own).hasReply();
-      if (report != null && report.audited() > offset && !mayBeMissed) {
-        return new Witness(reply, Standing.DONE);
-      }
-    }
-    return witness;
-  }
-
-  /** A new view may reopen requests, so only a member that knows the view can close them. */
-  private @Nullable HostReport reportIn(View view, int host, long number) {
-    HostReport report = report(host, number);
-    return report == null || (view.since() > 0 && report.logEnd() <= view.since()) ? null : report;
   }
 }

@@ -4,9 +4,8 @@ import io.quorate.fabric.hosts.votes.Reply;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
 
-/** One host's recent replies, which a retry or a new view gets again. */
+/** One host's recent replies, which a retry or an edge gets again. */
 final class FirstReplies {
 
   private static final long BYTES_MAX = 16 << 20;
@@ -43,13 +42,6 @@ final class FirstReplies {
   /** The datagrams of the reply to the request at this offset; none if it is not known. */
   List<Reply> to(long offset) {
     return replies.getOrDefault(offset, List.of());
-  }
-
-  /** The replies to the entries from this offset on. */
-  Stream<Reply> from(long offset) {
-    return replies.entrySet().stream()
-        .filter(each -> each.getKey() >= offset)
-        .flatMap(each -> each.getValue().stream());
   }
 
   void clear() {

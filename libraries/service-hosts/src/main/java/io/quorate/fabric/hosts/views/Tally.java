@@ -8,25 +8,15 @@ import java.util.function.Predicate;
 
 /**
  * What clients may have got for one request. This class alone decides whether a server agrees with
- * that, and so whether the server may enter a view.
- *
- * <p>A reply may have reached a client if a quorum may have voted for it. That counts the hosts
- * which have recorded the reply, those which may still vote, and those whose records are lost.
+ * that. A reply needs a quorum, among the hosts that have recorded it and those that are open.
  */
 public final class Tally {
-  /** What a host's member has said about the request. */
-  public enum Standing {
-    /** The host may still vote, or its member has not answered. */
-    OPEN,
-    /** The host votes no more. Without a record, it has not voted. */
-    DONE,
-    /** The host votes no more, but the record of its vote may be lost. */
-    LOST
-  }
-
-  public record Witness(ReplyDigest reply, Standing standing) {
+  /**
+   * @param isOpen true if the host may yet record a reply, or its member has not answered
+   */
+  public record Witness(ReplyDigest reply, boolean isOpen) {
     private boolean mayAdd() {
-      return standing == Standing.OPEN && (!reply.hasReply() || reply.isDraft());
+      return isOpen && (!reply.hasReply() || reply.isDraft());
     }
 
     private boolean mayHaveSent(ReplyDigest other) {
@@ -61,21 +51,14 @@ public final class Tally {
         consider(ReplyDigest.draft(each.reply.first(), each.reply.first(), 1), quorum);
       }
     }
-    // Lost records alone hold up nobody. No later answer could bring them back.
-    int open = count(Witness::mayAdd);
-    this.mayBeUnrecorded = open > 0 && open + count(this::isLost) >= quorum;
+    this.mayBeUnrecorded = count(Witness::mayAdd) >= Math.max(1, quorum);
   }
 
   private void consider(ReplyDigest reply, int quorum) {
-    if (reply.hasReply() && count(each -> each.mayHaveSent(reply) || isLost(each)) >= quorum) {
+    if (reply.hasReply() && count(each -> each.mayHaveSent(reply)) >= quorum) {
       possible.add(reply);
       chosen = isOfMost(reply) ? better(chosen, reply) : chosen;
     }
-  }
-
-  /** A replay may have filled the place of a lost record, so that record needs a majority. */
-  private boolean isLost(Witness host) {
-    return host.standing == Standing.LOST && !(host.reply.hasReply() && isOfMost(host.reply));
   }
 
   private boolean isOfMost(ReplyDigest reply) {
@@ -134,6 +117,12 @@ public final class Tally {
   /** The reply that most hosts of the view have recorded, or {@link ReplyDigest#NONE}. */
   public ReplyDigest chosen() {
     return chosen;
+  }
+
+  /** True if no reply has a majority, while some hosts have recorded one and others have not. */
+  boolean lacksReplies() {
+    int recorded = count(each -> each.reply.hasReply());
+    return !chosen.hasReply() && recorded > 0 && recorded < witnesses.size();
   }
 
   /** The reply that a replay must give. */

@@ -31,9 +31,6 @@ final class Poll {
     /** The same, with those that have sent the datagram for another request. */
     final BitSet senders = new BitSet();
 
-    /** True if one of the hosts is the only one of the request's view. */
-    boolean isAlone;
-
     Option(byte[] payload, int tos) {
       this.payload = payload;
       this.tos = tos;
@@ -68,7 +65,7 @@ final class Poll {
   final long openedNs;
   final List<Round> rounds = new ArrayList<>(1);
 
-  /** How many hosts vote on the request, unless one host takes the request over. */
+  /** How many hosts vote on the request; 0 before the first vote. */
   int viewSize;
 
   /** The servers that have voted, by their host. */
@@ -107,8 +104,7 @@ final class Poll {
   long bytes = OVERHEAD_BYTES;
   private @Nullable Map<Source, Partial> partials;
 
-  Poll(long request, long number, long socket, long openedNs, int viewSize) {
-    this.viewSize = viewSize;
+  Poll(long request, long number, long socket, long openedNs) {
     this.request = request;
     this.number = number;
     this.socket = socket;
@@ -162,8 +158,6 @@ final class Poll {
     round.voted.set(host);
     option.hosts.set(host);
     option.senders.set(host);
-    option.isAlone |= vote.viewSize() == 1;
-    viewSize = vote.viewSize() > 1 ? vote.viewSize() : viewSize;
   }
 
   /** True if one of the option's hosts has also sent all that the client has got so far. */

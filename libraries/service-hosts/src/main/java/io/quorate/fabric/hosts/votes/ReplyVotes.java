@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  * At a client's switch, forwards each datagram of a reply once most hosts of the request's view
  * have sent it, or as many hosts as the setting {@code agree} demands.
  *
- * <p>The switch drops no host, and breaks no tie that another host's vote could decide. If too few
- * hosts vote, it tells the members, which may change the view.
+ * <p>The switch drops no host. It breaks a tie only over replies that the user lets differ.
  */
 public final class ReplyVotes {
 
@@ -52,10 +51,8 @@ public final class ReplyVotes {
   /** The hosts that have not voted since a request was overdue. */
   private final BitSet silent = new BitSet();
 
-  /** When the members were last told of an overdue request, and first since the last reply. */
+  /** When the members were last asked again about an overdue request. */
   private long alarmNs = Long.MIN_VALUE;
-
-  private long firstAlarmNs = Long.MAX_VALUE;
 
   /** By the request's offset, oldest first. */
   private final LinkedHashMap<Long, Poll> polls = new LinkedHashMap<>();
@@ -97,7 +94,7 @@ public final class ReplyVotes {
       return;
     }
     if (poll == null) {
-      poll = new Poll(vote.request(), number, socket, site.nowNs(), firstSize);
+      poll = new Poll(vote.request(), number, socket, site.nowNs());
       polls.put(poll.request, poll);
       timed.add(poll);
       disputes.opened();
@@ -131,6 +128,7 @@ public final class ReplyVotes {
     if (vote.datagram() == Vote.NO_REPLY) {
       poll.abstained.set(voter.host());
     } else if (payload != null) {
+      poll.viewSize = Math.max(poll.viewSize, vote.viewSize() == 0 ? firstSize : vote.viewSize());
       poll.add(voter.host(), vote, payload);
     }
   }
@@ -185,7 +183,7 @@ public final class ReplyVotes {
 
   /**
    * In deterministic mode, hosts do not vote here on a step that has nothing for this edge. So the
-   * members are asked, or a lone host's datagram would make the others count as silent.
+   * members are asked, or one host's stray datagram would never be contradicted.
    */
   private long askForVotes() {
     long everyNs = site.patienceNs / ASKS_PER_PATIENCE;
@@ -203,7 +201,7 @@ public final class ReplyVotes {
     return dueNs;
   }
 
-  /** Tells the members if too few hosts have come to an overdue request. */
+  /** Asks for the votes again if too few hosts have come to an overdue request. */
   private void alarm(Poll poll) {
     int present = 0;
     for (int host = 0; host < latest.length; host++) {
@@ -211,13 +209,10 @@ public final class ReplyVotes {
       present += latest[host] < poll.request || poll.abstained.get(host) ? 0 : 1;
     }
     long nowNs = site.nowNs();
-    if (site.isByMajority()
-        && present < site.quorumOf(poll.viewSize)
+    if (present < site.quorumOf(Math.max(poll.viewSize, firstSize))
         && nowNs - site.patienceNs / ASKS_PER_PATIENCE >= alarmNs) {
-      boolean isRepeated = poll.openedNs > firstAlarmNs || !poll.abstained.isEmpty();
-      site.toAllMembers(new Note.Overdue(poll.request, poll.socket, isRepeated));
+      site.toAllMembers(new Note.VotesWanted(poll.request, poll.socket));
       alarmNs = nowNs;
-      firstAlarmNs = Math.min(firstAlarmNs, nowNs);
     }
   }
 
@@ -245,7 +240,7 @@ public final class ReplyVotes {
     Round round = poll.rounds.get(poll.passed);
     if (site.isByMajority() && !poll.differs) {
       for (Option each : round.options) {
-        if (each.isAlone || each.hosts.cardinality() >= site.quorumOf(poll.viewSize)) {
+        if (each.hosts.cardinality() >= site.quorumOf(poll.viewSize)) {
           poll.agreed++;
           return each;
         }
@@ -294,7 +289,7 @@ public final class ReplyVotes {
     Round round = poll.rounds.get(poll.passed++);
     assert round.passed == null : "a client gets two datagrams of one round";
     round.passed = option;
-    firstAlarmNs = Long.MAX_VALUE;
+
     if (isRepeated) {
       site.output.count(Count.LATE_REPLY);
       return;

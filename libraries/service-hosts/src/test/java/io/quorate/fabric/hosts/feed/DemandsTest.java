@@ -4,13 +4,10 @@ import static io.quorate.fabric.hosts.Bench.digest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.Bench;
-import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.View;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the replay of host 0 may get a request, and which reply it must give. */
 final class DemandsTest {
@@ -54,18 +51,17 @@ final class DemandsTest {
   }
 
   @Test
-  void aWaivedReplayDoesNotWaitAtATie() {
-    tie();
-    demands.waive(true);
+  void aReplyThatOnlyOneHostHasRecordedIsNotDemanded() {
+    member.digests.put(1, 1, digest("refused"));
 
-    assertThat(isKnownAfterAnswersOf(0, 1)).isTrue();
+    assertThat(isKnownAfterAnswersOf(0, 1, 2)).isTrue();
+    assertThat(demands.of(request).hasReply()).isFalse();
   }
 
   @Test
-  void aTieThatALostRecordLeavesOpenForGoodHoldsNothingUp() {
+  void aWaivedReplayDoesNotWaitAtATie() {
     tie();
-    var _ = demands.knownNs(request);
-    demands.fetch.received(member.answer(2, member.packets.log.end(), 0, 1));
+    demands.waive(true);
 
     assertThat(isKnownAfterAnswersOf(0, 1)).isTrue();
   }
@@ -105,25 +101,8 @@ final class DemandsTest {
     member.digests.put(1, 1, digest("refused"));
     member.digests.put(1, 2, digest("stored"));
     var _ = demands.knownNs(request);
-    demands.fetch.received(member.answer(0, 0, 0, 0));
+    demands.fetch.received(member.answer(0, 0));
 
     assertThat(isKnownAfterAnswersOf(1, 2)).isTrue();
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aReplyWithoutAMajorityIsDemandedIfALoneHostMayHaveGivenItToARetry(boolean hasIds) {
-    Bench other = new Bench("S1", "majority", false, hasIds ? RequestId.FIRST_TWO_BYTES : null);
-    Demands replay = new Demands(other.seat());
-    Request unanswered = other.logs("01 put");
-    other.digests.put(1, 1, digest("stored"));
-    other.logsView(View.SEAL, 0);
-    other.logsView(1, Long.MAX_VALUE);
-    other.logsView(View.SEAL, 0);
-    other.logsView(2, Long.MAX_VALUE);
-    var _ = replay.knownNs(unanswered);
-    IntStream.range(0, 3).forEach(host -> replay.fetch.received(other.finalAnswer(host)));
-
-    assertThat(replay.of(unanswered).isSameReply(digest("stored"))).isEqualTo(hasIds);
   }
 }

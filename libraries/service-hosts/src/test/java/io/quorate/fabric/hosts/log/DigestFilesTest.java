@@ -26,7 +26,7 @@ class DigestFilesTest {
   private void store(long number, ReplyDigest digest) {
     DigestFiles files = open();
     files.put(number, 1, digest);
-    assertThat(files.flush()).isZero();
+    files.flush();
   }
 
   @Test

@@ -94,16 +94,6 @@ final class PacketFeedTest {
   }
 
   @Test
-  void noRequestIsSentInAViewThatTheServerHasNotEntered() {
-    member.logsView(View.SEAL, 0);
-    member.logsView(1, 0);
-    member.logsView(View.ALL, 0);
-    member.logs(4_001, "put");
-
-    assertThat(sends()).isOne();
-  }
-
-  @Test
   void aFirstServerNeedsNoReplayUnlessItComesLate() {
     IntStream.range(1, Feed.WINDOW).forEach(port -> member.logs(port, "put"));
     assertThat(begins()).isFalse();

@@ -11,7 +11,6 @@ import io.quorate.fabric.hosts.feed.HostPort;
 import io.quorate.fabric.hosts.feed.Phase;
 import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.Request;
-import io.quorate.fabric.hosts.log.View;
 import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.states.SavedStates;
 import io.quorate.fabric.hosts.step.Step;
@@ -47,25 +46,6 @@ final class StepFeedTest {
   }
 
   // ---------------------------------------------------------------- steps
-
-  @Test
-  void noStepIsSentInAViewThatTheServerHasNotEntered() {
-    member.logsView(View.SEAL, 0);
-    member.logsView(1, 0);
-    member.logsView(View.ALL, 0);
-    member.logs("02 put");
-
-    assertThat(server.sends()).isEqualTo(2);
-  }
-
-  @Test
-  void aReplayDoesNotWaitForTheViewsOfItsSteps() {
-    member.logsView(View.SEAL, 0);
-    member.logsView(0, 0);
-    member.logs("02 put");
-
-    assertThat(server.replays()).isEqualTo(3);
-  }
 
   @Test
   void afterAPowerCutNoNewStepIsSentUntilItsRulingCanBeKnown() {
@@ -161,18 +141,6 @@ final class StepFeedTest {
     member.logs("03 put");
 
     assertThat(feed.isInStep() || feed.hasCaughtUp()).isFalse();
-  }
-
-  @Test
-  void aServerThatItsAuditHoldsUpIsNotInStep() {
-    member.logsView(View.SEAL, 0);
-    member.logsView(1, 0);
-    member.logsView(View.ALL, 0);
-    server.sends();
-
-    member.waits(1);
-
-    assertThat(feed.isInStep()).isFalse();
   }
 
   @Test

@@ -14,9 +14,6 @@ import io.quorate.fabric.hosts.site.Note;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the member of host 0 concludes from the other members' answers. */
 final class DigestFetchTest {
@@ -42,7 +39,9 @@ final class DigestFetchTest {
   }
 
   private Tally.Outcome judge(ReplyDigest own) {
-    return fetch.tally(request.offset(), request.number(), 0).judge(own);
+    return fetch
+        .tally(request.offset(), request.number(), 0, each -> each.done() > request.offset())
+        .judge(own);
   }
 
   private void tie() {
@@ -92,30 +91,19 @@ final class DigestFetchTest {
   @Test
   void aTieIsOpenWhileTheThirdHostMayVote() {
     tie();
-    hears(member.finalAnswer(0), member.finalAnswer(1), member.answer(2, request.offset(), 0, 0));
+    hears(member.finalAnswer(0), member.finalAnswer(1), member.answer(2, request.offset()));
     assertThat(judge(REFUSED)).isEqualTo(UNDECIDED);
 
     fetch.forget();
-    hears(
-        member.finalAnswer(0), member.finalAnswer(1), member.answer(2, request.offset() + 1, 0, 0));
+    hears(member.finalAnswer(0), member.finalAnswer(1), member.answer(2, request.offset() + 1));
     assertThat(judge(REFUSED)).isEqualTo(AGREES);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0, AGREES", "1, UNDECIDED"})
-  void aTieIsOpenIfTheThirdHostsRecordMayBeLost(long lostUpTo, Tally.Outcome outcome) {
-    tie();
-
-    hears(member.finalAnswer(0), member.finalAnswer(1), member.answer(2, 1, 0, lostUpTo));
-
-    assertThat(judge(REFUSED)).isEqualTo(outcome);
   }
 
   /** The host may have voted between the two parts of its member's answer. */
   @Test
   void aLaterPartOfAnAnswerDoesNotCloseTheRequestsOfAnEarlierPart() {
     tie();
-    Note.Digests earlier = member.answer(2, 0, 0, 0);
+    Note.Digests earlier = member.answer(2, 0);
     member.logs("put");
 
     hears(member.finalAnswer(0), member.finalAnswer(1), earlier, member.finalAnswer(2));
@@ -135,21 +123,7 @@ final class DigestFetchTest {
   }
 
   @Test
-  void aMemberThatDoesNotKnowOfATakeOverCannotCloseItsRequests() {
-    member.logsView(View.SEAL, 0);
-    Note.Digests beforeTakeOver = member.finalAnswer(1);
-    member.logsView(1, 0);
-
-    hears(beforeTakeOver);
-    assertThat(judge(REFUSED)).isEqualTo(UNDECIDED);
-
-    fetch.forget();
-    hears(member.finalAnswer(1));
-    assertThat(judge(REFUSED)).isEqualTo(AGREES);
-  }
-
-  @Test
-  void whileOneHostVotesAloneTheOthersAreNoMajority() {
+  void inAStoredViewOfOneHostTheOthersAreNoMajority() {
     letHost1VoteAlone();
     tie();
     recorded(2, REFUSED);
@@ -157,54 +131,6 @@ final class DigestFetchTest {
     hears(member.finalAnswer(1), member.finalAnswer(2));
 
     assertThat(judge(REFUSED)).isEqualTo(DIFFERS);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0, UNDECIDED", "1, AGREES"})
-  void aHostThatHasBeenAuditedVouchesForTheOneThatVotedAlone(int beyond, Tally.Outcome outcome) {
-    letHost1VoteAlone();
-    recorded(0, STORED);
-    recorded(2, STORED);
-
-    hears(member.answer(2, 0, request.offset() + beyond, 0));
-
-    assertThat(judge(STORED)).isEqualTo(outcome);
-  }
-
-  @Test
-  void aHostWithoutARecordCannotVouchAgainstAReply() {
-    letHost1VoteAlone();
-
-    hears(member.answer(2, 0, request.offset() + 1, 0));
-    assertThat(judge(ReplyDigest.NONE)).isEqualTo(AGREES);
-
-    recorded(0, REFUSED);
-    assertThat(judge(REFUSED)).isEqualTo(UNDECIDED);
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void theRecordOfTheHostThatVotedAloneOutranksAnyOther(boolean hasAnswered) {
-    letHost1VoteAlone();
-    recorded(1, STORED);
-    recorded(2, REFUSED);
-
-    hears(member.answer(2, 0, request.offset() + 1, 0));
-    if (hasAnswered) {
-      hears(member.finalAnswer(1));
-    }
-
-    assertThat(judge(REFUSED)).isEqualTo(DIFFERS);
-  }
-
-  @Test
-  void aHostThatVotedAloneAndSaysThatItGaveNoReplyIsBelieved() {
-    letHost1VoteAlone();
-    recorded(2, STORED);
-
-    hears(member.finalAnswer(1), member.answer(2, 0, request.offset() + 1, 0));
-
-    assertThat(judge(REFUSED)).isEqualTo(AGREES);
   }
 
   @Test
@@ -226,7 +152,7 @@ final class DigestFetchTest {
     Note.Digests firstPart = new Note.Digests(member.finalAnswer(2).report(), 1, 2, new byte[0]);
     fetch.ask(1, 2);
 
-    Stream.of(member.finalAnswer(0), member.finalAnswer(1), firstPart, member.answer(2, 0, 0, 0))
+    Stream.of(member.finalAnswer(0), member.finalAnswer(1), firstPart, member.answer(2, 0))
         .forEach(fetch::received);
 
     assertThat(judge(REFUSED)).isEqualTo(UNDECIDED);
@@ -259,7 +185,7 @@ final class DigestFetchTest {
 
     Tally tally =
         new DigestFetch(fixed.site, fixed.packets, fixed.digests)
-            .tally(late.offset(), late.number(), 0);
+            .tally(late.offset(), late.number(), 0, _ -> false);
 
     assertThat(tally.judge(REFUSED)).isEqualTo(Tally.Outcome.DIFFERS);
   }

@@ -14,6 +14,7 @@ import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.log.View;
+import io.quorate.fabric.hosts.site.HostReport;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.votes.LocalVotes;
 import io.quorate.fabric.hosts.votes.Reply;
@@ -86,6 +87,10 @@ final class SeatTest {
     audits(20, 0, 1, 2);
   }
 
+  private static boolean isClean(Seat of) {
+    return of.audit.unshown() == 0 && of.audit.isSound();
+  }
+
   private boolean hasPassedAll() {
     return seat.audit.next() == member.packets.log.end();
   }
@@ -124,28 +129,15 @@ final class SeatTest {
   }
 
   @Test
-  void afterASealNoEarlierRequestGetsAVoteOrAnAbstention() {
-    Request request = request();
-    replies(request);
-    member.logsView(View.SEAL, 0);
-    member.logsView(View.ALL, 0);
-
-    seat.again(request.offset(), request.socket());
-    seat.abstain(request);
-
-    assertThat(votes()).isEmpty();
-  }
-
-  @Test
   void aServerMayNotVoteOtherwiseThanItsHostHasVotedBefore() {
     Request request = answeredWith(STORED);
 
     assertThat(seat.record(request.number(), NONE)).isTrue();
     assertThat(seat.record(request.number(), STORED)).isTrue();
-    assertThat(seat.isClean()).isTrue();
+    assertThat(isClean(seat)).isTrue();
 
     assertThat(seat.record(request.number(), REFUSED)).isFalse();
-    assertThat(seat.isClean()).isFalse();
+    assertThat(isClean(seat)).isFalse();
   }
 
   @Test
@@ -225,39 +217,7 @@ final class SeatTest {
     assertThat(seat.replyTo(request.offset())).isEmpty();
   }
 
-  // ---------------------------------------------------------------- entering a view
-
-  @Test
-  void aHostVotesAloneOnlyAfterItsAudit() {
-    answeredWith(STORED, STORED);
-    Request open = answeredWith(STORED);
-    replies(open);
-    assertThat(votes()).hasSize(1);
-    letVoteAlone(0, open.offset());
-    Request next = request();
-    seat.again(open.offset(), open.socket());
-    assertThat(votes()).isEmpty();
-    assertThat(seat.mayGet(next.offset())).isFalse();
-
-    audits();
-
-    assertThat(seat.mayGet(next.offset())).isTrue();
-    assertThat(votes()).as("it takes the open request over").containsExactly(open.offset());
-    assertThat(votes()).as("once").isEmpty();
-  }
-
-  @Test
-  void aHostThatCannotShowAReplyDoesNotVoteAlone() {
-    answeredWith(NONE, STORED, STORED);
-    letVoteAlone(0, Long.MAX_VALUE);
-    audits();
-    Request next = answeredWith(STORED);
-
-    replies(next);
-
-    assertThat(votes()).isEmpty();
-    assertThat(seat.report(0, 0, true, true).isWorking()).isFalse();
-  }
+  // ---------------------------------------------------------------- views of release 0.8.0
 
   @Test
   void aHostThatCannotShowAReplyStillVotesAmongOthers() {
@@ -268,49 +228,19 @@ final class SeatTest {
     replies(next);
 
     assertThat(votes()).containsExactly(next.offset());
-    assertThat(seat.report(0, 0, true, true).isWorking()).isTrue();
-    assertThat(seat.report(0, 0, true, false).isWorking()).isFalse();
-  }
-
-  @Test
-  void aHostRunsButDoesNotVoteWhileAnotherVotesAlone() {
-    answeredWith(STORED);
-    letVoteAlone(1, Long.MAX_VALUE);
-    Request request = answeredWith(STORED, STORED);
-    assertThat(seat.mayGet(request.offset())).isTrue();
-
-    audits();
-    replies(request);
-
-    assertThat(votes()).isEmpty();
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aHostReturnsOnlyIfItAgreesWithTheOneThatVotedAlone(boolean agrees) {
-    answeredWith(STORED, STORED);
-    letVoteAlone(1, Long.MAX_VALUE);
-    answeredWith(agrees ? STORED : REFUSED, STORED);
-    member.logsView(View.ALL, 0);
-    Request next = request();
-    assertThat(seat.mayGet(next.offset())).isFalse();
+  @ValueSource(ints = {0, 1, View.SEAL})
+  void noHostVotesInASealOrAlone(int host) {
+    request();
+    member.logsView(View.SEAL, 0);
+    member.logsView(host, Long.MAX_VALUE);
+    Request request = request();
+    replies(request);
+    seat.abstain(request);
 
-    audits();
-
-    assertThat(seat.mayGet(next.offset())).isEqualTo(agrees);
-  }
-
-  @Test
-  void aRequestThatAnotherHostTakesOverIsCheckedAgain() {
-    Request tied = answeredWith(REFUSED, STORED);
-    audits();
-    assertThat(hasPassedAll()).isTrue();
-
-    letVoteAlone(1, tied.offset());
-
-    assertThat(seat.report(0, 0, true, true).audited()).isEqualTo(tied.offset());
-    audits();
-    assertThat(seat.audit.verdict()).isNotNull();
+    assertThat(votes()).isEmpty();
   }
 
   @Test
@@ -351,29 +281,13 @@ final class SeatTest {
   }
 
   @Test
-  void requestsThatLeaveTheLogUncheckedBarTheServerFromVotingAlone() {
+  void requestsThatLeaveTheLogUncomparedLeaveTheServerUnchecked() {
     request();
     member.packets.beginAt(member.packets.log.end());
 
     audits();
 
-    assertThat(seat.isClean()).isFalse();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0, true", "1, false"})
-  void aServerLosesItsVoteIfAnotherHostsLoneRepliesLeaveTheLogUnchecked(
-      int alone, boolean mayVote) {
-    request();
-    letVoteAlone(alone, Long.MAX_VALUE);
-    request();
-    member.logsView(View.ALL, 0);
-    member.packets.beginAt(member.packets.log.end());
-
-    audits();
-
-    assertThat(seat.mayGet(member.packets.log.end())).isEqualTo(mayVote);
-    assertThat(seat.isHeld()).isEqualTo(!mayVote);
+    assertThat(isClean(seat)).isFalse();
   }
 
   @Test
@@ -383,18 +297,7 @@ final class SeatTest {
 
     audits();
 
-    assertThat(hasPassedAll() && seat.isClean()).isTrue();
-  }
-
-  @Test
-  void aServerThatBeginsAtATakeOverDoesNotVouchForItsRequests() {
-    Request open = request();
-    member.logsView(View.SEAL, 0);
-    seat.audit.begin(member.packets.log.end());
-
-    member.logsView(1, open.offset());
-
-    assertThat(seat.report(0, 0, true, true).audited()).isEqualTo(open.offset());
+    assertThat(hasPassedAll() && isClean(seat)).isTrue();
   }
 
   @Test
@@ -416,7 +319,7 @@ final class SeatTest {
 
     audits();
 
-    assertThat(seat.isClean()).isFalse();
+    assertThat(isClean(seat)).isFalse();
   }
 
   @Test
@@ -441,7 +344,7 @@ final class SeatTest {
     audits(400, 0, 1, 2);
 
     assertThat(seat.audit.next()).isEqualTo(request.offset());
-    assertThat(seat.isClean()).isFalse();
+    assertThat(isClean(seat)).isFalse();
     assertThat(seat.audit.verdict()).matches(each -> each.isSure() && each.hasOriginal());
   }
 
@@ -475,7 +378,7 @@ final class SeatTest {
 
     audits();
 
-    assertThat(hasPassedAll() && seat.isClean()).isTrue();
+    assertThat(hasPassedAll() && isClean(seat)).isTrue();
   }
 
   @Test
@@ -487,19 +390,50 @@ final class SeatTest {
 
     assertThat(seat.record(request.number(), STORED)).isTrue();
     audits();
-    assertThat(hasPassedAll() && seat.isClean()).isTrue();
+    assertThat(hasPassedAll() && isClean(seat)).isTrue();
   }
 
   @Test
-  void aTieThatStaysOpenBarsTheServerFromVotingAlone() {
-    Request request = answeredWith(REFUSED, STORED);
+  void aTieLeavesTheServerUncheckedUntilTheThirdHostHasAnswered() {
+    Request request = answeredWith(STORED, REFUSED);
     audits(100, 0, 1);
-    assertThat(hasPassedAll()).isFalse();
+    assertThat(seat.audit.isChecked(member.packets.log.end())).isFalse();
+    assertThat(seat.audit.unshown()).isZero();
 
     audits(300, 0, 1);
-
-    assertThat(hasPassedAll()).isTrue();
     assertThat(seat.audit.unshown()).isEqualTo(request.number());
+
+    member.digests.put(request.number(), 2, STORED);
+    audits();
+    assertThat(seat.audit.isChecked(member.packets.log.end())).isTrue();
+  }
+
+  /** Their records may be lost, and their replays will show what clients have got. */
+  @Test
+  void theAuditWaitsForHostsThatVoteNoMoreButHaveYetToReplay() {
+    answeredWith(REFUSED);
+    long end = member.packets.log.end();
+    for (int round = 0; round < 20; round++) {
+      member.waits(1);
+      var _ = seat.audit.pump(end, () -> end);
+      for (int host = 0; host < 3; host++) {
+        HostReport replaying = new HostReport(new Note.Voter(host, 1), 0, end, true, true);
+        seat.audit.received(new Note.Digests(replaying, 1, 2, new byte[0]));
+      }
+    }
+
+    assertThat(hasPassedAll()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReplyThatTheOthersHaveLostIsADebtOnlyIfARetryCanStillGetTheirs(boolean hasIds) {
+    member = new Bench("S1", "majority", true, hasIds ? RequestId.FIRST_TWO_BYTES : null);
+    seat = member.seat();
+    answeredWith(REFUSED);
+    audits();
+
+    assertThat(seat.audit.isChecked(member.packets.log.end())).isEqualTo(!hasIds);
   }
 
   @Test
@@ -509,7 +443,7 @@ final class SeatTest {
     audits();
 
     assertThat(seat.audit.verdict()).isNull();
-    assertThat(seat.isClean()).isFalse();
+    assertThat(isClean(seat)).isFalse();
   }
 
   @ParameterizedTest
@@ -517,12 +451,12 @@ final class SeatTest {
   void aMissingReplyIsMadeUpOnlyByTheSameDatagramComingLate(String late, boolean isClean) {
     answeredWith(NONE, digest("first"), digest("first"));
     audits();
-    assertThat(seat.isClean()).isFalse();
+    assertThat(isClean(seat)).isFalse();
 
     answeredWith(unsure(late, "second"), digest("second"), digest("second"));
     audits();
 
-    assertThat(seat.isClean()).isEqualTo(isClean);
+    assertThat(isClean(seat)).isEqualTo(isClean);
   }
 
   @Test
@@ -532,7 +466,7 @@ final class SeatTest {
 
     audits();
 
-    assertThat(seat.isClean()).isFalse();
+    assertThat(isClean(seat)).isFalse();
   }
 
   @Test
@@ -568,21 +502,6 @@ final class SeatTest {
     audits();
 
     assertThat(seat.audit.verdict()).isNull();
-  }
-
-  @Test
-  void aServerThatCannotShowOneReplyIsStillComparedOnLaterOnes() {
-    assertThat(seat.record(answeredWith(STORED, STORED).number(), REFUSED)).isFalse();
-    audits();
-    Request later = answeredWith(REFUSED);
-    audits(1);
-    assertThat(hasPassedAll()).as("the members have not been asked").isFalse();
-
-    member.digests.put(later.number(), 1, STORED);
-    member.digests.put(later.number(), 2, STORED);
-    audits();
-
-    assertThat(seat.audit.verdict()).isNotNull();
   }
 
   @Test
@@ -652,92 +571,22 @@ final class SeatTest {
 
     audits();
 
-    assertThat(hasPassedAll() && seat.isClean()).isTrue();
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aServerThatCannotShowALoneHostsReplyGetsNoRequestToVoteOn(boolean isStepped) {
-    start("majority", isStepped);
-    answeredWith(STORED, STORED);
-    letVoteAlone(1, Long.MAX_VALUE);
-    answeredWith(STORED, STORED);
-    audits();
-    assertThat(seat.isClean()).isTrue();
-    Request lost = answeredWith(NONE, STORED);
-    answeredWith(NONE, STORED);
-    member.logsView(View.ALL, 0);
-
-    audits();
-
-    assertThat(seat.mayGet(request().offset())).isFalse();
-    assertThat(seat.audit.unshown()).isEqualTo(lost.number());
-    assertThat(seat.report(0, 0, true, true)).matches(each -> !each.isWorking() && each.isSound());
-  }
-
-  @ParameterizedTest
-  @CsvSource({"stored, true", "refused, false"})
-  void aLoneHostsReplyMayBeLostIfHalfOfTheHostsShowIt(String third, boolean mayVote) {
-    answeredWith(STORED, STORED);
-    letVoteAlone(1, Long.MAX_VALUE);
-    answeredWith(NONE, STORED, digest(third));
-    member.logsView(View.ALL, 0);
-
-    audits();
-
-    assertThat(seat.mayGet(request().offset())).isEqualTo(mayVote);
-    assertThat(seat.isClean()).isFalse();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"first, false", "refused, true"})
-  void afterALoneHostOnlyTheVeryDatagramThatWasLateExcusesAnotherReply(
-      String own, boolean isWrong) {
-    answeredWith(STORED, STORED);
-    letVoteAlone(1, Long.MAX_VALUE);
-    answeredWith(NONE, digest("first"), digest("first"));
-    answeredWith(unsure(own), digest("second"));
-    member.logsView(View.ALL, 0);
-
-    audits();
-
-    assertThat(seat.audit.verdict() != null).isEqualTo(isWrong);
-  }
-
-  /** Host 2 has taken a late datagram for the reply, but it is neither judged nor chosen. */
-  @ParameterizedTest
-  @CsvSource({"1, false", "2, true"})
-  void theLoneHostsLateDatagramExcusesAnotherReplyTooButNotAThirdHosts(int late, boolean isWrong) {
-    answeredWith(STORED, STORED);
-    letVoteAlone(1, Long.MAX_VALUE);
-    answeredWith(digest("first"));
-    answeredWith(unsure("second"), late == 1 ? unsure("first") : digest("third"), unsure("first"));
-
-    audits();
-
-    assertThat(seat.audit.verdict() != null).isEqualTo(isWrong);
+    assertThat(hasPassedAll() && isClean(seat)).isTrue();
   }
 
   @Test
-  void aServerThatIsContradictedIsNoGoodOriginal() {
+  void aServerThatIsContradictedIsNotSound() {
     answeredWith(REFUSED, STORED, STORED);
 
     audits();
 
-    assertThat(seat.report(0, 0, true, true).isGoodOriginal()).isFalse();
-  }
-
-  @Test
-  void aReplyThatNobodyElseHasRecordedIsNoDebt() {
-    answeredWith(STORED);
-
-    audits();
-
-    assertThat(hasPassedAll() && seat.isClean()).isTrue();
+    assertThat(seat.audit.isSound()).isFalse();
   }
 
   @Test
   void aDebtIsFoundAmongSocketsThatOweNothing() {
+    member = new Bench("S1", "majority", false);
+    seat = member.seat();
     answeredWith(STORED);
     Request owed = member.logs(5_000, "ab put");
     member.digests.put(owed.number(), 1, STORED);
@@ -757,30 +606,7 @@ final class SeatTest {
 
     audits();
 
-    assertThat(seat.isClean()).isFalse();
-  }
-
-  @Test
-  void aTieHoldsUpAServerThatWaitsForItsVoteOnlyBriefly() {
-    answeredWith(REFUSED, STORED);
-    letVoteAlone(1, Long.MAX_VALUE);
-    member.logsView(View.ALL, 0);
-    Request next = request();
-    assertThat(seat.mayGet(next.offset())).isFalse();
-
-    audits(20, 0, 1);
-
-    assertThat(seat.mayGet(next.offset())).isTrue();
-  }
-
-  @Test
-  void afterOneTieThatStayedOpenTheNextOnesAreNotWaitedFor() {
-    answeredWith(REFUSED, STORED);
-    answeredWith(REFUSED, STORED);
-
-    audits(400, 0, 1);
-
-    assertThat(hasPassedAll()).isTrue();
+    assertThat(isClean(seat)).isFalse();
   }
 
   @Test
@@ -796,16 +622,6 @@ final class SeatTest {
     assertThat(hasPassedAll()).isTrue();
   }
 
-  @Test
-  void onlyRequestsWithoutAMajorityAreTakenOver() {
-    replies(answeredWith(STORED, STORED));
-    Request open = answeredWith(STORED);
-    replies(open);
-    audits();
-
-    assertThat(seat.firstOpen(member.logsView(View.SEAL, 0))).isEqualTo(open.offset());
-  }
-
   // ---------------------------------------------------------------- a restart of the switch
 
   @Test
@@ -816,38 +632,25 @@ final class SeatTest {
     seat = member.seat();
 
     assertThat(hasPassedAll()).isTrue();
-    assertThat(seat.isClean()).isFalse();
+    assertThat(isClean(seat)).isFalse();
   }
 
   @Test
-  void withDamagedMarksAServerCannotShowItsRepliesAndVouchesForNone() {
+  void withDamagedMarksAServerCannotShowItsReplies() {
     answeredWith(STORED, STORED);
     audits();
     member.site.setup.files().write("verified1-0", 0, bytes("damage"));
 
     seat = member.seat();
 
-    assertThat(seat.isClean()).isFalse();
-    assertThat(seat.report(0, 0, true, true).audited()).isZero();
-  }
-
-  @Test
-  void aMemberThatMayHaveLostRecordsSaysSoAndVouchesForNone() {
-    answeredWith(STORED, STORED);
-    audits();
-
-    seat.mayHaveLost(5);
-    seat.mayHaveLost(3);
-
-    assertThat(member.seat().report(0, 0, true, true))
-        .matches(each -> each.lostUpTo() == 5 && each.audited() == 0);
+    assertThat(isClean(seat)).isFalse();
   }
 
   @Test
   void aServerThatAnOlderReleaseHasFedCountsAsChecked() {
     request();
 
-    assertThat(member.seat().isClean()).isTrue();
+    assertThat(isClean(member.seat())).isTrue();
   }
 
   @Test
@@ -855,6 +658,6 @@ final class SeatTest {
     assertThat(seat.record(answeredWith(STORED, STORED).number(), REFUSED)).isFalse();
     audits();
 
-    assertThat(member.seat().isClean()).isFalse();
+    assertThat(isClean(member.seat())).isFalse();
   }
 }

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.step.Outgoing;
-import io.quorate.fabric.hosts.views.Tally.Standing;
 import io.quorate.fabric.hosts.views.Tally.Witness;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,9 +18,8 @@ final class TallyTest {
   private static final ReplyDigest STORED = reply(1);
   private static final ReplyDigest REFUSED = reply(2);
 
-  private static final Witness SILENT = new Witness(NONE, Standing.OPEN);
-  private static final Witness NEVER_VOTED = new Witness(NONE, Standing.DONE);
-  private static final Witness LOST_ITS_RECORD = new Witness(NONE, Standing.LOST);
+  private static final Witness SILENT = new Witness(NONE, true);
+  private static final Witness NEVER_VOTED = new Witness(NONE, false);
 
   /** A reply whose datagrams have these hashes. */
   private static ReplyDigest reply(int... hashes) {
@@ -31,7 +29,7 @@ final class TallyTest {
   }
 
   private static Witness gave(ReplyDigest reply) {
-    return new Witness(reply, Standing.DONE);
+    return new Witness(reply, false);
   }
 
   private static Tally of(Witness... hosts) {
@@ -88,22 +86,6 @@ final class TallyTest {
   }
 
   @Test
-  void aLostRecordMayHaveBeenASecondVote() {
-    Tally tally = of(NEVER_VOTED, gave(STORED), LOST_ITS_RECORD);
-
-    assertThat(tally.judge(REFUSED)).isEqualTo(UNDECIDED);
-    assertThat(tally.demanded()).isEqualTo(STORED);
-  }
-
-  @Test
-  void aReplayDoesNotShowHowItsHostHasVotedBeforeAPowerCut() {
-    Witness replayed = new Witness(REFUSED, Standing.LOST);
-
-    assertThat(of(replayed, SILENT, NEVER_VOTED).judge(REFUSED)).isEqualTo(UNDECIDED);
-    assertThat(of(replayed, SILENT, gave(REFUSED)).judge(REFUSED)).isEqualTo(AGREES);
-  }
-
-  @Test
   void aServerWhoseLinkHasLostTheReplyCannotShowIt() {
     assertThat(of(NEVER_VOTED, gave(STORED), gave(STORED)).judge(NONE)).isEqualTo(UNSHOWN);
   }
@@ -135,7 +117,7 @@ final class TallyTest {
 
   @Test
   void aHostThatIsStillSendingMayYetCompleteAMajority() {
-    Witness sending = new Witness(draft(1), Standing.OPEN);
+    Witness sending = new Witness(draft(1), true);
 
     assertThat(of(gave(reply(1, 5)), sending, NEVER_VOTED).judge(reply(1))).isEqualTo(UNDECIDED);
     assertThat(of(gave(reply(2, 5)), sending, NEVER_VOTED).judge(reply(3))).isEqualTo(AGREES);
@@ -143,7 +125,7 @@ final class TallyTest {
 
   @Test
   void aHostWhoseReplyIsFinalCompletesNoOtherMajority() {
-    Witness finished = new Witness(reply(1), Standing.OPEN);
+    Witness finished = new Witness(reply(1), true);
 
     assertThat(of(gave(reply(1, 5)), finished, NEVER_VOTED).judge(reply(1))).isEqualTo(AGREES);
   }
@@ -208,17 +190,9 @@ final class TallyTest {
 
   @Test
   void aReplyIsUnknownOnlyIfAnAnswerCanStillRevealIt() {
-    assertThat(of(NEVER_VOTED, SILENT, LOST_ITS_RECORD).isUnknown()).isTrue();
+    assertThat(of(NEVER_VOTED, SILENT, SILENT).isUnknown()).isTrue();
     assertThat(of(NEVER_VOTED, SILENT, NEVER_VOTED).isUnknown()).isFalse();
-    assertThat(of(NEVER_VOTED, LOST_ITS_RECORD, LOST_ITS_RECORD).isUnknown()).isFalse();
+
     assertThat(of(gave(STORED), SILENT, SILENT).isUnknown()).isFalse();
-  }
-
-  @Test
-  void aDisputeThatNoAnswerCanSettleDemandsNeitherReply() {
-    Tally tally = of(gave(STORED), gave(REFUSED), LOST_ITS_RECORD);
-
-    assertThat(tally.demanded()).isEqualTo(NONE);
-    assertThat(tally.isOpen()).isFalse();
   }
 }

@@ -115,14 +115,12 @@ final class ReplyVotesTest {
   }
 
   @Test
-  void theVoteOfAHostThatHasTakenTheRequestOverIsEnough() {
+  void noVoteLowersTheMajorityThatAnotherHasNamed() {
     vote("refused", 1);
-    vote("stored", 0);
-
     viewSize = 1;
     vote("stored", 0);
 
-    assertThat(edge.replies).containsExactly("stored");
+    assertThat(edge.replies).isEmpty();
   }
 
   @Test
@@ -260,14 +258,13 @@ final class ReplyVotesTest {
 
   @Test
   void aDatagramThatALossHasMovedForwardIsNotPassedOnAgain() {
-    vote("first", 0, 1, 2);
-    voteAt(1, "third", 0, 1);
+    start("1", false);
+    vote("first", 0);
+    voteAt(1, "same", 0, 2);
+    voteAt(2, "first", 2);
+    voteAt(3, "last", 2);
 
-    viewSize = 1;
-    voteAt(2, "third", 2);
-    voteAt(3, "fourth", 2);
-
-    assertThat(edge.replies).containsExactly("first", "third", "fourth");
+    assertThat(edge.replies).containsExactly("first", "same", "last");
   }
 
   @Test
@@ -622,7 +619,7 @@ final class ReplyVotesTest {
 
     waits(1);
 
-    assertThat(edge.sent(Note.Overdue.class)).isNotEmpty();
+    assertThat(edge.sent(Note.VotesWanted.class)).isNotEmpty();
   }
 
   @Test
@@ -631,7 +628,7 @@ final class ReplyVotesTest {
 
     waits(1);
 
-    assertThat(edge.sent(Note.Overdue.class)).isEmpty();
+    assertThat(edge.sent(Note.VotesWanted.class)).isEmpty();
   }
 
   @Test
@@ -652,20 +649,13 @@ final class ReplyVotesTest {
     vote("stored", 0);
     vote("refused", 1);
     waits(1);
-    assertThat(edge.sent(Note.Overdue.class)).isEmpty();
+    assertThat(edge.sent(Note.VotesWanted.class)).isEmpty();
 
     request = 2;
     vote("stored", 0);
     waits(1);
-    assertThat(edge.sent(Note.Overdue.class))
-        .contains(new Note.Overdue(2, edge.socket(port), false));
-
-    waits(1);
-    request = 3;
-    vote("stored", 0);
-    waits(1);
-    assertThat(edge.sent(Note.Overdue.class))
-        .contains(new Note.Overdue(3, edge.socket(port), true));
+    assertThat(edge.sent(Note.VotesWanted.class))
+        .contains(new Note.VotesWanted(2, edge.socket(port)));
   }
 
   @Test

@@ -5,25 +5,22 @@ import io.quorate.fabric.TestFabrics;
 import java.util.List;
 
 /**
- * What a {@link ViewSearch} covers. There are three hosts, and h1 may refuse any write, in its
+ * What a {@link VoteSearch} covers. There are three hosts, and h1 may refuse any write, in its
  * first run and in a replay. In every scope members and servers lag as they like, switches restart,
- * votes are lost, late or repeated, and questions for digests stay unanswered.
+ * votes are lost, late or repeated, audits run, and questions for digests stay unanswered.
  *
- * @param log the entries: {@code write}, {@code read}, {@code retry} of the first request, and the
- *     views {@code seal}, {@code all} and {@code alone}. Any host that is ready may be the one
- *     alone
+ * @param log the entries: {@code write}, {@code read}, and {@code retry} of the first request
  * @param members the member of each host, from 1
  * @param faults each happens at most once, at any host and time
  */
-record ViewScope(List<String> log, List<Integer> members, boolean isStepped, List<Fault> faults) {
+record VoteScope(List<String> log, List<Integer> members, boolean isStepped, List<Fault> faults) {
 
   enum Fault {
     /** A server ends, and a new one replays the log. */
     NEW_SERVER,
-    /**
-     * A member loses all its digests, and its hosts get new servers. It spares a host that has a
-     * view of its own, since the only records of that host's replies are outside the contract.
-     */
+    /** A host gets a new server from the present state of any checked server, even its own. */
+    COPIED_STATE,
+    /** A member loses all its digests, and its hosts get new servers. */
     POWER_CUT,
     /** h1 neither stores nor refuses a write, but gives a third reply. */
     THIRD_REPLY,
@@ -35,24 +32,20 @@ record ViewScope(List<String> log, List<Integer> members, boolean isStepped, Lis
     DRAFT_STAYS,
     /** One answer with digests arrives at any later time, and any number of times. */
     LATE_DIGESTS,
-    /** A round of an audit for which nobody waits. The other rounds have no limit. */
-    BACKGROUND_AUDIT,
-    /** A round of an audit, which then waits until it gives up. */
-    AUDIT_GIVES_UP,
     /** Members keep their copies of others' digests. Otherwise they drop them after each step. */
     COPIES_STAY
   }
 
-  static ViewScope of(String log, Fault... faults) {
-    return new ViewScope(List.of(log.split(" ")), List.of(1, 2, 3), false, List.of(faults));
+  static VoteScope of(String log, Fault... faults) {
+    return new VoteScope(List.of(log.split(" ")), List.of(1, 2, 3), false, List.of(faults));
   }
 
-  ViewScope onMembers(Integer... ofHosts) {
-    return new ViewScope(log, List.of(ofHosts), isStepped, faults);
+  VoteScope onMembers(Integer... ofHosts) {
+    return new VoteScope(log, List.of(ofHosts), isStepped, faults);
   }
 
-  ViewScope inDeterministicMode() {
-    return new ViewScope(log, members, true, faults);
+  VoteScope inDeterministicMode() {
+    return new VoteScope(log, members, true, faults);
   }
 
   Fabric fabric() {

@@ -20,10 +20,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A switch that only keeps what the shipped classes send. It has no keeper. */
-final class ViewSwitch implements HostOutput {
+final class VoteSwitch implements HostOutput {
   static final int HOSTS = 3;
 
   private static final int NOTE_BYTES_MAX = 1_400;
@@ -41,12 +40,11 @@ final class ViewSwitch implements HostOutput {
   final List<byte[]> toMembers = new ArrayList<>();
   final List<Note.Vote> votes = new ArrayList<>();
   final List<String> toClient = new ArrayList<>();
-  byte @Nullable [] proposal;
 
   private final long[] registers = new long[ServiceHosts.registers(HOSTS)];
   private long nowNs;
 
-  ViewSwitch(Fabric fabric, String name, boolean isStepped) {
+  VoteSwitch(Fabric fabric, String name, boolean isStepped) {
     HostSetup.Deterministic sources =
         new HostSetup.Deterministic(() -> 0, () -> new Step.Seed(0, 0), false, Revision.NEWEST);
     HostSetup setup =
@@ -74,7 +72,7 @@ final class ViewSwitch implements HostOutput {
     files.names().forEach(files::delete);
     List.of(toMembers, votes, toClient).forEach(List::clear);
     Arrays.fill(registers, 0);
-    proposal = null;
+
     nowNs = 0;
   }
 
@@ -106,8 +104,7 @@ final class ViewSwitch implements HostOutput {
 
   @Override
   public boolean propose(byte[] value) {
-    proposal = value;
-    return true;
+    throw new AssertionError("only the search orders values");
   }
 
   @Override

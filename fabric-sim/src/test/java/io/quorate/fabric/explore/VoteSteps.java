@@ -1,63 +1,66 @@
 package io.quorate.fabric.explore;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.explore.ViewMember.Ballot;
-import io.quorate.fabric.explore.ViewMember.Server;
-import io.quorate.fabric.explore.ViewMember.State;
-import io.quorate.fabric.explore.ViewScope.Fault;
-import io.quorate.fabric.explore.ViewSearch.Situation;
+import io.quorate.fabric.explore.VoteMember.Ballot;
+import io.quorate.fabric.explore.VoteMember.Saved;
+import io.quorate.fabric.explore.VoteMember.Server;
+import io.quorate.fabric.explore.VoteMember.State;
+import io.quorate.fabric.explore.VoteScope.Fault;
+import io.quorate.fabric.explore.VoteSearch.Situation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Numbers the states of one member, and runs each of its steps once. */
-final class ViewSteps {
+final class VoteSteps {
   private static final int FAULTY_HOST = 0;
-  private static final int REPLY_TIMEOUTS_TO_GIVE_UP = 1_000;
 
   /**
    * @param uses the fault that the step needs
-   * @param ordered the log with the view that the member has proposed
    */
-  record Step(String words, int next, @Nullable Fault uses, @Nullable ViewLog ordered) {}
+  record Step(String words, int next, @Nullable Fault uses) {}
 
   /** What is known of a state. Each part is found when it is first needed. */
   private static final class Known {
     @Nullable List<Ballot> ballots;
     @Nullable List<Step> steps;
-    final @Nullable String[] answers = new String[ViewSwitch.HOSTS];
-    final @Nullable Boolean[] asks = new Boolean[ViewSwitch.HOSTS];
-    final Map<ViewLog, Step> learning = new HashMap<>();
+    final @Nullable String[] answers = new String[VoteSwitch.HOSTS];
+    final @Nullable Boolean[] asks = new Boolean[VoteSwitch.HOSTS];
+    final Map<List<Object>, List<Step>> loading = new HashMap<>();
+    final Map<Integer, Optional<Saved>> saved = new HashMap<>();
     final Map<List<Object>, List<Step>> hearing = new HashMap<>();
   }
 
   final List<Integer> hosts;
 
-  private final ViewScope scope;
-  private final ViewSwitch node;
+  private final VoteScope scope;
+  private final VoteLog log;
+  private final VoteSwitch node;
   private final Set<Situation> reached;
   private final Numbering<State> states = new Numbering<>();
   private final List<Known> known = new ArrayList<>();
 
   /** The member's first state gets the number 0. */
-  ViewSteps(ViewScope scope, Fabric fabric, int member, ViewLog log, Set<Situation> reached) {
+  VoteSteps(VoteScope scope, Fabric fabric, int member, VoteLog log, Set<Situation> reached) {
     this.scope = scope;
-    this.node = new ViewSwitch(fabric, "S" + member, scope.isStepped());
+    this.log = log;
+    this.node = new VoteSwitch(fabric, "S" + member, scope.isStepped());
     this.reached = reached;
     this.hosts =
-        IntStream.range(0, ViewSwitch.HOSTS)
+        IntStream.range(0, VoteSwitch.HOSTS)
             .filter(each -> scope.members().get(each) == member)
             .boxed()
             .toList();
-    var _ = number(ViewMember.first(node, log, hosts));
+    var _ = number(VoteMember.first(node, log, hosts));
   }
 
-  private int number(ViewMember after) {
+  private int number(VoteMember after) {
     return number(after.end(scope.faults().contains(Fault.COPIES_STAY)));
   }
 
@@ -69,12 +72,8 @@ final class ViewSteps {
     return number;
   }
 
-  ViewLog log(int state) {
-    return states.get(state).log();
-  }
-
-  private ViewMember start(int state) {
-    return new ViewMember(node, states.get(state), log(state));
+  private VoteMember start(int state) {
+    return new VoteMember(node, states.get(state), log);
   }
 
   List<Ballot> ballots(int state) {
@@ -105,21 +104,6 @@ final class ViewSteps {
     return server.read() < server.countsFrom();
   }
 
-  /** The member learns the next view of this longer log. */
-  Step learn(int state, ViewLog whole) {
-    return known
-        .get(state)
-        .learning
-        .computeIfAbsent(
-            whole,
-            _ -> {
-              ViewLog log = log(state).towards(whole);
-              ViewMember next = new ViewMember(node, states.get(state), log);
-              String words = node.site.switchName + " learns " + log.word(log.viewEnd - 1);
-              return new Step(words, number(next), null, null);
-            });
-  }
-
   /** The steps that need no other member. */
   List<Step> own(int state) {
     List<Step> steps = known.get(state).steps;
@@ -144,11 +128,11 @@ final class ViewSteps {
   }
 
   private void add(
-      List<Step> steps, int state, String words, @Nullable Fault uses, Predicate<ViewMember> act) {
+      List<Step> steps, int state, String words, @Nullable Fault uses, Predicate<VoteMember> act) {
     if (uses == null || scope.faults().contains(uses)) {
-      ViewMember member = start(state);
+      VoteMember member = start(state);
       if (act.test(member)) {
-        steps.add(new Step(words, number(member), uses, null));
+        steps.add(new Step(words, number(member), uses));
       }
     }
   }
@@ -159,13 +143,13 @@ final class ViewSteps {
 
   /** The letters that the server may store for its next request. */
   private char[] letters(int state, int host) {
-    boolean isWrite = log(state).word(states.get(state).server(host).read()).equals("write");
+    boolean isWrite = log.word(states.get(state).server(host).read()).equals("write");
     return (host == FAULTY_HOST && isWrite ? "abc" : "a").toCharArray();
   }
 
   private String request(int state, int host, char letter) {
     int index = states.get(state).server(host).read();
-    return log(state).word(index) + " " + index + (letter == 'a' ? "" : " as " + letter);
+    return log.word(index) + " " + index + (letter == 'a' ? "" : " as " + letter);
   }
 
   private void addRuns(List<Step> steps, int state, int host) {
@@ -184,8 +168,8 @@ final class ViewSteps {
   /** The member may not have had its latest requests yet, on which the new server then votes. */
   private void addRestarts(List<Step> steps, int state, int host) {
     Server old = states.get(state).server(host);
-    int least = Math.max(log(state).viewEnd, Math.max(old.read(), old.countsFrom()));
-    for (int end = Math.max(1, least); end <= log(state).size(); end++) {
+    int least = Math.max(old.read(), old.countsFrom());
+    for (int end = Math.max(1, least); end <= log.size(); end++) {
       int countsFrom = end;
       add(
           steps,
@@ -225,32 +209,54 @@ final class ViewSteps {
           name(host) + " replays " + request(state, host, letter),
           letter == 'c' ? Fault.THIRD_REPLY : null,
           member -> {
-            ViewMember.Replay replay = member.replay(host, letter, answers);
-            reachIf(replay == ViewMember.Replay.FAILS, Situation.REPLAY_REFUSED);
-            return replay == ViewMember.Replay.PASSES;
+            VoteMember.Replay replay = member.replay(host, letter, answers);
+            reachIf(replay == VoteMember.Replay.FAILS, Situation.REPLAY_REFUSED);
+            return replay == VoteMember.Replay.PASSES;
           });
     }
   }
 
   private void addAudit(List<Step> steps, int state, int host, List<String> answers) {
-    ViewMember member = start(state);
-    Fault uses = member.awaitsAudit(host) ? null : Fault.BACKGROUND_AUDIT;
+    VoteMember member = start(state);
     member.audit(host, answers);
-    int next = number(member);
-    steps.add(new Step(name(host) + " is audited", next, uses, null));
-    ViewLog log = log(state);
-    byte[] proposal = log.word(log.size()).equals("alone") ? member.proposal(host) : null;
-    if (proposal != null) {
-      ViewLog ordered = log.then(proposal);
-      int from = ordered.index(ordered.packets.views.latest().from());
-      String words = name(host) + " is audited, and is to vote alone from entry " + from;
-      steps.add(new Step(words, next, null, ordered));
-    }
+    steps.add(new Step(name(host) + " is audited", number(member), null));
     reachIf(member.isRefused(host), Situation.SERVER_REFUSED);
     reachIf(member.isUnshown(host), Situation.REPLY_UNSHOWN);
-    member.pumpAudit(host, REPLY_TIMEOUTS_TO_GIVE_UP);
-    steps.add(
-        new Step(name(host) + " is audited for long", number(member), Fault.AUDIT_GIVES_UP, null));
+  }
+
+  /** The state of the host's server, if that state may leave the host. */
+  Optional<Saved> saved(int state, int host) {
+    return known
+        .get(state)
+        .saved
+        .computeIfAbsent(host, _ -> Optional.ofNullable(start(state).save(host)));
+  }
+
+  /** The steps in which a host of this member gets a new server from that state. */
+  List<Step> loads(int state, Saved saved, int source) {
+    return known
+        .get(state)
+        .loading
+        .computeIfAbsent(
+            List.of(saved, source),
+            _ -> {
+              List<Step> steps = new ArrayList<>();
+              for (int host : hosts) {
+                Server old = states.get(state).server(host);
+                int countsFrom = Math.max(saved.read(), Math.max(old.read(), old.countsFrom()));
+                add(
+                    steps,
+                    state,
+                    name(host) + " loads the state of " + name(source),
+                    Fault.COPIED_STATE,
+                    member -> {
+                      member.load(host, saved, countsFrom);
+                      return true;
+                    });
+              }
+              reachIf(!steps.isEmpty(), Situation.STATE_COPIED);
+              return steps;
+            });
   }
 
   private void reachIf(boolean holds, Situation situation) {

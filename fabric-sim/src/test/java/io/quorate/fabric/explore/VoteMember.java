@@ -1,10 +1,10 @@
 package io.quorate.fabric.explore;
 
-import static io.quorate.fabric.explore.ViewSwitch.HOSTS;
-import static io.quorate.fabric.explore.ViewSwitch.bytes;
-import static io.quorate.fabric.explore.ViewSwitch.text;
+import static io.quorate.fabric.explore.VoteSwitch.HOSTS;
+import static io.quorate.fabric.explore.VoteSwitch.bytes;
+import static io.quorate.fabric.explore.VoteSwitch.text;
 
-import io.quorate.fabric.explore.ViewScope.Fault;
+import io.quorate.fabric.explore.VoteScope.Fault;
 import io.quorate.fabric.hosts.feed.Demands;
 import io.quorate.fabric.hosts.log.ReplyDigest;
 import io.quorate.fabric.hosts.log.Request;
@@ -15,10 +15,10 @@ import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.site.ReplyDigests;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.views.Seat;
-import io.quorate.fabric.hosts.views.ViewChanges;
 import io.quorate.fabric.hosts.votes.LocalVotes;
 import io.quorate.fabric.hosts.votes.Reply;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,13 +27,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of a member in a {@link ViewSearch}. The shipped classes are started anew from a {@link
+ * One step of a member in a {@link VoteSearch}. The shipped classes are started anew from a {@link
  * State}, as after a restart of the switch. This class stands in for the feeds and the servers.
  *
  * <p>A server's data has a letter for each write: {@code a} if the write is stored. A reply is the
  * request's id and what it shows of those letters, with a dot for each letter that it hides.
  */
-final class ViewMember {
+final class VoteMember {
   private static final String MARKS = "verified1-";
   private static final int REPLY_TIMEOUTS_TO_A_ROUND = 10;
 
@@ -56,11 +56,14 @@ final class ViewMember {
   }
 
   /** {@code digests} has those of all hosts for request 1, then for request 2, and so on. */
-  record State(ViewLog log, List<ReplyDigest> digests, List<Server> servers) {
+  record State(List<ReplyDigest> digests, List<Server> servers) {
     Server server(int host) {
       return servers.stream().filter(each -> each.host == host).findFirst().orElseThrow();
     }
   }
+
+  /** A server's data after so many entries. */
+  record Saved(int read, String data) {}
 
   /** A host's votes on the entry with this index. */
   record Ballot(int host, int entry, int viewSize, List<String> datagrams) {}
@@ -96,7 +99,7 @@ final class ViewMember {
     }
 
     boolean mayGoOn() {
-      return replies.size() < log.size() && (!counts() || seat.mayGet(log.offset(replies.size())));
+      return replies.size() < log.size();
     }
 
     void finishEntry(List<String> reply) {
@@ -106,18 +109,18 @@ final class ViewMember {
 
     HostReport report() {
       long done = log.offset(Math.max(replies.size(), countsFrom));
-      return seat.report(log.packets.log.end(), done, true, counts());
+      return new HostReport(
+          seat.voter(), log.offset(replies.size()), done, true, seat.audit.isSound());
     }
   }
 
-  private final ViewSwitch node;
+  private final VoteSwitch node;
   private final Site site;
-  private final ViewLog log;
+  private final VoteLog log;
   private final ReplyDigests digests;
   private final Map<Integer, Local> locals = new TreeMap<>();
 
-  /** The member knows {@code log}, which may be longer than that of its state. */
-  ViewMember(ViewSwitch node, State state, ViewLog log) {
+  VoteMember(VoteSwitch node, State state, VoteLog log) {
     node.clear();
     this.node = node;
     this.site = node.site;
@@ -131,28 +134,43 @@ final class ViewMember {
   }
 
   /** A member whose hosts have their first servers. */
-  static State first(ViewSwitch node, ViewLog log, List<Integer> hosts) {
-    ViewLog empty = new ViewLog(ViewScope.of("seal"), node.site.fabric);
+  static State first(VoteSwitch node, VoteLog log, List<Integer> hosts) {
+
     List<Server> servers =
         hosts.stream().map(e -> new Server(e, 0, "", List.of(), "", "")).toList();
-    ViewMember member = new ViewMember(node, new State(empty, List.of(), servers), empty);
+    VoteMember member = new VoteMember(node, new State(List.of(), servers), log);
     hosts.forEach(each -> member.restart(each, 0));
-    return new ViewMember(node, member.end(false), log).end(false);
+    return member.end(false);
   }
 
   private Local local(int host) {
     return Objects.requireNonNull(locals.get(host));
   }
 
-  /** Gives a host a new server, which replays the entries below this index. */
+  /** Gives a host an empty server, which replays the entries below this index. */
   void restart(int host, int countsFrom) {
+    load(host, new Saved(0, ""), countsFrom);
+  }
+
+  /** The same for a server that begins with this state. */
+  void load(int host, Saved state, int countsFrom) {
     Local local = local(host);
     local.replies.clear();
+    local.replies.addAll(Collections.nCopies(state.read(), List.of()));
     local.countsFrom = countsFrom;
-    local.data = "";
+    local.data = state.data();
     local.late = "";
     local.setRegisters();
-    local.seat.audit.begin(0);
+    local.seat.audit.begin(log.offset(state.read()));
+  }
+
+  /** The server's state; null unless it may leave its host. */
+  @Nullable Saved save(int host) {
+    Local local = local(host);
+    int read = local.replies.size();
+    return read > 0 && local.seat.audit.isChecked(log.offset(read))
+        ? new Saved(read, local.data)
+        : null;
   }
 
   void cutPower() {
@@ -161,7 +179,7 @@ final class ViewMember {
       digests.put(1 + i / HOSTS, i % HOSTS, ReplyDigest.NONE);
     }
     for (Local each : locals.values()) {
-      each.seat.mayHaveLost(requests);
+
       restart(each.host, log.size());
     }
   }
@@ -169,7 +187,7 @@ final class ViewMember {
   /** The encoded answer to a question for all digests of this host. */
   String answer(int host) {
     long requests = log.packets.log.requests();
-    digests.serve(0, new Note.DigestsWanted(1, requests + 1, host, requests), local(host).report());
+    digests.serve(0, new Note.DigestsWanted(1, requests + 1, host), local(host).report());
     return text(node.toMembers.getLast());
   }
 
@@ -258,21 +276,10 @@ final class ViewMember {
     return Replay.PASSES;
   }
 
-  /** True if the audit has entries to check, or the host could be proposed for the next view. */
+  /** True if the audit has entries to check. */
   boolean hasAudit(int host) {
     Local local = local(host);
-    var _ = local.report(); // Follows the views.
-    long next = local.seat.audit.next();
-    return log.packets.views.at(next).isSeal()
-        ? log.word(log.size()).equals("alone")
-        : next < log.offset(local.replies.size());
-  }
-
-  /** True if the server gets no further entry, or may not vote alone, until its audit goes on. */
-  boolean awaitsAudit(int host) {
-    Local local = local(host);
-    int next = Math.min(local.replies.size(), log.size() - 1);
-    return local.counts() && !local.seat.mayGet(log.offset(next));
+    return local.seat.audit.next() < log.offset(local.replies.size());
   }
 
   /** One round of the audit, which gets these answers. */
@@ -288,7 +295,7 @@ final class ViewMember {
   }
 
   /** Lets so many reply timeouts pass first. */
-  void pumpAudit(int host, int replyTimeouts) {
+  private void pumpAudit(int host, int replyTimeouts) {
     node.pass(replyTimeouts);
     long read = log.offset(local(host).replies.size());
     var _ = local(host).seat.audit.pump(read, () -> read);
@@ -304,16 +311,6 @@ final class ViewMember {
     return local(host).seat.audit.unshown() > 0;
   }
 
-  /** What the member proposes after a seal if no other host works; null for nothing. */
-  byte @Nullable [] proposal(int host) {
-    ViewChanges changes = new ViewChanges(site, log.packets, List.of(local(host).seat));
-    keepReplies(local(host));
-    node.pass(1);
-    changes.roll.take(local(host).report());
-    var _ = changes.pump();
-    return node.proposal;
-  }
-
   private void keepReplies(Local local) {
     for (int index = 0; index < local.replies.size(); index++) {
       List<String> datagrams = local.replies.get(index);
@@ -324,7 +321,7 @@ final class ViewMember {
     }
   }
 
-  /** Ends the step. Servers pass views and retries at once, which need no work of them. */
+  /** Ends the step. Servers pass retries at once, which need no work of them. */
   State end(boolean keepsCopies) {
     List<Server> servers = new ArrayList<>();
     for (Local each : locals.values()) {
@@ -342,10 +339,10 @@ final class ViewMember {
       boolean stays = keepsCopies || locals.containsKey(i % HOSTS);
       all.add(stays ? digests.of(1 + i / HOSTS, i % HOSTS) : ReplyDigest.NONE);
     }
-    return new State(log, all, servers);
+    return new State(all, servers);
   }
 
-  /** Offers the seats all replies again, as a new view or an edge's question does. */
+  /** Offers the seats all replies again, as an edge's question does. */
   List<Ballot> vote() {
     for (Local each : locals.values()) {
       keepReplies(each);

@@ -1,10 +1,10 @@
 package io.quorate.fabric.explore;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.explore.ViewMember.Ballot;
-import io.quorate.fabric.explore.ViewScope.Fault;
-import io.quorate.fabric.explore.ViewSteps.Step;
-import io.quorate.fabric.hosts.log.View;
+import io.quorate.fabric.explore.VoteMember.Ballot;
+import io.quorate.fabric.explore.VoteMember.Saved;
+import io.quorate.fabric.explore.VoteScope.Fault;
+import io.quorate.fabric.explore.VoteSteps.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -18,22 +18,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Visits all states of a {@link ViewScope}, nearest first, and checks that one server could have
- * sent all replies that clients may have got. A state is a few numbers: the log, the votes so far,
- * the faults that are left, a late answer, and each member's state in its {@link ViewSteps}.
+ * Visits all states of a {@link VoteScope}, nearest first, and checks that one server could have
+ * sent all replies that clients may have got. A state is a few numbers: the votes so far, the
+ * faults that are left, a late answer, and each member's state in its {@link VoteSteps}.
  */
-final class ViewSearch {
+final class VoteSearch {
 
   enum Situation {
-    /** One host has answered a request that was ordered in its view. */
-    PASSED_ALONE,
-    /** One host has answered a request that was open at the seal. */
-    TAKEN_OVER,
-    /** Clients have got a reply in a view of all hosts after such a view. */
-    PASSED_AFTER_RETURN,
     RETRY_ANSWERED,
-    /** Clients have got a reply that only h1 gives. */
-    REFUSAL_PASSED,
+    STATE_COPIED,
     /** An audit has found a reply wrong. */
     SERVER_REFUSED,
     REPLAY_REFUSED,
@@ -45,11 +38,10 @@ final class ViewSearch {
 
   private record Answer(int host, String note) {}
 
-  private static final int LOG = 0;
-  private static final int VOTES = 1;
-  private static final int FAULTS = 2;
-  private static final int LATE = 3;
-  private static final int MEMBERS = 4;
+  private static final int VOTES = 0;
+  private static final int FAULTS = 1;
+  private static final int LATE = 2;
+  private static final int MEMBERS = 3;
   private static final int NONE = -1;
 
   private static final List<String> NAMES =
@@ -58,41 +50,41 @@ final class ViewSearch {
   private static final Comparator<Ballot> BALLOT_ORDER = Comparator.comparing(Ballot::toString);
 
   private final Set<Situation> reached = EnumSet.noneOf(Situation.class);
-  private final List<ViewSteps> members = new ArrayList<>();
-  private final ViewEdges edges;
-  private final Numbering<ViewLog> logs = new Numbering<>();
+  private final List<VoteSteps> members = new ArrayList<>();
+  private final VoteEdges edges;
+  private final VoteLog log;
   private final Numbering<List<Ballot>> votes = new Numbering<>();
   private final Numbering<List<Fault>> faults = new Numbering<>();
   private final Numbering<Answer> answers = new Numbering<>();
   private final Map<List<Object>, Integer> joinedVotes = new HashMap<>();
-  private final Map<List<Integer>, String> verdicts = new HashMap<>();
+  private final Map<Integer, String> verdicts = new HashMap<>();
   private final Tuples states;
   private final PagedInts parents = new PagedInts();
 
-  private ViewSearch(ViewScope scope) {
+  private VoteSearch(VoteScope scope) {
     Fabric fabric = scope.fabric();
-    ViewLog log = new ViewLog(scope, fabric);
+    this.log = new VoteLog(scope, fabric);
     for (int member : new TreeSet<>(scope.members())) {
-      members.add(new ViewSteps(scope, fabric, member, log, reached));
+      members.add(new VoteSteps(scope, fabric, member, log, reached));
     }
-    this.edges = new ViewEdges(fabric);
+    this.edges = new VoteEdges(fabric);
     this.states = new Tuples(MEMBERS + members.size());
     int[] first = new int[MEMBERS + members.size()];
-    first[LOG] = logs.number(log);
+
     first[VOTES] = votes.number(List.of());
     first[FAULTS] = faults.number(scope.faults());
     first[LATE] = NONE;
     reach(first, NONE);
   }
 
-  static Result of(ViewScope scope) {
-    return new ViewSearch(scope).run();
+  static Result of(VoteScope scope) {
+    return new VoteSearch(scope).run();
   }
 
   private Result run() {
     for (int number = 0; number < states.size(); number++) {
       int[] state = states.get(number);
-      String wrong = verdicts.computeIfAbsent(List.of(state[LOG], state[VOTES]), _ -> judge(state));
+      String wrong = verdicts.computeIfAbsent(state[VOTES], _ -> judge(state));
       if (!wrong.isEmpty()) {
         return new Result(states.size(), reached, runTo(number, wrong));
       }
@@ -130,23 +122,15 @@ final class ViewSearch {
   }
 
   private void forEachMove(int[] state, BiConsumer<Move, int[]> visitor) {
-    ViewLog log = logs.get(state[LOG]);
+
     for (int member = 0; member < members.size(); member++) {
-      ViewSteps steps = members.get(member);
+      VoteSteps steps = members.get(member);
       int own = state[MEMBERS + member];
-      if (steps.log(own) != log) {
-        take(state, member, steps.learn(own, log), List.of(), visitor);
-      } else if (log.isView(log.size()) && !log.word(log.size()).equals("alone")) {
-        int[] ordered = state.clone();
-        ordered[LOG] = logs.number(log.thenNextView());
-        take(ordered, member, steps.learn(own, logs.get(ordered[LOG])), List.of(), visitor);
-      }
       for (Step each : steps.own(own)) {
-        if (each.uses() != Fault.POWER_CUT || steps.hosts.stream().noneMatch(log::hasViewOf)) {
-          take(state, member, each, List.of(), visitor);
-        }
+        take(state, member, each, List.of(), visitor);
       }
       for (int host : steps.hosts) {
+        steps.saved(own, host).ifPresent(saved -> copy(state, saved, host, visitor));
         if (steps.asks(own, host)) {
           hear(state, member, host, 0, new ArrayList<>(), new ArrayList<>(), visitor);
         }
@@ -160,6 +144,14 @@ final class ViewSearch {
     }
   }
 
+  private void copy(int[] state, Saved saved, int source, BiConsumer<Move, int[]> visitor) {
+    for (int member = 0; member < members.size(); member++) {
+      for (Step each : members.get(member).loads(state[MEMBERS + member], saved, source)) {
+        take(state, member, each, List.of(), visitor);
+      }
+    }
+  }
+
   /** About each host from {@code about} on, comes no answer, a new one, or the late one. */
   private void hear(
       int[] state,
@@ -169,7 +161,7 @@ final class ViewSearch {
       List<String> notes,
       List<String> heard,
       BiConsumer<Move, int[]> visitor) {
-    if (about == ViewSwitch.HOSTS) {
+    if (about == VoteSwitch.HOSTS) {
       for (Step each :
           members.get(member).hear(state[MEMBERS + member], host, List.copyOf(notes))) {
         take(state, member, each, heard, visitor);
@@ -180,7 +172,7 @@ final class ViewSearch {
     boolean hasLate = state[LATE] != NONE && answers.get(state[LATE]).host == about;
     for (int kind = 0; kind < (hasLate ? 2 : 1); kind++) {
       notes.add(kind == 0 ? answer(state, about) : answers.get(state[LATE]).note);
-      heard.add(NAMES.get(kind * ViewSwitch.HOSTS + about));
+      heard.add(NAMES.get(kind * VoteSwitch.HOSTS + about));
       hear(state, member, host, about + 1, notes, heard, visitor);
       notes.removeLast();
       heard.removeLast();
@@ -211,13 +203,10 @@ final class ViewSearch {
 
   private void take(
       int[] state, int member, Step step, List<String> heard, BiConsumer<Move, int[]> visitor) {
-    int own = state[MEMBERS + member];
-    boolean isOutrun = members.get(member).log(own) != logs.get(state[LOG]);
-    boolean isVoid = step.ordered() == null ? step.next() == own : isOutrun;
-    int[] next = isVoid ? null : using(state, step.uses());
+    int[] next = step.next() == state[MEMBERS + member] ? null : using(state, step.uses());
     if (next != null) {
       next[MEMBERS + member] = step.next();
-      next[LOG] = step.ordered() == null ? next[LOG] : logs.number(step.ordered());
+
       next[VOTES] = join(state[VOTES], members.get(member).ballots(step.next()));
       visitor.accept(new Move(step.words(), heard), next);
     }
@@ -238,7 +227,7 @@ final class ViewSearch {
 
   /** Says what is wrong with the replies that clients may have got; empty if nothing is. */
   private String judge(int[] state) {
-    ViewLog log = logs.get(state[LOG]);
+
     List<String> got = new ArrayList<>();
     for (int entry = 0; entry < log.size(); entry++) {
       int index = entry;
@@ -246,28 +235,13 @@ final class ViewSearch {
           votes.get(state[VOTES]).stream().filter(each -> each.entry() == index).toList();
       for (String datagram : edges.passed(ballots)) {
         got.add(datagram);
-        noteSituations(log, entry, ballots, datagram);
+        if (log.word(entry).equals("retry")) {
+          reached.add(Situation.RETRY_ANSWERED);
+        }
       }
     }
-    return got.stream().allMatch(one -> got.stream().allMatch(other -> ViewEdges.agree(one, other)))
+    return got.stream().allMatch(one -> got.stream().allMatch(other -> VoteEdges.agree(one, other)))
         ? ""
         : "clients get " + got;
-  }
-
-  private void noteSituations(ViewLog log, int entry, List<Ballot> ballots, String datagram) {
-    long offset = log.offset(entry);
-    View view = log.packets.views.at(offset);
-    if (view.isAlone() && ballots.stream().anyMatch(each -> each.viewSize() == 1)) {
-      reached.add(offset < view.since() ? Situation.TAKEN_OVER : Situation.PASSED_ALONE);
-    }
-    if (view.isAll() && log.packets.views.endOfAlone(offset) > 0) {
-      reached.add(Situation.PASSED_AFTER_RETURN);
-    }
-    if (log.word(entry).equals("retry")) {
-      reached.add(Situation.RETRY_ANSWERED);
-    }
-    if (datagram.contains("b")) {
-      reached.add(Situation.REFUSAL_PASSED);
-    }
   }
 }

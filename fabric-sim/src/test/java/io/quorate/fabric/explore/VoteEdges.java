@@ -1,7 +1,7 @@
 package io.quorate.fabric.explore;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.explore.ViewMember.Ballot;
+import io.quorate.fabric.explore.VoteMember.Ballot;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.Note;
 import io.quorate.fabric.hosts.votes.ReplyVotes;
@@ -16,13 +16,13 @@ import java.util.TreeSet;
  * What clients may have got. A vote is never taken off the network, so it may be lost, late or
  * repeated. Any few votes on a request reach a new {@link ReplyVotes} in any order.
  */
-final class ViewEdges {
-  private final ViewSwitch edge;
+final class VoteEdges {
+  private final VoteSwitch edge;
   private final long socket;
   private final Map<List<Ballot>, Set<String>> passed = new HashMap<>();
 
-  ViewEdges(Fabric fabric) {
-    this.edge = new ViewSwitch(fabric, "W", false);
+  VoteEdges(Fabric fabric) {
+    this.edge = new VoteSwitch(fabric, "W", false);
     this.socket = Request.socket(fabric.host("c1").ipv4(), 4_000);
   }
 
@@ -38,8 +38,8 @@ final class ViewEdges {
   }
 
   private void tryOrders(List<Ballot> order, List<Ballot> ballots, Set<String> datagrams) {
-    if (order.size() == Math.min(ballots.size(), ViewSwitch.HOSTS)) {
-      datagrams.addAll(doAllDiffer(order) ? List.of() : poll(order));
+    if (order.size() == Math.min(ballots.size(), VoteSwitch.HOSTS)) {
+      datagrams.addAll(poll(order));
       return;
     }
     for (Ballot each : ballots) {
@@ -49,16 +49,6 @@ final class ViewEdges {
         order.removeLast();
       }
     }
-  }
-
-  /**
-   * True if one host's late reply and another's refusal leave no majority. The client then gets any
-   * of the replies, which is outside the contract.
-   */
-  private static boolean doAllDiffer(List<Ballot> ballots) {
-    return ballots.stream().anyMatch(each -> each.datagrams().size() > 1)
-        && ballots.stream().map(each -> each.datagrams().getFirst()).distinct().count()
-            == ViewSwitch.HOSTS;
   }
 
   /** Each vote comes twice, and the next one only after the edge's timeouts. */
@@ -77,7 +67,7 @@ final class ViewEdges {
   }
 
   private static Note.Vote vote(Ballot ballot, int datagram) {
-    byte[] payload = ViewSwitch.bytes(ballot.datagrams().get(datagram));
+    byte[] payload = VoteSwitch.bytes(ballot.datagrams().get(datagram));
     boolean isUnsure = ballot.datagrams().size() > 1;
     List<Note.Voter> voters = List.of(new Note.Voter(ballot.host(), 0));
     return new Note.Vote(
