@@ -124,7 +124,7 @@ final class PaxosRun implements Simulation {
     clients().forEach(ClientProcesses::hush); // Stops retries that cannot succeed.
     awaitClosing(loop, patienceNs);
     awaitTimers(loop);
-    awaitCalm(loop, patienceNs);
+    awaitCalm(loop, patienceNs + context.saturation.backlogNs());
     if (context.saturation.isEndless) {
       return;
     }

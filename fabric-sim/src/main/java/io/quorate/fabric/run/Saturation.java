@@ -2,6 +2,8 @@ package io.quorate.fabric.run;
 
 import io.quorate.fabric.Costs;
 import io.quorate.fabric.PaxosGroup;
+import io.quorate.fabric.hosts.feed.Feed;
+import io.quorate.fabric.plan.RoundTrips;
 import io.quorate.fabric.sim.HostNode;
 import io.quorate.fabric.sim.ServedPort;
 import java.util.Objects;
@@ -40,6 +42,21 @@ final class Saturation {
 
   private Stream<ServedPort> servers() {
     return context.fabric.hosts().values().stream().map(HostNode::server).filter(Objects::nonNull);
+  }
+
+  /**
+   * The time that the hosts' links need for what their servers lack. A host gets one window of
+   * requests in a round trip, and long requests may fill a window sooner.
+   */
+  long backlogNs() {
+    RoundTrips trips = new RoundTrips(context.scenario.fabric());
+    long most = servers().mapToLong(ServedPort::receivedCount).max().orElse(0);
+    return servers()
+        .mapToLong(
+            each ->
+                2 * (most - each.receivedCount()) / Feed.WINDOW * trips.toSwitchNs(each.host().host()))
+        .max()
+        .orElse(0);
   }
 
   /** While clients wait after healing: false if the run must be given up. */

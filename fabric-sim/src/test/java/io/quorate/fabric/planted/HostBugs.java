@@ -53,8 +53,8 @@ final class HostBugs {
                   "A reply is taken for that of the latest request, of whichever client.")
               .in(
                   "fabric/hosts/packetfeed/ReplyMatcher",
-                  "SentRequest sent = named != null && isNamed ? named : oldestOpen(client);",
-                  "SentRequest sent = recent.getLast();"),
+                  "named != null && isNamed ? oldestCopy(client, named) : oldestOpen(client)",
+                  "recent.getLast()"),
           named("proof-never-fails", "A host that is fed again counts whatever it has answered.")
               .in(
                   "fabric/hosts/feed/Demands",

@@ -46,12 +46,17 @@ public final class RoundTrips {
     PaxosGroup group = fabric.group();
     long farthestNs = 0;
     for (Host host : fabric.hosts()) {
-      long ownNs = UsedLinks.meanNs(ways.joining(host.name(), host.attachedTo()).latency());
+      long ownNs = toSwitchNs(host) / 2;
       for (String member : group.members()) {
         farthestNs = Math.max(farthestNs, ownNs + wayNs(host.attachedTo(), member));
       }
     }
     return 4 * (farthestNs + ticks(group) * group.tickNs() + UsedLinks.meanNs(group.disk().sync()));
+  }
+
+  /** The mean round trip between a host and its switch. */
+  public long toSwitchNs(Host host) {
+    return 2 * UsedLinks.meanNs(ways.joining(host.name(), host.attachedTo()).latency());
   }
 
   /** A warning for each group whose time-outs are too short. */

@@ -25,6 +25,7 @@ import io.quorate.fabric.hosts.step.StepReport;
 import io.quorate.fabric.hosts.views.Seat;
 import io.quorate.fabric.packet.Ipv4;
 import io.quorate.fabric.packet.Udp;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,8 @@ public final class PacketFeed extends Feed {
   /** After a restart of the switch, replies to so many earlier requests may still come. */
   private static final int LATE_REQUESTS = 256;
 
+  private record Retry(Request request, LogEntry entry) {}
+
   private final LostDatagrams losses = new LostDatagrams();
   private final Proof proof;
   private final HeldReplies held;
@@ -54,6 +57,9 @@ public final class PacketFeed extends Feed {
   private final UnreadRequests unread;
   private final Probes drain;
   private byte[] lastFrame = {};
+
+  /** Retries wait for the requests before them, so that a client gets its replies in order. */
+  private final ArrayDeque<Retry> retries = new ArrayDeque<>();
 
   /** The offset and the number of the latest request with a reply, or of the server's start. */
   private long answeredAt;
@@ -104,6 +110,8 @@ public final class PacketFeed extends Feed {
       }
       if (entry.kind() == LogEntry.Kind.REQUEST) {
         expect(Request.of(at, entry.number(), entry.packet()), true);
+      } else if (entry.kind() == LogEntry.Kind.RETRY) {
+        var _ = queueRetry(at, entry, site.nowNs());
       }
       at += entry.length();
     }
@@ -189,6 +197,8 @@ public final class PacketFeed extends Feed {
     }
     matcher.clear();
     proof.forget();
+    retries.forEach(_ -> site.output.count(Count.RETRY_UNANSWERED));
+    retries.clear();
     held.clear();
     unread.clear();
     port.clear();
@@ -203,8 +213,9 @@ public final class PacketFeed extends Feed {
 
   @Override
   public long settled() {
+    long read = retries.isEmpty() ? readAt() : Math.min(readAt(), retries.element().request.offset());
     return Math.min(
-        Math.min(readAt(), held.heldFrom()), Math.min(matcher.openFrom(), proof.openFrom()));
+        Math.min(read, held.heldFrom()), Math.min(matcher.openFrom(), proof.openFrom()));
   }
 
   @Override
@@ -220,6 +231,7 @@ public final class PacketFeed extends Feed {
   @Override
   public boolean isIdle() {
     return unread.isEmpty()
+        && retries.isEmpty()
         && !unread.mayHaveCopy()
         && !port.isFull()
         && !held.hasUnverified()
@@ -256,6 +268,10 @@ public final class PacketFeed extends Feed {
   @Override
   public long send() {
     extendReplayOverGap();
+    return Math.min(sendEntries(), answerRetries());
+  }
+
+  private long sendEntries() {
     long nowNs = site.nowNs();
     if (unread.isEmpty() && !port.isFull()) {
       progressNs = nowNs;
@@ -282,7 +298,7 @@ public final class PacketFeed extends Feed {
             case NOTHING, PIECE -> nowNs;
             case REQUEST -> send(offset, entry, nowNs);
             case TICK, RULING -> throw new AssertionError("a log with ticks needs steps");
-            case RETRY -> repeatReply(offset, entry, nowNs);
+            case RETRY -> queueRetry(offset, entry, nowNs);
           };
       if (untilNs > nowNs) {
         isBlocked = true;
@@ -318,7 +334,7 @@ public final class PacketFeed extends Feed {
               || (goesAlone(offset, request.number()) && !unread.isEmpty())
               || !unread.hasRoomFor(request);
       long untilNs = isFull ? Long.MAX_VALUE : matcher.holdsBackUntil(request);
-      untilNs = untilNs > nowNs || counts(offset) ? untilNs : proof.allowsNs(request);
+      untilNs = untilNs > nowNs || counts(offset) ? untilNs : proof.allowsNs(request, matcher.hasIds());
       if (untilNs > nowNs) {
         return untilNs;
       }
@@ -340,7 +356,7 @@ public final class PacketFeed extends Feed {
     SentRequest sent = new SentRequest(request, port.sentNs());
     sent.isInherited = isInherited;
     SentRequest rival = matcher.rival(request);
-    if (rival != null && rival.datagrams == 0) {
+    if (rival != null && rival.datagrams == 0 && !matcher.sharesReplies(rival, request)) {
       markIfMissed(rival.request.number());
     }
     unread.add(sent);
@@ -348,19 +364,28 @@ public final class PacketFeed extends Feed {
     return sent;
   }
 
-  private long repeatReply(long offset, LogEntry retry, long nowNs) {
-    if (!counts(offset)) {
-      return nowNs;
+  private long queueRetry(long offset, LogEntry retry, long nowNs) {
+    if (held.size() + retries.size() >= BEHIND_MAX) {
+      return Long.MAX_VALUE;
     }
-    Request request = Request.of(offset, retry.number(), retry.packet());
-    // It waits for the requests before it, so that the client gets its replies in order.
-    boolean isNext = unread.isEmpty() && held.size() < BEHIND_MAX;
-    long doneNs = isNext ? matcher.closesNs(request, retry.original()) : Long.MAX_VALUE;
-    if (doneNs > nowNs) {
-      return doneNs;
+    if (counts(offset)) {
+      retries.add(new Retry(Request.of(offset, retry.number(), retry.packet()), retry));
     }
-    held.repeat(offset, retry);
     return nowNs;
+  }
+
+  /** Returns when to call again, if no reply or look comes first. */
+  private long answerRetries() {
+    for (; !retries.isEmpty(); retries.remove()) {
+      Retry next = retries.element();
+      boolean isNext = next.request.offset() < readAt();
+      long doneNs = isNext ? matcher.closesNs(next.request, next.entry.original()) : Long.MAX_VALUE;
+      if (doneNs > site.nowNs()) {
+        return doneNs;
+      }
+      held.repeat(next.request.offset(), next.entry);
+    }
+    return Long.MAX_VALUE;
   }
 
   @Override
@@ -434,6 +459,7 @@ public final class PacketFeed extends Feed {
       readUpTo(first.request.offset(), first.request.number() - 1);
     }
     held.release();
+    var _ = answerRetries();
   }
 
   @Override
@@ -497,6 +523,7 @@ public final class PacketFeed extends Feed {
   private void sendAgain() {
     matcher.forgetFrom(readAt());
     proof.forgetFrom(readAt());
+    retries.removeIf(each -> each.request.offset() >= readAt());
     moveTo(readAt(), read());
     unread.clear();
     port.clear();

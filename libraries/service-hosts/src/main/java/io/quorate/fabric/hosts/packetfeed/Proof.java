@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a host which is sent old requests repeats every reply that clients got for them. Two
- * requests are in flight together only if they overlapped when the clients sent them.
+ * requests are in flight together only if they overlapped when the clients sent them. A distant
+ * host would never catch up at that pace, so it gets more at once if its replies have ids.
  *
  * <p>Every missing reply is a failure, whatever the cause.
  */
@@ -24,6 +25,9 @@ final class Proof {
 
   /** When a failed replay is retried, a reply that was slow originally gets this many timeouts. */
   private static final int SLOW_WAITS = 10;
+
+  /** A host is distant if none of its replies has come sooner. */
+  private static final long DISTANT_NS = Site.MS;
 
   /** A recorded reply that the server has yet to repeat. */
   private static final class Expected {
@@ -65,6 +69,9 @@ final class Proof {
   /** Oldest first. */
   private final ArrayDeque<Expected> expected = new ArrayDeque<>();
 
+  /** The shortest time that the host has taken for a reply; the longest before the first. */
+  private long fastestNs = Long.MAX_VALUE;
+
   Proof(Feed feed, LostDatagrams losses) {
     this.site = feed.site;
     this.demands = feed.demands;
@@ -75,6 +82,7 @@ final class Proof {
 
   void forget() {
     expected.clear();
+    fastestNs = Long.MAX_VALUE;
     datagrams.clear();
     demands.fetch.forget();
   }
@@ -88,11 +96,12 @@ final class Proof {
    * Returns the present time if this request may be replayed, and otherwise when to ask again,
    * unless a reply or a look comes first.
    */
-  long allowsNs(Request request) {
+  long allowsNs(Request request, boolean hasIds) {
     long number = request.number();
     boolean isSlow = demands.isSlowAt(number);
+    boolean isPaced = !hasIds || fastestNs < DISTANT_NS || fastestNs == Long.MAX_VALUE;
     for (Expected each : expected) {
-      boolean setsPace = isSlow || !each.digest.isLate() || each.digest.overlap() == 0;
+      boolean setsPace = isSlow || (each.digest.isLate() ? each.digest.overlap() == 0 : isPaced);
       if (each.sent.isAwaited && setsPace && !each.overlaps(number)) {
         return Long.MAX_VALUE;
       }
@@ -121,6 +130,7 @@ final class Proof {
   /** Checks a datagram, which seems to answer {@code sent}, against the expected replies. */
   void replied(SentRequest sent, byte[] datagram) {
     int hash = ReplyDigest.hash(datagram);
+    fastestNs = Math.min(fastestNs, site.nowNs() - sent.sentNs);
     datagrams.add(sent, hash, feed.lastSent(), oldestOpen());
     for (Iterator<Expected> all = expected.iterator(); all.hasNext(); ) {
       Expected each = all.next();

@@ -3,17 +3,18 @@ package io.quorate.fabric.hosts.packetfeed;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.HAS_LONG_REPLIES;
 import static io.quorate.fabric.hosts.site.HostRegisters.Field.REPLIES;
 
-import io.quorate.fabric.hosts.driver.RequestId;
 import io.quorate.fabric.hosts.log.Request;
 import io.quorate.fabric.hosts.site.HostRegisters;
 import io.quorate.fabric.hosts.site.Site;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * After an unanswered request, a datagram may be a late reply, so its match is marked as
  * {@linkplain SentRequest#isUnsure uncertain}. The audit then blames the host for a differing
  * datagram only if no late reply can explain the difference.
+ *
+ * <p>The built-in protocol gives every copy of a request the same reply. So copies need not wait,
+ * and take the replies in turn. Otherwise each retry would cost a distant host a round trip.
  */
 final class ReplyMatcher {
 
@@ -67,7 +71,7 @@ final class ReplyMatcher {
 
   private final Site site;
   private final HostRegisters registers;
-  private final RequestId place;
+  private final ToLongFunction<byte[]> ids;
 
   private final Map<Long, Client> clients = new LinkedHashMap<>();
   private final Map<Key, SentRequest> latestWithId = new LinkedHashMap<>();
@@ -90,15 +94,16 @@ final class ReplyMatcher {
   ReplyMatcher(Site site, HostRegisters registers) {
     this.site = site;
     this.registers = registers;
-    this.place = Objects.requireNonNullElse(site.setup.requestId(), RequestId.FIRST_TWO_BYTES);
+    this.ids = MessageIds.of(site.setup.requestId(), site.fabric.service().udpPort());
   }
 
-  private boolean hasIds() {
+  /** True while the server's replies repeat the ids of their requests. */
+  boolean hasIds() {
     return registers.get(REPLIES) == WITH_IDS;
   }
 
   private Key key(long socket, byte[] payload) {
-    return new Key(socket, place.hash(payload));
+    return new Key(socket, ids.applyAsLong(payload));
   }
 
   /** The latest request whose reply could not be told from this one's. */
@@ -113,9 +118,21 @@ final class ReplyMatcher {
   /** The time before which this request must not be sent; the longest if a look must come first. */
   long holdsBackUntil(Request next) {
     SentRequest rival = rival(next);
-    return rival == null || (isMute(next.socket()) && !rival.isAwaited)
+    return rival == null || sharesReplies(rival, next) || (isMute(next.socket()) && !rival.isAwaited)
         ? Long.MIN_VALUE
         : closesNs(rival);
+  }
+
+  /** True if it does no harm to take the reply to one of these requests for the other's. */
+  boolean sharesReplies(SentRequest rival, Request next) {
+    return hasIds() && isOpenCopy(rival, next);
+  }
+
+  private boolean isOpenCopy(SentRequest earlier, Request request) {
+    return isDue(earlier)
+        && registers.get(HAS_LONG_REPLIES) == 0
+        && Arrays.equals(earlier.request.payload(), request.payload())
+        && MessageIds.ofBuiltIn(request.payload()) != MessageIds.NONE;
   }
 
   /** True for a socket that only writes, whose requests need not wait for each other. */
@@ -151,7 +168,8 @@ final class ReplyMatcher {
     Request request = sent.request;
     SentRequest rival = rival(request);
     if (rival != null) {
-      sent.doubtfulNs = doubtfulNs(rival);
+      sent.followsCopy |= isOpenCopy(rival, request);
+      sent.doubtfulNs = sharesReplies(rival, request) ? rival.doubtfulNs : doubtfulNs(rival);
     }
     Client client = clients.computeIfAbsent(request.socket(), _ -> new Client(sent));
     client.latest = sent;
@@ -281,9 +299,10 @@ final class ReplyMatcher {
     if (client == null) {
       return null;
     }
-    SentRequest named = place.fits(payload) ? latestWithId.get(key(socket, payload)) : null;
+    Key key = key(socket, payload);
+    SentRequest named = key.id() == MessageIds.NONE ? null : latestWithId.get(key);
     boolean isNamed = named != null && (hasIds() || named.datagrams == 0 || named == client.latest);
-    SentRequest sent = named != null && isNamed ? named : oldestOpen(client);
+    SentRequest sent = named != null && isNamed ? oldestCopy(client, named) : oldestOpen(client);
     boolean isUnsure =
         site.nowNs() < Math.max(sent.doubtfulNs, unknownUntilNs)
             || (!(isNamed && hasIds()) && isAnotherDue(client, sent));
@@ -295,8 +314,18 @@ final class ReplyMatcher {
     }
     sent.add(payload, requests, site.nowNs());
     sent.isUnsure |= isUnsure;
-    sent.isRead |= !isUnsure;
+    // An earlier copy may have been lost, and a later one answered.
+    sent.isRead |= !isUnsure && (!isNamed || sent == named);
     return sent;
+  }
+
+  private SentRequest oldestCopy(Client client, SentRequest latest) {
+    return latest.followsCopy
+        ? client.unanswered.stream()
+            .filter(each -> isOpenCopy(each, latest.request))
+            .findFirst()
+            .orElse(latest)
+        : latest;
   }
 
   /** Only a reply that lacks its id although the others had theirs finds several open. */

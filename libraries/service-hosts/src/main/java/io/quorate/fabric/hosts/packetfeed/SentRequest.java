@@ -25,6 +25,9 @@ final class SentRequest {
   /** True if one of its datagrams may belong to another request. */
   boolean isUnsure;
 
+  /** True if it was sent while an equal request of the built-in protocol had no reply yet. */
+  boolean followsCopy;
+
   /** True while later requests wait until this request's reply has been verified. */
   boolean isAwaited;
 

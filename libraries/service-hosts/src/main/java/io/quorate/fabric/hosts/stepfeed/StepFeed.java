@@ -62,6 +62,9 @@ public final class StepFeed extends Feed {
   /** The steps that are not known to be done, oldest first. */
   private final ArrayDeque<Sent> open = new ArrayDeque<>();
 
+  /** Retries wait for the steps before them, one of which may be their original. */
+  private final ArrayDeque<Sent> retries = new ArrayDeque<>();
+
   private int openBytes;
   private long next;
 
@@ -161,6 +164,7 @@ public final class StepFeed extends Feed {
 
   private void goBack() {
     open.clear();
+    retries.clear();
     openBytes = 0;
     port.clear();
     next = registers.get(READ);
@@ -209,11 +213,11 @@ public final class StepFeed extends Feed {
   /** Returns the present time if the entry is dealt with, and otherwise when to try again. */
   private long offer(LogEntry entry) {
     if (entry.kind() == LogEntry.Kind.RETRY && counts(next)) {
-      // It waits for the steps before it, one of which may be its original.
-      if (!open.isEmpty()) {
+      if (retries.size() >= BEHIND_MAX) {
         return Long.MAX_VALUE;
       }
-      votes.repeat(next, entry);
+      retries.add(new Sent(next, entry, ReplyDigest.NONE));
+      answerRetries();
     } else if (entry.isStep() && entry.number() > read()) {
       long untilNs = allowsNs(entry);
       if (untilNs > site.nowNs()) {
@@ -252,6 +256,14 @@ public final class StepFeed extends Feed {
         : Math.max(
             counts(next) ? site.nowNs() : demands.knownNs(Request.of(next, step)),
             fatalSearch.allowsNs(number));
+  }
+
+  private void answerRetries() {
+    while (!retries.isEmpty()
+        && (open.isEmpty() || retries.element().offset() < open.element().offset())) {
+      Sent retry = retries.remove();
+      votes.repeat(retry.offset(), retry.entry());
+    }
   }
 
   private void advance() {
@@ -347,6 +359,9 @@ public final class StepFeed extends Feed {
     // Only a step of its own shows whose request a datagram to another address answers.
     if (counts && !votes.hasSentElsewhere()) {
       joins.answered(outcome.request(), entry.clock().revision(), !open.isEmpty());
+    }
+    if (failure == null) {
+      answerRetries();
     }
   }
 

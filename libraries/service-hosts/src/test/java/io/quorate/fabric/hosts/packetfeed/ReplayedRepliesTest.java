@@ -68,7 +68,7 @@ final class ReplayedRepliesTest {
     Request next = member.logs("put");
     var _ = feed.demands.knownNs(next);
     IntStream.range(0, 3).forEach(host -> feed.demands.fetch.received(member.finalAnswer(host)));
-    return proof.allowsNs(next) <= member.nowNs();
+    return proof.allowsNs(next, false) <= member.nowNs();
   }
 
   private static String[] parts(int count) {

@@ -199,10 +199,7 @@ final class StepVotesTest {
     server.address = addressOf("c2");
     server.port = 4_000;
     server.ends(2, 3, "to another client");
-    server.votes();
 
-    server.sends();
-
-    assertThat(server.votes()).containsExactly("stored", "by way of the sender");
+    assertThat(server.votes()).endsWith("to another client", "stored", "by way of the sender");
   }
 }
