@@ -35,6 +35,14 @@ public record Ballot(int round, int node) implements Comparable<Ballot> {
     return (long) round << NODE_BITS | node;
   }
 
+  /** This ballot, or the next higher one if the node owns this one. */
+  public Ballot notOf(int owner) {
+    if (node != owner || round == Integer.MAX_VALUE) { // Only a forged ballot has the last round.
+      return this;
+    }
+    return node == NODE_MASK ? new Ballot(round + 1, 1) : new Ballot(round, node + 1);
+  }
+
   @Override
   public int compareTo(Ballot other) {
     return Long.compare(packed(), other.packed());

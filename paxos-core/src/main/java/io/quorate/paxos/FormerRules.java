@@ -9,6 +9,11 @@ public final class FormerRules {
 
   private FormerRules() {}
 
+  /** A JOIN then raises no promise. */
+  public static void omitFences(Replica replica) {
+    replica.parts().leadership.omitFences();
+  }
+
   /** A JOIN or RECOVER then ends the trust in its sender even if a heartbeat has overtaken it. */
   public static void heedLateQuestions(Replica replica) {
     replica.parts().leadership.heedLateQuestions();

@@ -32,14 +32,13 @@ final class RepeatedFirstStartTest {
     hosts.delay();
     hosts.deliver();
 
-    assertThat(hosts.replica(1).trouble()).contains("older copy");
-    assertThat(hosts.ask("get k")).isEqualTo("ok first");
+    assertThat(hosts.ask("put k third")).isEqualTo("ok");
+    assertThat(hosts.replica(1).promised().round()).isPositive();
   }
 
-  /** Only a running member remembers the earlier start. */
+  /** No member remembers the earlier start. */
   @Test
-  void ifAProposalOutlastsARestartOfAllOthersTheNextRestartReportsTheDamage() {
-    hosts.allowDisagreement();
+  void theSameHoldsIfAProposalOutlastsARestartOfAllOthers() {
     hosts.deliver();
     hosts.delay("ACCEPT", "LEARN");
     hosts.submit("put k first");
@@ -55,7 +54,8 @@ final class RepeatedFirstStartTest {
     hosts.restart(2);
     hosts.deliver();
 
-    assertThat(hosts.replica(1).trouble()).contains("log differs");
+    assertThat(hosts.ask("put k third")).isEqualTo("ok");
+    assertThat(hosts.replica(1).trouble()).isNull();
   }
 
   @Test

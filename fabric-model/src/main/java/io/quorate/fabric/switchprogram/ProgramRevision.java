@@ -9,12 +9,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isLean with lean votes and {@link Journal#deliverEarly}
  * @param heedsLateQuestions as in {@link FormerRules#heedLateQuestions}
+ * @param omitsFences as in {@link FormerRules#omitFences}
  * @param formerHosts makes the host side of a revision that fed hosts without a log; otherwise null
  */
 public record ProgramRevision(
-    boolean isLean, boolean heedsLateQuestions, HostSide.@Nullable Factory formerHosts) {
+    boolean isLean, boolean heedsLateQuestions, boolean omitsFences, HostSide.@Nullable Factory formerHosts) {
 
-  public static final ProgramRevision PRESENT = new ProgramRevision(true, false, null);
+  public static final ProgramRevision PRESENT = new ProgramRevision(true, false, false, null);
 
   /** True if the frames of the host side are part of a recording's digest. */
   public boolean recordsHostSide() {

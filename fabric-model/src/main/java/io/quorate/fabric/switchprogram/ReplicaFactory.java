@@ -105,6 +105,9 @@ public final class ReplicaFactory {
     if (revision.heedsLateQuestions()) {
       FormerRules.heedLateQuestions(replica);
     }
+    if (revision.omitsFences()) {
+      FormerRules.omitFences(replica);
+    }
     return replica;
   }
 

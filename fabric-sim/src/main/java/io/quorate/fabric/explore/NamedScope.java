@@ -5,6 +5,7 @@ import static io.quorate.fabric.explore.Allowance.HAND_OVER;
 import static io.quorate.fabric.explore.Allowance.LOSS;
 import static io.quorate.fabric.explore.Allowance.LOST_DISK;
 import static io.quorate.fabric.explore.Allowance.READ;
+import static io.quorate.fabric.explore.Allowance.REORDERING;
 import static io.quorate.fabric.explore.Allowance.RETRY;
 import static io.quorate.fabric.explore.Allowance.ROLLBACK;
 import static io.quorate.fabric.explore.Allowance.TICK;
@@ -69,6 +70,19 @@ public enum NamedScope {
           .withChanges(List.of(List.of(1, 2, 4)))),
   LOST_DISKS(scope(1, 1).with(LOST_DISK, 1).after(suspicion())),
   ROLLBACKS(scope(1, 1).only(TIMEOUT, 3).with(LOSS, 1).with(ROLLBACK, 1)),
+  RESTORED_LEADER(
+      scope(1, 1)
+          .only(VALUE, 2)
+          .only(TIMEOUT, 3)
+          .with(ROLLBACK, 1)
+          .only(ROLLBACK, 2)
+          .with(LOSS, 2)
+          .with(REORDERING, 1)
+          .after(
+              Opening.of("S2 has replaced S1, which has not heard of that")
+                  .isolate(1)
+                  .timeout(3)
+                  .timeout(2))),
   LEASES(
       scope(1, 0)
           .with(READ, 1)

@@ -48,7 +48,14 @@ final class ExploredBugsTest {
                   "The first leader leads again with a copy of its disk from before its first start.")
               .in(
                   "paxos/restart/PeerHistory",
-                  "return isRepeated && incarnation == 1;",
+                  "return incarnation == 1 && !isRepeated;",
+                  "return incarnation == 1;"),
+          PlantedBug.named(
+                  "forgotten-ballot-goes-on",
+                  "A restored leader accepts the answer of a member that can still vote for the leader's forgotten proposal.")
+              .in(
+                  "paxos/restart/RecoveryAnswer",
+                  "return lowestPromise < ballot.packed();",
                   "return false;"));
 
   @TempDir private Path temp;

@@ -48,9 +48,11 @@ final class InputDecoder {
               + " to "
               + InputEncoder.FORMAT);
     }
+    boolean hasClock =
+        format >= InputEncoder.FIRST_FORMAT_WITH_CLOCK && format != InputEncoder.FORMAT_WITHOUT_CLOCK;
     InputHeader header =
         new InputHeader(
-            text(), text(), small(), small(), format > InputEncoder.FORMAT_WITHOUT_CLOCK);
+            text(), text(), small(), small(), hasClock);
     if (block.hasRemaining()) {
       throw new IllegalArgumentException("its header is too long");
     }

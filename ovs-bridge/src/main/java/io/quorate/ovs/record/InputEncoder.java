@@ -32,13 +32,14 @@ final class InputEncoder {
 
   /**
    * Raise it with each new {@code ProgramRevision}, and add the last one to {@code Revisions}.
-   * Format 7 differs only in that no tick offers a revision of the log, and no datagram is
-   * gathered.
    */
-  static final int FORMAT = 8;
+  static final int FORMAT = 10;
 
   /** The same without {@code WALL_CLOCK}, for recordings that need none. */
-  static final int FORMAT_WITHOUT_CLOCK = 6;
+  static final int FORMAT_WITHOUT_CLOCK = 9;
+
+  /** Earlier formats have no wall clock. In this one, no datagram is gathered. */
+  static final int FIRST_FORMAT_WITH_CLOCK = 7;
 
   /** Has no {@code SYNC_STARTED}: each step started the sync that it needed. */
   static final int OLDEST_FORMAT = 2;

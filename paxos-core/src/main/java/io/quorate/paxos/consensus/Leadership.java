@@ -39,6 +39,9 @@ public final class Leadership {
   /** True only in the replay of a recording from before {@link #isHeardLeading}. */
   private boolean heedsLateQuestions;
 
+  /** False only in the replay of a recording from before {@link #fences}. */
+  private boolean fences = true;
+
   private int highestRound;
   private long askedFrom;
 
@@ -263,6 +266,23 @@ public final class Leadership {
       stepDown(promised.round());
       trust(0, out);
     }
+  }
+
+  /** Refuses all lower ballots from now on, unless it does so already. */
+  public void adopt(Ballot promised, EffectSink out) {
+    if (!acceptor.refuses(promised) && acceptor.promiseAndStore(promised, out)) {
+      yieldTo(promised, out);
+    }
+  }
+
+  /** True if a JOIN ends the ballots of its sender's earlier starts. */
+  public boolean fences() {
+    return fences;
+  }
+
+  /** Lets those ballots go on, as they did up to 0.8. */
+  public void omitFences() {
+    fences = false;
   }
 
   /** Answers a member that asks who leads, and so cannot be the leader itself. */

@@ -79,9 +79,9 @@ public final class PeerHistory {
     return isFirst;
   }
 
-  /** True if the member has started again with a store from before its first start. */
-  boolean repeatsFirstStart() {
-    return isRepeated && incarnation == 1;
+  /** True if this replica has heard of no other start of the member than its first. */
+  boolean isFirstStart() {
+    return incarnation == 1 && !isRepeated;
   }
 
   /** True if the member has started with less than it had said before. */

@@ -12,6 +12,7 @@ final class RecoveryAnswer {
 
   private final List<Vote> votes = new ArrayList<>();
   private Ballot promised = Records.NO_PROMISE;
+  private long lowestPromise = Long.MAX_VALUE;
   private long watermark;
   private long chosenBelow;
   private long nextPage;
@@ -23,6 +24,7 @@ final class RecoveryAnswer {
       return false;
     }
     promised = page.promised().compareTo(promised) > 0 ? page.promised() : promised;
+    lowestPromise = Math.min(lowestPromise, page.promised().packed());
     watermark = Math.max(watermark, page.watermark());
     chosenBelow = Math.max(chosenBelow, page.deliveredBelow());
     if (!page.votes().isEmpty()) {
@@ -50,6 +52,11 @@ final class RecoveryAnswer {
 
   Ballot promised() {
     return promised;
+  }
+
+  /** True if the node could still vote in a lower ballot when it sent one of the pages. */
+  boolean isBelow(Ballot ballot) {
+    return lowestPromise < ballot.packed();
   }
 
   long watermark() {

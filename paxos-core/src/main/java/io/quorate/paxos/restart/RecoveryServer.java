@@ -71,13 +71,26 @@ public final class RecoveryServer {
       if (!storeCheck.answer(index, join, out)) {
         return;
       }
-      sendPage(index, join.nonce(), 0, Incarnations.FIRST, out);
       // The sender has won an election since, whether or not a heartbeat of it has arrived.
       isLate |= leadership.trusted() == sender && member.acceptor().refuses(promised);
+      if (leadership.fences()) {
+        leadership.adopt(isFounding(index, promised) ? promised : promised.notOf(sender), out);
+      }
+      sendPage(index, join.nonce(), 0, Incarnations.FIRST, out);
     }
     if (!isLate) {
       leadership.onJoin(sender, out);
     }
+  }
+
+  /**
+   * True if the first ballot is still unused. Its owner uses it only after all nodes have answered,
+   * and this node has answered no other start of the owner.
+   */
+  private boolean isFounding(int index, Ballot promised) {
+    return promised.round() == 0
+        && member.records().incarnation() == 1
+        && storeCheck.history(index).isFirstStart();
   }
 
   private void sendPage(int index, int echo, long fromSlot, Incarnations known, EffectSink out) {

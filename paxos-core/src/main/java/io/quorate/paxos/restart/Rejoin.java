@@ -15,6 +15,7 @@ import io.quorate.paxos.message.Message.Recovered;
 import io.quorate.paxos.message.Message.Vote;
 import io.quorate.paxos.state.EffectSink;
 import io.quorate.paxos.state.MemberIndex;
+import io.quorate.paxos.state.Records;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -38,6 +39,15 @@ import org.jspecify.annotations.Nullable;
  * outdated, and answers echo a nonce, since the count of starts in the copy may be too. The
  * argument relies on stores alone, so it holds however often the others have restarted.
  *
+ * <p><b>The fence.</b> A leader's own vote is the exception: no other store has it while its
+ * proposal is under way. So a node's answer is final only if the node has promised a <em>fence</em>,
+ * a ballot above all that the member can have led in. The node has then voted for that proposal
+ * already, or never will. Before a node answers a JOIN, it promises the JOIN's ballot, or {@linkplain
+ * Ballot#notOf the next} if the member owns that one. The copy may lack later ballots of the member,
+ * but a quorum has promised each of those. So the member raises the fence to the highest promise
+ * that it is told, and asks the nodes that were below it again. A node of release 0.8.0 ignores the
+ * fence, and then counts as absent until an election raises its promise.
+ *
  * <p><b>The limit.</b> A group must survive a restart while a member is down. So the member stops
  * waiting for a node that has not answered for an election timeout. If only such nodes hold what a
  * copy lacks, the start looks like an ordinary one to all others, and writes can be lost. The
@@ -45,10 +55,6 @@ import org.jspecify.annotations.Nullable;
  * open group a member can ask only the nodes of the configurations that it knows, and those that it
  * learns of or hears from before it has rejoined.
  *
- * <p>A copy from before a start also repeats that start's incarnation, so messages of the forgotten
- * start still count. A running node notices such a copy of a leader's store. If all other nodes
- * have restarted while a proposal was under way, none does, and members can deliver different
- * values.
  */
 public final class Rejoin {
 
@@ -71,6 +77,9 @@ public final class Rejoin {
     /** It was asked because it spoke, though no known configuration names it. */
     boolean isStranger;
 
+    /** True once its votes were merged, but came with a promise below the fence. */
+    boolean isAskedAgain;
+
     int votesMerged;
     int earlyRepeats;
     long answeredAt;
@@ -83,6 +92,12 @@ public final class Rejoin {
     boolean hasAnswered() {
       return acceptsStore && answer.hasPages();
     }
+
+    /** Forgets the pages that it has sent. */
+    void beginAgain() {
+      answer = new RecoveryAnswer();
+      votesMerged = 0;
+    }
   }
 
   private final Member member;
@@ -93,6 +108,11 @@ public final class Rejoin {
   private final CatchUp catchUp;
   private final Timing timing;
   private final List<Peer> pending = new ArrayList<>();
+
+  /** The nodes whose state is merged, while a higher fence can still make them pending again. */
+  private final List<Peer> merged = new ArrayList<>();
+
+  private Ballot fence = Records.NO_PROMISE;
 
   /** The indexes of all nodes that are or were pending. */
   private final BitSet asked = new BitSet();
@@ -131,6 +151,7 @@ public final class Rejoin {
   /** Sends the question to the other nodes. */
   public void begin(Message.Join question, EffectSink out) {
     join = question;
+    raiseFence(acceptor.promised());
     out.add(new Effect.Broadcast(join));
     MemberIndex members = member.members();
     for (int index = 0; index < members.size(); index++) {
@@ -239,7 +260,7 @@ public final class Rejoin {
     Message question =
         peer.hasAnswered() && !peer.answer.isComplete()
             ? new Message.Recover(peer.answer.nextPage(), join.rules(), join.nonce())
-            : join;
+            : peer.isAskedAgain ? join.withPromise(fence) : join;
     out.add(new Effect.Send(member.members().node(peer.index), question));
   }
 
@@ -296,16 +317,20 @@ public final class Rejoin {
     if (peer.incarnation != incarnation) {
       // Pages of different starts do not add up: the node may have been rolled back itself.
       peer.incarnation = incarnation;
-      peer.answer = new RecoveryAnswer();
       peer.acceptsStore = false;
-      peer.votesMerged = 0;
+      peer.beginAgain();
     }
     if (!isTiming) {
       isTiming = true;
       pending.forEach(each -> each.answeredAt = now);
     }
+    boolean isVerdict = answer.fromSlot() == Recovered.TO_JOIN;
+    if (peer.isAskedAgain && (isVerdict || answer.promised().compareTo(fence) < 0)) {
+      peer.acceptsStore |= isVerdict;
+      return;
+    }
     peer.answeredAt = now;
-    if (answer.fromSlot() == Recovered.TO_JOIN) {
+    if (isVerdict) {
       peer.acceptsStore = true;
     } else if (peer.answer.take(answer, member.config().limits().windowSlots())
         && !peer.answer.isComplete()) {
@@ -316,8 +341,23 @@ public final class Rejoin {
       settledBelow =
           Math.max(settledBelow, Math.min(peer.answer.watermark(), peer.answer.chosenBelow()));
       catchUp.chosenBelow(peer.answer.chosenBelow(), index);
-      adopt(peer.answer.promised(), out);
+      leadership.adopt(peer.answer.promised(), out);
+      // Later promises may be for this start's own ballots.
+      if (!mayVote && !peer.isAskedAgain) {
+        raiseFence(peer.answer.promised());
+      }
     }
+  }
+
+  /** A first start may use the first ballot, unless a node knows of an earlier start. */
+  private void raiseFence(Ballot promised) {
+    boolean isFounding = member.records().incarnation() == 1 && isFirstBallot(promised);
+    Ballot above = isFounding ? promised : promised.notOf(member.members().self());
+    fence = leadership.fences() && above.compareTo(fence) > 0 ? above : fence;
+  }
+
+  private boolean isFirstBallot(Ballot ballot) {
+    return ballot.round() == 0 && ballot.node() == member.config().firstLeader();
   }
 
   // ---------------------------------------------------------------- merging
@@ -327,13 +367,30 @@ public final class Rejoin {
     if (isOver()) {
       return;
     }
-    pending.removeIf(peer -> peer.hasAnswered() && merge(peer, out));
+    pending.removeIf(peer -> peer.hasAnswered() && merge(peer, out) && merged.add(peer));
+    askAgainBelowFence(out);
     if (member.members().isOpen()) {
       followConfigurations(out);
     }
-    mayVote = mayVote || pending.stream().allMatch(each -> each.hasAnswered() || isAbsent(each));
+    mayVote = mayVote || pending.stream().allMatch(each -> each.hasAnswered() || each.isAskedAgain || isAbsent(each));
+    if (isOver()) {
+      merged.clear();
+    }
     if (isOver() && member.records().incarnation() == 1) {
       confirmFirstStart(out);
+    }
+  }
+
+  private void askAgainBelowFence(EffectSink out) {
+    for (Peer peer : List.copyOf(merged)) {
+      if (peer.answer.isBelow(fence)) {
+        merged.remove(peer);
+        pending.add(peer);
+        peer.beginAgain();
+        peer.isAskedAgain = true;
+        peer.answeredAt = now;
+        ask(peer, out);
+      }
     }
   }
 
@@ -342,7 +399,7 @@ public final class Rejoin {
    * granted to the first leader, which starts to lead unless something was proposed already.
    */
   private void confirmFirstStart(EffectSink out) {
-    if (acceptor.promised().round() == 0) {
+    if (isFirstBallot(acceptor.promised())) {
       leadership.leaseGrant().goesOn(acceptor.promised());
       boolean isUndecided = leadership.trusted() == 0 && leadership.candidate() == null;
       if (isUndecided && learner.nextSlot() == 0 && acceptor.votesEnd() == 0) {
@@ -386,12 +443,6 @@ public final class Rejoin {
   private boolean isAwaited(Peer peer) {
     return member.activeMembers().isAskedAtStart(peer.index)
         || (peer.isStranger && !isAbsent(peer));
-  }
-
-  private void adopt(Ballot promised, EffectSink out) {
-    if (!acceptor.refuses(promised) && acceptor.promiseAndStore(promised, out)) {
-      leadership.yieldTo(promised, out);
-    }
   }
 
   private void adopt(Vote vote, EffectSink out) {

@@ -128,12 +128,6 @@ public final class StoreCheck {
     if (history.joined(join)) {
       learner.voidVotes(index); // The store may lack them; the leader will ask for them again.
     }
-    // It would lead in the first ballot again, whose earlier proposals may still arrive.
-    if (history.repeatsFirstStart()
-        && member.members().node(index) == member.config().firstLeader()) {
-      disown(index, join, out);
-      return false;
-    }
     if (history.provesRollback(join)) {
       disown(index, join, out);
       return false;
