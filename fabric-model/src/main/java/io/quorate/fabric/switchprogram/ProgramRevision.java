@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param formerHosts makes the host side of a revision that fed hosts without a log; otherwise null
  */
 public record ProgramRevision(
-    boolean isLean, boolean heedsLateQuestions, boolean omitsFences, HostSide.@Nullable Factory formerHosts) {
+    boolean isLean,
+    boolean heedsLateQuestions,
+    boolean omitsFences,
+    HostSide.@Nullable Factory formerHosts) {
 
   public static final ProgramRevision PRESENT = new ProgramRevision(true, false, false, null);
 

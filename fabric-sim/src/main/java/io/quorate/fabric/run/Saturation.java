@@ -54,7 +54,10 @@ final class Saturation {
     return servers()
         .mapToLong(
             each ->
-                2 * (most - each.receivedCount()) / Feed.WINDOW * trips.toSwitchNs(each.host().host()))
+                2
+                    * (most - each.receivedCount())
+                    / Feed.WINDOW
+                    * trips.toSwitchNs(each.host().host()))
         .max()
         .orElse(0);
   }

@@ -1,5 +1,7 @@
 package io.quorate.ovs.switchprocess;
 
+import static java.util.stream.Collectors.toMap;
+
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Switch;
@@ -21,11 +23,14 @@ import io.quorate.ovs.topology.PortNumbers;
 import io.quorate.paxos.wire.EtherType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Adapts a fabric's flows to a shared switch. They get top priorities in table 0, two unused tables
  * and marked cookies. They match only our EtherTypes, client traffic and ARP for the service
- * address, and replies from the service port; all other frames meet the owner's flows.
+ * address, and the service hosts' replies and ARP for clients; all other frames meet the owner's
+ * flows.
  *
  * <p>Unlike in a dedicated fabric, hosts can still reach a service host directly, though not from
  * the service's address. Our EtherTypes are dropped on every port that does not lead to one of our
@@ -43,7 +48,8 @@ final class AttachedFlows {
 
   private final Fabric fabric;
   private final String switchName;
-  private final List<Integer> hostPorts;
+  private final Map<Integer, Host.Role> hostPorts;
+  private final List<String> routed;
   private final RouterPorts routers;
   private final PortNumbers numbers;
 
@@ -56,8 +62,8 @@ final class AttachedFlows {
     this.hostPorts =
         of.ports().stream()
             .filter(each -> hosts.contains(each.peer()))
-            .map(Switch.Port::number)
-            .toList();
+            .collect(toMap(Switch.Port::number, each -> fabric.host(each.peer()).role()));
+    this.routed = routed.stream().map(RoutedClient::name).toList();
   }
 
   static Scope scope() {
@@ -116,8 +122,8 @@ final class AttachedFlows {
       actions.addAll(flow.actions());
       all.add(moved(flow, match, actions, PRIORITY));
     } else if (is(match, Field.ETH_TYPE, ARP)) {
-      fabric.services().stream()
-          .map(each -> Integer.toUnsignedLong(each.service().ipv4()))
+      answeredAt((int) match.value(Field.IN_PORT))
+          .map(Integer::toUnsignedLong)
           .map(ip -> match.with(Field.ARP_OP, ARP_REQUEST).with(Field.ARP_TPA, ip))
           .forEach(narrow -> all.add(moved(flow, narrow, flow.actions(), PRIORITY)));
     } else if (match.has(Field.IP_FRAG)) {
@@ -135,9 +141,24 @@ final class AttachedFlows {
     }
   }
 
+  /**
+   * The addresses for which we answer ARP on a port. A server must find its clients even where the
+   * owner's flows do not lead around a cut, or its reply would never vote.
+   */
+  private Stream<Integer> answeredAt(int port) {
+    Stream<Integer> clients =
+        fabric.hosts().stream()
+            .filter(host -> host.role() == Host.Role.CLIENT && !routed.contains(host.name()))
+            .map(Host::ipv4);
+    return Stream.concat(
+        fabric.services().stream().map(each -> each.service().ipv4()),
+        hostPorts.get(port) == Host.Role.SERVICE ? clients : Stream.empty());
+  }
+
   /** Pings from hosts are left to the owner's flows. */
   private boolean isPing(Match match) {
-    return is(match, Field.IP_PROTO, ICMP) && hostPorts.contains((int) match.value(Field.IN_PORT));
+    return is(match, Field.IP_PROTO, ICMP)
+        && hostPorts.containsKey((int) match.value(Field.IN_PORT));
   }
 
   /** So is a service host's UDP from other ports than the service's. */

@@ -96,6 +96,31 @@ final class AttachedFlowsTest {
         .containsExactly(OWNERS_PORT);
   }
 
+  @Test
+  void aServersArpForAClientIsAnsweredAtItsOwnSwitch() {
+    Fabric fabric = Scratch.fabric("wan-three");
+    long client = Integer.toUnsignedLong(fabric.host("c2").ipv4());
+    for (Switch of : fabric.switches()) {
+      FlowBook.Entries plain = new FlowBook(fabric).all(of, 1, new Routes(fabric, _ -> true));
+      List<String> answered =
+          new AttachedFlows(fabric, of, List.of(), PortNumbers.AS_PLANNED)
+              .of(plain.groups(), plain.flows()).flows().stream()
+                  .map(Flow::match)
+                  .filter(match -> match.has(Field.ARP_TPA) && match.value(Field.ARP_TPA) == client)
+                  .map(match -> peer(of, match.value(Field.IN_PORT)))
+                  .distinct()
+                  .toList();
+
+      assertThat(answered)
+          .containsExactlyInAnyOrderElementsOf(
+              of.ports().stream().map(Switch.Port::peer).filter(it -> it.startsWith("h")).toList());
+    }
+  }
+
+  private static String peer(Switch of, long port) {
+    return of.ports().stream().filter(it -> it.number() == port).findFirst().orElseThrow().peer();
+  }
+
   private static byte[] datagram(long mac, int source, int destination) {
     return Udp.frame(mac, 2, source, destination, 7_000, 7_000, new byte[1]);
   }

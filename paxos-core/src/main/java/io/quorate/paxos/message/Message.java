@@ -21,7 +21,8 @@ public sealed interface Message {
    * @param deliveredBelow every slot below it is delivered by the sender
    * @param last a hash of the last delivered value; 0 if it is not known, or there is none
    * @param votedBelow it has voted in no slot from this one on
-   * @param promised the highest ballot that it has promised, which durable members promise too before they answer; null if it does not say
+   * @param promised the highest ballot that it has promised, which durable members promise too
+   *     before they answer; null if it does not say
    * @param rules as in {@link Trust}
    * @param nonce drawn for this start, and echoed in the answers; 0 if it wants none
    */

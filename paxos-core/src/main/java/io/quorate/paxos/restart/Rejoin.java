@@ -40,13 +40,14 @@ import org.jspecify.annotations.Nullable;
  * argument relies on stores alone, so it holds however often the others have restarted.
  *
  * <p><b>The fence.</b> A leader's own vote is the exception: no other store has it while its
- * proposal is under way. So a node's answer is final only if the node has promised a <em>fence</em>,
- * a ballot above all that the member can have led in. The node has then voted for that proposal
- * already, or never will. Before a node answers a JOIN, it promises the JOIN's ballot, or {@linkplain
- * Ballot#notOf the next} if the member owns that one. The copy may lack later ballots of the member,
- * but a quorum has promised each of those. So the member raises the fence to the highest promise
- * that it is told, and asks the nodes that were below it again. A node of release 0.8.0 ignores the
- * fence, and then counts as absent until an election raises its promise.
+ * proposal is under way. So a node's answer is final only if the node has promised a
+ * <em>fence</em>, a ballot above all that the member can have led in. The node has then voted for
+ * that proposal already, or never will. Before a node answers a JOIN, it promises the JOIN's
+ * ballot, or {@linkplain Ballot#notOf the next} if the member owns that one. The copy may lack
+ * later ballots of the member, but a quorum has promised each of those. So the member raises the
+ * fence to the highest promise that it is told, and asks the nodes that were below it again. A node
+ * of release 0.8.0 ignores the fence, and then counts as absent until an election raises its
+ * promise.
  *
  * <p><b>The limit.</b> A group must survive a restart while a member is down. So the member stops
  * waiting for a node that has not answered for an election timeout. If only such nodes hold what a
@@ -54,7 +55,6 @@ import org.jspecify.annotations.Nullable;
  * member keeps asking these nodes, and {@link StoreCheck} raises the alarm when they return. In an
  * open group a member can ask only the nodes of the configurations that it knows, and those that it
  * learns of or hears from before it has rejoined.
- *
  */
 public final class Rejoin {
 
@@ -372,7 +372,10 @@ public final class Rejoin {
     if (member.members().isOpen()) {
       followConfigurations(out);
     }
-    mayVote = mayVote || pending.stream().allMatch(each -> each.hasAnswered() || each.isAskedAgain || isAbsent(each));
+    mayVote =
+        mayVote
+            || pending.stream()
+                .allMatch(each -> each.hasAnswered() || each.isAskedAgain || isAbsent(each));
     if (isOver()) {
       merged.clear();
     }

@@ -62,7 +62,11 @@ final class MessageIds {
       number = number * 10 + payload[at] - '0';
     }
     boolean isBuiltIn =
-        space > 0 && number > 0 && at < payload.length && payload[space] == ' ' && payload[at] == ' ';
+        space > 0
+            && number > 0
+            && at < payload.length
+            && payload[space] == ' '
+            && payload[at] == ' ';
     return isBuiltIn ? (name * 0x9e3779b97f4a7c15L + number) & Long.MAX_VALUE : NONE;
   }
 }

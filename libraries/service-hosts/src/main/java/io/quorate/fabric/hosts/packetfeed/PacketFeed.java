@@ -213,7 +213,8 @@ public final class PacketFeed extends Feed {
 
   @Override
   public long settled() {
-    long read = retries.isEmpty() ? readAt() : Math.min(readAt(), retries.element().request.offset());
+    long read =
+        retries.isEmpty() ? readAt() : Math.min(readAt(), retries.element().request.offset());
     return Math.min(
         Math.min(read, held.heldFrom()), Math.min(matcher.openFrom(), proof.openFrom()));
   }
@@ -334,7 +335,8 @@ public final class PacketFeed extends Feed {
               || (goesAlone(offset, request.number()) && !unread.isEmpty())
               || !unread.hasRoomFor(request);
       long untilNs = isFull ? Long.MAX_VALUE : matcher.holdsBackUntil(request);
-      untilNs = untilNs > nowNs || counts(offset) ? untilNs : proof.allowsNs(request, matcher.hasIds());
+      untilNs =
+          untilNs > nowNs || counts(offset) ? untilNs : proof.allowsNs(request, matcher.hasIds());
       if (untilNs > nowNs) {
         return untilNs;
       }

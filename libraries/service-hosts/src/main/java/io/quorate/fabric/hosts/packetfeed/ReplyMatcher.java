@@ -118,7 +118,9 @@ final class ReplyMatcher {
   /** The time before which this request must not be sent; the longest if a look must come first. */
   long holdsBackUntil(Request next) {
     SentRequest rival = rival(next);
-    return rival == null || sharesReplies(rival, next) || (isMute(next.socket()) && !rival.isAwaited)
+    return rival == null
+            || sharesReplies(rival, next)
+            || (isMute(next.socket()) && !rival.isAwaited)
         ? Long.MIN_VALUE
         : closesNs(rival);
   }
