@@ -53,7 +53,7 @@ final class DrawnServersTest {
                 List.of(
                     each,
                     campaign.lasting(seeds.nextLong()).faults(),
-                    campaign.refusing(1).faults()))
+                    campaign.refusing(seeds.nextLong()).faults()))
         .flatMap(ServerHabit::in)
         .containsOnly(ServerHabit.values());
     assertThat(drawn).filteredOn(FaultSchedule.NONE::equals).hasSizeBetween(70, 120);

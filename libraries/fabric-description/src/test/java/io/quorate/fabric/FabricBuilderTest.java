@@ -185,7 +185,8 @@ final class FabricBuilderTest {
             .switches("WAN0", "S1", "S2", "S3")
             .clients("WAN0", "c1", "c2")
             .serviceHosts("S1", "h1", "h2")
-            .serviceHosts("S2", "h3")
+            .serviceHosts("S2", "h3", "h4")
+            .serviceHosts("S3", "h5")
             .link(
                 "WAN0",
                 "S1",

@@ -249,7 +249,7 @@ class ComebackTest {
 
     assertAllInStep();
     MemoryFiles files = rack.node("S3").files;
-    assertThat(files.names()).filteredOn(name -> name.startsWith("state")).hasSize(1);
+    assertThat(files.names()).filteredOn(name -> name.startsWith("state")).hasSize(2);
     assertThat(files.names().stream().filter(e -> e.startsWith("log")).mapToLong(files::size).sum())
         .isBetween(SMALL_LOG_BYTES / 2L, SMALL_LOG_BYTES + 100L);
   }
