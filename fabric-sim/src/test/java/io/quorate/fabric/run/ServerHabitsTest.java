@@ -118,7 +118,8 @@ final class ServerHabitsTest {
             .run();
 
     assertThat(run.violations()).isEmpty();
-    assertThat(run.count(Figure.HOSTS_KEPT_OUT)).isEqualTo(3);
+    assertThat(run.count(Figure.HOSTS_BACK)).as("h3, while its log was empty").isOne();
+    assertThat(run.count(Figure.HOSTS_KEPT_OUT)).as("the run ends without a majority").isEqualTo(2);
   }
 
   @ParameterizedTest
@@ -157,9 +158,15 @@ final class ServerHabitsTest {
   }
 
   @Test
-  void aRandomBitCostsAHostItsPlaceAndNoClientItsAnswer() {
-    assertThat(with("random").lasting("2s").isFine().count(Figure.HOSTS_OUTVOTED))
-        .isBetween(1L, 9L);
+  void aRandomBitCostsAHostItsPlaceAndNoClientItsAnswerWhileAMajorityIsLeft() {
+    List<RunResult> runs =
+        LongStream.range(0, 8).mapToObj(with("random")::seed).map(Story::run).toList();
+
+    assertThat(runs).allSatisfy(run -> assertThat(run.violations()).isEmpty());
+    assertThat(runs)
+        .filteredOn(run -> run.count(Figure.HOSTS_KEPT_OUT) < 2)
+        .allMatch(run -> run.count(Figure.ANSWERED) == run.count(Figure.OPERATIONS))
+        .anyMatch(run -> run.count(Figure.HOSTS_OUTVOTED) > 0);
   }
 
   @ParameterizedTest
