@@ -56,6 +56,7 @@ final class Clockwork implements SteppedServer.Program {
       case "watch" -> watchers.add(request);
       case "open" -> reply(server, request, DATA_PORT, "opened");
       case "relay" -> server.send(new Datagram(RELAY, 67, PORT, 0, Rack.bytes("offer")));
+      case "syslog" -> server.send(new Datagram(RELAY, 514, DATA_PORT, 0, Rack.bytes("secret")));
       case "echo" -> reply(server, request, PORT, Rack.text(request.payload()));
       case "ring", "ring-relay", "every" -> {
         long delayNs = Long.parseLong(words[1]) * Rack.MS;

@@ -175,6 +175,13 @@ final class StepsTest {
   }
 
   @Test
+  void whatAServerSendsToAnotherServerReachesNoClient() {
+    assertThat(rack.started().ask("syslog")).isEmpty();
+    assertThat(rack.routes).isEmpty();
+    assertThat(rack.count(Count.NO_RECIPIENT)).isOne();
+  }
+
+  @Test
   void theLongestRequestIsEchoed() {
     String request = "echo " + "x".repeat(Step.PAYLOAD_BYTES_MAX - 5);
 

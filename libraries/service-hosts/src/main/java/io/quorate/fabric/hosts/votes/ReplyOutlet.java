@@ -93,6 +93,10 @@ final class ReplyOutlet {
       site.output.count(Count.UNDECIDED_REPLY);
       return;
     }
+    if (sent.address() != client.ipv4() && sent.sourcePort() != service.udpPort()) {
+      site.output.count(Count.NO_RECIPIENT); // It is no answer, but meant for another server.
+      return;
+    }
     byte[] frame =
         Udp.frame(
             client.mac(),
