@@ -61,15 +61,24 @@ public record Rescue(
 
   /** Says why the chosen files may be damaged. */
   public Optional<String> doubt() {
-    String host = choice().orElseThrow().host();
+    Folder chosen = choice().orElseThrow();
+    String host = chosen.host();
+    boolean isAlone = !hasPeer(chosen) && folders.size() + silentHosts.size() > 1;
+    if (isAlone && chosen.hasServer() && !chosen.mark().isSaved()) {
+      return Optional.of("no other host has come as far, to confirm the files of " + host);
+    }
     return votes.stream()
         .filter(each -> each.fit().contains(host))
         .flatMap(each -> each.doubt().stream())
         .findFirst();
   }
 
+  private boolean hasPeer(Folder folder) {
+    return peers().stream().anyMatch(each -> each.contains(folder.host()));
+  }
+
   private boolean isFit(Folder folder) {
-    return peers().stream().noneMatch(each -> each.contains(folder.host()))
+    return !hasPeer(folder)
         || votes.isEmpty()
         || votes.stream().anyMatch(each -> each.fit().contains(folder.host()));
   }

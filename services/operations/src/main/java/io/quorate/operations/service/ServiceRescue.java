@@ -221,7 +221,7 @@ public final class ServiceRescue {
       }
       if (best == null) {
         silent.add(host);
-      } else if (best.hasServer() && isKeptOut(host, statuses)) {
+      } else if (best.hasServer() && isDoubted(host, statuses)) {
         folders.add(new Rescue.Folder(host, best.mark().doubted(), true));
       } else {
         folders.add(best);
@@ -248,9 +248,10 @@ public final class ServiceRescue {
     }
   }
 
-  private static boolean isKeptOut(String host, List<HostStatus> statuses) {
+  private static boolean isDoubted(String host, List<HostStatus> statuses) {
     return statuses.stream()
-        .anyMatch(each -> each.name().equals(host) && each.state() == HostStatus.State.KEPT_OUT);
+        .filter(each -> each.name().equals(host))
+        .anyMatch(each -> each.state() == HostStatus.State.KEPT_OUT || !each.checked());
   }
 
   /**

@@ -43,6 +43,16 @@ final class RescueTest {
   }
 
   @Test
+  void aServerThatAloneHasComeFurthestIsNotSavedUnasked() {
+    Rescue.Folder running = new Rescue.Folder("h2", at("h2", 8).mark(), true);
+
+    assertThat(of(at("h1", 7), running, at("h3", 7)).doubt())
+        .hasValue("no other host has come as far, to confirm the files of h2");
+    assertThat(of(at("h1", 8), running).doubt()).isEmpty();
+    assertThat(of(running).doubt()).as("a service with one host").isEmpty();
+  }
+
+  @Test
   void aLaterStepVoidsAnEarlierSave() {
     assertThat(new FolderMark(8, 0, 7, false).isSaved()).isFalse();
   }
