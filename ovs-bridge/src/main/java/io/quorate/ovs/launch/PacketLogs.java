@@ -7,6 +7,7 @@ import io.quorate.fabric.hosts.supervision.RestartStatus;
 import io.quorate.fabric.report.Line;
 import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.ProcessStatus;
+import io.quorate.ovs.topology.TopologyException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -38,6 +39,15 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
     return IntStream.range(0, processes.fabric().services().size())
         .mapToObj(each -> of(statuses, each))
         .toList();
+  }
+
+  /** Throws if a stop would lose data that only the running servers have. */
+  public static void requireReplay(SwitchProcesses processes) {
+    if (ofAllServices(processes).stream().anyMatch(PacketLogs::areServersTheOnlyCopy)) {
+      throw new TopologyException(
+          "no member of %s can replay its log, so the data would end with the servers; take the data out through a client, and only then delete it with `quorate live down NAME --delete-data`"
+              .formatted(processes.fabric().name()));
+    }
   }
 
   private List<LogStatus> logs() {

@@ -14,7 +14,6 @@ import io.quorate.operations.service.RunningService;
 import io.quorate.operations.service.ServiceRestart;
 import io.quorate.ovs.launch.FabricProcesses;
 import io.quorate.ovs.launch.PacketLogs;
-import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
@@ -73,7 +72,7 @@ public record LastingFabric(DataFolder data) {
     Optional<Path> former = data.runDirectory();
     if (former.filter(each -> new WatchdogProcess(each).isRunning()).isPresent()) {
       throw new TopologyException(
-          "%s is in use by the fabric in %s; `quorate live stop --data %s` stops that fabric"
+          "%s is in use by the fabric in %s; `quorate live down --data %s` stops that fabric"
               .formatted(data.path(), former.orElseThrow(), data.path()));
     }
     DataPlan.Start start = data.plan(fabric, ReplayOptions.of(launch).words(), launch.hosts());
@@ -83,7 +82,7 @@ public record LastingFabric(DataFolder data) {
     } else {
       files.requireSameAsKept();
     }
-    former.ifPresent(each -> end(each, LastingFabric::requireReplay));
+    former.ifPresent(each -> end(each, PacketLogs::requireReplay));
     if (LiveFabric.isOne(directory)) {
       throw new TopologyException(
           "another live fabric is called "
@@ -141,7 +140,7 @@ public record LastingFabric(DataFolder data) {
             storeFiles(live, processes, logger).ifPresent(failures::add);
           }
           if (!holdData || !failures.isEmpty()) {
-            requireReplay(processes);
+            PacketLogs.requireReplay(processes);
           }
         });
     if (!failures.isEmpty()) {
@@ -180,13 +179,5 @@ public record LastingFabric(DataFolder data) {
       }
     }
     var _ = remove(runDirectory);
-  }
-
-  private static void requireReplay(SwitchProcesses processes) {
-    if (PacketLogs.ofAllServices(processes).stream().anyMatch(PacketLogs::areServersTheOnlyCopy)) {
-      throw new TopologyException(
-          "no member of %s can replay its log, so the data would end with the servers; take the data out through a client, and only then delete it with `quorate live down NAME --delete-data`"
-              .formatted(processes.fabric().name()));
-    }
   }
 }

@@ -7,6 +7,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Machines;
 import io.quorate.fabric.machines.Part;
 import io.quorate.net.socket.ControlSocket;
+import io.quorate.ovs.launch.PacketLogs;
 import io.quorate.ovs.launch.SwitchProcesses;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.ovs.topology.AgentFiles;
@@ -128,8 +129,12 @@ public final class JoinedFabric implements SwitchProcesses {
     return isAgentRunning() || Files.exists(RunFile.STATE.in(files.runDirectory()));
   }
 
-  /** Stops the fabric on every machine that answers, and returns the names of the others. */
+  /**
+   * Stops the fabric on every machine that answers, and returns the names of the others. Throws if
+   * the logs could not bring the servers' data back.
+   */
   public List<String> stop() {
+    PacketLogs.requireReplay(this);
     List<String> silent = tellOthers(new MachineRequest.Stop());
     var _ = tell(part.name(), new MachineRequest.Stop()); // It may end before its answer has left.
     Wait.until("the agent does not stop", () -> !isAgentRunning());
