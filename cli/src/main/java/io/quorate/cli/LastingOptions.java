@@ -8,6 +8,7 @@ import io.quorate.ovs.server.HostOptions;
 import io.quorate.ovs.server.OwnFiles;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -53,7 +54,7 @@ final class LastingOptions {
       names = "--former-versions",
       description =
           "Let servers that replay their log go on with the former versions of changed programs,"
-              + " settings and passwords (docs/run/operate.md#upgrades).")
+              + " settings and passwords (docs/run/operate.md).")
   private boolean keepsFormerVersions;
 
   private boolean canRestart = true;
@@ -112,19 +113,21 @@ final class LastingOptions {
     return keepsFormerVersions ? ChangedFiles.NONE : ChangedFiles.in(folder);
   }
 
-  /** Throws if the replay of the log in this folder would ignore a variable of the command. */
-  void requireSameVariables(Path folder, LaunchOptions launch, String remedy) {
+  /** Throws if the replay of the log in this folder would ignore a change of the environment. */
+  void requireSameEnvironment(Path folder, LaunchOptions launch, String remedy) {
     String server = launch.server();
     if (server == null || keepsFormerVersions) {
       return;
     }
-    List<String> changed =
-        new FirstEnvironment(folder)
-            .changedVariables(server + "\n" + ShippedRecipes.scripts(server), System.getenv());
+    FirstEnvironment first = new FirstEnvironment(folder);
+    List<String> changed = new ArrayList<>(first.shadowedFiles(server, Path.of("")));
+    first
+        .changedVariables(server + "\n" + ShippedRecipes.scripts(server), System.getenv())
+        .forEach(each -> changed.add("$" + each));
     if (!changed.isEmpty()) {
       throw BadFile.whole(
-          "$" + String.join(", $", changed),
-          "changed after the servers had started, but their data comes back only by a replay with the former value",
+          String.join(", ", changed),
+          "changed after the servers had started, but their data comes back only by a replay with the former version",
           "add --former-versions to go on without the change. " + remedy);
     }
   }

@@ -135,7 +135,7 @@ final class LiveJoinVerb implements Callable<Integer> {
     LiveBuildOptions.nameIgnored(fabric, up.links(), launch, console);
     LiveBuildOptions.nameTooFewHosts(fabric, console);
     new FirstFiles(folder, launch.hosts().files()).requireSameAsKept();
-    lasting.requireSameVariables(
+    lasting.requireSameEnvironment(
         folder, launch, "To apply it, begin a new fabric, with a backup as --files");
     AgentOptions options =
         new AgentOptions(

@@ -11,6 +11,7 @@ import io.quorate.operations.server.ChangedFiles;
 import io.quorate.operations.service.LiveFabrics;
 import io.quorate.operations.service.ReplayWait;
 import io.quorate.ovs.launch.FabricProcesses;
+import io.quorate.ovs.run.LiveNetwork;
 import io.quorate.ovs.switchprocess.LaunchOptions;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.RunFile;
@@ -120,6 +121,9 @@ final class LiveUpVerb implements Callable<Integer> {
         folder == null
             ? "quorate live down removes it"
             : "quorate live down keeps its data in " + folder.path();
+    if (fabric.hasNetwork() && !new LiveNetwork(live, _ -> {}).hostsWithoutLease().isEmpty()) {
+      exitCode = ExitCode.worse(exitCode, ExitCode.UNKNOWN);
+    }
     console.complain(LiveFabrics.describeDatapath(live));
     LiveBuildOptions.nameIgnored(fabric, live.links(), launch, console);
     LiveBuildOptions.nameTooFewHosts(fabric, console);
@@ -161,7 +165,7 @@ final class LiveUpVerb implements Callable<Integer> {
     try (LiveFabric.RunLock _ = folder.lock()) {
       DataPlan.Start plan = lasting.makeWay(fabric, building.options(), launch);
       if (plan.origin() == DataPlan.Origin.REPLAY) {
-        servers.requireSameVariables(
+        servers.requireSameEnvironment(
             folder.path(),
             launch,
             "If the data is in files, the start after the next `live down` applies it");

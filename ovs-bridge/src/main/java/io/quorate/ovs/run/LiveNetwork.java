@@ -66,7 +66,7 @@ public final class LiveNetwork {
     }
   }
 
-  private List<String> hostsWithoutLease() {
+  public List<String> hostsWithoutLease() {
     return live.fabric().hosts().stream()
         .filter(each -> DhcpClients.address(live, each).isEmpty())
         .map(Host::name)

@@ -1,6 +1,7 @@
 package io.quorate.operations.server;
 
 import io.quorate.base.disk.AtomicFile;
+import io.quorate.base.disk.UncheckedIo;
 import io.quorate.base.json.JsonRecords;
 import io.quorate.base.json.JsonText;
 import io.quorate.fabric.process.ProcessLimits;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,11 +40,14 @@ public record FirstEnvironment(Path runDirectory) {
 
   private static final Pattern RELATIVE_PROGRAM = Pattern.compile("[\\w.-]+/[\\w./-]+(?=\\s|$)");
 
+  private static final Pattern PATH_WORD = Pattern.compile("[\\w./-]+");
+
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z_]\\w*)");
 
   /** These differ between two logins, or are set for each server anew. */
   private static final Pattern OF_THE_SHELL =
-      Pattern.compile("PATH|HOME|PWD|USER|TMPDIR|LC_ALL|JAVA_HOME|(HOST|SERVICE|SERVER)_[A-Z]+");
+      Pattern.compile(
+          "PATH|HOME|PWD|USER|TMPDIR|LC_ALL|JAVA_HOME|(HOST|SERVICE|SERVER)_(?!USER)[A-Z]+");
 
   private static final String STAND_IN = "mkdir -p \"$0\" && mount --bind . \"$0\" && exec \"$@\"";
 
@@ -167,6 +172,31 @@ public record FirstEnvironment(Path runDirectory) {
         .filter(name -> !Objects.equals(present.get(name), first.variables().get(name)))
         .distinct()
         .toList();
+  }
+
+  /**
+   * The files that this command names by a relative path, and that differ between a new working
+   * directory and the one in which the servers will run again.
+   */
+  public List<String> shadowedFiles(String command, Path here) {
+    Stored first = isFinal() ? read() : null;
+    if (first == null) {
+      return List.of();
+    }
+    Path former = Path.of(first.folder());
+    return PATH_WORD
+        .matcher(command)
+        .results()
+        .map(MatchResult::group)
+        .filter(each -> differ(here.resolve(each), former.resolve(each)))
+        .distinct()
+        .toList();
+  }
+
+  private static boolean differ(Path one, Path other) {
+    return Files.isRegularFile(one)
+        && Files.isRegularFile(other)
+        && UncheckedIo.get(() -> Files.mismatch(one, other)) >= 0;
   }
 
   /**

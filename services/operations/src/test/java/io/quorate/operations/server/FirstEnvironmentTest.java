@@ -1,0 +1,55 @@
+package io.quorate.operations.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.ovs.topology.RunFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a later start is given, but the replay of a log would ignore. */
+final class FirstEnvironmentTest {
+  @TempDir private Path data;
+  @TempDir private Path former;
+  @TempDir private Path present;
+
+  @BeforeEach
+  void aServerHasRun() throws IOException {
+    String stored =
+        """
+        {"folder": "%s", "wasFolderEmpty": false,
+         "variables": {"SECRET": "old", "SERVER_USER": "root", "HOME": "/root"}}
+        """;
+    first().adopt(new FirstEnvironment.Offer(stored.formatted(former), false));
+    Files.createFile(Files.createDirectories(RunFile.SWITCHES.in(data)).resolve("replies1-0"));
+  }
+
+  private FirstEnvironment first() {
+    return new FirstEnvironment(data);
+  }
+
+  @Test
+  void aNamedVariableCountsUnlessEveryLoginSetsIt() {
+    Map<String, String> now =
+        Map.of("SECRET", "new", "SERVER_USER", "redis", "HOME", "/home/ann", "OTHER", "1");
+
+    assertThat(first().changedVariables("serve $SECRET ${SERVER_USER} $HOME $SERVER_DIR", now))
+        .containsExactly("SECRET", "SERVER_USER");
+  }
+
+  @Test
+  void aRelativeFileCountsIfTheNewFolderHasAnotherVersion() throws IOException {
+    Files.writeString(former.resolve("serve"), "the same");
+    Files.writeString(present.resolve("serve"), "the same");
+    Files.writeString(former.resolve("redis.conf"), "requirepass leaked");
+    Files.writeString(present.resolve("redis.conf"), "requirepass renewed");
+
+    assertThat(first().shadowedFiles("./serve --config=redis.conf", present))
+        .containsExactly("redis.conf");
+    assertThat(first().shadowedFiles("./serve --config=redis.conf", former)).isEmpty();
+  }
+}
