@@ -17,7 +17,7 @@ service:
   ip: 10.0.0.100         # what clients send to; no host has this address
   port: 7000             # UDP
   delivery: packets      # every service host gets every packet, in the same order
-  agree: majority        # the client gets the reply that a majority of the hosts in step have sent
+  agree: majority        # the client gets the reply that a majority of all hosts have sent
 
 paxos:
   members: [S1, S2, S3]
