@@ -222,10 +222,17 @@ public final class DataPlan {
     steps.add(new FileStep.Rename(present(host), last(host)));
   }
 
-  /** Files from before the restart at this point stay until the next restart. */
+  /**
+   * The present files, which a replay may have only just written, replace the last ones. Files from
+   * before the restart at this point stay until the next restart.
+   */
   private void discardLast(String host, long point) {
+    if (!held.has(last(host))) {
+      return;
+    }
+    steps.add(new FileStep.Sync(present(host)));
     FolderMark mark = held.markOf(last(host));
-    if (held.has(last(host)) && mark.isKnown() && mark.point() < point) {
+    if (mark.isKnown() && mark.point() < point) {
       delete(former(host));
       steps.add(new FileStep.Mark(former(host), mark));
       steps.add(new FileStep.Rename(last(host), former(host)));
@@ -258,10 +265,7 @@ public final class DataPlan {
   /** After {@link #caughtUp}, deletes what only the host's earlier servers needed. */
   public static List<FileStep> dropLast(Holdings held, String host, long point) {
     DataPlan plan = new DataPlan(held);
-    if (held.has(last(host))) {
-      plan.steps.add(new FileStep.Sync(present(host)));
-      plan.discardLast(host, point);
-    }
+    plan.discardLast(host, point);
     plan.delete(last(host) + MARK);
     List<Long> replaced = held.formerLogs().stream().filter(each -> each < point).toList();
     replaced.reversed().stream().skip(1).forEach(each -> plan.delete(FORMER_LOG + each));

@@ -8,8 +8,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tries every order of a host's events, with a power cut at each step of each plan. */
@@ -142,11 +144,33 @@ final class HostFoldersTest {
         && (best.mark().step() == 0 || best.mark().step() == content.steps());
   }
 
+  /** The states of a plan, none of which may have less on its disk than the first. */
+  private static List<SimulatedFolder> through(
+      World world, SimulatedFolder first, List<FileStep> steps) {
+    List<SimulatedFolder> states = first.through(steps);
+    int durable = Math.min(world.acknowledged, durableSteps(first));
+    if (states.stream().anyMatch(each -> durableSteps(each) < durable)) {
+      throw new AssertionError("a power cut amid " + steps + " loses synced writes of " + first);
+    }
+    return states;
+  }
+
+  private static int durableSteps(SimulatedFolder folder) {
+    Map<String, Content> left = folder.withoutUnsynced().entries();
+    return Stream.of(PRESENT, LAST)
+        .map(each -> left.getOrDefault(each, Content.NOTHING))
+        .filter(each -> each.health() == Health.SOUND)
+        .mapToInt(Content::steps)
+        .max()
+        .orElse(0);
+  }
+
   /** A server for the log, or one that tries the files of a restart. */
   private static void newServers(World world, Deque<World> next) {
     for (int point = world.base; point <= Math.min(world.base + 1, RESTARTS_MAX); point++) {
       List<SimulatedFolder> states =
-          world.folder.through(DataPlan.newServer(world.folder.holdings(), HOST, point, true));
+          through(
+              world, world.folder, DataPlan.newServer(world.folder.holdings(), HOST, point, true));
       states.forEach(each -> next.add(world.with(each, Server.ENDED)));
       SimulatedFolder ready = states.getLast();
       assertThat(ready.entries()).doesNotContainKey(PRESENT);
@@ -172,7 +196,9 @@ final class HostFoldersTest {
     if (step <= STEPS_MAX) {
       SimulatedFolder marked =
           world.folder.withMark(PRESENT, new FolderMark(step, mark.point(), -1, mark.isDoubted()));
-      SimulatedFolder stepped = marked.with(PRESENT, new Content(step, content.health()));
+      // A replay writes anew what a server alone would long have had on its disk.
+      boolean isSynced = content.isSynced() && world.server == Server.ANSWERS;
+      SimulatedFolder stepped = marked.with(PRESENT, new Content(step, content.health(), isSynced));
       if (world.server == Server.ANSWERS) {
         next.add(new World(stepped, world.server, step, world.base, world.baseSteps));
       } else {
@@ -185,17 +211,16 @@ final class HostFoldersTest {
         && mark.step() > 0) {
       Holdings held = world.folder.holdings();
       List<SimulatedFolder> states =
-          world.folder.through(DataPlan.caughtUp(held, HOST, world.base, true, 0));
+          through(world, world.folder, DataPlan.caughtUp(held, HOST, world.base, true, 0));
       states.forEach(each -> next.add(world.with(each, Server.ENDED)));
       SimulatedFolder best = states.getLast();
       List<SimulatedFolder> dropping =
-          best.through(DataPlan.dropLast(best.holdings(), HOST, world.base));
+          through(world, best, DataPlan.dropLast(best.holdings(), HOST, world.base));
       assertThat(dropping.getLast().entries()).doesNotContainKey(LAST);
       dropping.forEach(each -> next.add(world.with(each, Server.ANSWERS)));
-      world
-          .folder
-          .through(DataPlan.prefer(held, HOST))
-          .forEach(each -> next.add(world.with(each, Server.ENDED)));
+      List<SimulatedFolder> preferring = through(world, world.folder, DataPlan.prefer(held, HOST));
+      check(world.with(preferring.getLast().withoutUnsynced(), Server.ENDED));
+      preferring.forEach(each -> next.add(world.with(each, Server.ENDED)));
     }
   }
 }

@@ -19,10 +19,15 @@ record SimulatedFolder(Map<String, Content> entries, Map<String, FolderMark> mar
    * What a file or a folder holds.
    *
    * @param steps the requests whose writes a server's folder has
+   * @param isSynced false if a power cut would tear it
    */
-  record Content(int steps, Health health) {
+  record Content(int steps, Health health, boolean isSynced) {
     static final Content FILE = new Content(1, Health.SOUND);
     static final Content NOTHING = new Content(0, Health.SOUND);
+
+    Content(int steps, Health health) {
+      this(steps, health, true);
+    }
   }
 
   enum Health {
@@ -69,6 +74,13 @@ record SimulatedFolder(Map<String, Content> entries, Map<String, FolderMark> mar
     return new SimulatedFolder(rest, restOfMarks);
   }
 
+  /** The power fails, and the disk loses what was not synced. */
+  SimulatedFolder withoutUnsynced() {
+    Map<String, Content> left = new TreeMap<>(entries);
+    left.replaceAll((_, each) -> each.isSynced() ? each : new Content(each.steps(), Health.TORN));
+    return new SimulatedFolder(left, marks);
+  }
+
   /** Each state that an interruption can leave, from this one on. The last one is complete. */
   List<SimulatedFolder> through(List<FileStep> steps) {
     List<SimulatedFolder> states = new ArrayList<>(List.of(this));
@@ -96,7 +108,8 @@ record SimulatedFolder(Map<String, Content> entries, Map<String, FolderMark> mar
       case FileStep.Create(String name) -> with(name, Content.NOTHING);
       case FileStep.Copy(String name, String copy) -> with(copy, get(name));
       case FileStep.Mark(String folder, FolderMark mark) -> withMark(folder, mark);
-      case FileStep.Sync(String folder) -> with(folder, get(folder));
+      case FileStep.Sync(String folder) ->
+          with(folder, new Content(get(folder).steps(), get(folder).health()));
     };
   }
 }
