@@ -10,15 +10,18 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** A plain client of memcached's UDP protocol, on a host of a live fabric. */
 final class MemcachedClient implements AutoCloseable {
 
   private static final int HEADER_BYTES = 8;
+  private static final int RETRY_MS = 50;
 
   private final DatagramSocket socket;
   private int id;
@@ -84,6 +87,16 @@ final class MemcachedClient implements AutoCloseable {
   String ask(String command) throws IOException {
     send(command);
     return receive();
+  }
+
+  /** For a time without a majority, whose requests may never get a reply. */
+  Optional<String> askBriefly(String command) throws IOException {
+    socket.setSoTimeout(RETRY_MS);
+    try {
+      return Optional.of(ask(command));
+    } catch (SocketTimeoutException none) {
+      return Optional.empty();
+    }
   }
 
   @Override

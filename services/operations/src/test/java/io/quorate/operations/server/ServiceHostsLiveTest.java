@@ -166,9 +166,12 @@ final class ServiceHostsLiveTest {
 
     while (count(standing, HostEvent.Kind.BACK, "h1") == 0
         || count(standing, HostEvent.Kind.RESTARTED, "h2") == 0) {
-      assertThat(client.ask("get tide")).contains("high");
+      try (MemcachedClient reader = client(standing)) {
+        reader.askBriefly("get tide").ifPresent(each -> assertThat(each).contains("high"));
+      }
     }
     awaitInStep(standing);
+    assertThat(client.ask("get tide")).contains("high");
     assertThat(askDirectly(standing, "h1", "get tide")).contains("high");
     assertThat(standing.processes.describe())
         .anyMatch(each -> each.startsWith("h2 is in step again"));
