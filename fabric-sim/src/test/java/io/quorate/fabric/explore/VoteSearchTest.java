@@ -26,14 +26,14 @@ final class VoteSearchTest {
 
   private static final String LOG = "write read";
 
-  /** In every scope, an audit also refuses a server, and a state is copied. */
+  /** In every scope, an audit also refuses a server. */
   private static void assertSafe(VoteScope scope, int aboutStates, Situation... reached) {
     VoteSearch.Result result = VoteSearch.of(scope);
 
     assertThat(String.join("\n", result.violation())).as("a run in %s", scope).isEmpty();
-    assertThat(result.reached())
-        .contains(SERVER_REFUSED, STATE_COPIED)
-        .containsAll(List.of(reached));
+    assertThat(result.reached()).contains(SERVER_REFUSED).containsAll(List.of(reached));
+    assertThat(result.reached().contains(STATE_COPIED))
+        .isEqualTo(scope.faults().contains(COPIED_STATE));
     assertThat(result.states()).isBetween(aboutStates / 2, 2 * aboutStates);
   }
 
@@ -87,15 +87,13 @@ final class VoteSearchTest {
   @Tag("long")
   @Test
   void digestsComeLateAndOften() {
-    assertSafe(VoteScope.of(LOG, LATE_DIGESTS, COPIED_STATE).onMembers(1, 2, 2), 8);
+    assertSafe(VoteScope.of(LOG, LATE_DIGESTS).onMembers(1, 2, 2), 2_000);
   }
 
   @Tag("long")
   @Test
   void aReplyComesWithTheNextOne() {
     assertSafe(
-        VoteScope.of("write write read", LATE_REPLY, COPIED_STATE).onMembers(1, 2, 2),
-        9,
-        REPLY_UNSHOWN);
+        VoteScope.of("write write read", LATE_REPLY).onMembers(1, 2, 2), 19_000, REPLY_UNSHOWN);
   }
 }
