@@ -83,7 +83,8 @@ class Machine(unittest.TestCase):
 
     def test_old_kernel(self) -> None:
         with mock.patch.dict(os.environ, JAVA_TOOL_OPTIONS="-Dos.version=5.10.0"):
-            self.assertRegex(complaints_of_up("--server", SERVE), "warning: .* revision 1")
+            self.assertRegex(complaints_of_up("--server", SERVE), "cannot be confined .* --revision 1")
+            complaints_of_up("--server", SERVE, "--revision", "1")
         self.assertEqual(Client()("PING"), "PONG")
 
 
