@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,13 @@ final class ServerImageTest {
           .hasMessageContaining("damaged");
       assertThat(loaded.files.resolve("note")).doesNotExist();
       images.load(loaded.process.pid(), image);
+
+      for (PreloadedServer each : List.of(saved, loaded)) {
+        assertThat(each.process.descendants().map(it -> Path.of("/proc/" + it.pid(), "root/tmp")))
+            .as("both are confined again")
+            .isNotEmpty()
+            .noneMatch(Files::isWritable);
+      }
 
       Client later = edge.connect("spop pets 3\r\nlpush queue job\r\n");
       edge.until(() -> later.got.toString().endsWith(":1\r\n"));
