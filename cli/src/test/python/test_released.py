@@ -161,7 +161,7 @@ class Released(unittest.TestCase):
     def test_images(self) -> None:
         """An image fits only one kind of processor, so the release makes the images here."""
         fabric.prepare_machine()
-        with mock.patch.dict(os.environ, QUORATE=RELEASE):
+        with mock.patch.dict(os.environ, QUORATE=RELEASE, SERVER_USER="root"):
             redis = blue_redis(fabric.RECIPE / "serve")
             redis("SADD", "tickets", *range(1000))
             taken = redis("SPOP", "tickets")

@@ -136,7 +136,7 @@ class Care(unittest.TestCase):
 
     def test_dump_outside_the_folder(self) -> None:
         """Redis tries to save only at SIGTERM, and stays if that fails."""
-        up("--start-timeout", "15s", server=f"{PLAIN_REDIS} --dir /srv")
+        up("--start-timeout", "15s", server=f"{PLAIN_REDIS} --dir /srv --logfile ''")
         Client()("SET", "stock", 75)
         with self.assertRaisesRegex(AssertionError, "not ended within 15 s"):
             fabric.live("restart")
