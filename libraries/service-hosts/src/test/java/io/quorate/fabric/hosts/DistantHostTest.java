@@ -62,6 +62,20 @@ final class DistantHostTest {
   }
 
   @Test
+  void aFurtherDatagramWithoutAnIdIsNotTakenForTheNextRequestsReply() {
+    Rack rack = new Rack("majority", _ -> it -> List.of(it.replace("put", "ok"), "end")).started();
+    IntStream.rangeClosed(1, 4).forEach(number -> rack.ask("you " + number + " put"));
+    rack.server("h2").delayNs = DISTANCE_MS * Rack.MS;
+    rack.server("h3").delayNs = DISTANCE_MS * Rack.MS / 2;
+    rack.replies.clear();
+
+    sendsEach(rack, 1, number -> "me " + number + " put");
+
+    assertThat(rack.replies).hasSize(2 * REQUESTS);
+    rack.assertAllInStep();
+  }
+
+  @Test
   void itsReplayDoesNotTakeARoundTripForEachRequest() {
     Rack rack = new Rack("majority", DistantHostTest::builtIn).started();
     sendsEach(rack, 1, number -> "me " + number + " put");

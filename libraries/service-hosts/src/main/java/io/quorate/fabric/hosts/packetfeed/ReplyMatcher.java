@@ -60,7 +60,7 @@ final class ReplyMatcher {
     /** The remembered requests that the switch's former process has sent. */
     int inherited;
 
-    boolean wasAnswered;
+    @Nullable SentRequest lastAnswered;
 
     Client(SentRequest latest) {
       this.latest = latest;
@@ -143,7 +143,7 @@ final class ReplyMatcher {
     boolean isServerMute = registers.get(REPLIES) == 0 && silences >= SILENCES;
     return isServerMute
         || (client != null
-            && !client.wasAnswered
+            && client.lastAnswered == null
             && client.unanswered.size() - client.inherited > SILENCES);
   }
 
@@ -316,8 +316,8 @@ final class ReplyMatcher {
     }
     sent.add(payload, requests, site.nowNs());
     sent.isUnsure |= isUnsure;
-    // An earlier copy may have been lost, and a later one answered.
-    sent.isRead |= !isUnsure && (!isNamed || sent == named);
+    // An earlier copy may have been lost, and a datagram without an id may end an earlier reply.
+    sent.isRead |= !isUnsure && (isNamed ? sent == named : !hasIds());
     return sent;
   }
 
@@ -330,8 +330,13 @@ final class ReplyMatcher {
         : latest;
   }
 
-  /** Only a reply that lacks its id although the others had theirs finds several open. */
+  /** Only a datagram that lacks its id although the others had theirs finds several open. */
   private SentRequest oldestOpen(Client client) {
+    SentRequest begun = client.lastAnswered;
+    boolean mayGoOn = hasIds() && registers.get(HAS_LONG_REPLIES) != 0;
+    if (mayGoOn && begun != null && closesNs(begun) > site.nowNs()) {
+      return begun;
+    }
     SentRequest oldest = client.latest;
     if (hasIds()) {
       for (SentRequest each : client.unanswered.reversed()) {
@@ -356,7 +361,7 @@ final class ReplyMatcher {
   private void answered(SentRequest sent) {
     Client client = Objects.requireNonNull(clients.get(sent.request.socket()));
     client.unanswered.remove(sent);
-    client.wasAnswered = true;
+    client.lastAnswered = sent;
   }
 
   private void learnIds(boolean hasId) {
