@@ -194,6 +194,25 @@ class CheckedStatesTest {
   }
 
   @Test
+  void aRestartDoesNotKeepAwayTheHostsThatItsAuditWaitsFor() {
+    start(true);
+    rack.stall("h2", "h3");
+    send("put");
+    rack.run(10);
+
+    rack.node("S1").act(hosts -> hosts.restartServers(RestartOrder.NOW));
+    rack.run(100);
+    for (String host : List.of("h2", "h3")) {
+      rack.server(host).restart();
+      rack.server(host).stall(false);
+    }
+    rack.run(10_000);
+
+    rack.assertAllInStep();
+    assertThat(rack.events(Kind.RENEWED)).isEmpty();
+  }
+
+  @Test
   void aHostThatHasWaitedForTheOthersIsCheckedOnceTheyAreBack() {
     start(true);
     rack.stall("h2", "h3");

@@ -251,6 +251,9 @@ public final class Restarts {
       keeper.saveFiles(host.host, FilesKeeper.CHOSEN_FILES, saved, draft(saved), done);
     } else if (!host.doubt().isEmpty()) {
       cancel(host.doubt());
+    } else if (host.feed.seat.audit.isStalled()) {
+      // Hosts that need a new server get none during the restart, so waiting would not help.
+      cancel("too few hosts have confirmed the replies of " + host.host.name());
     } else if (host.isFit()) {
       hasBegunSave = host.tryToSaveFiles(keeper, draft(saved), done);
     } else {

@@ -119,6 +119,11 @@ public final class Audit {
     return isUndecided ? Math.max(1, number) : shifts.owed();
   }
 
+  /** True if the audit has waited at one request for longer than any reply may take. */
+  public boolean isStalled() {
+    return stuckNs <= site.nowNs() - site.lateNs;
+  }
+
   /** True if the server's state at this offset may leave its host. Otherwise the audit hurries. */
   public boolean isChecked(long offset) {
     return hasPassed(offset) && unshown() == 0;
