@@ -70,13 +70,18 @@ public final class RunLines {
 
   /** The number of requests that a workload asks for on a fabric; 0 if it has no limit. */
   public static long requests(Workload workload, Fabric fabric) {
+    long clients = fabric.hosts().stream().filter(each -> each.role() == Host.Role.CLIENT).count();
+    return requests(workload, fabric, clients);
+  }
+
+  /** The same if only so many of the client hosts are ours to run. */
+  public static long requests(Workload workload, Fabric fabric, long clients) {
     if (workload.listed() != null) {
       return workload.listed().size();
     }
     if (workload.rate() > 0) {
       return (long) workload.requests() * fabric.services().size();
     }
-    long clients = fabric.hosts().stream().filter(each -> each.role() == Host.Role.CLIENT).count();
     return Math.min(clients, workload.askers())
         * workload.processesPerClient()
         * workload.requests()

@@ -283,7 +283,7 @@ public final class LiveLoad {
     figures.putAll(player.figures(scenario.fabric()));
     Line leftOut =
         RunLines.leftOut(
-            RunLines.requests(scenario.workload(), scenario.fabric()),
+            RunLines.requests(scenario.workload(), scenario.fabric(), answers.size()),
             counts.requests(),
             scenario.faults().faults().size(),
             player.injected());
