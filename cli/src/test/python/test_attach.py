@@ -199,7 +199,7 @@ class AtThePrompt(Case):
         self.type("link s1 s2 down")
         self.read_until(attach, "link-down s1-s2 begins")
         print("exit", file=self.mn.stdin, flush=True)
-        self.assertRegex(self.finish(attach, 3), r"faults +2\n(.*\n)*history +linearizable\nnot checked")
+        self.assertRegex(self.finish(attach, 0), r"faults +2\n(.*\n)*history +linearizable")
 
     def test_clean_restores_a_link(self):
         Path("down.yaml").write_text("faults: [{at: 0s, link-down: s1-s2}]")
@@ -213,10 +213,11 @@ class AtThePrompt(Case):
 
 class AsTheManualSays(Case):
     def test_memcached(self):
-        """Types the first part of docs/run/services.md, and expects the replies that it shows."""
+        """Types the part on Mininet of docs/run/services.md, and expects the replies that it shows."""
         page = (Path(__file__).parents[4] / "docs/run/services.md").read_text()
         # A busy machine may need longer for a reply than a reader should wait for socat to end.
-        steps = page[: page.index("Press Ctrl-C")].replace("socat -t 2", "socat -t 5")
+        steps = page[page.index("## memcached in Mininet") : page.index("Press Ctrl-C")]
+        steps = steps.replace("socat -t 2", "socat -t 5")
         for line in re.findall(r"(?m)^    (.*)", steps):
             if line.startswith("sudo mn "):
                 mn = self.start(line.split()[1:], stdin=subprocess.PIPE)

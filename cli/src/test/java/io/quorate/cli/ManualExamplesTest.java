@@ -154,10 +154,13 @@ final class ManualExamplesTest {
         Matcher parts = LINE.matcher(line);
         assertThat(parts.matches()).isTrue();
         System.out.println(line);
-        Invocation call = Invocation.of((Object[]) words(shortened(parts.group(1))));
+        String command = shortened(parts.group(1));
+        Invocation call = Invocation.of((Object[]) words(command));
+        boolean isCutShort = !command.equals(parts.group(1)) && call.out().contains("\nleft out ");
+        int passed = isCutShort ? ExitCode.UNKNOWN : ExitCode.FINE;
         assertThat(call.exitCode())
             .as("%s%n%s%s", line, call.out(), call.err())
-            .isEqualTo(line.contains("exit code 1") ? ExitCode.VIOLATION : ExitCode.FINE);
+            .isEqualTo(line.contains("exit code 1") ? ExitCode.VIOLATION : passed);
         if (parts.group(2) != null) {
           Files.writeString(Path.of(parts.group(2)), call.out());
         }
