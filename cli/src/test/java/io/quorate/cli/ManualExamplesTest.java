@@ -156,7 +156,8 @@ final class ManualExamplesTest {
         System.out.println(line);
         String command = shortened(parts.group(1));
         Invocation call = Invocation.of((Object[]) words(command));
-        boolean isCutShort = !command.equals(parts.group(1)) && call.out().contains("\nleft out ");
+        boolean isShortened = !command.equals(parts.group(1)) || command.startsWith("replay ");
+        boolean isCutShort = isShortened && call.out().contains("\nleft out ");
         int passed = isCutShort ? ExitCode.UNKNOWN : ExitCode.FINE;
         assertThat(call.exitCode())
             .as("%s%n%s%s", line, call.out(), call.err())
