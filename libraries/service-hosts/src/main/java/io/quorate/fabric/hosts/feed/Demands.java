@@ -38,7 +38,6 @@ public final class Demands {
     this.site = seat.site;
     this.host = seat.host;
     this.digests = seat.digests;
-
     this.fetch = new DigestFetch(site, seat.packets, digests);
   }
 
@@ -97,7 +96,6 @@ public final class Demands {
   public ReplyDigest of(Request request) {
     Tally tally = tally(request);
     ReplyDigest reply = tally.isUnknown() ? digests.of(request.number(), host) : tally.demanded();
-
     return site.isStepped || !reply.hasReply()
         ? reply
         : reply.timedAs(reply.merged(digests.merged(request.number())));

@@ -131,7 +131,6 @@ public final class StepFeed extends Feed {
     replayBelow(isFirst ? 0 : log.end());
     fatalSearch.begin(state.requests());
     forget();
-
     return registers.get(COUNTS_FROM) > 0;
   }
 

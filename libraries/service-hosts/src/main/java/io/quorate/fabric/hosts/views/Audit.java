@@ -82,7 +82,6 @@ public final class Audit {
   public void begin(long offset) {
     marks.base = offset;
     marks.unshown = 0;
-
     wanted = 0;
     shifts.clear();
     moveTo(offset);
@@ -91,7 +90,6 @@ public final class Audit {
 
   private void moveTo(long offset) {
     marks.next = offset;
-
     stuckNs = Long.MAX_VALUE;
     found = null;
   }
@@ -103,7 +101,6 @@ public final class Audit {
 
   /** True once the entries below this offset are compared. Otherwise the audit hurries. */
   public boolean hasPassed(long offset) {
-
     wanted = Math.max(wanted, offset);
     return marks.next >= offset;
   }
@@ -159,7 +156,6 @@ public final class Audit {
    * @param settled gives the offset below which all of the server's replies are recorded
    */
   public long pump(long read, LongSupplier settled) {
-
     if (site.isUnchecked) {
       marks.next = read; // Any host's reply is good.
     } else if (marks.next < log.start()) {

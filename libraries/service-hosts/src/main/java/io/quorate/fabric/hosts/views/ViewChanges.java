@@ -32,7 +32,6 @@ public final class ViewChanges {
   public ViewChanges(Site site, OrderedPackets packets) {
     this.site = site;
     this.packets = packets;
-
     this.reported = packets.views.latest().since();
     configure(site.fabric.group().initial());
   }
@@ -47,7 +46,6 @@ public final class ViewChanges {
     View view = packets.views.latest();
     if (view.since() != reported) {
       reported = view.since();
-
       report(view);
     }
     if ((view.isAll() && view.members() == members)
