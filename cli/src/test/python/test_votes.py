@@ -55,7 +55,8 @@ class Votes(unittest.TestCase):
         self.client.settimeout(3)
         until(lambda: self.ask("ping") and fabric.are_all_in_step())
 
-        link = next(each for each in run("ip", "netns", "exec", "q-redis-h1", "ls", "/sys/class/net").split() if each != "lo")
+        links = run("ip", "netns", "exec", "q-redis-h1", "ls", "/sys/class/net").split()
+        link = next(each for each in links if each != "lo")
         Path("/run/full-h1").touch()
         run("tc", "-n", "q-redis-h1", "qdisc", "replace", "dev", link, "root", "pfifo", "limit", "0")
         until(lambda: self.ask("put blue") == "stored")

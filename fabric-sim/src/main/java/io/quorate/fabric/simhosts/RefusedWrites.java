@@ -132,8 +132,8 @@ public final class RefusedWrites {
     return new ServedPort.Flaws() {
       @Override
       public String save() {
-        return own.keySet().stream()
-            .map(value -> (own.get(value) ? "-" : "+") + value)
+        return own.entrySet().stream()
+            .map(each -> (each.getValue() ? "-" : "+") + each.getKey())
             .collect(Collectors.joining("\n"));
       }
 

@@ -23,8 +23,9 @@ final class FirstEnvironmentTest {
         """
         {"folder": "%s", "wasFolderEmpty": false,
          "variables": {"SECRET": "old", "SERVER_USER": "root", "HOME": "/root"}}
-        """;
-    first().adopt(new FirstEnvironment.Offer(stored.formatted(former), false));
+        """
+            .formatted(former);
+    first().adopt(new FirstEnvironment.Offer(stored, false));
     Files.createFile(Files.createDirectories(RunFile.SWITCHES.in(data)).resolve("replies1-0"));
   }
 

@@ -12,6 +12,8 @@ import java.util.function.Predicate;
  */
 public final class Tally {
   /**
+   * What one host has recorded.
+   *
    * @param isOpen true if the host may yet record a reply, or its member has not answered
    */
   public record Witness(ReplyDigest reply, boolean isOpen) {
