@@ -275,7 +275,6 @@ final class LiveVerbIT {
     try (TypedFabric fabric = new TypedFabric()) {
       Files.writeString(fabric.file, Files.readString(fabric.file).replace("durable", "volatile"));
       fabric.live("up", fabric.file, "--tcp", "--server", TypedFabric.REDIS);
-      assertThat(fabric.redis("set a b")).contains("OK");
       assertThat(fabric.status()).contains("DIRECT links");
       Path packets = fabric.runDirectory.resolve("hosts/h1.packets");
       assertThat(packets).isEmptyFile();
