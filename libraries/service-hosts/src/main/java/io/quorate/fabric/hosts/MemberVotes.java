@@ -110,7 +110,10 @@ final class MemberVotes {
 
   private void copy(Note.Digests part) {
     digests.copy(part.report().voter().host(), part.from(), part.bytes());
-    local.forEach(each -> each.feed.received(part));
+    for (HostSupervisor each : local) {
+      each.feed.demands.fetch.received(part);
+      each.feed.seat.audit.received(part);
+    }
   }
 
   private boolean outvoted(Note.Outvoted verdict) {
