@@ -123,6 +123,22 @@ final class ServerHabitsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"clock", "deterministic"})
+  void aReplayIncludesWhatWasAnsweredWhileTheMemberWasCutOff(String habit) {
+    RunResult run =
+        with("clock")
+            .speaking("kv:clients=1,think=20ms")
+            .at("0s", "servers: " + habit)
+            .at("100ms", "partition: {from: [S3], to: [S1, S2]}", "for: 600ms")
+            .at("500ms", "reboot: h3")
+            .lasting("1s")
+            .isFine();
+
+    assertThat(run.count(Figure.HOSTS_OUTVOTED)).as("no vote of h3 was wrong").isZero();
+    assertThat(run.count(Figure.HOSTS_KEPT_OUT)).isOne();
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"clients=1,think=20ms", "clients=2,think=1ms"})
   void aReplayIncludesTheAnsweredRequestsThatAreStillOnASlowLink(String load) {
     RunResult run =

@@ -110,10 +110,7 @@ final class MemberVotes {
 
   private void copy(Note.Digests part) {
     digests.copy(part.report().voter().host(), part.from(), part.bytes());
-    for (HostSupervisor each : local) {
-      each.feed.demands.fetch.received(part);
-      each.feed.seat.audit.received(part);
-    }
+    local.forEach(each -> each.feed.received(part));
   }
 
   private boolean outvoted(Note.Outvoted verdict) {

@@ -94,6 +94,9 @@ public abstract class Feed {
   /** When the server last came further, or had nothing to do. */
   public long progressNs;
 
+  /** Where the latest replay has begun, if this process has seen that. */
+  private long replayFrom = -1;
+
   protected Feed(Seat seat) {
     this.seat = seat;
     this.site = seat.site;
@@ -203,6 +206,26 @@ public abstract class Feed {
   /** True if the reply to the entry at this offset votes. */
   public final boolean counts(long offset) {
     return offset >= registers.get(COUNTS_FROM);
+  }
+
+  /** The server replays the entries from {@link #readAt} up to this offset. */
+  protected final void replayBelow(long offset) {
+    registers.set(COUNTS_FROM, offset);
+    replayFrom = readAt();
+  }
+
+  /**
+   * Takes digests from a member. If this member was cut off, clients may have got replies beyond
+   * the end of its log. So a replay that has yet to begin also covers what the other host has run.
+   */
+  public final void received(Note.Digests part) {
+    long done = part.report().done();
+    boolean wasCutOff = done > log.end() || demands.fetch.isOverdue(part.report().voter().host());
+    demands.fetch.received(part);
+    seat.audit.received(part);
+    if (wasCutOff && readAt() == replayFrom && !counts(sent()) && done != Long.MAX_VALUE) {
+      registers.set(COUNTS_FROM, Math.max(registers.get(COUNTS_FROM), done));
+    }
   }
 
   /** The entries that the switch is still copying are old, so they belong to the replay. */

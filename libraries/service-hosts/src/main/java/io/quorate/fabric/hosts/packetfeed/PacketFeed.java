@@ -167,7 +167,7 @@ public final class PacketFeed extends Feed {
     begunNs = site.nowNs();
     unread.begin(look);
     registers.set(UNANSWERED, Long.MAX_VALUE);
-    registers.set(COUNTS_FROM, countsFrom);
+    replayBelow(countsFrom);
   }
 
   private void moveTo(long offset, long number) {

@@ -128,7 +128,7 @@ public final class StepFeed extends Feed {
     registers.set(READ, state.offset());
     registers.set(READ_NUMBER, state.requests());
     registers.set(SENT_NUMBER, state.requests());
-    registers.set(COUNTS_FROM, isFirst ? 0 : log.end());
+    replayBelow(isFirst ? 0 : log.end());
     fatalSearch.begin(state.requests());
     forget();
     return registers.get(COUNTS_FROM) > 0;

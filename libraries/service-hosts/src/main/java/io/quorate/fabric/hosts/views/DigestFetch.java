@@ -106,6 +106,11 @@ public final class DigestFetch {
     return !isAwaited && (!insists || 2 * heard >= site.sizeOf(view)) ? site.nowNs() : againNs;
   }
 
+  /** True if the question to this host's member has gone unanswered, and had to be repeated. */
+  public boolean isOverdue(int host) {
+    return sources[host].silentNs <= site.nowNs() - retryNs;
+  }
+
   /** Call after the note's digests were copied. */
   public void received(Note.Digests note) {
     Source source = sources[note.report().voter().host()];
