@@ -3,6 +3,8 @@ package io.quorate.cli;
 import io.quorate.ovs.run.LiveRunDirectory;
 import io.quorate.ovs.topology.LiveFabric;
 import io.quorate.ovs.topology.TopologyException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveFabricHold implements AutoCloseable {
 
+  /** So often is a fabric removed at most, with a pause in between, while its command goes on. */
+  private static final int ROUNDS_MAX = 30;
+
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  private final Thread command = Thread.currentThread();
   private final Console console;
   private final String name;
   private final ShutdownWork last;
@@ -62,16 +70,30 @@ final class LiveFabricHold implements AutoCloseable {
       console.complain("interrupted: " + name + " was not built");
     } else {
       console.complain("interrupted: " + name + " is being removed");
-      try {
-        fabric.down();
-      } catch (TopologyException e) {
-        console.complain(
-            e.getMessage()
-                + ShellText.asCalled(console, "; quorate live down removes what is left"));
-      }
+      remove(fabric);
     }
     if (directory != null) {
       directory.close();
+    }
+  }
+
+  /** The command goes on to create files and processes until it notices that the fabric is gone. */
+  private void remove(LiveFabric live) {
+    for (int round = 1; ; round++) {
+      boolean isLast = last.holdsUp(command) || round == ROUNDS_MAX;
+      try {
+        live.down();
+      } catch (TopologyException e) {
+        if (isLast) {
+          console.complain(
+              e.getMessage()
+                  + ShellText.asCalled(console, "; quorate live down removes what is left"));
+        }
+      }
+      if (isLast) {
+        return;
+      }
+      LockSupport.parkNanos(PAUSE.toNanos());
     }
   }
 

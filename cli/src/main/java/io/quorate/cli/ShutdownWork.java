@@ -66,6 +66,11 @@ final class ShutdownWork implements AutoCloseable {
     }
   }
 
+  /** For the cleanup: true if this thread has come to a protected action, and so does no more. */
+  boolean holdsUp(Thread thread) {
+    return turn.hasQueuedThread(thread);
+  }
+
   /** Cancels the cleanup; blocks forever if it has begun. */
   void pass() {
     if (!removed()) {
