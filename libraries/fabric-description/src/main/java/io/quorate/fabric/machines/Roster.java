@@ -64,7 +64,7 @@ public final class Roster {
   /** The control connection has ended, or could not be made. */
   public void lost(String machine, String reason) {
     if (reports.remove(machine) != null) {
-      probes.remove(machine);
+      probes.remove(machine, true); // A success must be shown again; a known fault stays known.
     }
     silences.put(machine, reason.replace(';', ','));
   }

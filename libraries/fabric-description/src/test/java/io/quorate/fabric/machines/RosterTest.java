@@ -72,6 +72,10 @@ class RosterTest {
     first.probed("m2", false);
     assertThat(first.problems()).singleElement().asString().contains("packets of 1500 bytes");
     assertThat(first.founding()).isNull();
+
+    first.lost("m2", "reset");
+    first.heard("m2", report(SETUP, 2));
+    assertThat(first.problems()).singleElement().asString().contains("packets of 1500 bytes");
   }
 
   @Test
