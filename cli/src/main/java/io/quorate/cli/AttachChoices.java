@@ -50,7 +50,7 @@ final class AttachChoices {
                 hosts(Host.Role.CLIENT)
                     .map(each -> routed.contains(each) ? each + " behind a router" : each)),
             listed("service hosts: %s (--hosts), at " + address(), hosts(Host.Role.SERVICE)),
-            limitOfHosts(),
+            limitOfHosts(fabric),
             timeouts())
         .filter(each -> !each.isEmpty())
         .map(each -> each + System.lineSeparator())
@@ -75,10 +75,14 @@ final class AttachChoices {
     };
   }
 
-  private String limitOfHosts() {
-    return fabric.baseline().isReplicated() && hosts(Host.Role.SERVICE).count() < 3
-        ? "with fewer than three service hosts, no fault is tolerated: the service stops while one is down or cut off"
-        : "";
+  /** Empty if the hosts of this service tolerate a fault. */
+  static String limitOfHosts(Fabric service) {
+    long hosts = service.hosts().stream().filter(service::serves).count();
+    boolean needsMajority = service.service().agree() != 1;
+    return hosts == 0 || hosts >= (needsMajority ? 3 : 2) || !service.baseline().isReplicated()
+        ? ""
+        : "with fewer than %s service hosts, no fault is tolerated: the service stops while one is down or cut off"
+            .formatted(needsMajority ? "three" : "two");
   }
 
   private String address() {

@@ -208,14 +208,11 @@ final class LiveBuildOptions {
     }
   }
 
-  /** A reply needs a majority of the hosts. */
   static void nameTooFewHosts(Fabric fabric, Console console) {
-    for (Fabric each : fabric.perService()) {
-      long hosts = each.hosts().stream().filter(each::serves).count();
-      if (LiveFabrics.hasServiceHosts(each) && hosts < (each.service().agree() == 1 ? 2 : 3)) {
-        console.complain("with fewer than three service hosts, no fault is tolerated");
-      }
-    }
+    fabric.perService().stream()
+        .map(AttachChoices::limitOfHosts)
+        .filter(each -> !each.isEmpty())
+        .forEach(console::complain);
   }
 
   long seed() {
