@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
       "Compares the hosts' files, and stores those of one server in place of the log. All servers"
           + " then start from those files, with today's programs, settings and certificates."
           + " Connections break. If the server cannot save its data, or the new server does not"
-          + " start, the former servers go on. Needs a recipe with files, or --data-in-files"
+          + " start, the former servers go on. Needs a server that keeps its data in files: a recipe that does, or"
+          + " --data-in-files"
           + " (docs/run/operate.md).",
       "If no server works, the command takes the files of the host that has come furthest. If data"
           + " may be lost, it says so, and changes nothing without --accept-loss."
