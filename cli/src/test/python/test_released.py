@@ -186,6 +186,19 @@ class Released(unittest.TestCase):
                 fabric.live("stop")
 
 
+class Elsewhere(unittest.TestCase):
+    def test_log_that_does_not_replay(self) -> None:
+        """Replies differ on this machine, as names from mkstemp did. The hosts' last files have all the data."""
+        replies = unpack("0.8.0", "after-restart")
+        fabric.run("cc", "-O1", "-pthread", "-Dgettid=getpagesize", "-o", "server", STORED / "server.c")
+        with self.assertRaisesRegex(AssertionError, "otherwise than before"):
+            start_with("third", "--former-versions", "--data-in-files")
+        fabric.until(lambda: "remedy: `" in fabric.live("status"))
+        fabric.live("restart", "--accept-loss")
+        fabric.until(fabric.are_all_in_step)
+        self.assertEqual(journal()[: len(replies)], replies)
+
+
 if __name__ == "__main__":
     if sys.argv[1:] == ["store"]:
         store()

@@ -26,6 +26,14 @@ final class ReleasedDataIT extends BesideMininet {
   }
 
   @Tag("long")
+  @Test
+  void aLogThatDoesNotReplayOnThisMachineRestartsFromItsFiles()
+      throws IOException, InterruptedException {
+    Till.assumeRealServers();
+    python(CASES.resolve("test_released.py"), "Elsewhere.test_log_that_does_not_replay");
+  }
+
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"images", "command"})
   void aFabricOfTheReleaseGoesOn(String name) throws IOException, InterruptedException {
