@@ -5,7 +5,6 @@ import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
 import io.quorate.fabric.run.Figure;
 import io.quorate.fabric.run.Outputs;
-import io.quorate.fabric.run.Progress;
 import io.quorate.fabric.run.RunResult;
 import io.quorate.fabric.run.Scenario;
 import io.quorate.fabric.trace.PcapngWriter;
@@ -78,7 +77,7 @@ public class FabricBenchmark {
   public long runWithCapture(Setup setup, Done done) {
     try (PcapngWriter capture = new PcapngWriter(OutputStream.nullOutputStream(), "")) {
       Outputs outputs = new Outputs(capture, TraceLog.NONE);
-      RunResult result = Worker.checked(setup.scenario(1), outputs, Progress.NONE);
+      RunResult result = Worker.checked(setup.scenario(1), outputs);
       done.add(result);
       return result.digest();
     }

@@ -1,6 +1,8 @@
 package io.quorate.bench;
 
 import io.quorate.paxos.Limits;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.util.Locale;
 
 /**
@@ -49,7 +51,7 @@ public final class HeapOverSlots {
     double used = 0;
     for (long target = FIRST; ; target = Math.min(slots, next(target))) {
       order(Math.min(target, slots));
-      used = IdleGroups.usedHeap() / MIB;
+      used = usedHeap() / MIB;
       double seconds = (System.nanoTime() - beganNs) / 1e9;
       System.out.printf(Locale.ROOT, "%,15d %12.2f %10.1f%n", cluster.slots(), used, seconds);
       if (warm == 0 && target >= Math.min(WARM, slots)) {
@@ -76,5 +78,15 @@ public final class HeapOverSlots {
       }
       cluster.tick();
     }
+  }
+
+  private static long usedHeap() {
+    MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < 4; i++) {
+      memory.gc();
+      least = Math.min(least, memory.getHeapMemoryUsage().getUsed());
+    }
+    return least;
   }
 }

@@ -1,4 +1,4 @@
-/** Switch apps beside Open vSwitch's dummy datapath: forwarding and reconfiguration. */
+/** What a change in a switch app costs its controller. */
 @NullMarked
 package io.quorate.bench.pipeline;
 

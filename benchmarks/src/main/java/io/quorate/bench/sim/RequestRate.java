@@ -23,8 +23,8 @@ public final class RequestRate {
 
   public static void main(String[] args) {
     Samples samples = new Samples();
-    try (WorkerProcess other = new WorkerProcess(Path.of(args[1]), List.of());
-        WorkerProcess own = new WorkerProcess(WorkerProcess.THIS_CHECKOUT, List.of())) {
+    try (WorkerProcess other = new WorkerProcess(Path.of(args[1]));
+        WorkerProcess own = new WorkerProcess(WorkerProcess.THIS_CHECKOUT)) {
       for (int i = 0; i < WARM_UP_RUNS; i++) {
         FABRICS.forEach(fabric -> compare(fabric, own, other));
       }

@@ -23,16 +23,13 @@ final class WorkerProcess implements AutoCloseable {
 
   private final Process process;
 
-  /**
-   * @param checkout a built checkout, whose simulator is measured
-   * @param launcher the command that starts the JVM, such as {@code taskset}; may be empty
-   */
-  WorkerProcess(Path checkout, List<String> launcher) {
+  /** Starts the simulator of this built checkout. */
+  WorkerProcess(Path checkout) {
     String classPath = classPath(checkout);
     List<String> options = new ArrayList<>(soakOptions(checkout));
     options.addAll(List.of("-ea:io.quorate...", "-Dquorate.root=" + THIS_CHECKOUT));
     List<String> java = Command.java(Worker.class, options, classPath);
-    process = Command.start(Redirect.INHERIT, launcher, java, List.of());
+    process = Command.start(Redirect.INHERIT, List.of(), java, List.of());
   }
 
   /** Has Java print them. The startup cache is left out, since it fits only the command's jar. */

@@ -1,4 +1,4 @@
-/** The simulator beside another checkout, on more cores, and with more switches. */
+/** The simulator beside that of another checkout. */
 @NullMarked
 package io.quorate.bench.sim;
 

@@ -12,7 +12,7 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The relay by a clock that the test drives. {@code benchmarks/run links} measures real time. */
+/** The relay by a clock that the test drives. */
 @Live
 final class LinkRelayTest {
 
