@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
           + " run and compares the digests. Exits with 1 if they differ or the run has a"
           + " violation. Exits with 3 if the run differs, but was recorded with another"
           + " version of Quorate or of the real server.",
-      "For a live run, replays each replica from its recorded inputs and compares the digests of all effects."
+      "For a live run, replays each replica from its recorded inputs and compares the digests of all effects. The recordings of an earlier release are only read, with exit code 3."
     },
     footer = {
       "  ./quorate replay runs/wan-three-1",
@@ -95,7 +95,11 @@ final class ReplayVerb implements Callable<Integer> {
     Report report = LiveReport.ofReplay(replayed, version).plus(LiveRunDirectory.measured(run));
     int code = console.print(LiveReport.withVerdict(report, SavedRun.open(run)), json);
     if (report.outcome() == RunOutcome.UNKNOWN) {
-      console.complain("the difference may be harmless: " + RunLines.versions(version));
+      String why =
+          replayed.isExecuted()
+              ? "the difference may be harmless: "
+              : "only the version that made a recording can execute it: ";
+      console.complain(why + RunLines.versions(version));
     }
     return code;
   }

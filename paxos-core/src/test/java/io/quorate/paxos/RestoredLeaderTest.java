@@ -76,16 +76,4 @@ final class RestoredLeaderTest {
 
     restoreDuringAProposal(leader, copies.get(leader - 1), 3, false);
   }
-
-  /** Members of release 0.8.0 answer a JOIN without a higher promise. */
-  @Test
-  void membersThatIgnoreTheFenceStillElectALeaderWithTheRestartedOne() {
-    assertThat(hosts.ask("put k zero")).isEqualTo("ok");
-    FormerRules.omitFences(hosts.replica(2));
-    hosts.stop(3);
-
-    hosts.restart(1);
-
-    assertThat(hosts.ask("get k")).isEqualTo("ok zero");
-  }
 }

@@ -14,15 +14,6 @@ import org.jspecify.annotations.Nullable;
 /** What a switch does with ordered packets and the hosts' replies. The defaults do nothing. */
 public interface HostSide {
 
-  /** Creates the host side of one service at one switch. */
-  interface Factory {
-    HostSide make(
-        SwitchPrograms.Setup setup,
-        ProgramHost host,
-        ProgramCounters counters,
-        Registers registers);
-  }
-
   /** The host side of a replay, which does nothing: files and timers are not among its inputs. */
   static HostSide idle(Directory directory) {
     return () -> directory;

@@ -84,11 +84,11 @@ public final class PaxosProcess implements MemberProgram {
   }
 
   /** Creates the journal that stores the replica's records. Call before the first step. */
-  public void keepOn(LogDisk disk, ProgramRevision revision) {
+  public void keepOn(LogDisk disk) {
     journal = new Journal(disk, delivery != null, effect -> carryOut(effect, null, null));
-    if (delivery == null && revision.isLean()) {
+    if (delivery == null) {
       journal.deliverEarly();
-    } else if (delivery != null) {
+    } else {
       journal.trimAfter(delivery::secure);
     }
   }

@@ -4,7 +4,6 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.Service;
 import io.quorate.fabric.random.SeededRandom;
-import io.quorate.paxos.FormerRules;
 import io.quorate.paxos.Limits;
 import io.quorate.paxos.ReadRules;
 import io.quorate.paxos.Replica;
@@ -33,7 +32,6 @@ public final class ReplicaFactory {
   private final int serviceIndex;
   private final SeededRandom random;
   private final Supplier<StateMachine> machines;
-  private final ProgramRevision revision;
   private final Map<String, Integer> starts = new TreeMap<>();
 
   /**
@@ -55,29 +53,10 @@ public final class ReplicaFactory {
       int serviceIndex,
       SeededRandom random,
       Supplier<StateMachine> machines) {
-    this(serviceFabric, serviceIndex, random, machines, ProgramRevision.PRESENT);
-  }
-
-  private ReplicaFactory(
-      Fabric serviceFabric,
-      int serviceIndex,
-      SeededRandom random,
-      Supplier<StateMachine> machines,
-      ProgramRevision revision) {
-    this.revision = revision;
     this.machines = machines;
     this.serviceFabric = serviceFabric;
     this.serviceIndex = serviceIndex;
     this.random = random;
-  }
-
-  /** A new factory for the programs of this revision. */
-  public ReplicaFactory withRevision(ProgramRevision wanted) {
-    return new ReplicaFactory(serviceFabric, serviceIndex, random, machines, wanted);
-  }
-
-  public ProgramRevision revision() {
-    return revision;
   }
 
   /**
@@ -95,20 +74,12 @@ public final class ReplicaFactory {
     int repeats =
         recovered.records().isEmpty() ? 1 : starts.merge(switchName + start, 1, Integer::sum);
     String again = repeats == 1 ? "" : "/again " + repeats;
-    Replica replica =
-        new Replica(
-            config(switchName),
-            incarnation,
-            inSwitch ? machines.get() : null,
-            random.split("switch/" + switchName + "/replica" + service + start + again),
-            recovered);
-    if (revision.heedsLateQuestions()) {
-      FormerRules.heedLateQuestions(replica);
-    }
-    if (revision.omitsFences()) {
-      FormerRules.omitFences(replica);
-    }
-    return replica;
+    return new Replica(
+        config(switchName),
+        incarnation,
+        inSwitch ? machines.get() : null,
+        random.split("switch/" + switchName + "/replica" + service + start + again),
+        recovered);
   }
 
   /**
@@ -145,7 +116,7 @@ public final class ReplicaFactory {
         group.durability(),
         succession(group),
         new ReadRules(READS_MAX, group.reads().lease()),
-        revision.isLean());
+        true);
   }
 
   private Limits limits() {

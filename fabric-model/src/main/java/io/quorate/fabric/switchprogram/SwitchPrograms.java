@@ -33,11 +33,7 @@ public final class SwitchPrograms {
    * @param hosts null with state-machine delivery, and in a replay
    */
   public record Setup(
-      Directory directory,
-      Switch at,
-      ProgramRevision revision,
-      int valueBytesMax,
-      @Nullable HostSetup hosts) {}
+      Directory directory, Switch at, int valueBytesMax, @Nullable HostSetup hosts) {}
 
   private final ProgramCounters counters = new ProgramCounters();
   private final boolean packets;
@@ -63,10 +59,7 @@ public final class SwitchPrograms {
     this.group = directory.fabric().group();
     this.proxyArp = new ProxyArp(directory);
     HostSetup hostSetup = setup.hosts();
-    HostSide.Factory former = setup.revision().formerHosts();
-    if (packets && former != null) {
-      this.hosts = former.make(setup, host, counters, registers);
-    } else if (packets && hostSetup != null) {
+    if (packets && hostSetup != null) {
       this.hosts = new LoggedHostSide(setup, hostSetup, host, counters, registers, this::paxos);
     } else {
       this.hosts = HostSide.idle(directory);

@@ -15,7 +15,6 @@ import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.MemberProgram;
 import io.quorate.fabric.switchprogram.ProgramHost;
-import io.quorate.fabric.switchprogram.ProgramRevision;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.SwitchPrograms;
 import io.quorate.paxos.Ballot;
@@ -90,7 +89,7 @@ final class WiredPipelines {
       Directory directory = new Directory(fabric);
       this.programs =
           new SwitchPrograms(
-              new SwitchPrograms.Setup(directory, of, ProgramRevision.PRESENT, 1400, null),
+              new SwitchPrograms.Setup(directory, of, 1400, null),
               replica == null ? null : MemberProgram.paxos(replica),
               this,
               Registers.inMemory(Registers.Places.count(directory)));

@@ -88,11 +88,7 @@ final class LoneSwitch implements ProgramHost {
     this.programs =
         new SwitchPrograms(
             new SwitchPrograms.Setup(
-                directory,
-                TestFabrics.switchNamed(fabric, switchName),
-                ProgramRevision.PRESENT,
-                VALUE_BYTES_MAX,
-                null),
+                directory, TestFabrics.switchNamed(fabric, switchName), VALUE_BYTES_MAX, null),
             replica == null ? null : MemberProgram.paxos(replica),
             this,
             registers);

@@ -30,7 +30,7 @@ final class InputEncoder {
 
   static final byte[] MAGIC = {'Q', 'I', 'N', 'P'};
 
-  /** Raise it with each new {@code ProgramRevision}, and add the last one to {@code Revisions}. */
+  /** Raise both whenever the same inputs give other effects. Older recordings are only read. */
   static final int FORMAT = 10;
 
   /** The same without {@code WALL_CLOCK}, for recordings that need none. */

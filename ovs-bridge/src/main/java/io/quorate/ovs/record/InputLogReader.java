@@ -108,14 +108,9 @@ public final class InputLogReader implements AutoCloseable {
     return header;
   }
 
-  /** False for an older recording, which has no {@link Input.SyncStarted}. */
-  public boolean recordsSyncStarts() {
-    return parser.format() > InputEncoder.OLDEST_FORMAT;
-  }
-
-  /** The recording's format, which also says which revision of the programs made it. */
-  public long format() {
-    return parser.format();
+  /** False if the switch programs of an earlier release made this recording. */
+  public boolean isOfPresentPrograms() {
+    return parser.format() >= InputEncoder.FORMAT_WITHOUT_CLOCK;
   }
 
   /**

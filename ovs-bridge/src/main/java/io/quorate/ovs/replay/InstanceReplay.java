@@ -18,7 +18,6 @@ import io.quorate.paxos.Effect;
 import io.quorate.paxos.Replica;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Replays the recorded inputs of one instance and compares the digests of its effects. */
@@ -29,11 +28,9 @@ final class InstanceReplay implements AutoCloseable {
   private final GroupObservers.Incarnation life;
   private final ReplayTrace.Instance trace;
   private final ReplayedDisk disk = new ReplayedDisk();
-  private final TreeSet<Long> portRefusals = new TreeSet<>();
   private final String name;
   private @Nullable InstanceMachine machine;
   private @Nullable Input next;
-  private long handOvers;
   private long inputs;
   private long digests;
   private @Nullable String difference;
@@ -103,14 +100,14 @@ final class InstanceReplay implements AutoCloseable {
     if (input == null) {
       throw new IllegalStateException(name + " is at its end");
     }
-    for (Input.Refused each : reader.refusals()) {
-      disk.refuse(each);
-      if (each.by() == Input.Asked.PORT) {
-        portRefusals.add(each.count());
-      }
-    }
+    reader.refusals().forEach(disk::refuse);
     try {
-      execute(input);
+      if (reader.isOfPresentPrograms()) {
+        execute(input);
+      } else {
+        show(input);
+      }
+      inputs += input instanceof Input.Digest || input instanceof Input.Ended ? 0 : 1;
     } catch (IllegalStateException elsewhere) {
       difference = "after " + inputs + " inputs: " + elsewhere.getMessage();
     }
@@ -141,8 +138,16 @@ final class InstanceReplay implements AutoCloseable {
       case Input.Stopped stopped -> running().instance().stop();
       case Input.Doubted doubted -> running().instance().hostSide().doubt();
     }
-    boolean counts = !(input instanceof Input.Digest || input instanceof Input.Ended);
-    inputs += counts ? 1 : 0;
+  }
+
+  /** Other programs have made this recording, so today's would not give its digests. */
+  private void show(Input input) {
+    switch (input) {
+      case Input.Arrived arrived -> trace.arrived(arrived.frame());
+      case Input.Relayed relayed -> trace.emitted(relayed.frame());
+      case Input.Ended _ -> ended = true;
+      default -> {}
+    }
   }
 
   private void arrive(Input.Arrived arrived) {
@@ -171,7 +176,6 @@ final class InstanceReplay implements AutoCloseable {
     machine =
         new InstanceMachine(
             position,
-            Revisions.of(reader.format()),
             started.timeNs(),
             started.seed(),
             started.incarnation(),
@@ -180,9 +184,7 @@ final class InstanceReplay implements AutoCloseable {
             MappedRegisters.copyOf(started.registers()),
             new ReplayOutput(),
             InstanceMachine.Recorder.NONE);
-    if (reader.recordsSyncStarts()) {
-      machine.instance().syncOnRequest();
-    }
+    machine.instance().syncOnRequest();
   }
 
   private void compare(Input.Digest recorded) {
@@ -210,7 +212,8 @@ final class InstanceReplay implements AutoCloseable {
         replica == null ? -1 : replica.nextSlot(),
         replica == null ? 0 : replica.stateDigest(),
         difference,
-        ended);
+        ended,
+        reader.isOfPresentPrograms());
   }
 
   @Override
@@ -218,7 +221,7 @@ final class InstanceReplay implements AutoCloseable {
     reader.close();
   }
 
-  /** Sends nothing, and refuses the packets that the port refused in the recorded run. */
+  /** Sends nothing. */
   private final class ReplayOutput implements InstanceOutput {
     @Override
     public void emit(byte[] frame) {
@@ -237,8 +240,7 @@ final class InstanceReplay implements AutoCloseable {
 
     @Override
     public boolean handOver(Host to, byte[] frame) {
-      handOvers++;
-      return !portRefusals.remove(handOvers);
+      return true;
     }
 
     @Override

@@ -32,7 +32,14 @@ public record ReplayedRun(List<ReplayReport> instances, List<String> violations)
   }
 
   public boolean isFine() {
-    return violations.isEmpty() && instances.stream().allMatch(ReplayReport::agrees);
+    return isExecuted()
+        && violations.isEmpty()
+        && instances.stream().allMatch(ReplayReport::agrees);
+  }
+
+  /** False if some recording was only read, so that nothing has checked it. */
+  public boolean isExecuted() {
+    return instances.stream().allMatch(ReplayReport::isExecuted);
   }
 
   public static ReplayedRun of(Path fabricFile, Path inputs) {

@@ -1,7 +1,7 @@
 /**
  * Replays the recorded inputs of live switches, compares the effects, and checks the invariants. It
- * needs no root and no switch. Start in {@code InstanceReplay}. {@code Revisions} says how older
- * recordings are replayed; {@code FormerHostSide} and what it uses serve only those.
+ * needs no root and no switch. Start in {@code InstanceReplay}. The recordings of earlier releases
+ * are read and shown, but not executed.
  *
  * <p>Internal: may change in any version.
  */

@@ -15,7 +15,6 @@ import io.quorate.fabric.report.RunLines;
 import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.report.SetUpLines;
 import io.quorate.fabric.scenario.ProgramVersion;
-import io.quorate.fabric.switchprogram.ProgramCounters;
 import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.ovs.replay.ReplayReport;
 import io.quorate.ovs.replay.ReplayedRun;
@@ -100,12 +99,15 @@ public final class LiveReport {
         replayed.isFine()
             ? RunOutcome.FINE
             : replayed.violations().isEmpty()
-                ? RunOutcome.ofDifference(version)
+                ? replayed.isExecuted() ? RunOutcome.ofDifference(version) : RunOutcome.UNKNOWN
                 : RunOutcome.VIOLATION;
     return Report.compact(
         outcome,
         Line.rows(replayed.instances().stream().map(LiveReport::row).toList()),
-        replay(replayed).with("replay", replayed.isFine() ? "same" : "different"),
+        replay(replayed)
+            .with(
+                "replay",
+                replayed.isFine() ? "same" : replayed.isExecuted() ? "different" : "not executed"),
         violations(replayed).with("violations", replayed.violations()),
         Line.field("logs", logs(replayed)));
   }
@@ -211,7 +213,7 @@ public final class LiveReport {
         "differing-replies",
         service.said().notes().differing(),
         "dropped",
-        ProgramCounters.withFormerKey(service.said().notes().losses()));
+        service.said().notes().losses());
   }
 
   private static Map<String, Object> json(HostStatus host) {
@@ -242,7 +244,9 @@ public final class LiveReport {
         counted(logs.size(), "log"),
         counted(logs.stream().mapToLong(ReplayReport::inputs).sum(), "input"),
         counted(logs.stream().mapToLong(ReplayReport::digests).sum(), "digest"),
-        replayed.isFine() ? "all the same as recorded" : "DIFFERS");
+        replayed.isFine()
+            ? "all the same as recorded"
+            : replayed.isExecuted() ? "DIFFERS" : "read but not executed");
   }
 
   private static Line violations(ReplayedRun replayed) {
@@ -255,6 +259,9 @@ public final class LiveReport {
   }
 
   private static String row(ReplayReport log) {
+    if (!log.isExecuted()) {
+      return String.format(Locale.ROOT, "%-22s %,12d inputs", log.instance(), log.inputs());
+    }
     return String.format(
         Locale.ROOT,
         "%-22s %,12d inputs, digest %016x, next slot %s%s%s",

@@ -13,7 +13,6 @@ import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchprogram.Directory;
 import io.quorate.fabric.switchprogram.Journal;
-import io.quorate.fabric.switchprogram.ProgramRevision;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.fabric.trace.TraceDigest;
@@ -37,7 +36,6 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   /** Kinds of record in the digest. */
   private static final int EMITTED = 1;
 
-  private static final int HANDED_OVER = 2;
   private static final int DELIVERED = 3;
   private static final int INSTALLED = 4;
   private static final int LEADER = 5;
@@ -98,7 +96,6 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   private final InstanceOutput output;
   private final Recorder recorder;
   private final TraceDigest digest = new TraceDigest();
-  private final ProgramRevision revision;
   private long nowNs;
   private int trusted;
   private boolean memoryLost;
@@ -113,7 +110,6 @@ public final class InstanceMachine implements SwitchInstance.Driver {
    */
   public InstanceMachine(
       Position position,
-      ProgramRevision revision,
       long startNs,
       long seed,
       int incarnation,
@@ -123,14 +119,12 @@ public final class InstanceMachine implements SwitchInstance.Driver {
       InstanceOutput output,
       Recorder recorder) {
     this.output = output;
-    this.revision = revision;
     this.nowNs = startNs;
     this.recorder = recorder;
     this.node = position.node();
     Fabric fabric = position.serviceFabric();
     ReplicaFactory replicas =
-        new ReplicaFactory(fabric, position.serviceIndex(), new SeededRandom(seed))
-            .withRevision(revision);
+        new ReplicaFactory(fabric, position.serviceIndex(), new SeededRandom(seed));
     SwitchInstance.Setup setup =
         new SwitchInstance.Setup(
             new Directory(fabric),
@@ -213,7 +207,7 @@ public final class InstanceMachine implements SwitchInstance.Driver {
   @Override
   public void afterProgram(int program, Frame frame, Verdict verdict) {
     boolean isOfHostSide = program == Programs.ON_REPLY || program == Programs.CONSOLIDATE;
-    if (!isOfHostSide || revision.recordsHostSide()) {
+    if (!isOfHostSide) {
       digest.add(VERDICT, node, 0, verdict == Verdict.STOP ? 1 : 0, frame.bytes());
     }
   }
@@ -231,11 +225,7 @@ public final class InstanceMachine implements SwitchInstance.Driver {
 
   @Override
   public boolean handOver(Host to, byte[] frame) {
-    boolean taken = output.handOver(to, frame);
-    if (taken && revision.recordsHostSide()) {
-      digest.add(HANDED_OVER, node, 0, to.ipv4(), frame);
-    }
-    return taken;
+    return output.handOver(to, frame);
   }
 
   @Override

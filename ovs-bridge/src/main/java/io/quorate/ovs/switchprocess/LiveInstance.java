@@ -7,7 +7,6 @@ import io.quorate.fabric.packet.Frame;
 import io.quorate.fabric.plan.Programs;
 import io.quorate.fabric.program.LogDisk;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
-import io.quorate.fabric.switchprogram.ProgramRevision;
 import io.quorate.node.log.WriteAheadLog;
 import io.quorate.ovs.record.Input;
 import io.quorate.ovs.record.InputHeader;
@@ -99,7 +98,6 @@ final class LiveInstance implements InstanceMachine.Recorder, AutoCloseable {
     this.machine =
         new InstanceMachine(
             config.position(),
-            ProgramRevision.PRESENT,
             startNs,
             config.seed(),
             config.incarnation(),

@@ -2,8 +2,10 @@ package io.quorate.ovs.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.fabric.report.RunOutcome;
 import io.quorate.fabric.tally.SlotLog;
 import io.quorate.fabric.trace.TimelineWriter;
+import io.quorate.ovs.run.LiveReport;
 import java.io.StringWriter;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -14,79 +16,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A member's recordings of five requests by earlier versions. Format 2 lacks the starts of syncs.
- */
+/** Recordings of earlier releases are read to their end, and their messages are shown. */
 final class OldRecordingTest {
 
   @Tag("slow")
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "/recording-format-2",
-        "/recording-format-3",
-        "/recording-format-4",
-        "/recording-format-5"
-      })
-  void replaysToItsRecordedDigests(String name) throws URISyntaxException {
-    Path folder = Path.of(Objects.requireNonNull(getClass().getResource(name)).toURI());
-
+  @ValueSource(ints = {2, 3, 4, 5, 6, 7, 8})
+  void everyInputIsReadAndNoneIsExecuted(int format) throws URISyntaxException {
+    Path folder =
+        Path.of(
+            Objects.requireNonNull(getClass().getResource("/recording-format-" + format)).toURI());
     StringWriter timeline = new StringWriter();
+
     ReplayedRun run =
         ReplayedRun.of(
             folder.resolve("fabric.yaml"), folder, SlotLog.NONE, new TimelineWriter(timeline));
-    ReplayReport report = run.instances().getFirst();
 
-    assertThat(run.instances()).extracting(ReplayReport::difference).containsOnlyNulls();
-    assertThat(report.digests()).isPositive();
-    assertThat(report.nextSlot()).isEqualTo(5);
-    assertThat(timeline.toString())
-        .contains("\"slot\":4,\"text\":\"delivered: executed\"", "\"peer\":\"S1\",\"slot\":4,");
-  }
-
-  /** An edge's recordings of three requests. With format 7 its digest depends on the wall clock. */
-  @Tag("slow")
-  @ParameterizedTest
-  @ValueSource(strings = {"/recording-format-6", "/recording-format-7"})
-  void anEdgeReplaysToItsRecordedDigest(String name) throws URISyntaxException {
-    Path folder = Path.of(Objects.requireNonNull(getClass().getResource(name)).toURI());
-
-    ReplayReport report =
-        ReplayedRun.of(folder.resolve("fabric.yaml"), folder).instances().getFirst();
-
-    assertThat(report.difference()).isNull();
-    assertThat(report.digests()).isPositive();
-  }
-
-  /** Release 0.6.0 recorded three connections in deterministic mode. */
-  @Tag("slow")
-  @Test
-  void aMemberOfFormat8ReplaysToItsRecordedDigests() throws URISyntaxException {
-    Path folder =
-        Path.of(Objects.requireNonNull(getClass().getResource("/recording-format-8")).toURI());
-
-    assertThat(ReplayedRun.of(folder.resolve("fabric.yaml"), folder).instances())
-        .hasSize(1)
-        .allMatch(each -> each.difference() == null && each.digests() > 0);
-  }
-
-  /** The start of that recording of format 5, and then the leader's JOIN once more. */
-  @Tag("slow")
-  @Test
-  void aLateJoinStillEndsTheTrustInARecordingOfFormat5() throws URISyntaxException {
-    Path folder =
-        Path.of(Objects.requireNonNull(getClass().getResource("/recording-format-5")).toURI());
-
-    ReplayedRun run =
-        ReplayedRun.of(
-            folder.resolve("fabric.yaml"),
-            folder.resolve("late-join"),
-            SlotLog.NONE,
-            new TimelineWriter(new StringWriter()));
-    ReplayReport report = run.instances().getFirst();
-
-    assertThat(report.difference()).isNull();
-    assertThat(report.digests()).isPositive();
+    assertThat(run.instances()).isNotEmpty().allMatch(each -> each.inputs() > 0 && each.agrees());
+    assertThat(run.isFine()).as("nothing has checked the recordings").isFalse();
+    assertThat(LiveReport.ofReplay(run, "0.1").outcome()).isEqualTo(RunOutcome.UNKNOWN);
+    if (format <= 5) {
+      assertThat(timeline.toString())
+          .as("the fifth request")
+          .contains("\"peer\":\"S1\",\"slot\":4,");
+    }
   }
 
   @Test

@@ -10,7 +10,6 @@ import io.quorate.fabric.hosts.driver.HostSetup;
 import io.quorate.fabric.hosts.driver.MemoryFiles;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.switchprogram.Directory;
-import io.quorate.fabric.switchprogram.ProgramRevision;
 import io.quorate.fabric.switchprogram.Registers;
 import io.quorate.fabric.switchprogram.ReplicaFactory;
 import io.quorate.node.log.LogOptions;
@@ -89,16 +88,7 @@ final class ForeignLogTest implements InstanceOutput, HostKeeper {
     try (WriteAheadLog log = open(path)) {
       InstanceMachine machine =
           new InstanceMachine(
-              position,
-              ProgramRevision.PRESENT,
-              0,
-              1,
-              2,
-              log,
-              hosts,
-              registers,
-              this,
-              InstanceMachine.Recorder.NONE);
+              position, 0, 1, 2, log, hosts, registers, this, InstanceMachine.Recorder.NONE);
       emitted = 0;
       machine.instance().boot();
       while (emitted == 0) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class LiveReportTest {
 
   private static final List<ReplayReport> DIFFERING =
-      List.of(new ReplayReport("S1-0-1", 12, 1, 0xab, 3, 0xcd, "input 7 differs", true));
+      List.of(new ReplayReport("S1-0-1", 12, 1, 0xab, 3, 0xcd, "input 7 differs", true, true));
 
   @Test
   void aDifferenceIsAViolationInTextAndJson() {

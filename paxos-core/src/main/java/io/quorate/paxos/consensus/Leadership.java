@@ -36,12 +36,6 @@ public final class Leadership {
   /** The incarnation of the trusted node in its last heartbeat; 0 until one has arrived. */
   private int trustedIncarnation;
 
-  /** True only in the replay of a recording from before {@link #isHeardLeading}. */
-  private boolean heedsLateQuestions;
-
-  /** False only in the replay of a recording from before {@link #fences}. */
-  private boolean fences = true;
-
   private int highestRound;
   private long askedFrom;
 
@@ -220,12 +214,7 @@ public final class Leadership {
    * repetition, and does not show that the leader is gone.
    */
   public boolean isHeardLeading(int sender, int incarnation) {
-    return trusted == sender && trustedIncarnation == incarnation && !heedsLateQuestions;
-  }
-
-  /** Lets an overtaken JOIN or RECOVER end the trust in its sender, as it did up to 0.4. */
-  public void heedLateQuestions() {
-    heedsLateQuestions = true;
+    return trusted == sender && trustedIncarnation == incarnation;
   }
 
   /**
@@ -273,16 +262,6 @@ public final class Leadership {
     if (!acceptor.refuses(promised) && acceptor.promiseAndStore(promised, out)) {
       yieldTo(promised, out);
     }
-  }
-
-  /** True if a JOIN ends the ballots of its sender's earlier starts. */
-  public boolean fences() {
-    return fences;
-  }
-
-  /** Lets those ballots go on, as they did up to 0.8. */
-  public void omitFences() {
-    fences = false;
   }
 
   /** Answers a member that asks who leads, and so cannot be the leader itself. */

@@ -73,9 +73,7 @@ public final class RecoveryServer {
       }
       // The sender has won an election since, whether or not a heartbeat of it has arrived.
       isLate |= leadership.trusted() == sender && member.acceptor().refuses(promised);
-      if (leadership.fences()) {
-        leadership.adopt(isFounding(index, promised) ? promised : promised.notOf(sender), out);
-      }
+      leadership.adopt(isFounding(index, promised) ? promised : promised.notOf(sender), out);
       sendPage(index, join.nonce(), 0, Incarnations.FIRST, out);
     }
     if (!isLate) {

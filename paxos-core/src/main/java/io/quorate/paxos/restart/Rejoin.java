@@ -353,7 +353,7 @@ public final class Rejoin {
   private void raiseFence(Ballot promised) {
     boolean isFounding = member.records().incarnation() == 1 && isFirstBallot(promised);
     Ballot above = isFounding ? promised : promised.notOf(member.members().self());
-    fence = leadership.fences() && above.compareTo(fence) > 0 ? above : fence;
+    fence = above.compareTo(fence) > 0 ? above : fence;
   }
 
   private boolean isFirstBallot(Ballot ballot) {
