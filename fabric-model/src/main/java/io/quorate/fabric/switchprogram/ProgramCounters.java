@@ -1,8 +1,6 @@
 package io.quorate.fabric.switchprogram;
 
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -13,25 +11,6 @@ public final class ProgramCounters {
   /** A count with the meaning of its reason, which is always a plural. */
   public static String counted(long count, String meaning) {
     return count + (count == 1 ? " of the " : " ") + meaning;
-  }
-
-  /**
-   * Returns the counters, with the count of server datagrams that had no recipient listed twice:
-   * under its current name, and under its name in release 0.5.0. Users' scripts may read either.
-   */
-  public static Map<String, Long> withFormerKey(Map<String, Long> counts) {
-    List<String> keys =
-        List.of(
-            Reason.NO_RECIPIENT.meaning(),
-            "datagrams of servers' timers for an address that is no client's");
-    // After an upgrade, the saved counts may list this counter under both its old and its new name,
-    // so add the two counts.
-    long total = keys.stream().mapToLong(key -> counts.getOrDefault(key, 0L)).sum();
-    Map<String, Long> all = new LinkedHashMap<>(counts);
-    if (total > 0) {
-      keys.forEach(key -> all.put(key, total));
-    }
-    return all;
   }
 
   public enum Reason {

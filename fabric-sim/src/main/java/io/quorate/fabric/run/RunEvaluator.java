@@ -8,12 +8,12 @@ import io.quorate.fabric.Service;
 import io.quorate.fabric.client.ClientCounts;
 import io.quorate.fabric.invariant.LogOrder;
 import io.quorate.fabric.invariant.RecoverySilence;
+import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.sim.ProtocolReaders;
 import io.quorate.fabric.sim.SimulatedInstance;
 import io.quorate.fabric.sim.SimulatedLosses;
 import io.quorate.fabric.sim.SwitchNode;
 import io.quorate.fabric.switchprogram.Journal;
-import io.quorate.fabric.switchprogram.ProgramCounters;
 import io.quorate.fabric.verdict.JudgedHistory;
 import io.quorate.paxos.Counters;
 import java.util.ArrayList;
@@ -61,7 +61,8 @@ final class RunEvaluator {
         context.tallies.counted(),
         troubles(),
         context.faults.moments(),
-        context.sampling == null ? List.of() : context.sampling.finish());
+        context.sampling == null ? List.of() : context.sampling.finish(),
+        MeasureOptions.DEFAULT);
   }
 
   private List<String> troubles() {
@@ -244,6 +245,6 @@ final class RunEvaluator {
             "frames that reached a switch that was down", each.framesLostWhileDown(), Long::sum);
       }
     }
-    return ProgramCounters.withFormerKey(drops);
+    return drops;
   }
 }

@@ -226,7 +226,7 @@ public record PacketLogs(Map<String, InstanceStatus> members) {
       lines.add("restarting: requests wait until a server has started from the saved files");
     }
     logs().stream()
-        .map(each -> Objects.requireNonNullElse(each.wrongClock(), ""))
+        .map(LogStatus::wrongClock)
         .filter(each -> !each.isEmpty())
         .findFirst()
         .ifPresent(each -> lines.add("wrong time: " + each));

@@ -7,7 +7,6 @@ import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.report.Line;
 import io.quorate.fabric.switchcontrol.SwitchInstance;
 import io.quorate.fabric.switchcontrol.TickClock;
-import io.quorate.fabric.switchprogram.ProgramCounters;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.message.Message.Refusal;
@@ -97,7 +96,7 @@ public record InstanceStatus(
         logic.stamped(),
         givenUp(logic.hostSide().hosts()),
         logic.hostSide().hosts(),
-        ProgramCounters.withFormerKey(drops),
+        drops,
         logic.hostSide().logStatus());
   }
 

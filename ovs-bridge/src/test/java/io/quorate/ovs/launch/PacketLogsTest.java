@@ -49,7 +49,7 @@ final class PacketLogsTest {
       boolean canReplay, HostStatus.State state, @Nullable List<String> unchecked) {
     List<HostStatus> hosts = List.of(new HostStatus("h", state, 1, 0, ""));
     LogStatus log =
-        new LogStatus(100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, null, unchecked, null);
+        new LogStatus(100, 0, canReplay, 0, 0, false, 0, "", 0, null, null, false, unchecked, "");
     return new InstanceStatus(
         0,
         1,

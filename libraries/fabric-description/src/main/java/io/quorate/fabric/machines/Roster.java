@@ -139,6 +139,17 @@ public final class Roster {
         .orElse(part.name() + " has not heard from the other machines yet");
   }
 
+  /** Why this machine must stop: another one runs a release before 0.8.0. */
+  public Optional<String> refusal() {
+    return reports.entrySet().stream()
+        .filter(each -> each.getValue().setup().version().matches("0\\.[1-7]\\..*"))
+        .findFirst()
+        .map(
+            each ->
+                "%s runs version %s, with which %s cannot work; stop all machines, and upgrade them together"
+                    .formatted(each.getKey(), each.getValue().setup().version(), setup.version()));
+  }
+
   private boolean namesOwnDisk(Founding other) {
     return other.disks().indexOf(disk) == part.machines().names().indexOf(part.name());
   }

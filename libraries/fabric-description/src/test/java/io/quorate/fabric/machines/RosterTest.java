@@ -63,6 +63,14 @@ class RosterTest {
     assertThat(first.founding()).as("it does not begin by itself").isNull();
   }
 
+  @ParameterizedTest
+  @CsvSource({"0.1.0-SNAPSHOT, true", "0.7.0, true", "0.8.0, false", "0.10.0, false"})
+  void aMachineOfAReleaseBefore080IsRefused(String version, boolean isRefused) {
+    first.heard("m2", report(new MachineReport.Setup(version, "file", "no key"), 2));
+
+    assertThat(first.refusal().isPresent()).isEqualTo(isRefused);
+  }
+
   @Test
   void aBlockedTunnelPortIsToldFromASmallMtu() {
     first.lost("m2", "reset");

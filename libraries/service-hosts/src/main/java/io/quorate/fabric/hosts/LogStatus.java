@@ -19,12 +19,11 @@ import org.jspecify.annotations.Nullable;
  *     there is none
  * @param haltStep the number of that request, or 0. A server that hangs may be at a later request
  * @param stance why that request is not skipped yet; null without a halt or deterministic mode
- * @param restart the progress of a restart of all servers from saved files; null from a member of
- *     release 0.6.0, which cannot restart servers from files
- * @param savesFail true if the last save of a local host has failed; null from release 0.6.0
+ * @param restart the progress of a restart of all servers from saved files
+ * @param savesFail true if the last save of a local host has failed
  * @param unchecked why the states of local hosts are not copied, each with its remedy; null from
  *     release 0.8.0
- * @param wrongClock names a large difference of the clocks, or is empty; null from release 0.7.0
+ * @param wrongClock names a large difference of the clocks, or is empty
  */
 public record LogStatus(
     long bytes,
@@ -38,9 +37,9 @@ public record LogStatus(
     long haltStep,
     @Nullable Stance stance,
     @Nullable RestartStatus restart,
-    @Nullable Boolean savesFail,
+    boolean savesFail,
     @Nullable List<String> unchecked,
-    @Nullable String wrongClock) {
+    String wrongClock) {
   /**
    * True while the log accepts no request, because all servers are restarting from a copy of one
    * server's data files.

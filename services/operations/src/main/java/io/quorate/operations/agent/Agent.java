@@ -229,6 +229,14 @@ public final class Agent {
 
   private void keepPart() throws IOException {
     while (!stopping) {
+      synchronized (roster) {
+        roster
+            .refusal()
+            .ifPresent(
+                why -> {
+                  throw new TopologyException(why);
+                });
+      }
       MachineRequest.Succeed order = succession;
       if (kept.founding() == null && order != null) {
         probe.close();

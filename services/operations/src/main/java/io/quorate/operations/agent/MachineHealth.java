@@ -159,7 +159,7 @@ record MachineHealth(
       add(samples, Meter.LOG_BYTES, labels, log.bytes());
       add(samples, Meter.SAVED_STATE_BYTES, labels, log.stateBytes());
       add(samples, Meter.REPLAY_POSSIBLE, labels, log.canReplay() ? 1 : 0);
-      add(samples, Meter.SAVES_FAIL, labels, Boolean.TRUE.equals(log.savesFail()) ? 1 : 0);
+      add(samples, Meter.SAVES_FAIL, labels, log.savesFail() ? 1 : 0);
       add(samples, Meter.REPLAY_STEPS, labels, log.replaySteps());
       add(samples, Meter.REPLAY_SECONDS, labels, log.replayNs() / 1e9);
       add(samples, Meter.SKIPPED_REQUESTS, labels, log.skipped());

@@ -70,8 +70,7 @@ public record RunningService(Deployment live, SwitchProcesses switches, LaunchOp
     LogStatus log = switches.status(member).instance(0).packetLog();
     RestartStatus status = log == null ? null : log.restart();
     if (status == null) {
-      throw new TopologyException(
-          member + " runs an earlier release, which knows no restarts; upgrade all machines first");
+      throw new TopologyException(member + " has no packet log yet; see `quorate live status`");
     }
     return status;
   }

@@ -146,7 +146,6 @@ public final class ServiceRescue {
    * @return the host whose files the servers have started from
    */
   public String run(boolean acceptsLoss) {
-    restart.requireKnownToAll();
     Optional<FolderVote> halted = compareHaltedServers();
     mustRelease = true;
     try {

@@ -2,7 +2,6 @@ package io.quorate.operations.service;
 
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.fabric.hosts.driver.RestartOrder;
-import io.quorate.fabric.hosts.step.Revision;
 import io.quorate.fabric.hosts.supervision.HostStatus;
 import io.quorate.fabric.hosts.supervision.RestartStatus;
 import io.quorate.fabric.hosts.supervision.RestartStatus.Stage;
@@ -25,7 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -95,7 +93,6 @@ public record ServiceRestart(RunningService service) {
     HostComparison comparison = new HostComparison(service, logger);
     boolean isStop = order == RestartOrder.AT_NEXT_START;
     comparison.awaitEnoughHosts(isStop ? PATIENCE.multipliedBy(2) : Duration.ofDays(1));
-    requireKnownToAll();
     FolderVote vote;
     try (LogPause _ = LogPause.at(memberInStep(), service)) {
       vote = comparison.ofServers();
@@ -223,27 +220,5 @@ public record ServiceRestart(RunningService service) {
             () ->
                 new TopologyException(
                     "a restart needs a leader, and a host that is in step; see `quorate live status`"));
-  }
-
-  void requireKnownToAll() {
-    Map<String, InstanceStatus> members = members();
-    // Throws if a member runs a Quorate release that is too old to restart servers from files.
-    members.keySet().forEach(service::restartAt);
-    // Release 0.7.0 cannot run the revision that a later release proposes.
-    if (members.values().stream()
-            .map(each -> Objects.requireNonNull(each.packetLog()).wrongClock() == null)
-            .distinct()
-            .count()
-        > 1) {
-      throw new TopologyException("some members run release 0.7.0; upgrade all machines first");
-    }
-    boolean isOldLog =
-        members.values().stream()
-            .flatMap(each -> each.hosts().stream())
-            .anyMatch(each -> each.revision() <= Revision.SECOND);
-    if (isOldLog && members.size() < service.live().fabric().group().members().size()) {
-      throw new TopologyException(
-          "a member that does not answer may run an earlier release, which knows no restarts; bring all members up");
-    }
   }
 }

@@ -251,14 +251,8 @@ final class NoteCodec {
     return entry == null ? null : new Split(entry);
   }
 
-  /** Release 0.5.0 neither writes nor reads the last two fields. */
   private static StateWanted stateWanted(ByteBuffer in) {
-    return new StateWanted(
-        offset(in),
-        offset(in),
-        offset(in),
-        in.hasRemaining() ? offset(in) : 0,
-        in.hasRemaining() && in.get() != 0);
+    return new StateWanted(offset(in), offset(in), offset(in), offset(in), in.get() != 0);
   }
 
   private static Difference difference(ByteBuffer in) {

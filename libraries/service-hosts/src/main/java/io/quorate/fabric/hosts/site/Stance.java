@@ -12,8 +12,8 @@ public enum Stance {
   TOO_MANY(
       "Skipping %s requests in a row has not helped. Run `quorate live skip` to skip one more, or take the data out"
           .formatted(Stance.SKIPS_IN_A_ROW_MAX)),
-  MAYBE_OLD(
-      "A member does not answer, and may be of release 0.5.0, which cannot skip. Upgrade it or bring it back"),
+  /** Only a member of release 0.8.0 says so. */
+  MAYBE_OLD("A member does not answer. Bring it back"),
   USELESS(
       "The cause is a timer or a closed connection, which cannot be skipped. Remove the cause, or take the data out"),
   FINISHED(

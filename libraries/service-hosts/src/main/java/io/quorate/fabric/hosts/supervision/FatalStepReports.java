@@ -1,11 +1,9 @@
 package io.quorate.fabric.hosts.supervision;
 
-import io.quorate.fabric.hosts.log.LogEntry;
 import io.quorate.fabric.hosts.log.PacketLog;
 import io.quorate.fabric.hosts.site.Note.Trouble;
 import io.quorate.fabric.hosts.site.Site;
 import io.quorate.fabric.hosts.site.Stance;
-import io.quorate.fabric.hosts.step.Revision;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.function.LongPredicate;
@@ -104,16 +102,6 @@ public final class FatalStepReports {
   boolean isAnyAbsent() {
     return IntStream.rangeClosed(1, site.members)
         .anyMatch(node -> of(node) == null && site.hostsAt(node) > 0);
-  }
-
-  /**
-   * A member of release 0.5.0 never answers, and would log a ruling in other bytes than the rest.
-   */
-  boolean mayHaveOldMember() {
-    LogEntry.Clock clock = log.clock();
-    return clock != null
-        && clock.revision() == Revision.FIRST
-        && IntStream.rangeClosed(1, site.members).anyMatch(node -> notes[node] == null);
   }
 
   /** The gravest stance that a member who answers has on this step. */

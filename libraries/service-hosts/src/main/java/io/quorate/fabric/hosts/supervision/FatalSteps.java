@@ -146,9 +146,6 @@ public final class FatalSteps {
     if (ruling != null || !failed.stream().allMatch(each -> canSkip(each.fatal()))) {
       return failed.isEmpty() ? Stance.UNDECIDED : Stance.USELESS;
     }
-    if (reports.mayHaveOldMember()) {
-      return Stance.MAYBE_OLD;
-    }
     if (!isForced(step) && !consents.has(step)) {
       if (failed.stream().anyMatch(FatalStepSearch::followsManySkips)) {
         return Stance.TOO_MANY;
