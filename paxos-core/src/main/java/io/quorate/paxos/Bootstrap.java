@@ -39,18 +39,6 @@ public final class Bootstrap {
     return checkpoint(config, first, group(config, SharedRules.number(config), clusterId));
   }
 
-  /**
-   * The first record of a member's store in a new group without a cluster id.
-   *
-   * @deprecated such a group cannot always tell its stores from those of an earlier group with the
-   *     same group id; use {@link #newGroup(ReplicaConfig, int)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // Callers need an id, not this body.
-  public static Checkpoint newGroup(ReplicaConfig config) {
-    return newGroup(config, Envelope.NO_CLUSTER_ID);
-  }
-
   /** The first record of a member's store if it is empty, and the group was created before. */
   public static Checkpoint existingGroup(ReplicaConfig config) {
     return checkpoint(config, Records.NO_PROMISE, group(config, 0, Envelope.NO_CLUSTER_ID));

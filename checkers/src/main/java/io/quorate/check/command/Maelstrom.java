@@ -4,7 +4,6 @@ import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryBuilder;
-import io.quorate.check.history.HistoryInternals;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +48,7 @@ final class Maelstrom {
    * the last operation of its process, and begins after all additions have ended.
    */
   private static History withFinalReads(History history) {
-    List<Event> events = HistoryInternals.eventsWithClaims(history);
+    List<Event> events = history.eventsWithClaims();
     Map<Integer, Integer> lastInvocations = new HashMap<>();
     int lastAdd = -1;
     for (int at = 0; at < events.size(); at++) {

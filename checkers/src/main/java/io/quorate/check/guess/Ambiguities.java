@@ -3,7 +3,6 @@ package io.quorate.check.guess;
 import io.quorate.check.history.Ambiguous;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.Interpretations.Judge;
 import io.quorate.check.history.Rekeyed;
 import java.util.HashSet;
@@ -14,7 +13,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Tries the interpretations of keys, times, sentinels and replies, in this order of nesting. */
-final class Ambiguities {
+public final class Ambiguities {
   private Ambiguities() {}
 
   private static boolean areAnswersClear(History history) {
@@ -24,10 +23,10 @@ final class Ambiguities {
   private record Found<V>(UnaryOperator<Call> reading, V verdict, @Nullable Boolean isValid) {}
 
   /** Returns the verdict on which all plausible interpretations agree. */
-  static <V> V check(History history, Judge<V> judge) {
+  public static <V> V check(History history, Judge<V> judge) {
     V verdict = checkTies(history, judge);
     Boolean valid = judge.validity().apply(verdict);
-    for (Rekeyed other : HistoryInternals.rekeyed(history)) {
+    for (Rekeyed other : history.rekeyed()) {
       if (valid != null && (!valid || KeyCandidates.isLikely(other.history()))) {
         V keyed = checkTies(other.history(), judge);
         Boolean validByKey = judge.validity().apply(keyed);
@@ -43,8 +42,7 @@ final class Ambiguities {
 
   private static <V> V checkTies(History history, Judge<V> judge) {
     V verdict = checkSentinels(history, judge);
-    if (!HistoryInternals.hasTimeTies(history)
-        || !Boolean.FALSE.equals(judge.validity().apply(verdict))) {
+    if (!history.hasTimeTies() || !Boolean.FALSE.equals(judge.validity().apply(verdict))) {
       return verdict;
     }
     V overlapping = checkSentinels(TimeTies.overlapping(history), judge);
@@ -63,7 +61,7 @@ final class Ambiguities {
     Found<V> first = null;
     Set<List<Call>> known = new HashSet<>();
     for (UnaryOperator<Call> reading : Sentinels.readings()) {
-      History read = HistoryInternals.rewritten(history, reading);
+      History read = history.rewritten(reading);
       if (!known.add(read.calls())) {
         continue;
       }
@@ -107,7 +105,7 @@ final class Ambiguities {
       History history, List<UnaryOperator<Call>> readings, Judge<V> judge) {
     Found<V> best = null;
     for (UnaryOperator<Call> reading : readings) {
-      V verdict = judge.check().apply(HistoryInternals.rewritten(history, reading));
+      V verdict = judge.check().apply(history.rewritten(reading));
       Found<V> found = new Found<>(reading, verdict, judge.validity().apply(verdict));
       if (!Boolean.FALSE.equals(found.isValid())) {
         return found;
@@ -135,7 +133,7 @@ final class Ambiguities {
     List<String> rules =
         AnswerRules.rules(
             call, Meanings.of(call, one.apply(call)), Meanings.of(call, other.apply(call)));
-    long line = HistoryInternals.lineOfAnswer(history, id);
+    long line = history.lineOfAnswer(id);
     return String.format(
         "the verdict depends on what the answer %s means, %s; pass --answers %s",
         line == 0 ? "of operation " + id : "on line " + line,

@@ -3,7 +3,6 @@ package io.quorate.check.guess;
 import io.quorate.check.collect.Pair;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.Keyword;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +18,7 @@ final class CallNormalizer {
   static History named(History history) {
     return history.calls().stream().noneMatch(call -> Vocabulary.CAS_NAMES.contains(call.f()))
         ? history
-        : HistoryInternals.rewritten(
-            history,
+        : history.rewritten(
             call ->
                 Vocabulary.CAS_NAMES.contains(call.f()) ? with(call, "cas", call.input()) : call);
   }

@@ -4,7 +4,7 @@ import io.quorate.check.history.Declaration;
 import io.quorate.check.history.Edn;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
+import io.quorate.check.history.HistoryBuilder;
 import io.quorate.check.history.Keying;
 import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.history.ReplyClaims;
@@ -99,7 +99,7 @@ final class DeclaredFields {
   History finish(History parsed, Keying keying) {
     return Declaration.with(
         Objects.requireNonNullElse(model, "kv"),
-        HistoryInternals.withEvents(
+        HistoryBuilder.rewriting(
             parsed, event -> claimed(keying == Keying.PLAIN ? event : keyed(event))));
   }
 

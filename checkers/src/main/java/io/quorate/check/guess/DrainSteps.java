@@ -8,7 +8,6 @@ import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryBuilder;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.Outcome;
 import io.quorate.check.history.Tagged;
 import io.quorate.check.history.TimeOrder;
@@ -48,7 +47,7 @@ final class DrainSteps {
 
   private DrainSteps(History history, List<String> words) {
     this.history = history;
-    this.mayBeReordered = HistoryInternals.hasTimeTies(history) || TimeOrder.of(history) != null;
+    this.mayBeReordered = history.hasTimeTies() || TimeOrder.of(history) != null;
     this.put = words.getFirst();
     this.take = words.getLast();
     this.begun = new int[history.eventCount() + 1];
@@ -87,8 +86,8 @@ final class DrainSteps {
   private History rewritten() {
     Map<Integer, Integer> latest = new HashMap<>();
     int[] invoked = new int[1];
-    HistoryInternals.forEachWithClaim(
-        history,
+    history.forEachEvent(
+        true,
         event -> {
           if (event.type() == EventType.INVOKE) {
             latest.put(event.process(), invoked[0]++);
@@ -103,7 +102,7 @@ final class DrainSteps {
             builder.annotate(
                 note.process(), note.type(), note.f(), note.value(), note.timeNs(), note.index()));
     builder.setNumbered(history.isNumbered());
-    builder.setTimeTies(HistoryInternals.hasTimeTies(history));
+    builder.setTimeTies(history.hasTimeTies());
     return builder.build();
   }
 

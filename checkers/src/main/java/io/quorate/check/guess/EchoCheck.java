@@ -5,7 +5,6 @@ import io.quorate.check.history.Ambiguous;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.Keyword;
 import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.history.Symbol;
@@ -212,7 +211,7 @@ final class EchoCheck {
           && ReplyKind.of(result) == ReplyKind.AMBIGUOUS) {
         throw new MalformedHistory(
             file,
-            HistoryInternals.lineOf(history, call),
+            history.lineOf(call),
             call
                 + " was invoked without a value; put the value in the invocation, or pass --answers "
                 + call.f()
@@ -230,11 +229,11 @@ final class EchoCheck {
     if (wrong != null) {
       throw new MalformedHistory(
           file,
-          HistoryInternals.lineOf(history, wrong),
+          history.lineOf(wrong),
           String.format(
               "%s does not repeat its invocation on line %s; if the system replies this way, pass"
                   + " --answers %s=ok, or =new or =old for a sum or size",
-              wrong, HistoryInternals.lineOfInvocation(history, wrong), wrong.f()));
+              wrong, history.lineOfInvocation(wrong), wrong.f()));
     }
   }
 

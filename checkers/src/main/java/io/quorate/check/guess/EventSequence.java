@@ -6,7 +6,6 @@ import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryBuilder;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.MalformedHistory;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
@@ -88,10 +87,12 @@ final class EventSequence {
   private ReorderBuffer taken() {
     ReorderBuffer arrivals = new ReorderBuffer(file, unnumberedLine);
     int[] place = new int[1];
-    HistoryInternals.forEachWithClaim(
-        builder.build(),
-        event -> arrivals.add(new SourceEvent(null, event, lines.get(place[0]++))),
-        note -> arrivals.add(SourceEvent.of(note, lines.get(place[0]++))));
+    builder
+        .build()
+        .forEachEvent(
+            true,
+            event -> arrivals.add(new SourceEvent(null, event, lines.get(place[0]++))),
+            note -> arrivals.add(SourceEvent.of(note, lines.get(place[0]++))));
     return arrivals;
   }
 
@@ -126,6 +127,6 @@ final class EventSequence {
       throw new MalformedHistory(file, 0, "has no client operations");
     }
     builder.setTimeTies(timeTies);
-    return HistoryInternals.withLines(builder.build(), lines);
+    return builder.build().withLines(lines);
   }
 }

@@ -6,7 +6,6 @@ import io.quorate.check.history.Edn;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.Keying;
 import io.quorate.check.history.Keyword;
 import io.quorate.check.history.MalformedHistory;
@@ -155,7 +154,7 @@ public final class EventSink {
       StatusFields.requireOk(raw, f, file);
       return EventType.OK;
     }
-    return HistoryInternals.eventType(StatusFields.of(raw, file));
+    return StatusFields.of(raw, file).eventType();
   }
 
   /** Rejects an argument or result outside the value field, which would otherwise be ignored. */
@@ -237,10 +236,10 @@ public final class EventSink {
   private void requireEchoes(History history) {
     Call contradiction = EchoCheck.firstContradiction(history.calls(), answers.functions());
     if (contradiction != null) {
-      int operation = HistoryInternals.firstOperation(history, contradiction);
+      int operation = history.firstOperation(contradiction);
       throw new MalformedHistory(
           file,
-          HistoryInternals.lineOf(history, contradiction),
+          history.lineOf(contradiction),
           String.format(
               "process %s completes %s of %s, which it invoked with %s; an ok must repeat the"
                   + " argument or be nil; if the system replies this way, pass --answers %s=ok"
@@ -250,7 +249,7 @@ public final class EventSink {
               Edn.print(contradiction.output()),
               Edn.print(contradiction.input()),
               contradiction.f(),
-              HistoryInternals.lineOfInvocation(history, contradiction)));
+              history.lineOfInvocation(contradiction)));
     }
   }
 
@@ -258,9 +257,7 @@ public final class EventSink {
     ValueTypes.Mismatch other = ValueTypes.firstMismatch(history.calls());
     if (other != null) {
       throw new MalformedHistory(
-          file,
-          HistoryInternals.lineOf(history, other.call()),
-          other.problem() + "; use the same type for both");
+          file, history.lineOf(other.call()), other.problem() + "; use the same type for both");
     }
   }
 

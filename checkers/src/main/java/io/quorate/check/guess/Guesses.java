@@ -1,18 +1,13 @@
 package io.quorate.check.guess;
 
-import io.quorate.check.history.Call;
 import io.quorate.check.history.Edn;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
-import io.quorate.check.history.Interpretations;
 import io.quorate.check.history.Keying;
 import io.quorate.check.history.MalformedHistory;
-import io.quorate.check.history.TimeOrder;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the offered types of {@code check.history} need from this package. */
+/** Applies this package's guesses and checks to what a parser has read, in their order. */
 public final class Guesses {
   private Guesses() {}
 
@@ -37,7 +32,7 @@ public final class Guesses {
     EchoCheck.requireArguments(history, name);
     WrappedValues.requireNone(history, name);
     ReplyCheck.requireSameKeys(history, name);
-    return HistoryInternals.withRekeyed(DrainSteps.taken(history), sink.rekeyed(history));
+    return DrainSteps.taken(history).withRekeyed(sink.rekeyed(history));
   }
 
   /** Describes how a completion contradicts its invocation, or returns null. */
@@ -63,37 +58,5 @@ public final class Guesses {
           event.process(), event.f(), invokedAt, mismatch);
     }
     return null;
-  }
-
-  /** Rejects a committed transaction that omits what it read, unless {@code txn} has a rule. */
-  public static void requireReads(History history, AnswerRules answers, String file) {
-    ReplyCheck.requireReads(history, answers, file);
-  }
-
-  /** Returns the verdict on which all plausible interpretations agree. */
-  public static <V> V check(History history, Interpretations.Judge<V> judge) {
-    return Ambiguities.check(history, judge);
-  }
-
-  /** Treats no sentinel, such as "timeout", as a value. */
-  public static History withoutSentinels(History history) {
-    return history.calls().stream().noneMatch(Sentinels::isAmbiguous)
-        ? history
-        : HistoryInternals.rewritten(history, Sentinels.readings().getFirst());
-  }
-
-  /** Returns the history in the order of its timestamps, or null if it is in that order. */
-  public static @Nullable TimeOrder timeOrder(History history) {
-    return TimeSort.of(history);
-  }
-
-  /** Converts a value to the type that the calls use for it, such as 0 to "0". */
-  public static Object spelled(List<Call> calls, Object value) {
-    return ValueTypes.asIn(calls, value);
-  }
-
-  /** Takes the key from a [key value] argument, or from the result if there is no argument. */
-  public static Call keyedByPair(Call call) {
-    return KeyedValues.splitEither(call);
   }
 }

@@ -4,7 +4,6 @@ import io.quorate.check.collect.Pair;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.Edn;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.Outcome;
 import io.quorate.check.history.Rekeyed;
 import java.util.ArrayList;
@@ -27,7 +26,7 @@ record KeyCandidates(@Nullable Object key, Map<String, Object> contents) {
   static History without(History read) {
     return read.calls().stream().noneMatch(call -> call.key() instanceof KeyCandidates)
         ? read
-        : HistoryInternals.rewritten(read, call -> Copies.withKey(call, keyOf(call.key())));
+        : read.rewritten(call -> Copies.withKey(call, keyOf(call.key())));
   }
 
   /** Returns one rekeyed history per field; {@code labels} has one entry per call. */
@@ -43,7 +42,7 @@ record KeyCandidates(@Nullable Object key, Map<String, Object> contents) {
         calls.add(
             Copies.withKey(call, call.key() == null ? content : new Pair(content, call.key())));
       }
-      all.add(new Rekeyed(field, DrainSteps.taken(HistoryInternals.withCalls(history, calls))));
+      all.add(new Rekeyed(field, DrainSteps.taken(history.withCalls(calls))));
     }
     return all;
   }

@@ -4,7 +4,6 @@ import io.quorate.check.collect.Pair;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.Edn;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.history.Outcome;
 import java.util.Collection;
@@ -83,7 +82,7 @@ final class KeyCheck {
       if (call.key() == null && Functions.isKnown(call.f()) && !(call.input() instanceof List)) {
         throw new MalformedHistory(
             file,
-            HistoryInternals.lineOf(history, call),
+            history.lineOf(call),
             asked(call) + " has no key, but other values are [key value]; give every call a key");
       }
     }
@@ -111,7 +110,7 @@ final class KeyCheck {
         && counterparts.stream().allMatch(call -> call.key() != null)) {
       throw new MalformedHistory(
           file,
-          HistoryInternals.lineOfInvocation(history, first),
+          history.lineOfInvocation(first),
           asked(first) + " has no key, but other calls have one; give every call a key");
     }
   }
@@ -144,7 +143,7 @@ final class KeyCheck {
         if (drains || echoes) {
           throw new MalformedHistory(
               file,
-              HistoryInternals.lineOf(history, call),
+              history.lineOf(call),
               call
                   + " completes with another key; a completion must repeat the key of its"
                   + " invocation");

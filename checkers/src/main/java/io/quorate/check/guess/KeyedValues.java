@@ -4,7 +4,6 @@ import io.quorate.check.collect.Interner;
 import io.quorate.check.collect.Pair;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.Keying;
 import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.history.Outcome;
@@ -18,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Splits {@code [key value]} arguments and results into a key and a value. */
-final class KeyedValues {
+public final class KeyedValues {
   private static final int PAIR = 2;
 
   private KeyedValues() {}
@@ -207,11 +206,11 @@ final class KeyedValues {
       Object output = isPair(call) ? second(call.output()) : call.output();
       calls.add(new Call(call.f(), key, second(call.input()), output, call.outcome()));
     }
-    return HistoryInternals.withCalls(history, calls);
+    return history.withCalls(calls);
   }
 
   /** Takes the key from the argument, or from the result if there is no argument. */
-  static Call splitEither(Call call) {
+  public static Call splitEither(Call call) {
     Object pair = call.input() == null ? call.output() : call.input();
     if (call.key() != null || !isPair(pair)) {
       return call;

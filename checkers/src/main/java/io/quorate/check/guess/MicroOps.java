@@ -4,7 +4,6 @@ import io.quorate.check.collect.Pair;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.Canonical;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.Keyword;
 import io.quorate.check.history.Outcome;
 import java.util.ArrayList;
@@ -47,8 +46,7 @@ final class MicroOps {
   static History withWholeReads(History history) {
     return history.calls().stream().noneMatch(MicroOps::asksShortRead)
         ? history
-        : HistoryInternals.rewritten(
-            history,
+        : history.rewritten(
             call ->
                 asksShortRead(call)
                     ? new Call(
@@ -104,8 +102,8 @@ final class MicroOps {
         || calls.stream().allMatch(MicroOps::fitsLongFork)) {
       return history;
     }
-    return HistoryInternals.rewritten(
-        history, call -> new Call("txn", call.key(), steps(call), call.output(), call.outcome()));
+    return history.rewritten(
+        call -> new Call("txn", call.key(), steps(call), call.output(), call.outcome()));
   }
 
   /**

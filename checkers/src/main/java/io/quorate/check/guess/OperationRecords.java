@@ -5,7 +5,6 @@ import io.quorate.check.history.Call;
 import io.quorate.check.history.Edn;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.Keyword;
 import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.history.Outcome;
@@ -184,8 +183,7 @@ final class OperationRecords {
       events.add(new SourceEvent(null, invocation, whole.line()));
       if (whole.ended() != null) {
         Event completion =
-            whole.event(
-                HistoryInternals.eventType(call.outcome()), call.output(), ns(whole.ended()));
+            whole.event(call.outcome().eventType(), call.output(), ns(whole.ended()));
         events.add(new SourceEvent(null, completion, whole.line()));
       }
     }

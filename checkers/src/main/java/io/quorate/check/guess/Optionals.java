@@ -4,7 +4,6 @@ import io.quorate.check.history.Call;
 import io.quorate.check.history.Canonical;
 import io.quorate.check.history.Edn;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +22,7 @@ final class Optionals {
     boolean any =
         history.calls().stream()
             .anyMatch(call -> isWrapped(call.output()) || isWrapped(call.input()));
-    return any ? HistoryInternals.rewritten(history, Optionals::unwrapped) : history;
+    return any ? history.rewritten(Optionals::unwrapped) : history;
   }
 
   private static boolean isWrapped(@Nullable Object value) {

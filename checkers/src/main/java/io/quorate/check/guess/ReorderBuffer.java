@@ -3,7 +3,6 @@ package io.quorate.check.guess;
 import io.quorate.check.history.Annotation;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.MalformedHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +16,7 @@ final class ReorderBuffer {
   /** An event and its source line; {@code annotator} names a non-client process, or is null. */
   record SourceEvent(@Nullable String annotator, Event event, long line) {
     static SourceEvent of(Annotation note, long line) {
-      return new SourceEvent(note.process(), HistoryInternals.asEvent(note), line);
+      return new SourceEvent(note.process(), note.asEvent(), line);
     }
 
     boolean isOfClient() {

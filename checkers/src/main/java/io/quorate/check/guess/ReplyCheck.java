@@ -4,7 +4,6 @@ import io.quorate.check.collect.Pair;
 import io.quorate.check.history.Ambiguous;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.MalformedHistory;
 import io.quorate.check.history.Outcome;
 import java.util.Collection;
@@ -17,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Rejects completions that do not answer their invocation, although a model would accept them. */
-final class ReplyCheck {
+public final class ReplyCheck {
   private ReplyCheck() {}
 
   /**
@@ -67,7 +66,7 @@ final class ReplyCheck {
   }
 
   /** Rejects a committed transaction that omits what it read. */
-  static void requireReads(History history, AnswerRules answers, String file) {
+  public static void requireReads(History history, AnswerRules answers, String file) {
     for (Call call : history.calls()) {
       if (omitsReads(call) && !answers.functions().contains("txn")) {
         throw malformed(
@@ -131,11 +130,7 @@ final class ReplyCheck {
   private static MalformedHistory malformed(History history, Call call, String file, String why) {
     return new MalformedHistory(
         file,
-        HistoryInternals.lineOf(history, call),
-        call
-            + ", invoked on line "
-            + HistoryInternals.lineOfInvocation(history, call)
-            + ", "
-            + why);
+        history.lineOf(call),
+        call + ", invoked on line " + history.lineOfInvocation(call) + ", " + why);
   }
 }

@@ -4,7 +4,6 @@ import io.quorate.check.collect.Pair;
 import io.quorate.check.history.Ambiguous;
 import io.quorate.check.history.Call;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.Keyword;
 import io.quorate.check.history.Outcome;
 import io.quorate.check.history.Tagged;
@@ -139,7 +138,7 @@ final class ReplyNormalizer {
       Call read = rules.read(asked.get(i), history.calls().get(i).f());
       known.add(read == null ? answers.known(asked.get(i)) : read);
     }
-    return known.equals(history.calls()) ? history : HistoryInternals.withCalls(history, known);
+    return known.equals(history.calls()) ? history : history.withCalls(known);
   }
 
   private Call known(Call call) {

@@ -2,6 +2,7 @@ package io.quorate.check.guess;
 
 import io.quorate.check.history.Ambiguous;
 import io.quorate.check.history.Call;
+import io.quorate.check.history.History;
 import io.quorate.check.history.Outcome;
 import java.util.EnumSet;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Handles words such as "none" or "timeout" that are read but never written. Each may mean absence
  * or failure, or be a corrupt value.
  */
-final class Sentinels {
+public final class Sentinels {
 
   /** These are certainly sentinels if all real values have another type. */
   private static final Set<ReplyKind> SURE =
@@ -63,5 +64,12 @@ final class Sentinels {
     return meant == null || (failed ? failureIsValue : nothingIsValue)
         ? Meanings.answered(call, word)
         : meant;
+  }
+
+  /** Treats no sentinel, such as "timeout", as a value. */
+  public static History without(History history) {
+    return history.calls().stream().noneMatch(Sentinels::isAmbiguous)
+        ? history
+        : history.rewritten(readings().getFirst());
   }
 }

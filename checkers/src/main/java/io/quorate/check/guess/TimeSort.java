@@ -4,7 +4,6 @@ import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryBuilder;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.Rekeyed;
 import io.quorate.check.history.TimeOrder;
 import java.util.ArrayDeque;
@@ -18,11 +17,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Sorts the events of a history by their timestamps. */
-final class TimeSort {
+public final class TimeSort {
   private TimeSort() {}
 
   /** Returns null if no event is stamped earlier than its predecessor. */
-  static @Nullable TimeOrder of(History given) {
+  public static @Nullable TimeOrder of(History given) {
     List<Event> events = given.events();
     long[] times = new long[events.size()];
     Map<Integer, Long> latest = new HashMap<>();
@@ -47,11 +46,11 @@ final class TimeSort {
     sorted.forEach(builder::copy);
     builder.setTimeTies(TimeTies.existIn(sorted));
     List<Rekeyed> variants = new ArrayList<>();
-    for (Rekeyed variant : HistoryInternals.rekeyed(given)) {
+    for (Rekeyed variant : given.rekeyed()) {
       TimeOrder order = TimeOrder.of(variant.history());
       variants.add(order == null ? variant : new Rekeyed(variant.field(), order.history()));
     }
-    return HistoryInternals.withRekeyed(builder.build(), variants);
+    return builder.build().withRekeyed(variants);
   }
 
   /** Sorts event positions by time, breaking ties so that operations overlap where possible. */

@@ -4,7 +4,6 @@ import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryBuilder;
-import io.quorate.check.history.HistoryInternals;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,7 +34,7 @@ final class TimeTies {
 
   /** Makes the operations overlap. Those invoked at such an instant get a process of their own. */
   static History overlapping(History history) {
-    List<Event> events = HistoryInternals.eventsWithClaims(history);
+    List<Event> events = history.eventsWithClaims();
     int nextProcess = events.stream().mapToInt(Event::process).max().orElse(0) + 1;
     Map<Integer, Integer> processes = new HashMap<>();
     HistoryBuilder builder = new HistoryBuilder();

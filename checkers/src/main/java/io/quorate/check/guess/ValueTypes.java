@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Detects keys and values that appear with two types, such as 5 written and "5" read. */
-final class ValueTypes {
+public final class ValueTypes {
 
   record Mismatch(Call call, String problem) {}
 
@@ -45,7 +45,7 @@ final class ValueTypes {
         : value == null || value instanceof Long;
   }
 
-  static Object asIn(List<Call> calls, Object value) {
+  public static Object asIn(List<Call> calls, Object value) {
     if (value instanceof Long && areIntegers(calls)) {
       return value;
     }

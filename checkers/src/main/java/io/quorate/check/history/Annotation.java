@@ -22,7 +22,7 @@ public record Annotation(
   }
 
   /** Returns the same fields as an event, whose process number has no meaning. */
-  Event asEvent() {
+  public Event asEvent() {
     return new Event(type, 0, f, null, value, null, timeNs, index);
   }
 }

@@ -1,6 +1,6 @@
 package io.quorate.check.history;
 
-import io.quorate.check.guess.Guesses;
+import io.quorate.check.guess.ReplyCheck;
 
 /** Rejects completions that do not answer their invocation, although a model would accept them. */
 public final class CompletionCheck {
@@ -13,6 +13,6 @@ public final class CompletionCheck {
    * @throws MalformedHistory with the lines of the first such transaction
    */
   public static void requireReads(History history, Answers answers, String file) {
-    Guesses.requireReads(history, answers.rules(), file);
+    ReplyCheck.requireReads(history, answers.rules(), file);
   }
 }

@@ -1,7 +1,8 @@
 package io.quorate.check.history;
 
 import io.quorate.check.collect.IntList;
-import io.quorate.check.guess.Guesses;
+import io.quorate.check.guess.KeyedValues;
+import io.quorate.check.guess.ValueTypes;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -128,7 +129,7 @@ public final class History {
 
   /** Converts a value to the type that this history uses for it, such as 0 to "0". */
   public Object spelled(Object value) {
-    return Guesses.spelled(calls, value);
+    return ValueTypes.asIn(calls, value);
   }
 
   /** Returns a copy that uses each call's argument as its key, as for named locks. */
@@ -140,7 +141,7 @@ public final class History {
    * Returns a copy keyed by [key value] pairs; a call without an argument uses its result's key.
    */
   public History keyedByPairs() {
-    return rewritten(Guesses::keyedByPair);
+    return rewritten(KeyedValues::splitEither);
   }
 
   /** Returns a copy with functions renamed according to the map. */
@@ -155,11 +156,21 @@ public final class History {
                 call.outcome()));
   }
 
-  History rewritten(UnaryOperator<Call> rewriting) {
+  /**
+   * Returns a copy in which each distinct call is rewritten. It has no rekeyed variants.
+   *
+   * @hidden
+   */
+  public History rewritten(UnaryOperator<Call> rewriting) {
     return withCalls(calls.stream().map(rewriting).toList());
   }
 
-  History withCalls(List<Call> replaced) {
+  /**
+   * Returns a copy with one replacement for each of {@link #calls}.
+   *
+   * @hidden
+   */
+  public History withCalls(List<Call> replaced) {
     assert replaced.size() == calls.size();
     return new History(
         this,
@@ -170,15 +181,30 @@ public final class History {
         model);
   }
 
-  History withRekeyed(List<Rekeyed> others) {
+  /**
+   * Returns a copy that has these variants.
+   *
+   * @hidden
+   */
+  public History withRekeyed(List<Rekeyed> others) {
     return new History(this, calls, positions, lines, others, model);
   }
 
-  List<Rekeyed> rekeyed() {
+  /**
+   * The same history under other keys that its file may mean.
+   *
+   * @hidden
+   */
+  public List<Rekeyed> rekeyed() {
     return rekeyed;
   }
 
-  History withLines(IntList ofEvents) {
+  /**
+   * Returns a copy that knows the source line of each event.
+   *
+   * @hidden
+   */
+  public History withLines(IntList ofEvents) {
     return new History(this, calls, positions, ofEvents, rekeyed, model);
   }
 
@@ -190,8 +216,12 @@ public final class History {
     return model;
   }
 
-  /** Returns the first operation that makes this call. */
-  int firstOperation(Call made) {
+  /**
+   * Returns the first operation that makes this call.
+   *
+   * @hidden
+   */
+  public int firstOperation(Call made) {
     int operation = 0;
     while (!calls.get(call[operation]).equals(made)) {
       operation++;
@@ -199,17 +229,31 @@ public final class History {
     return operation;
   }
 
-  /** Returns the source line that first completes (or else invokes) the call; 0 if unknown. */
-  long lineOf(Call made) {
+  /**
+   * Returns the source line that first completes (or else invokes) the call; 0 if unknown.
+   *
+   * @hidden
+   */
+  public long lineOf(Call made) {
     int operation = firstOperation(made);
     return lines == null ? 0 : lines.get(Math.max(invokedAt[operation], completedAt[operation]));
   }
 
-  long lineOfInvocation(Call made) {
+  /**
+   * Returns the source line that first invokes the call; 0 if unknown.
+   *
+   * @hidden
+   */
+  public long lineOfInvocation(Call made) {
     return lines == null ? 0 : lines.get(invokedAt[firstOperation(made)]);
   }
 
-  long lineOfAnswer(int operation) {
+  /**
+   * Returns the source line that completes the operation; 0 if unknown.
+   *
+   * @hidden
+   */
+  public long lineOfAnswer(int operation) {
     return lines == null || completedAt[operation] < 0 ? 0 : lines.get(completedAt[operation]);
   }
 
@@ -313,8 +357,12 @@ public final class History {
     forEachEvent(false, onEvent, onAnnotation);
   }
 
-  /** With {@code showsClaims}, a completion that has a claim carries that claim as its value. */
-  void forEachEvent(
+  /**
+   * With {@code showsClaims}, a completion that has a claim carries that claim as its value.
+   *
+   * @hidden
+   */
+  public void forEachEvent(
       boolean showsClaims, Consumer<Event> onEvent, Consumer<Annotation> onAnnotation) {
     for (int at = 0; at < eventCount; at++) {
       int code = eventOf[at];
@@ -343,7 +391,19 @@ public final class History {
     return completionsAlone;
   }
 
-  boolean hasTimeTies() {
+  /** Lists the events. A completion that has a claim carries that claim as its value. */
+  public List<Event> eventsWithClaims() {
+    List<Event> events = new ArrayList<>(eventCount());
+    forEachEvent(true, events::add, _ -> {});
+    return events;
+  }
+
+  /**
+   * Whether timestamps gave the order of events and left some of it open.
+   *
+   * @hidden
+   */
+  public boolean hasTimeTies() {
     return timeTies;
   }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongUnaryOperator;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Pairs completions with invocations and stores the operations in primitive columns. */
@@ -316,5 +317,20 @@ public final class HistoryBuilder {
           calls.of(new Call(open.f(), open.key(), open.input(), null, Outcome.INFO));
     }
     return numbers;
+  }
+
+  /**
+   * Returns a copy of the history in which the given function has rewritten each request and reply.
+   * The copy does not record which model should check it.
+   */
+  public static History rewriting(History history, UnaryOperator<Event> rewriting) {
+    HistoryBuilder builder = new HistoryBuilder();
+    history.forEachEvent(
+        true,
+        event -> builder.copy(rewriting.apply(event)),
+        note ->
+            builder.annotate(
+                note.process(), note.type(), note.f(), note.value(), note.timeNs(), note.index()));
+    return builder.build();
   }
 }

@@ -1,6 +1,7 @@
 package io.quorate.check.history;
 
-import io.quorate.check.guess.Guesses;
+import io.quorate.check.guess.Ambiguities;
+import io.quorate.check.guess.Sentinels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -36,7 +37,7 @@ public final class Interpretations {
 
   /** Treats all sentinels as non-values. Counterexamples refer to this interpretation. */
   public static History withoutSentinels(History history) {
-    return Guesses.withoutSentinels(history);
+    return Sentinels.without(history);
   }
 
   public static boolean isUnambiguous(History history) {
@@ -50,6 +51,6 @@ public final class Interpretations {
 
   /** Returns the verdict on which all plausible interpretations agree. */
   public static <V> V check(History history, Judge<V> judge) {
-    return Guesses.check(history, judge);
+    return Ambiguities.check(history, judge);
   }
 }

@@ -9,7 +9,8 @@ public enum Outcome {
   /** It crashed or never completed: it may take effect any time after its invocation, or never. */
   INFO;
 
-  EventType eventType() {
+  /** The type of the event that completes an operation in this way. */
+  public EventType eventType() {
     return switch (this) {
       case OK -> EventType.OK;
       case FAIL -> EventType.FAIL;

@@ -1,6 +1,6 @@
 package io.quorate.check.history;
 
-import io.quorate.check.guess.Guesses;
+import io.quorate.check.guess.TimeSort;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +17,6 @@ public record TimeOrder(History history, int stepBack) {
    * their order, and an event without a time follows its predecessor.
    */
   public static @Nullable TimeOrder of(History given) {
-    return given.isNumbered() || given.timesAscend() ? null : Guesses.timeOrder(given);
+    return given.isNumbered() || given.timesAscend() ? null : TimeSort.of(given);
   }
 }

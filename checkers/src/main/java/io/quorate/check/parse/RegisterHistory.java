@@ -14,7 +14,6 @@ import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
 import io.quorate.check.history.HistoryBuilder;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.Keyword;
 import io.quorate.check.history.Outcome;
 import io.quorate.check.parse.LineForms.Form;
@@ -229,6 +228,6 @@ public final class RegisterHistory {
       }
     }
     builder.setNumbered(indexPresent < 0);
-    return HistoryInternals.withLines(builder.build(calls.calls()), lines);
+    return builder.build(calls.calls()).withLines(lines);
   }
 }

@@ -4,7 +4,7 @@ import io.quorate.check.history.Declaration;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
+import io.quorate.check.history.HistoryBuilder;
 import io.quorate.check.history.Tagged;
 import io.quorate.check.model.Model;
 import io.quorate.fabric.app.Protocol;
@@ -71,7 +71,7 @@ public final class DeclaredModels {
     return Declaration.modelOf(history) != null
             || history.events().stream().allMatch(each -> claimOf(each) == null)
         ? history
-        : HistoryInternals.withEvents(
+        : HistoryBuilder.rewriting(
             history,
             each ->
                 claimOf(each) == null

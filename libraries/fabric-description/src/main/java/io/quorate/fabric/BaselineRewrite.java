@@ -79,9 +79,12 @@ final class BaselineRewrite {
             old.flows(),
             services.subList(1, services.size()),
             old.pipeline(),
-            new LaterKeys(old.expect(), costs(), baseline),
+            old.expect(),
             old.controllerLatency(),
-            old.sampling());
+            old.sampling(),
+            costs(),
+            baseline,
+            old.countsOnlyLinks());
     try {
       var _ = FabricFile.parse(new TextFile("fabric", FabricFile.write(fabric)));
     } catch (BadFile e) {
@@ -169,7 +172,6 @@ final class BaselineRewrite {
     return new Service(of.ipv4(), of.mac(), of.udpPort(), of.delivery(), 1, of.machine());
   }
 
-  @SuppressWarnings("deprecation")
   private static PaxosGroup alone(PaxosGroup of, String member) {
     return new PaxosGroup(
         of.id(),

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param expect which ordinary hosts must reach which, in file order
  * @param controllerLatency one-way delay between a switch and the controller, in the simulator
  * @param sampling which flows the switches sample; null for none
+ * @param costs the simulated time that members and servers take for each message
+ * @param baseline what the fabric has been rewritten as; {@link Baseline#SWITCHES} if it has not
+ * @param countsOnlyLinks true for {@code paths: fewest-links}, false for the quickest paths
  */
 public record Fabric(
     String name,
@@ -42,7 +45,10 @@ public record Fabric(
     @Nullable PipelineDesign pipeline,
     List<Expectation> expect,
     Latency controllerLatency,
-    @Nullable Sampling sampling) {
+    @Nullable Sampling sampling,
+    Costs costs,
+    Baseline baseline,
+    boolean countsOnlyLinks) {
 
   static final Latency CONTROLLER_LATENCY_DEFAULT = new Latency.Constant(1_000_000);
 
@@ -57,7 +63,7 @@ public record Fabric(
     if (pipeline == null && hasPlainHost(hosts)) {
       pipeline = paxosBesideLearningSwitch();
     }
-    expect = LaterKeys.in(expect);
+    expect = List.copyOf(expect);
     switches = List.copyOf(switches);
     hosts = List.copyOf(hosts);
     links = List.copyOf(links);
@@ -118,37 +124,7 @@ public record Fabric(
     return new FabricBuilder(name);
   }
 
-  /** A fabric without sampling. */
-  public Fabric(
-      String name,
-      int mtuBytes,
-      @Nullable Service service,
-      List<Switch> switches,
-      List<Host> hosts,
-      List<Link> links,
-      @Nullable PaxosGroup group,
-      List<FlowLine> flows,
-      List<Tenant> others,
-      @Nullable PipelineDesign pipeline,
-      List<Expectation> expect,
-      Latency controllerLatency) {
-    this(
-        name,
-        mtuBytes,
-        service,
-        switches,
-        hosts,
-        links,
-        group,
-        flows,
-        others,
-        pipeline,
-        expect,
-        controllerLatency,
-        null);
-  }
-
-  /** A fabric with one service. */
+  /** A fabric with one service, and with the defaults of a fabric file. */
   public Fabric(
       String name,
       int mtuBytes,
@@ -158,20 +134,6 @@ public record Fabric(
       List<Link> links,
       PaxosGroup group,
       List<FlowLine> flows) {
-    this(name, mtuBytes, service, switches, hosts, links, group, flows, List.of());
-  }
-
-  /** A fabric whose switches have the tables that Paxos needs. */
-  public Fabric(
-      String name,
-      int mtuBytes,
-      Service service,
-      List<Switch> switches,
-      List<Host> hosts,
-      List<Link> links,
-      PaxosGroup group,
-      List<FlowLine> flows,
-      List<Tenant> others) {
     this(
         name,
         mtuBytes,
@@ -181,23 +143,45 @@ public record Fabric(
         links,
         group,
         flows,
-        others,
+        List.of(),
         null,
         List.of(),
-        CONTROLLER_LATENCY_DEFAULT);
+        CONTROLLER_LATENCY_DEFAULT,
+        null,
+        Costs.NONE,
+        Baseline.SWITCHES,
+        false);
   }
 
-  /** The simulated time that members and servers take for each message. */
-  public Costs costs() {
-    return LaterKeys.in(expect).costs;
+  /** A plain network without entries of the user, expectations or sampling. */
+  public static Fabric plain(
+      String name,
+      int mtuBytes,
+      List<Switch> switches,
+      List<Host> hosts,
+      List<Link> links,
+      @Nullable PipelineDesign pipeline,
+      Latency controllerLatency) {
+    return new Fabric(
+        name,
+        mtuBytes,
+        null,
+        switches,
+        hosts,
+        links,
+        null,
+        List.of(),
+        List.of(),
+        pipeline,
+        List.of(),
+        controllerLatency,
+        null,
+        Costs.NONE,
+        Baseline.SWITCHES,
+        false);
   }
 
-  /** What the fabric has been rewritten as; {@link Baseline#SWITCHES} if it has not been. */
-  public Baseline baseline() {
-    return LaterKeys.in(expect).baseline;
-  }
-
-  /** False for a plain network, which has no service, no group and no {@link #tenants}. */
+  /** False for a plain network, which has no service, no group and no {@link #services}. */
   public boolean hasPaxos() {
     return group != null;
   }
@@ -283,30 +267,8 @@ public record Fabric(
    */
   public List<Fabric> perService() {
     return services().stream()
-        .map(each -> copy(mtuBytes, List.of(each), hosts, flows, pipeline, expect))
+        .map(each -> copy(mtuBytes, List.of(each), hosts, flows, pipeline))
         .toList();
-  }
-
-  /**
-   * All services.
-   *
-   * @deprecated use {@link #services}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The annotation would be a dependency for users.
-  public List<Tenant> tenants() {
-    return services();
-  }
-
-  /**
-   * One fabric per service.
-   *
-   * @deprecated use {@link #perService}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The annotation would be a dependency for users.
-  public List<Fabric> views() {
-    return perService();
   }
 
   /** True if the host runs a server of {@link #service}. A state machine has no servers. */
@@ -326,7 +288,7 @@ public record Fabric(
                 : each);
     List<Host> moved =
         hosts.stream().map(each -> each.group() == former ? each.of(next) : each).toList();
-    return copy(mtuBytes, renamed, moved, flows, pipeline, expect);
+    return copy(mtuBytes, renamed, moved, flows, pipeline);
   }
 
   /** The same fabric with another group and another largest frame. */
@@ -336,26 +298,67 @@ public record Fabric(
     }
     List<Tenant> all = new ArrayList<>(services());
     all.set(0, new Tenant(service, otherGroup));
-    return copy(otherMtuBytes, all, hosts, flows, pipeline, expect);
+    return copy(otherMtuBytes, all, hosts, flows, pipeline);
   }
 
   /** The same fabric with another pipeline, or with the default one. */
   public Fabric with(@Nullable PipelineDesign otherPipeline) {
-    return copy(mtuBytes, services(), hosts, flows, otherPipeline, expect);
+    return copy(mtuBytes, services(), hosts, flows, otherPipeline);
   }
 
   /** The same fabric with other costs. */
   public Fabric withCosts(Costs otherCosts) {
-    return with(new LaterKeys(expect, otherCosts, baseline()));
+    return with(otherCosts, countsOnlyLinks);
   }
 
-  Fabric with(LaterKeys keys) {
-    return copy(mtuBytes, services(), hosts, flows, pipeline, keys);
+  Fabric with(Costs otherCosts, boolean onlyLinks) {
+    return new Fabric(
+        name,
+        mtuBytes,
+        service,
+        switches,
+        hosts,
+        links,
+        group,
+        flows,
+        others,
+        pipeline,
+        expect,
+        controllerLatency,
+        sampling,
+        otherCosts,
+        baseline,
+        onlyLinks);
+  }
+
+  /** The same settings for another network with Paxos. Nothing samples that network. */
+  public Fabric withNetwork(
+      List<Tenant> services,
+      List<Switch> otherSwitches,
+      List<Host> otherHosts,
+      List<Link> otherLinks) {
+    return new Fabric(
+        name,
+        mtuBytes,
+        services.getFirst().service(),
+        otherSwitches,
+        otherHosts,
+        otherLinks,
+        services.getFirst().group(),
+        flows,
+        services.subList(1, services.size()),
+        pipeline,
+        expect,
+        controllerLatency,
+        null,
+        costs,
+        baseline,
+        countsOnlyLinks);
   }
 
   /** The same fabric with other user-defined flow entries. */
   public Fabric withFlows(List<FlowLine> otherFlows) {
-    return copy(mtuBytes, services(), hosts, otherFlows, pipeline, expect);
+    return copy(mtuBytes, services(), hosts, otherFlows, pipeline);
   }
 
   private Fabric copy(
@@ -363,8 +366,7 @@ public record Fabric(
       List<Tenant> services,
       List<Host> newHosts,
       List<FlowLine> newFlows,
-      @Nullable PipelineDesign newPipeline,
-      List<Expectation> newExpect) {
+      @Nullable PipelineDesign newPipeline) {
     return new Fabric(
         name,
         newMtuBytes,
@@ -376,8 +378,11 @@ public record Fabric(
         newFlows,
         services.stream().skip(1).toList(),
         newPipeline,
-        newExpect,
+        expect,
         controllerLatency,
-        sampling);
+        sampling,
+        costs,
+        baseline,
+        countsOnlyLinks);
   }
 }

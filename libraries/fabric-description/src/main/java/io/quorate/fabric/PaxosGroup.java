@@ -53,13 +53,11 @@ public record PaxosGroup(
     Roles roles) {
 
   /**
-   * All of it, in order.
+   * All of it, in order. {@link Fabric#builder} has named settings and defaults.
    *
    * @throws IllegalArgumentException if a value would be invalid in a fabric file, in one line that
    *     names it
-   * @deprecated {@link Fabric#builder} has named settings and defaults
    */
-  @Deprecated
   public PaxosGroup {
     members = List.copyOf(members);
     Checks.within("id of a Paxos group", id, 0, ReplicaConfig.ID_MAX);

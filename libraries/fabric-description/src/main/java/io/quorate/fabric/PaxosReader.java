@@ -133,7 +133,6 @@ final class PaxosReader {
     return group.fields("a Paxos group", KEYS).get(SERVICE);
   }
 
-  @SuppressWarnings("deprecation")
   PaxosGroup read(Entry entry) {
     Fields fields = entry.fields("a Paxos group", KEYS);
     List<String> members = members(fields.need("members", "members: [S1, S2, S3]"));

@@ -158,7 +158,6 @@ public final class RandomFabric {
     return new Switch(node, ports);
   }
 
-  @SuppressWarnings("deprecation")
   private PaxosGroup group(List<String> members, Service.Delivery delivery) {
     int heartbeat = 1 + random.nextInt(1_000_000);
     int electionMin = 2 * heartbeat + random.nextInt(1_000_000);

@@ -5,7 +5,6 @@ import io.quorate.check.history.Edn;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.fabric.Fabric;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.app.OwnService;
@@ -98,7 +97,7 @@ final class LiveTimeline implements TraceLog, AutoCloseable {
   private void addRequests(
       History history, int serviceIndex, List<String> hosts, @Nullable Workload workload) {
     Map<Integer, Integer> counts = new HashMap<>();
-    for (Event event : HistoryInternals.eventsWithClaims(history)) {
+    for (Event event : history.eventsWithClaims()) {
       boolean invokes = event.type() == EventType.INVOKE;
       int number = counts.merge(event.process(), invokes ? 1 : 0, Integer::sum);
       String host = "clients";

@@ -3,7 +3,6 @@ package io.quorate.ovs.run;
 import io.quorate.base.disk.UncheckedIo;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.check.history.HistoryReader;
 import io.quorate.check.history.HistoryRecorder;
 import io.quorate.check.history.ReplyClaims;
@@ -36,7 +35,7 @@ public final class MergedHistory {
   /** {@code faults} must be in order of time. */
   static History of(List<History> histories, List<FaultMark> faults, long originNs) {
     List<Event> events = new ArrayList<>();
-    histories.forEach(each -> events.addAll(HistoryInternals.eventsWithClaims(each)));
+    histories.forEach(each -> events.addAll(each.eventsWithClaims()));
     return ofEvents(events, faults, originNs);
   }
 

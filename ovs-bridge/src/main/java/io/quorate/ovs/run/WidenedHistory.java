@@ -3,7 +3,6 @@ package io.quorate.ovs.run;
 import io.quorate.check.history.Event;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
 import io.quorate.fabric.machines.RemoteClock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +18,7 @@ public final class WidenedHistory {
   /** What a client host has recorded, and the clock by which it did. */
   public record Recorded(History history, RemoteClock clock) {
     List<Event> events() {
-      return HistoryInternals.eventsWithClaims(history);
+      return history.eventsWithClaims();
     }
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.check.history.Declaration;
 import io.quorate.check.history.EventType;
 import io.quorate.check.history.History;
-import io.quorate.check.history.HistoryInternals;
+import io.quorate.check.history.HistoryBuilder;
 import io.quorate.check.verdict.Budget;
 import io.quorate.check.verdict.Verdict;
 import io.quorate.fabric.TestFabrics;
@@ -65,7 +65,7 @@ final class FalsifiedAnswersTest {
       })
   void aHistoryWithOneFalsifiedFieldFails(String field) {
     History falsified =
-        HistoryInternals.withEvents(
+        HistoryBuilder.rewriting(
             HONEST.history(),
             event ->
                 event.type() == EventType.OK && event.value() instanceof String answer

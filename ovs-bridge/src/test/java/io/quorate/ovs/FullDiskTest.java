@@ -1,4 +1,4 @@
-package io.quorate.ovs.store;
+package io.quorate.ovs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,6 @@ import io.quorate.fixture.Programs;
 import io.quorate.node.log.LogIdentity;
 import io.quorate.node.log.LogOptions;
 import io.quorate.node.log.WriteAheadLog;
-import io.quorate.ovs.Live;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
