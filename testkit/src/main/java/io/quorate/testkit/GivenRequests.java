@@ -2,7 +2,6 @@ package io.quorate.testkit;
 
 import io.quorate.fabric.app.ListedRequest;
 import io.quorate.fabric.app.RealServer;
-import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.client.ScriptRequests;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.RequestList;
@@ -49,14 +48,6 @@ final class GivenRequests {
   }
 
   private static Scenario withProcesses(int processes, Scenario scenario) {
-    Workload load = scenario.workload();
-    return scenario.with(
-        load.withPace(
-            processes,
-            load.readers(),
-            load.keys(),
-            load.thinkNs(),
-            load.timeoutNs(),
-            load.timeoutMaxNs()));
+    return scenario.with(scenario.workload().withProcesses(processes));
   }
 }

@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param deletes {@code deletes}: weight of deletes; one of the four weights must be positive
  *     unless all requests are reads
  * @param thinkNs {@code think}: mean pause between a reply and the next request, uniform between 0
- *     and twice the mean. A workload with a {@link #rate} has no pause, and keeps the rate here as
- *     a negative number
+ *     and twice the mean; 0 with a rate
+ * @param rate {@code rate}: requests a second that all clients of a service offer; 0 for a closed
+ *     loop
  * @param timeoutNs {@code timeout}: time until the first retry; doubles with each retry
  * @param timeoutMaxNs {@code timeout-max}: maximum time between retries
  * @param sharing {@code sharing}: processes of a host per native session, and thus requests in
@@ -51,6 +52,7 @@ public record Workload(
     int compares,
     int deletes,
     long thinkNs,
+    int rate,
     long timeoutNs,
     long timeoutMaxNs,
     int sharing,
@@ -71,8 +73,12 @@ public record Workload(
           3,
           1,
           1_000_000,
+          0,
           20_000_000,
-          160_000_000);
+          160_000_000,
+          1,
+          0,
+          null);
 
   /** With a rate, the most processes of a service. A {@code kv} server remembers no more. */
   public static final int POOL_MAX = 4_096;
@@ -84,82 +90,9 @@ public record Workload(
   /** Half of a session's deduplication window. */
   private static final int SHARING_MAX = 32;
 
-  /** Creates a workload with one session per process and unpadded values. */
-  public Workload(
-      Protocol protocol,
-      int processesPerClient,
-      int keys,
-      int readPercent,
-      int readers,
-      int askers,
-      int requests,
-      int puts,
-      int appends,
-      int compares,
-      int deletes,
-      long thinkNs,
-      long timeoutNs,
-      long timeoutMaxNs) {
-    this(
-        protocol,
-        processesPerClient,
-        keys,
-        readPercent,
-        readers,
-        askers,
-        requests,
-        puts,
-        appends,
-        compares,
-        deletes,
-        thinkNs,
-        timeoutNs,
-        timeoutMaxNs,
-        1,
-        0);
-  }
-
-  /** Creates a workload that generates its requests. */
-  public Workload(
-      Protocol protocol,
-      int processesPerClient,
-      int keys,
-      int readPercent,
-      int readers,
-      int askers,
-      int requests,
-      int puts,
-      int appends,
-      int compares,
-      int deletes,
-      long thinkNs,
-      long timeoutNs,
-      long timeoutMaxNs,
-      int sharing,
-      int valueBytes) {
-    this(
-        protocol,
-        processesPerClient,
-        keys,
-        readPercent,
-        readers,
-        askers,
-        requests,
-        puts,
-        appends,
-        compares,
-        deletes,
-        thinkNs,
-        timeoutNs,
-        timeoutMaxNs,
-        sharing,
-        valueBytes,
-        null);
-  }
-
   public Workload {
     listed = listed == null ? null : List.copyOf(listed);
-    require(processesPerClient, 1, thinkNs < 0 ? POOL_MAX : 1_000, "clients");
+    require(processesPerClient, 1, rate > 0 ? POOL_MAX : 1_000, "clients");
     require(keys, 1, 100_000, "keys");
     require(readPercent, 0, 100, "reads");
     require(readers, 0, 1_000, "readers");
@@ -173,10 +106,10 @@ public record Workload(
       throw new IllegalArgumentException(
           "puts, appends, cas and deletes are all 0, but reads is not 100");
     }
-    if (thinkNs < 0) {
-      require(-thinkNs, 1, RATE_MAX, "rate");
-    } else {
-      requireTime(thinkNs, 0, "think");
+    require(rate, 0, RATE_MAX, "rate");
+    requireTime(thinkNs, 0, "think");
+    if (rate > 0 && thinkNs > 0) {
+      throw new IllegalArgumentException("a workload has a rate or a pause, and not both");
     }
     requireTime(timeoutNs, 1, "timeout");
     requireTime(timeoutMaxNs, timeoutNs, "timeout-max");
@@ -184,14 +117,9 @@ public record Workload(
     require(valueBytes, 0, protocol.valueBytesMax(), "bytes");
   }
 
-  /** {@code rate}: requests a second that all clients of a service offer; 0 for a closed loop. */
-  public int rate() {
-    return (int) Math.max(0, -thinkNs);
-  }
-
   /** True if clients send at the rate. Listed requests have their own times instead. */
   public boolean isOpenLoop() {
-    return rate() > 0 && listed == null;
+    return rate > 0 && listed == null;
   }
 
   /** Returns a copy with the same request mix but different concurrency and timing. */
@@ -205,6 +133,13 @@ public record Workload(
     settings.put("think", think);
     settings.put("timeout", timeout);
     settings.put("timeout-max", timeoutMax);
+    return of(protocol, settings, listed);
+  }
+
+  /** Returns a copy with this many processes on each client host. */
+  public Workload withProcesses(int processes) {
+    Map<String, Long> settings = settings();
+    settings.put("clients", (long) processes);
     return of(protocol, settings, listed);
   }
 
@@ -275,7 +210,8 @@ public record Workload(
         count(settings, "appends"),
         count(settings, "cas"),
         count(settings, "deletes"),
-        rate == null ? settings.getOrDefault("think", 0L) : -rate,
+        rate == null ? settings.getOrDefault("think", 0L) : 0,
+        count(settings, "rate"),
         settings.getOrDefault("timeout", 0L),
         settings.getOrDefault("timeout-max", 0L),
         count(settings, "sharing"),
@@ -300,7 +236,7 @@ public record Workload(
     settings.put("appends", (long) appends);
     settings.put("cas", (long) compares);
     settings.put("deletes", (long) deletes);
-    settings.put(rate() == 0 ? "think" : "rate", Math.abs(thinkNs));
+    settings.put(rate == 0 ? "think" : "rate", rate == 0 ? thinkNs : rate);
     settings.put("timeout", timeoutNs);
     settings.put("timeout-max", timeoutMaxNs);
     settings.put("sharing", (long) sharing);

@@ -166,7 +166,7 @@ final class ClosedLoopClient implements RequestChannel.Receiver, EventTarget {
       pool.release(this);
     } else if (hasMoreRequests()) {
       long thinkNs = workload.thinkNs();
-      long pauseNs = thinkNs <= 0 ? 0 : random.nextLong(2 * thinkNs + 1);
+      long pauseNs = thinkNs == 0 ? 0 : random.nextLong(2 * thinkNs + 1);
       agenda.after(plan == null ? pauseNs : plan.waitNs(agenda.nowNs()), this, NEXT_REQUEST, null);
     }
   }

@@ -134,18 +134,14 @@ public final class SwitchInstance {
     this.programs =
         new SwitchPrograms(
             new SwitchPrograms.Setup(
-                setup.directory(),
-                setup.at(),
-                setup.replicas().revision(),
-                setup.valueBytesMax(),
-                setup.hosts()),
+                setup.directory(), setup.at(), setup.valueBytesMax(), setup.hosts()),
             member,
             effects,
             registers);
     this.paxos = programs.paxos();
     this.protocol = programs.member() instanceof ProtocolProcess own ? own : null;
     if (paxos != null && setup.disk() != null) {
-      paxos.keepOn(setup.disk(), setup.replicas().revision());
+      paxos.keepOn(setup.disk());
     }
   }
 

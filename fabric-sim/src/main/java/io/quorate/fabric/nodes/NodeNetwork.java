@@ -16,7 +16,6 @@ import io.quorate.trunk.config.TrunkConfig;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -65,18 +64,13 @@ public final class NodeNetwork {
   }
 
   private static Fabric forwardingOnly(Fabric description) {
-    return new Fabric(
+    return Fabric.plain(
         description.name(),
         description.mtuBytes(),
-        null,
         description.switches(),
         description.hosts(),
         description.links(),
-        null,
-        List.of(),
-        List.of(),
         ShortestPathApp.PIPELINE,
-        List.of(),
         description.controllerLatency());
   }
 

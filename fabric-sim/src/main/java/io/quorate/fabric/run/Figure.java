@@ -170,8 +170,6 @@ public enum Figure {
   /** The next two are counted only if they are not 0. */
   FAULTS_LEFT_OUT("scheduled faults that did not begin"),
   REQUESTS_LEFT_OUT("requests of the workload that were not sent"),
-  WARM_UP_NS("the warm-up, if one was given (ns)"),
-  INTERVAL_NS("the interval in which answers are counted, if one was given (ns)"),
 
   /** Counted only if some view was proposed. */
   PROPOSED_VIEWS("proposed views of the hosts that were ordered");

@@ -9,33 +9,30 @@ import io.quorate.fabric.measure.Measurement;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
-/** Measures simulated runs. A result keeps the options that it was measured with as figures. */
+/** Measures simulated runs. */
 public final class MeasuredRuns {
 
   private MeasuredRuns() {}
 
   /** Returns the same run, measured with these options. */
   public static RunResult with(MeasureOptions options, Scenario scenario, RunResult result) {
-    if (options.equals(options(result.counts()))) {
+    if (options.equals(result.measuring())) {
       return result;
     }
-    Map<Figure, Long> counts = new TreeMap<>(result.counts());
-    counts.compute(Figure.WARM_UP_NS, (_, _) -> options.warmUpNs());
-    counts.compute(Figure.INTERVAL_NS, (_, _) -> options.intervalNs());
     return new RunResult(
         result.digest(),
         result.violations(),
         result.services(),
-        counts,
-        latencies(scenario, result.services(), counts),
+        result.counts(),
+        latencies(measure(scenario, result.services(), result.counts(), options)),
         result.failOvers(),
         result.drops(),
         result.flows(),
         result.troubles(),
         result.moments(),
-        result.samplers());
+        result.samplers(),
+        options);
   }
 
   /** The options with which the run in this directory was measured. */
@@ -44,12 +41,11 @@ public final class MeasuredRuns {
     return ScenarioFile.measureOptions(YamlFile.parse(TextFile.read(file)));
   }
 
-  private static MeasureOptions options(Map<Figure, Long> counts) {
-    return new MeasureOptions(counts.get(Figure.WARM_UP_NS), counts.get(Figure.INTERVAL_NS));
-  }
-
   static Measurement measure(
-      Scenario scenario, List<ServiceVerdict> services, Map<Figure, Long> counts) {
+      Scenario scenario,
+      List<ServiceVerdict> services,
+      Map<Figure, Long> counts,
+      MeasureOptions options) {
     return new Load(
             scenario.application() instanceof OwnMachine ? Load.Kind.NODES : Load.Kind.SIMULATED,
             scenario.fabric(),
@@ -59,12 +55,15 @@ public final class MeasuredRuns {
             counts.getOrDefault(Figure.LOAD_END_NS, scenario.durationNs()),
             counts.getOrDefault(Figure.END_NS, 0L),
             services.stream().map(ServiceVerdict::history).toList())
-        .measure(options(counts));
+        .measure(options);
   }
 
   static RunResult.Latencies latencies(
       Scenario scenario, List<ServiceVerdict> services, Map<Figure, Long> counts) {
-    Measurement of = measure(scenario, services, counts);
+    return latencies(measure(scenario, services, counts, MeasureOptions.DEFAULT));
+  }
+
+  private static RunResult.Latencies latencies(Measurement of) {
     return new RunResult.Latencies(
         of.latencyNs(50),
         of.latencyNs(90),

@@ -8,6 +8,7 @@ import io.quorate.fabric.controller.Controller;
 import io.quorate.fabric.controller.Store;
 import io.quorate.fabric.fault.Fault;
 import io.quorate.fabric.fault.TimedFault;
+import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.network.Network;
 import io.quorate.fabric.observe.Violation;
 import io.quorate.fabric.random.SeededRandom;
@@ -119,7 +120,8 @@ final class NetworkRun implements Simulation {
         new FlowTallies(network.fabric()).counted(),
         checks.warnings(),
         faults.moments(),
-        sampling == null ? List.of() : sampling.finish());
+        sampling == null ? List.of() : sampling.finish(),
+        MeasureOptions.DEFAULT);
   }
 
   private Map<Figure, Long> figures() {

@@ -12,6 +12,7 @@ import io.quorate.fabric.fault.Moment;
 import io.quorate.fabric.fault.RoleResolver;
 import io.quorate.fabric.fault.TimedFault;
 import io.quorate.fabric.file.Units;
+import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.nodes.ClusterContext;
 import io.quorate.fabric.nodes.ClusterWatcher;
 import io.quorate.fabric.nodes.NodeCluster;
@@ -120,7 +121,9 @@ public final class NodeRun implements Simulation, ClusterWatcher, FaultWatcher {
         SimulatedLosses.of(network.fabric()).entries(),
         new FlowTallies(network.fabric()).counted(),
         List.of(),
-        faults.moments());
+        faults.moments(),
+        List.of(),
+        MeasureOptions.DEFAULT);
   }
 
   /** Runs the scenario only to learn its requests. */

@@ -35,6 +35,7 @@ import java.util.TreeMap;
  * @param troubles what needs an operator, a sentence each: stuck members, or apps' warnings
  * @param moments what happened that a fault could have waited for, in its order
  * @param samplers the estimate and true count of each of the fabric's samplers
+ * @param measuring the warm-up and the interval of {@link #latency} and {@link #measurement}
  */
 public record RunResult(
     long digest,
@@ -47,7 +48,8 @@ public record RunResult(
     List<SwitchTally> flows,
     List<String> troubles,
     List<TimedMoment> moments,
-    List<SamplerResult> samplers) {
+    List<SamplerResult> samplers,
+    MeasureOptions measuring) {
 
   /** Violations that are kept; one event may cause thousands. */
   public static final int VIOLATIONS_MAX = 10;
@@ -61,79 +63,6 @@ public record RunResult(
     samplers = List.copyOf(samplers);
     counts = Collections.unmodifiableMap(new TreeMap<>(counts));
     drops = Collections.unmodifiableMap(new TreeMap<>(drops));
-  }
-
-  /** Without troubles and moments. */
-  public RunResult(
-      long digest,
-      List<Violation> violations,
-      List<ServiceVerdict> services,
-      Map<Figure, Long> counts,
-      Latencies latency,
-      FailOvers failOvers,
-      Map<String, Long> drops,
-      List<SwitchTally> flows) {
-    this(
-        digest,
-        violations,
-        services,
-        counts,
-        latency,
-        failOvers,
-        drops,
-        flows,
-        List.of(),
-        List.of());
-  }
-
-  /** Without samplers. */
-  public RunResult(
-      long digest,
-      List<Violation> violations,
-      List<ServiceVerdict> services,
-      Map<Figure, Long> counts,
-      Latencies latency,
-      FailOvers failOvers,
-      Map<String, Long> drops,
-      List<SwitchTally> flows,
-      List<String> troubles,
-      List<TimedMoment> moments) {
-    this(
-        digest,
-        violations,
-        services,
-        counts,
-        latency,
-        failOvers,
-        drops,
-        flows,
-        troubles,
-        moments,
-        List.of());
-  }
-
-  /** Without moments. */
-  public RunResult(
-      long digest,
-      List<Violation> violations,
-      List<ServiceVerdict> services,
-      Map<Figure, Long> counts,
-      Latencies latency,
-      FailOvers failOvers,
-      Map<String, Long> drops,
-      List<SwitchTally> flows,
-      List<String> troubles) {
-    this(
-        digest,
-        violations,
-        services,
-        counts,
-        latency,
-        failOvers,
-        drops,
-        flows,
-        troubles,
-        List.of());
   }
 
   /** Virtual nanoseconds from a request's planned or first sending to its first answer. */
@@ -245,12 +174,13 @@ public record RunResult(
         flows,
         troubles,
         moments,
-        samplers);
+        samplers,
+        measuring);
   }
 
   /** The throughput, latencies and waits of this run of the scenario. */
   public Measurement measurement(Scenario scenario) {
-    return MeasuredRuns.measure(scenario, services, counts);
+    return MeasuredRuns.measure(scenario, services, counts, measuring);
   }
 
   /**
@@ -259,7 +189,7 @@ public record RunResult(
    * @throws io.quorate.fabric.file.BadFile unless the warm-up is shorter than the scenario
    */
   public RunResult withWarmUp(Scenario scenario, Duration warmUp) {
-    MeasureOptions options = new MeasureOptions(warmUp.toNanos(), counts.get(Figure.INTERVAL_NS));
+    MeasureOptions options = new MeasureOptions(warmUp.toNanos(), measuring.intervalNs());
     return MeasuredRuns.with(options.fitting(scenario.durationNs()), scenario, this);
   }
 
@@ -269,7 +199,7 @@ public record RunResult(
    * @throws io.quorate.fabric.file.BadFile if that makes more than 10,000 intervals
    */
   public RunResult withInterval(Scenario scenario, Duration interval) {
-    MeasureOptions options = new MeasureOptions(counts.get(Figure.WARM_UP_NS), interval.toNanos());
+    MeasureOptions options = new MeasureOptions(measuring.warmUpNs(), interval.toNanos());
     return MeasuredRuns.with(options.fitting(scenario.durationNs()), scenario, this);
   }
 

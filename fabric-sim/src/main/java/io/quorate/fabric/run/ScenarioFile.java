@@ -87,8 +87,8 @@ final class ScenarioFile {
             RunDirectory.FABRIC,
             RunDirectory.FAULTS,
             result.digestText(),
-            timeText(WARM_UP, result.counts().get(Figure.WARM_UP_NS)),
-            timeText(INTERVAL, result.counts().get(Figure.INTERVAL_NS)),
+            timeText(WARM_UP, result.measuring().warmUpNs()),
+            timeText(INTERVAL, result.measuring().intervalNs()),
             serviceText(scenario.application()),
             listed == null ? "" : RequestListText.write(listed));
   }

@@ -77,22 +77,14 @@ final class SmallerFabric {
   }
 
   private static Fabric fabric(Fabric old, List<Tenant> services, Predicate<String> stays) {
-    return new Fabric(
-        old.name(),
-        old.mtuBytes(),
-        services.getFirst().service(),
+    return old.withNetwork(
+        services,
         old.switches().stream()
             .filter(each -> stays.test(each.name()))
             .map(each -> keeping(each, stays))
             .toList(),
         old.hosts().stream().filter(each -> stays.test(each.name())).toList(),
-        old.links().stream().filter(each -> stays.test(each.a()) && stays.test(each.b())).toList(),
-        services.getFirst().group(),
-        old.flows(),
-        services.subList(1, services.size()),
-        old.pipeline(),
-        old.expect(),
-        old.controllerLatency());
+        old.links().stream().filter(each -> stays.test(each.a()) && stays.test(each.b())).toList());
   }
 
   private static Switch keeping(Switch each, Predicate<String> stays) {

@@ -25,19 +25,12 @@ final class SteadyFabric {
   static Fabric steady(Fabric fabric) {
     PaxosGroup group = fabric.group();
     DiskModel disk = new DiskModel(steady(group.disk().sync()), group.disk().capacityBytes());
-    return new Fabric(
-        fabric.name(),
-        fabric.mtuBytes(),
-        fabric.service(),
+    Fabric changed = fabric.with(group.with(group.backup(), disk), fabric.mtuBytes());
+    return changed.withNetwork(
+        changed.services(),
         fabric.switches(),
         fabric.hosts(),
-        fabric.links().stream().map(SteadyFabric::steady).toList(),
-        group.with(group.backup(), disk),
-        fabric.flows(),
-        fabric.others(),
-        fabric.pipeline(),
-        fabric.expect(),
-        fabric.controllerLatency());
+        fabric.links().stream().map(SteadyFabric::steady).toList());
   }
 
   private static Link steady(Link link) {

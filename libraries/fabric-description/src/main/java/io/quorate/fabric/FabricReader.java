@@ -178,7 +178,10 @@ final class FabricReader {
         pipeline(),
         expect(hosts),
         controllerLatency(),
-        SamplingReader.read(top.get("sampling"), switches));
+        SamplingReader.read(top.get("sampling"), switches),
+        Costs.NONE,
+        Baseline.SWITCHES,
+        false);
   }
 
   private Fabric withPaxos(String name, int mtuBytes, List<Switch> switches) {
@@ -219,12 +222,12 @@ final class FabricReader {
         lines,
         all.subList(1, all.size()),
         pipeline(),
-        new LaterKeys(
-            expect(hosts.stream().filter(host -> host.role() != Host.Role.SERVICE).toList()),
-            Costs.read(top.get(Costs.KEY)),
-            baseline),
+        expect(hosts.stream().filter(host -> host.role() != Host.Role.SERVICE).toList()),
         controllerLatency(),
-        SamplingReader.read(top.get("sampling"), switches));
+        SamplingReader.read(top.get("sampling"), switches),
+        Costs.read(top.get(Costs.KEY)),
+        baseline,
+        false);
   }
 
   /** Reports would give a fabric the name of a baseline that it is not. */

@@ -23,7 +23,7 @@ final class FabricWriter {
     if (fabric.baseline() != Baseline.SWITCHES) {
       writer.line("%s: %s", Baseline.KEY, fabric.baseline().word());
     }
-    if (FixedRouting.isIn(fabric)) {
+    if (fabric.countsOnlyLinks()) {
       writer.line("%s", FixedRouting.LINE);
     }
     writer.costs(fabric.costs());

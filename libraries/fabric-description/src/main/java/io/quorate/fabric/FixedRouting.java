@@ -21,11 +21,7 @@ public final class FixedRouting {
 
   /** A copy with the key. */
   public static Fabric of(Fabric fabric) {
-    return fabric.with(LaterKeys.in(fabric.expect()).withFixedRouting());
-  }
-
-  public static boolean isIn(Fabric fabric) {
-    return LaterKeys.in(fabric.expect()).hasFixedRouting;
+    return fabric.with(fabric.costs(), true);
   }
 
   /** True if a file has the key, or implies it. */

@@ -53,7 +53,7 @@ public record TopologyChange(Fabric before, Fabric after, Parts removed, Parts a
     if (before.mtuBytes() != after.mtuBytes()) {
       throw refusal(after, "the MTU of a running fabric cannot change");
     }
-    if (FixedRouting.isIn(before) != FixedRouting.isIn(after)) {
+    if (before.countsOnlyLinks() != after.countsOnlyLinks()) {
       throw refusal(after, "the key \"paths\" of a running fabric cannot change");
     }
     if (!change.isEmpty() && (before.hasPaxos() || after.hasPaxos())) {

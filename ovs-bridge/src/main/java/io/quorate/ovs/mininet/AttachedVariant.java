@@ -30,19 +30,11 @@ public record AttachedVariant(Baseline baseline, long linkDelayNs, List<FabricSe
   /** The fabric that runs, given the one that describes the network. */
   Fabric of(Fabric found, Mininet network) {
     Fabric fabric = baseline.of(found);
-    return new Fabric(
-        fabric.name(),
-        fabric.mtuBytes(),
-        fabric.service(),
+    return fabric.withNetwork(
+        fabric.services(),
         fabric.switches().stream().map(each -> withFreePorts(each, fabric, network)).toList(),
         fabric.hosts(),
-        fabric.links().stream().map(each -> delayed(each, fabric)).toList(),
-        fabric.group(),
-        fabric.flows(),
-        fabric.others(),
-        fabric.pipeline(),
-        fabric.expect(),
-        fabric.controllerLatency());
+        fabric.links().stream().map(each -> delayed(each, fabric)).toList());
   }
 
   /** The bridges and hosts of a fabric that are not the network's. */

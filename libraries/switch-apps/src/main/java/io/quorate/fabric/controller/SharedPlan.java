@@ -50,20 +50,8 @@ public final class SharedPlan {
     this.apps = pipeline.apps();
     this.problems = problems;
     Fabric none =
-        new Fabric(
-            "shared",
-            MTU_BYTES,
-            null,
-            List.of(),
-            List.of(),
-            List.of(),
-            null,
-            List.of(),
-            List.of(),
-            null,
-            List.of(),
-            new Latency.Constant(0),
-            null);
+        Fabric.plain(
+            "shared", MTU_BYTES, List.of(), List.of(), List.of(), null, new Latency.Constant(0));
     this.snapshot =
         Snapshot.of(
             pipeline,

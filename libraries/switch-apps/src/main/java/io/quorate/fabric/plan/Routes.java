@@ -1,7 +1,6 @@
 package io.quorate.fabric.plan;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.FixedRouting;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.LinkPorts;
 import io.quorate.fabric.Switch;
@@ -52,7 +51,7 @@ public final class Routes {
    * @param isUp tells whether a link can be used
    */
   public Routes(Fabric fabric, Predicate<Link> isUp) {
-    countsOnlyLinks = FixedRouting.isIn(fabric);
+    countsOnlyLinks = fabric.countsOnlyLinks();
     for (Switch each : fabric.switches()) {
       indexes.put(each.name(), indexes.size());
     }

@@ -1,7 +1,6 @@
 package io.quorate.fabric.plan;
 
 import io.quorate.fabric.Fabric;
-import io.quorate.fabric.FixedRouting;
 import io.quorate.fabric.Host;
 import io.quorate.fabric.Link;
 import io.quorate.fabric.PaxosGroup;
@@ -22,7 +21,7 @@ public final class SteeringEdges {
 
   /** {@code fabric} is as one service sees it. */
   public static List<String> of(Fabric fabric) {
-    if (FixedRouting.isIn(fabric)) {
+    if (fabric.countsOnlyLinks()) {
       return List.of();
     }
     Map<String, List<String>> neighbours = new LinkedHashMap<>();

@@ -5,6 +5,7 @@ import io.quorate.fabric.Fabric;
 import io.quorate.fabric.app.OwnMachine;
 import io.quorate.fabric.app.Workload;
 import io.quorate.fabric.fault.FaultSchedule;
+import io.quorate.fabric.measure.MeasureOptions;
 import io.quorate.fabric.random.SeededRandom;
 import io.quorate.fabric.run.FailOvers;
 import io.quorate.fabric.run.Figure;
@@ -62,6 +63,8 @@ public final class ControllerSimulation implements ProvidedController {
         nodes.drops(),
         nodes.flows(),
         List.of(),
-        nodes.moments());
+        nodes.moments(),
+        List.of(),
+        MeasureOptions.DEFAULT);
   }
 }
