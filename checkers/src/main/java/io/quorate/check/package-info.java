@@ -13,7 +13,7 @@
  * <p>{@code HistoryReader} reads a file, {@code Transactions.check} checks transactions, and {@code
  * HtmlReport.write} draws a history as a page.
  *
- * <p>Offered to programs; {@code docs/guarantees/releases.md} says what is promised.
+ * <p>Offered to programs, except for {@code Assumption} and {@code Recognition}.
  */
 @NullMarked
 package io.quorate.check;

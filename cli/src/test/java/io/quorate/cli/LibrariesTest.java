@@ -52,15 +52,9 @@ final class LibrariesTest {
   private static final Pattern TYPE_IN_CODE = Pattern.compile("(?:[`.(]|= |new )([A-Z]\\w+)");
 
   /**
-   * Offered types that share their simple name with another, and that programs may be written
-   * against already: {@code HistoryEvent} is another name for the checkers' {@code Event}; {@code
-   * Verdict} is also what a switch's program says of a frame, and {@code Step} one of a cycle of
-   * transactions. {@code Group} is the term of both OpenFlow and replication. The simulator's
-   * {@code Workload} and {@code Change} were released under these names. {@code Store} is both the
-   * key-value store and what a switch app remembers.
+   * Offered types that share their simple name with another, and that the manual shows. {@code Event} is also an input of a replica, and {@code Verdict} what a switch's program says of a frame. {@code Group} is the term of both OpenFlow and replication. {@code Store} is both the key-value store and what a switch app remembers.
    */
-  private static final Set<String> SHARED_NAMES =
-      Set.of("Event", "Verdict", "Step", "Group", "Workload", "Change", "Store");
+  private static final Set<String> SHARED_NAMES = Set.of("Event", "Verdict", "Group", "Store");
 
   static Stream<String> libraries() throws IOException {
     return ModulesTest.modules().keySet().stream().filter(each -> !NO_LIBRARIES.contains(each));
@@ -122,10 +116,9 @@ final class LibrariesTest {
   void noTwoOfferedTypesShareAName() throws IOException {
     Map<String, List<Path>> byName =
         publicTypes(Sources.of(ROOT).offered().stream())
-            .filter(each -> !read(each).contains("\n@Deprecated"))
             .collect(Collectors.groupingBy(LibrariesTest::typeName));
 
-    assertThat(byName).hasSizeGreaterThan(200);
+    assertThat(byName).hasSizeBetween(200, 285);
     byName.values().removeIf(each -> each.size() == 1);
     assertThat(byName.keySet()).isEqualTo(SHARED_NAMES);
   }

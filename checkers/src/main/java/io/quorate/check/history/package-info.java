@@ -25,9 +25,7 @@
  * gzipped. Clients have numbers. Events of a named process, such as {@code :nemesis}, are
  * annotations.
  *
- * <p>Offered to programs, except for {@code Ambiguous}, {@code Canonical}, {@code ReplyClaims},
- * {@code Declaration}, {@code HistoryBuilder}, {@code HistoryInternals} and {@code Rekeyed}; {@code
- * docs/guarantees/releases.md} says what is promised.
+ * <p>Internal: may change in any version, except for {@code Annotation}, {@code Call}, {@code Event}, {@code EventType}, {@code History}, {@code HistoryRecorder}, {@code Operation}, {@code Outcome} and {@code Tagged}, which are offered to programs.
  */
 @NullMarked
 package io.quorate.check.history;

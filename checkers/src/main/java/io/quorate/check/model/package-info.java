@@ -1,7 +1,7 @@
 /**
  * Sequential specifications. Models know calls and states, but not time or concurrency.
  *
- * <p>Offered to programs; {@code docs/guarantees/releases.md} says what is promised.
+ * <p>Offered to programs, except for {@code AppendModel}, {@code ByKey} and {@code ModelMismatch}.
  */
 @NullMarked
 package io.quorate.check.model;

@@ -2,8 +2,7 @@
  * Presents verdicts as minimal failing windows and HTML pages. The page's shell and its history
  * part are here; the page of a run adds its own parts to them.
  *
- * <p>Offered to programs, except for {@code Page}, {@code HistoryPart} and {@code Findings}, which
- * are internal; {@code docs/guarantees/releases.md} says what is promised.
+ * <p>Internal: may change in any version.
  */
 @NullMarked
 package io.quorate.check.report;

@@ -43,7 +43,7 @@
  *   <li>{@code long-fork}: of two reads of the same keys, one sees every write that the other saw.
  * </ul>
  *
- * <p>Offered to programs; {@code docs/guarantees/releases.md} says what is promised.
+ * <p>Internal: may change in any version.
  */
 @NullMarked
 package io.quorate.check.txn;

@@ -3,8 +3,7 @@
  * This package depends on neither the simulator nor sockets, so simulated and live fabrics produce
  * the same formats.
  *
- * <p>Offered to programs, except for {@code PaxosLabels}, {@code PerfettoWriter} and {@code
- * SampleCapture}.
+ * <p>Internal: may change in any version, except for {@code PcapngWriter}, {@code TraceEvent} and {@code TraceLog}, which are offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.trace;

@@ -3,7 +3,7 @@
  * and the code is verified on arrival. docs/guarantees/security.md says what that protects and what
  * it does not. {@link io.quorate.paxos.wire.AuthField} defines the code's position.
  *
- * <p>Offered to programs; {@code docs/guarantees/releases.md} says what is promised.
+ * <p>Internal: may change in any version.
  */
 @NullMarked
 package io.quorate.ovs.auth;

@@ -3,8 +3,7 @@
  * link's delay, bandwidth, loss and injected faults, and a client that injects faults and reads
  * statistics.
  *
- * <p>Offered to programs, except for {@link ReflectingRelay}; {@code docs/guarantees/releases.md}
- * says what is promised.
+ * <p>Internal: may change in any version.
  */
 @NullMarked
 package io.quorate.ovs.link;

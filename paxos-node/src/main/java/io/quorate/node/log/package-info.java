@@ -18,8 +18,7 @@
  * acknowledged. The mark itself is not synced: it is current after a killed process, and may be a
  * few syncs old after a power cut, but it is never too high.
  *
- * <p>Offered to programs, except for {@code DiskImage}, which is internal. {@code
- * docs/guarantees/releases.md} says what is promised.
+ * <p>Internal: may change in any version, except for {@code Disk} and {@code SnapshotFiles}, which are offered to programs.
  */
 @NullMarked
 package io.quorate.node.log;

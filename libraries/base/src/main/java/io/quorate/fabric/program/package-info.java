@@ -3,7 +3,7 @@
  * {@code base} so that neither needs the other; the programs are in {@code
  * io.quorate.fabric.switchprogram}.
  *
- * <p>Offered to programs; {@code docs/guarantees/releases.md} says what is promised.
+ * <p>Internal: may change in any version.
  */
 @NullMarked
 package io.quorate.fabric.program;

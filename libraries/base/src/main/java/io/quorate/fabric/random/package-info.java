@@ -1,8 +1,7 @@
 /**
  * Seeded random numbers that are identical on every machine.
  *
- * <p>Internal: may change in any version, except for {@code SeededRandom}, which is offered to
- * programs.
+ * <p>Internal: may change in any version.
  */
 @NullMarked
 package io.quorate.fabric.random;

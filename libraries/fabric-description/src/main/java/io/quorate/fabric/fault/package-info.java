@@ -115,9 +115,7 @@
  * node. Write {@code leader in group 1} for the role. With the habit {@code bad-disk}, the faults
  * {@code disk-lost} and {@code disk-set-back} need names.
  *
- * <p>Internal: may change in any version, except for {@code Change}, {@code Fault}, {@code
- * FaultFile}, {@code FaultSchedule}, {@code FrameHarm}, {@code Moment}, {@code NthFrame}, {@code
- * ServerHabit}, {@code TimedFault} and {@code TimedMoment}, which are offered to programs.
+ * <p>Internal: may change in any version, except for {@code Change}, {@code Fault}, {@code FaultSchedule}, {@code FrameHarm}, {@code Moment}, {@code NthFrame}, {@code ServerHabit}, {@code TimedFault} and {@code TimedMoment}, which are offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.fault;

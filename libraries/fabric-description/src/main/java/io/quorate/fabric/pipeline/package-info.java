@@ -4,8 +4,7 @@
  * io.quorate.fabric.pipeline.PipelineSource}) and checked as a graph. Nothing here knows fabrics,
  * flow entries or the apps' code. {@code docs/files/pipeline.md} describes the file.
  *
- * <p>Offered to programs, except for {@code PipelinePicture} and {@code TablesFile}, which are
- * internal.
+ * <p>Offered to programs, except for {@code PipelineFile}, {@code PipelinePicture} and {@code TablesFile}.
  */
 @NullMarked
 package io.quorate.fabric.pipeline;

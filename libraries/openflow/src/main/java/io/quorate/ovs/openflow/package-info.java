@@ -7,8 +7,7 @@
  * switch are untrusted: any error in them causes a {@link
  * io.quorate.ovs.openflow.MalformedMessageException}, and closes the connection.
  *
- * <p>Offered to programs, except for {@code TableChannel}; {@code docs/guarantees/releases.md} says
- * what is promised.
+ * <p>Internal: may change in any version.
  */
 @NullMarked
 package io.quorate.ovs.openflow;

@@ -6,7 +6,7 @@
  * <p>Calls block, with a timeout. Bytes from the server are untrusted: a message that is not
  * JSON-RPC, is too long or is nested too deeply closes the connection with a one-line reason.
  *
- * <p>Offered to programs; {@code docs/guarantees/releases.md} says what is promised.
+ * <p>Internal: may change in any version.
  */
 @NullMarked
 package io.quorate.ovs.ovsdb;

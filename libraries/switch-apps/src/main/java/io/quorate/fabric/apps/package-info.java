@@ -31,7 +31,7 @@
  * for each kind of packet. While a switch is cut off from the controller, the switch goes on
  * switching and routing, but DHCP and rerouting wait.
  *
- * <p>Offered to programs; extend an app to override its {@code addGotos}.
+ * <p>Internal: may change in any version, except for {@code SwitchApps}, which is offered to programs.
  */
 @NullMarked
 package io.quorate.fabric.apps;

@@ -39,8 +39,7 @@
  * alive. A switch without a tunnel address cannot be watched. That switch's routers move when the
  * switch has the status {@code LOST}, even if the switch still forwards.
  *
- * <p>Offered to programs, except for {@code Bindings}, {@code Overload}, {@code PortRecord}, {@code
- * ResolvedName} and {@code TunnelWatch}.
+ * <p>Internal: may change in any version.
  */
 @NullMarked
 package io.quorate.control.inventory;

@@ -1,7 +1,7 @@
 /**
  * Where controllers keep their records: {@link io.quorate.control.store.ControlStore}.
  *
- * <p>Offered to programs, for further kinds of stores.
+ * <p>Internal: may change in any version, except for {@code ControlStore}, which is offered to programs.
  */
 @NullMarked
 package io.quorate.control.store;
