@@ -37,12 +37,6 @@ public final class Command {
     return text;
   }
 
-  /** Starts it in a network namespace, on one core, with the highest ordinary priority. */
-  public static Process start(
-      String namespace, int core, List<String> program, List<String> arguments) {
-    String where = "ip netns exec " + namespace + " nice -n -20 taskset -c " + core;
-    return start(Redirect.DISCARD, List.of(where.split(" ")), program, arguments);
-  }
 
   /** Starts a program behind a launcher such as {@code taskset}, which may be empty. */
   public static Process start(
@@ -86,29 +80,5 @@ public final class Command {
     return new String(bytes, StandardCharsets.UTF_8).strip();
   }
 
-  /** The numbers that a program prints on one line, divided by a unit. */
-  public static double[] figures(Process process, double unit) {
-    String line = output(process);
-    if (line.isEmpty()) {
-      throw new IllegalStateException("the measured program failed; run it by hand");
-    }
-    return Stream.of(line.split(" ", -1))
-        .mapToDouble(each -> Double.parseDouble(each) / unit)
-        .toArray();
-  }
 
-  /** Stops the daemons whose pid files are in a temporary folder, and deletes the folder. */
-  public static void stopOpenVSwitch(Path folder) {
-    try {
-      for (String daemon : List.of("ovs-vswitchd", "ovsdb-server")) {
-        Path file = folder.resolve(daemon + ".pid");
-        if (Files.exists(file)) {
-          RunningProcess.of(daemon, Long.parseLong(Files.readString(file).strip())).end(true);
-        }
-      }
-      FileTrees.delete(folder);
-    } catch (IOException e) {
-      System.err.println(e.getMessage());
-    }
-  }
 }

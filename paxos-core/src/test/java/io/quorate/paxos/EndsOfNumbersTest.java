@@ -1,4 +1,5 @@
 package io.quorate.paxos;
+import io.quorate.paxos.message.MessageSizes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +12,6 @@ import io.quorate.paxos.wire.Decoded;
 import io.quorate.paxos.wire.Decoder;
 import io.quorate.paxos.wire.Encoder;
 import io.quorate.paxos.wire.EtherType;
-import io.quorate.paxos.wire.Sizes;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -108,17 +108,17 @@ final class EndsOfNumbersTest {
 
   @Test
   void theLongestValueFillsItsLengthField() {
-    Value longest = Value.of(1, 2, new byte[Sizes.VALUE_MAX]);
+    Value longest = Value.of(1, 2, new byte[MessageSizes.VALUE_MAX]);
     Envelope accept = from(1, new Message.Accept(LAST_BALLOT, Long.MAX_VALUE, longest));
     assertThat(overTheWire(accept)).isEqualTo(new Decoded.Frame(accept));
   }
 
   @Test
   void theLongestBatchFillsItsLengthField() {
-    int rest = Sizes.VALUE_MAX - 2 * 18 - 1;
+    int rest = MessageSizes.VALUE_MAX - 2 * 18 - 1;
     Value batch =
         Value.batch(List.of(Value.of(1, -1, new byte[1]), Value.of(-1, 1, new byte[rest])));
-    assertThat(batch.bytes()).hasSize(Sizes.VALUE_MAX);
+    assertThat(batch.bytes()).hasSize(MessageSizes.VALUE_MAX);
     Envelope chosen = from(1, new Message.Chosen(7, batch));
     assertThat(overTheWire(chosen)).isEqualTo(new Decoded.Frame(chosen));
     assertThat(batch.parts()).last().extracting(part -> part.bytes().length).isEqualTo(rest);

@@ -7,7 +7,6 @@ import io.quorate.paxos.cluster.Hosts;
 import io.quorate.paxos.cluster.Setup;
 import io.quorate.paxos.message.Message.Refusal;
 import io.quorate.paxos.message.Message.Refusal.Reason;
-import io.quorate.paxos.wire.ConfigurationBytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +16,7 @@ final class StandstillTest {
   private static final long OPERATOR = 9;
 
   private static List<Effect> change(Cluster c, int sequence, Configuration next) {
-    Value change = Value.change(OPERATOR, sequence, ConfigurationBytes.of(next));
+    Value change = Value.change(OPERATOR, sequence, ConfigurationFormat.of(next));
     return c.step(c.leader(), new Event.Proposed(change));
   }
 

@@ -65,14 +65,6 @@ final class Testbed implements AutoCloseable {
                 FabricFile.read(file), file, options.withRoot(root).withLinks(LinkMode.DIRECT)));
   }
 
-  /** With the userspace datapath alone. */
-  static Testbed make(Path file, Path folder, boolean recorded, PortType ports) {
-    return make(
-        file,
-        folder,
-        recorded,
-        UpOptions.defaults().withPortType(ports).withDatapath(DatapathKind.USERSPACE));
-  }
 
   /** Has a checkout's {@code quorate live up} build a fabric and start its processes. */
   static Testbed launch(Path checkout, Path file, Path folder, List<String> options) {

@@ -56,17 +56,8 @@ public final class MemberMain {
         yield Measurement.take(member, Integer.parseInt(words[1]), end).toLine();
       }
       case "compile-time" -> ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
-      case "memory" -> usedMemory();
-      default -> ((QuorateMember) member).answer(words[0], Integer.parseInt(words[1]));
+      default -> throw new IllegalArgumentException(words[0]);
     };
   }
 
-  /** The live heap and the direct buffers, in bytes. */
-  private static long usedMemory() {
-    System.gc();
-    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed()
-        + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
-            .mapToLong(BufferPoolMXBean::getMemoryUsed)
-            .sum();
-  }
 }

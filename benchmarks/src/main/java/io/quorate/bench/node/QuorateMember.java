@@ -17,7 +17,6 @@ final class QuorateMember implements Member {
 
   private final Node node;
   private final Group group;
-  private final List<Group> idle = new ArrayList<>();
 
   QuorateMember(Setup setup) {
     TrunkConfig trunk = TrunkConfig.of(setup.id(), Address.parse(setup.address(setup.id())));
@@ -27,7 +26,7 @@ final class QuorateMember implements Member {
       }
     }
     node = Node.open(NodeConfig.of(trunk, setup.folder()));
-    group = node.join("bench", new PagedCounter());
+    group = node.join("bench", new Counter());
   }
 
   @Override
@@ -45,21 +44,4 @@ final class QuorateMember implements Member {
     var _ = group.transferLeadership(1);
   }
 
-  /** Answers the requests of {@link NodeCosts}. */
-  Object answer(String verb, int count) {
-    switch (verb) {
-      case "snapshot" -> {
-        return Measurement.take(this, count, group.snapshot()).toLine();
-      }
-      case "grow" -> IntStream.range(0, count).forEach(_ -> group.propose(new byte[0]).join());
-      case "join" ->
-          IntStream.range(0, count)
-              .forEach(i -> idle.add(node.join("idle" + i, new PagedCounter())));
-      case "use" ->
-          idle.subList(0, count)
-              .forEach(each -> each.propose(new byte[64], Duration.ofMinutes(2)).join());
-      default -> throw new IllegalArgumentException(verb);
-    }
-    return "done";
-  }
 }

@@ -1,4 +1,5 @@
 package io.quorate.fabric.operate;
+import io.quorate.paxos.ConfigurationFormat;
 
 import io.quorate.fabric.PaxosGroup;
 import io.quorate.fabric.fault.Change;
@@ -6,7 +7,6 @@ import io.quorate.fabric.switchprogram.SessionId;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message.Refusal;
-import io.quorate.paxos.wire.ConfigurationBytes;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -138,7 +138,7 @@ public final class Operator {
       unfit = false;
       sequence++;
     }
-    leader.propose(Value.change(SessionId.OPERATOR, sequence, ConfigurationBytes.of(next)));
+    leader.propose(Value.change(SessionId.OPERATOR, sequence, ConfigurationFormat.of(next)));
   }
 
   /**

@@ -1,11 +1,11 @@
 package io.quorate.fabric.switchprogram;
+import io.quorate.paxos.ConfigurationFormat;
 
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution;
-import io.quorate.paxos.wire.ConfigurationBytes;
 import io.quorate.spi.Feature;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -98,7 +98,7 @@ final class Decisions {
               .inSlot(slot));
     }
     Configuration next = log.configuration.next(sorted, sorted);
-    Value change = Value.change(SessionId.OPERATOR, next.version(), ConfigurationBytes.of(next));
+    Value change = Value.change(SessionId.OPERATOR, next.version(), ConfigurationFormat.of(next));
     host.submitted(change);
     append(change, next);
   }

@@ -13,7 +13,6 @@ public final class Directory {
 
   private final Fabric fabric;
   private final LongMap<Host> byIpv4 = new LongMap<>();
-  private final LongMap<Integer> serviceNumbers = new LongMap<>();
   private final List<Host> serviceHosts = new ArrayList<>();
 
   public Directory(Fabric fabric) {
@@ -24,7 +23,6 @@ public final class Directory {
     for (Host host : fabric.hosts()) {
       byIpv4.put(host.ipv4(), host);
       if (fabric.serves(host)) {
-        serviceNumbers.put(host.ipv4(), serviceHosts.size());
         serviceHosts.add(host);
       }
     }
@@ -39,16 +37,7 @@ public final class Directory {
     return serviceHosts;
   }
 
-  /** The host with the address, or null. */
-  public @Nullable Host host(int ipv4) {
-    return byIpv4.get(ipv4);
-  }
 
-  /** The index in {@link #serviceHosts} of the host with this address, or -1. */
-  public int serviceNumber(int ipv4) {
-    Integer number = serviceNumbers.get(ipv4);
-    return number == null ? -1 : number;
-  }
 
   /** MAC address behind an IPv4 address of the fabric, the service's included; -1 if unknown. */
   public long mac(int ipv4) {

@@ -1,4 +1,5 @@
 package io.quorate.fabric.operate;
+import io.quorate.paxos.ConfigurationFormat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +10,6 @@ import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Sessions;
 import io.quorate.paxos.message.Message.Refusal;
-import io.quorate.paxos.wire.ConfigurationBytes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ final class OperatorTest {
     final List<Value> asked = new ArrayList<>();
 
     Configuration lastAsked() {
-      return Objects.requireNonNull(ConfigurationBytes.read(asked.getLast().bytes()));
+      return Objects.requireNonNull(ConfigurationFormat.read(asked.getLast().bytes()));
     }
 
     @Override

@@ -1,4 +1,5 @@
 package io.quorate.fabric.invariant;
+import io.quorate.paxos.ConfigurationFormat;
 
 import io.quorate.fabric.breach.Invariant;
 import io.quorate.fabric.observe.Observer;
@@ -6,7 +7,6 @@ import io.quorate.fabric.observe.ViolationSink;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Effect;
 import io.quorate.paxos.machine.Execution;
-import io.quorate.paxos.wire.ConfigurationBytes;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +82,7 @@ public final class ConfigurationLog implements Observer {
 
   private void changed(int node, Effect.Deliver delivery) {
     long slot = delivery.slot();
-    Configuration read = ConfigurationBytes.read(delivery.value().bytes());
+    Configuration read = ConfigurationFormat.read(delivery.value().bytes());
     Term last = terms.getLast();
     if (read == null
         || read.version() != last.configuration().version() + 1

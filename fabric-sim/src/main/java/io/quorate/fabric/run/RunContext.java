@@ -191,10 +191,6 @@ final class RunContext {
         : ProcessOptions.of(scenario.seed());
   }
 
-  /** True if the servers run under the log's clock. */
-  boolean isDeterministic() {
-    return habits().contains(ServerHabit.DETERMINISTIC);
-  }
 
   Set<ServerHabit> habits() {
     Application application = scenario.application();

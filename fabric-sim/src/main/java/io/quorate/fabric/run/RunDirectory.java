@@ -266,10 +266,6 @@ public final class RunDirectory implements AutoCloseable {
    */
   public record Recorded(Scenario scenario, String digest, String version) {
 
-    /** Of a run that this program made. */
-    public Recorded(Scenario scenario, String digest) {
-      this(scenario, digest, ProgramVersion.current());
-    }
 
     /** False if another version made the run, which may have given another result. */
     public boolean isOfThisVersion() {

@@ -86,10 +86,6 @@ record RunSurroundings(RunContext run) implements Surroundings {
     return run.isUndisturbed();
   }
 
-  @Override
-  public boolean losesFramesWithoutFaults() {
-    return run.losesFramesWithoutFaults();
-  }
 
   @Override
   public long loadEndNs() {

@@ -139,10 +139,6 @@ public final class SimulatedInstance implements SwitchInstance.Driver {
     act(logic.hostSide()::skip);
   }
 
-  /** The operator's command to accept a local host as it is. */
-  public void trust(String host) {
-    act(() -> logic.hostSide().trust(host));
-  }
 
   public void restartServers(RestartOrder order) {
     act(() -> logic.hostSide().restartServers(order));

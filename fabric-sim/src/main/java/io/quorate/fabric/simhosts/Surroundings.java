@@ -45,8 +45,6 @@ public interface Surroundings {
   /** True if nothing can have lost a frame or harmed a server yet. */
   boolean isUndisturbed();
 
-  /** True if a lossy link, a full queue or a setback may have lost frames. */
-  boolean losesFramesWithoutFaults();
 
   long loadEndNs();
 

@@ -1,4 +1,5 @@
 package io.quorate.fabric.invariant;
+import io.quorate.paxos.ConfigurationFormat;
 
 import io.quorate.paxos.Ballot;
 import io.quorate.paxos.Configuration;
@@ -7,7 +8,6 @@ import io.quorate.paxos.Quorums;
 import io.quorate.paxos.Value;
 import io.quorate.paxos.machine.Execution.Outcome;
 import io.quorate.paxos.message.Message;
-import io.quorate.paxos.wire.ConfigurationBytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class ActivationTest {
   }
 
   private void change(int node, long slot, Configuration next) {
-    Value value = Value.change(9, next.version(), ConfigurationBytes.of(next));
+    Value value = Value.change(9, next.version(), ConfigurationFormat.of(next));
     deliver(node, slot, value, Outcome.RECONFIGURED);
   }
 

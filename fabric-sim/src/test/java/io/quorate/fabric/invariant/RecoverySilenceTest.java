@@ -1,4 +1,5 @@
 package io.quorate.fabric.invariant;
+import io.quorate.paxos.ConfigurationFormat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +13,6 @@ import io.quorate.paxos.machine.Execution.Outcome;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.message.Message.Join;
 import io.quorate.paxos.message.Message.Recovered;
-import io.quorate.paxos.wire.ConfigurationBytes;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ final class RecoverySilenceTest {
 
   @BeforeEach
   void theFirstSlotReplacesNodeOne() {
-    Value change = Value.change(1, 1, ConfigurationBytes.of(SECOND));
+    Value change = Value.change(1, 1, ConfigurationFormat.of(SECOND));
     delivered(new Effect.Deliver(0, change, Outcome.RECONFIGURED, 0));
   }
 

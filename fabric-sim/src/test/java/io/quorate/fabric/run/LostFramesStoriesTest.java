@@ -50,7 +50,7 @@ final class LostFramesStoriesTest {
 
     long lost = timeline.stream().filter(each -> each.text().contains("queue full")).count();
     assertThat(lost).isPositive();
-    assertThat(Summary.text(crowd, result))
+    assertThat(SimulatedReport.of(crowd, result).text())
         .containsPattern("frames lost +" + lost + " in a full queue of a link: .*T1");
     assertThat(LostFrames.in(result.drops()).line().fields()).containsEntry("frames-lost", lost);
   }

@@ -108,7 +108,7 @@ class OfferedRateStoriesTest {
     assertThat(of.latencyNs(90)).as("only two requests were under way").isGreaterThan(100 * MS);
     assertThat(result.latency().p90Ns()).isEqualTo(of.latencyNs(90));
     assertThat(of.isOverloaded()).as("the backlog is gone at the end").isFalse();
-    assertThat(Summary.text(scenario, result))
+    assertThat(SimulatedReport.of(scenario, result).text())
         .contains("waited for a process, of which a host has at most 2");
   }
 
@@ -131,7 +131,7 @@ class OfferedRateStoriesTest {
   void tooFewProcessesAreNotASlowService() {
     Scenario scenario = scenario(star("100us", "0us"), "kv:rate=20000,clients=4", 50);
 
-    assertThat(Summary.text(scenario, run(scenario)))
+    assertThat(SimulatedReport.of(scenario, run(scenario)).text())
         .containsPattern(
             "overload +the clients ran out of processes.*; \\d{3} requests never sent");
   }
@@ -145,7 +145,7 @@ class OfferedRateStoriesTest {
     RunResult result = run(above);
 
     assertThat(measured(scenario(fabric, "kv:rate=3000,reads=0", 1_000)).isOverloaded()).isFalse();
-    assertThat(Summary.text(above, result)).contains("the service's answers fell behind the offer");
+    assertThat(SimulatedReport.of(above, result).text()).contains("the service's answers fell behind the offer");
     // The leader reads 10,000 messages a second: each request, and two votes for each answer.
     assertThat(result.measurement(above).answersPerSecond())
         .isCloseTo((10_000 - 3_700) / 2.0, withinPercentage(3));

@@ -150,7 +150,7 @@ class RunDirectoryTest {
       assertThat(read.annotations()).as("faults in %s", name).hasSize(3);
     }
     assertThat(Files.readString(place.resolve("summary.txt")))
-        .isEqualTo(Summary.text(scenario, result))
+        .isEqualTo(SimulatedReport.of(scenario, result).text())
         .contains(result.digestText(), "linearizable", "all held");
     assertThat(Files.readString(place.resolve("summary.json")))
         .contains("\"digest\" : \"" + result.digestText() + "\"");

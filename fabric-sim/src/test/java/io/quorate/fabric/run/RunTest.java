@@ -55,7 +55,7 @@ final class RunTest {
         .first()
         .asString()
         .startsWith("VIOLATION hosts follow the log: h1 received");
-    assertThat(Summary.text(echoing, result)).contains("healing        not reached");
+    assertThat(SimulatedReport.of(echoing, result).text()).contains("healing        not reached");
   }
 
   @Test
@@ -71,14 +71,14 @@ final class RunTest {
             .orElseThrow();
     assertThat(result.violations()).isEmpty();
     assertThat(result.count(Figure.DRAIN_NS)).isEqualTo(lastReplyNs - DURATION_NS).isPositive();
-    assertThat(Summary.text(cut, result)).containsPattern("healing +\\d+\\.\\d\\d ms to the last");
+    assertThat(SimulatedReport.of(cut, result).text()).containsPattern("healing +\\d+\\.\\d\\d ms to the last");
   }
 
   @Test
   void aRunInWhichNothingWasAskedSaysSo() {
     Scenario brief = scenario("", 1);
 
-    assertThat(Summary.text(brief, run(brief)))
+    assertThat(SimulatedReport.of(brief, run(brief)).text())
         .contains(
             "measured       nothing: no request is known", "healing        no request was pending");
   }

@@ -19,10 +19,6 @@ public record Service(
   /** The default of {@code agree}: a majority of the hosts of the request's view. */
   public static final int MAJORITY = 0;
 
-  /** A service whose state machine, if it has one, is {@link Machine#KEY_VALUE}. */
-  public Service(int ipv4, long mac, int udpPort, Delivery delivery, int agree) {
-    this(ipv4, mac, udpPort, delivery, agree, Machine.KEY_VALUE);
-  }
 
   public Service {
     Checks.within("UDP port of a service", udpPort, 1, 65_535);

@@ -45,8 +45,7 @@ class FabricFileTest {
     assertThat(fabric.mtuBytes()).isEqualTo(1_500);
     assertThat(fabric.service())
         .isEqualTo(
-            new Service(
-                0x0a000064, 0x02000a000064L, 7_000, Service.Delivery.PACKETS, Service.MAJORITY));
+            new Service(0x0a000064, 0x02000a000064L, 7_000, Service.Delivery.PACKETS, Service.MAJORITY, Service.Machine.KEY_VALUE));
     assertThat(fabric.group().leader()).isEqualTo("A");
     assertThat(fabric.group().tickNs()).isEqualTo(1_000_000);
     assertThat(fabric.group().heartbeatTicks()).isEqualTo(10);

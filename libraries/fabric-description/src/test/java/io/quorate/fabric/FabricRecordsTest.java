@@ -62,7 +62,7 @@ final class FabricRecordsTest {
   @Test
   void aService() {
     refused(
-        () -> new Service(1, 1, 65_536, Service.Delivery.PACKETS, 1),
+        () -> new Service(1, 1, 65_536, Service.Delivery.PACKETS, 1, Service.Machine.KEY_VALUE),
         "UDP port of a service: 65536 is not in 1..65535");
   }
 

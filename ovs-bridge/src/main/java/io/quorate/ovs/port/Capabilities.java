@@ -62,14 +62,6 @@ public final class Capabilities {
 
   private Capabilities() {}
 
-  /**
-   * Makes all threads an ordinary user's: the one who called sudo, else Quorate's own.
-   *
-   * @throws PortException as {@link #becomeUser}
-   */
-  public static void becomeOrdinaryUser() {
-    becomeUser(ordinaryUser(), ordinaryGroup());
-  }
 
   /** Number of the user who called sudo, else of Quorate's own user. */
   public static int ordinaryUser() {

@@ -27,10 +27,6 @@ public record InputHeader(
     }
   }
 
-  /** For a recording without a wall clock. */
-  public InputHeader(String fabric, String switchName, int node, int serviceIndex) {
-    this(fabric, switchName, node, serviceIndex, false);
-  }
 
   public static String digestOf(String fabricText) {
     try {

@@ -1,4 +1,5 @@
 package io.quorate.ovs.run;
+import io.quorate.paxos.ConfigurationFormat;
 
 import io.quorate.fabric.operate.Operator;
 import io.quorate.net.socket.ControlSocket;
@@ -6,7 +7,6 @@ import io.quorate.ovs.switchprocess.InstanceStatus;
 import io.quorate.ovs.switchprocess.SwitchRequest;
 import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Value;
-import io.quorate.paxos.wire.ConfigurationBytes;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ public record MemberView(LiveOperators.Switches switches, String switchName, Ins
 
   @Override
   public void propose(Value change) {
-    Configuration next = Objects.requireNonNull(ConfigurationBytes.read(change.bytes()));
+    Configuration next = Objects.requireNonNull(ConfigurationFormat.read(change.bytes()));
     var _ =
         switches.send(
             switchName,

@@ -1,4 +1,5 @@
 package io.quorate.ovs.switchprocess;
+import io.quorate.paxos.ConfigurationFormat;
 
 import io.quorate.fabric.hosts.driver.RestartOrder;
 import io.quorate.fabric.switchcontrol.TickClock;
@@ -8,7 +9,6 @@ import io.quorate.paxos.Configuration;
 import io.quorate.paxos.Event;
 import io.quorate.paxos.Replica;
 import io.quorate.paxos.Value;
-import io.quorate.paxos.wire.ConfigurationBytes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -105,7 +105,7 @@ final class LiveInstances {
   }
 
   void reconfigure(int serviceIndex, long sequence, Configuration next) {
-    byte[] change = ConfigurationBytes.of(next);
+    byte[] change = ConfigurationFormat.of(next);
     instance(serviceIndex)
         .logic()
         .step(new Event.Proposed(Value.change(SessionId.OPERATOR, sequence, change)));

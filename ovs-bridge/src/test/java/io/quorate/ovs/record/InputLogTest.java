@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class InputLogTest {
 
   private static final InputHeader HEADER =
-      new InputHeader(InputHeader.digestOf("switches: []"), "S1", 1, 0);
+      new InputHeader(InputHeader.digestOf("switches: []"), "S1", 1, 0, false);
 
   private static final InputLogWriter.Options EVERY_4 =
       new InputLogWriter.Options(4, 1 << 24, Long.MAX_VALUE, Long.MAX_VALUE);

@@ -68,7 +68,7 @@ class RecordedDiskTest {
   private Path record() {
     Path file = folder.resolve("inputs");
     TwoRecords below = new TwoRecords();
-    InputHeader header = new InputHeader("", "S1", 1, 0);
+    InputHeader header = new InputHeader("", "S1", 1, 0, false);
     try (InputLogWriter writer =
         InputLogWriter.open(
             file, header, InputLogWriter.Options.DEFAULT, () -> 0, line -> live.add(line))) {

@@ -1,4 +1,5 @@
 package io.quorate.ovs.run;
+import io.quorate.fabric.hosts.driver.Upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,7 +56,7 @@ final class ForeignLogTest implements InstanceOutput, HostKeeper {
   private final Queue<Consumer<Look>> looks = new ArrayDeque<>();
   private int emitted;
   private final HostSetup hosts =
-      new HostSetup(HostSetup.LOG_BYTES_MIN, null, null, new MemoryFiles(), this);
+      new HostSetup(HostSetup.LOG_BYTES_MIN, null, null, new MemoryFiles(), this, null, Upkeep.DEFAULT, false);
   private int handedOver;
 
   @TempDir private Path folder;

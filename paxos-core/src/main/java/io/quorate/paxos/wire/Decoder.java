@@ -1,4 +1,5 @@
 package io.quorate.paxos.wire;
+import io.quorate.paxos.message.MessageSizes;
 
 import static io.quorate.paxos.wire.Layout.i32;
 import static io.quorate.paxos.wire.Layout.i64;
@@ -252,7 +253,7 @@ public final class Decoder {
   private static Decoded promise(EtherType type, byte[] bytes, int at, Incarnations known) {
     long fromSlot = i64(bytes, at + Layout.SLOT);
     List<Vote> votes = new ArrayList<>();
-    Malformed wrong = VoteList.read(bytes, at, Sizes.of(known), fromSlot, votes);
+    Malformed wrong = VoteList.read(bytes, at, MessageSizes.of(known), fromSlot, votes);
     if (wrong != null) {
       return wrong;
     }
@@ -278,7 +279,7 @@ public final class Decoder {
       EtherType type, byte[] bytes, int at, long fromSlot, Incarnations known) {
     List<Vote> votes = new ArrayList<>();
     long votesFrom = fromSlot == Message.Recovered.TO_JOIN ? 0 : fromSlot;
-    Malformed wrong = VoteList.read(bytes, at, Sizes.of(known), votesFrom, votes);
+    Malformed wrong = VoteList.read(bytes, at, MessageSizes.of(known), votesFrom, votes);
     if (wrong != null) {
       return wrong;
     }

@@ -78,10 +78,10 @@ public final class Encoder {
       case Message.Accept m -> m.value().length();
       case Message.Chosen m -> m.value().length();
       case Message.Reply m -> m.result().length();
-      case Message.Promise m -> Sizes.of(m.known()) + VoteList.length(m.votes());
-      case Message.Recovered m -> Sizes.of(m.known()) + VoteList.length(m.votes());
+      case Message.Promise m -> MessageSizes.of(m.known()) + VoteList.length(m.votes());
+      case Message.Recovered m -> MessageSizes.of(m.known()) + VoteList.length(m.votes());
       case Message.Join m -> 0;
-      case Message.Learn m -> Sizes.of(m.known());
+      case Message.Learn m -> MessageSizes.of(m.known());
       case Message.Trust m -> 0;
       case Message.Prepare m -> 0;
       case Message.Nack m -> 0;
@@ -89,7 +89,7 @@ public final class Encoder {
           m.reason() == Message.Refusal.Reason.EXPIRED ? Layout.HORIZON_BYTES : 0;
       case Message.Repair m -> 0;
       case Message.HandOver m -> 0;
-      case Message.Ack m -> Sizes.of(m.known());
+      case Message.Ack m -> MessageSizes.of(m.known());
       case Message.Canvass m -> 0;
       case Message.Support m -> 0;
       case Message.Fetch m -> 0;

@@ -67,7 +67,7 @@ final class FrameCheck {
   /** Checks that the type allows the flags and the value. */
   static @Nullable Malformed content(EtherType type, byte[] bytes, int at, Incarnations known) {
     int valueBytes = Layout.valueBytes(bytes, at);
-    if (valueBytes != Sizes.of(known) && !carriesValue(type)) {
+    if (valueBytes != MessageSizes.of(known) && !carriesValue(type)) {
       return new Malformed(type + " carries no value");
     }
     return bytes[at + Layout.FLAGS] == 0 ? null : flags(type, bytes, at, valueBytes);

@@ -1,4 +1,5 @@
 package io.quorate.paxos.wire;
+import io.quorate.paxos.message.MessageSizes;
 
 import static io.quorate.paxos.wire.Layout.put16;
 import static io.quorate.paxos.wire.Layout.put32;
@@ -70,7 +71,7 @@ public final class InPlace {
     from(bytes, at, sender, incarnation);
     ClusterField.write(EtherType.LEARN, clusterId, bytes, at);
     bytes[at + Layout.FLAGS] = 0;
-    Layout.putLength(bytes, at, Sizes.of(known));
+    Layout.putLength(bytes, at, MessageSizes.of(known));
     Arrays.fill(bytes, at + Layout.SESSION, at + Layout.AUX, (byte) 0);
     int end = Vectors.write(known, bytes, at);
     Encoder.seal(EtherType.LEARN, bytes, at);

@@ -1,4 +1,5 @@
 package io.quorate.paxos.wire;
+import io.quorate.paxos.message.MessageSizes;
 
 import static io.quorate.paxos.wire.Layout.i32;
 import static io.quorate.paxos.wire.Layout.put16;
@@ -45,7 +46,7 @@ final class Vectors {
     int from = Layout.valueAt(bytes, at);
     int valueBytes = Layout.valueBytes(bytes, at);
     int count = valueBytes < Layout.KNOWN_COUNT_BYTES ? 0 : u16(bytes, from);
-    if (count == 0 || valueBytes < Sizes.ofIncarnations(count)) {
+    if (count == 0 || valueBytes < MessageSizes.ofIncarnations(count)) {
       return null;
     }
     from += Layout.KNOWN_COUNT_BYTES;

@@ -1,4 +1,5 @@
 package io.quorate.paxos.cluster;
+import io.quorate.paxos.ConfigurationFormat;
 
 import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.Configuration;
@@ -16,7 +17,6 @@ import io.quorate.paxos.machine.StateMachine;
 import io.quorate.paxos.message.Envelope;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.Recovered;
-import io.quorate.paxos.wire.ConfigurationBytes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -189,7 +189,7 @@ public final class Cluster {
 
   /** The node is asked for the change, in a session of those who run the group. */
   public List<Effect> change(int node, long sequence, Configuration next) {
-    byte[] bytes = ConfigurationBytes.of(next);
+    byte[] bytes = ConfigurationFormat.of(next);
     return step(node, new Event.Proposed(Value.change(OPERATOR, sequence, bytes)));
   }
 

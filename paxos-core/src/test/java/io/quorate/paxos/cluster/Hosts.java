@@ -1,4 +1,5 @@
 package io.quorate.paxos.cluster;
+import io.quorate.paxos.ConfigurationFormat;
 
 import io.quorate.paxos.Bootstrap;
 import io.quorate.paxos.Configuration;
@@ -10,7 +11,6 @@ import io.quorate.paxos.Value;
 import io.quorate.paxos.message.Message;
 import io.quorate.paxos.store.Recovered;
 import io.quorate.paxos.store.StoreRecord;
-import io.quorate.paxos.wire.ConfigurationBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -255,7 +255,7 @@ public final class Hosts {
   /** Asks for a change for the time of some elections, and returns whether it came into force. */
   public boolean change(UnaryOperator<Configuration> change) {
     Configuration next = change.apply(leader().orElseThrow().newestConfiguration());
-    Value request = Value.change(Cluster.OPERATOR, ++sequence, ConfigurationBytes.of(next));
+    Value request = Value.change(Cluster.OPERATOR, ++sequence, ConfigurationFormat.of(next));
     for (int tick = 0; tick < 5 * setup.timing.electionTicksMax(); tick++) {
       submit(request);
       run(1);

@@ -1,4 +1,5 @@
 package io.quorate.paxos.wire;
+import io.quorate.paxos.ConfigurationFormat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,12 +30,12 @@ final class ConfigurationBytesTest {
           + "00020004";
 
   private static @Nullable Configuration read(String hex) {
-    return ConfigurationBytes.read(HexFormat.of().parseHex(hex));
+    return ConfigurationFormat.read(HexFormat.of().parseHex(hex));
   }
 
   @Test
   void theBytesAreThoseOfTheDocument() {
-    assertThat(HexFormat.of().formatHex(ConfigurationBytes.of(SOME))).isEqualTo(GOLDEN);
+    assertThat(HexFormat.of().formatHex(ConfigurationFormat.of(SOME))).isEqualTo(GOLDEN);
     assertThat(read(GOLDEN)).isEqualTo(SOME);
   }
 
@@ -55,24 +56,24 @@ final class ConfigurationBytesTest {
 
   @Test
   void everyBeginningOfItIsTooShort() {
-    byte[] whole = ConfigurationBytes.of(SOME);
+    byte[] whole = ConfigurationFormat.of(SOME);
     for (int length = 0; length < whole.length; length++) {
-      assertThat(ConfigurationBytes.read(Arrays.copyOf(whole, length))).isNull();
+      assertThat(ConfigurationFormat.read(Arrays.copyOf(whole, length))).isNull();
     }
   }
 
   @Test
   void anyBytesAreAConfigurationOrNone() {
     SplittableRandom random = new SplittableRandom(1);
-    byte[] whole = ConfigurationBytes.of(SOME);
+    byte[] whole = ConfigurationFormat.of(SOME);
     int read = 0;
     for (int i = 0; i < 20_000; i++) {
       byte[] bytes = whole.clone();
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
-      Configuration back = ConfigurationBytes.read(bytes);
+      Configuration back = ConfigurationFormat.read(bytes);
       if (back != null) {
         read++;
-        assertThat(ConfigurationBytes.of(back)).isEqualTo(bytes);
+        assertThat(ConfigurationFormat.of(back)).isEqualTo(bytes);
       }
     }
     assertThat(read).isGreaterThan(100);

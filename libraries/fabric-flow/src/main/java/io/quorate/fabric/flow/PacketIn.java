@@ -22,8 +22,4 @@ public record PacketIn(
   public static final int ACTION = 1;
   public static final int INVALID_TTL = 2;
 
-  /** A packet-in without tunnel fields. */
-  public PacketIn(int frameBytes, int inPort, int table, long cookie, int reason, int controller) {
-    this(frameBytes, inPort, table, cookie, reason, controller, TunnelKey.NONE);
-  }
 }

@@ -28,9 +28,6 @@ public final class Bytes {
     return bytes.clone();
   }
 
-  public int length() {
-    return bytes.length;
-  }
 
   void write(ByteBuf out) {
     out.writeBytes(bytes);

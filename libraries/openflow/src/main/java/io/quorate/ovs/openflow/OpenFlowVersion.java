@@ -19,10 +19,6 @@ public enum OpenFlowVersion {
     return wire;
   }
 
-  /** As {@code protocols} of a bridge names it: {@code OpenFlow10}, {@code OpenFlow13}. */
-  public String ovsName() {
-    return this == V10 ? "OpenFlow10" : "OpenFlow13";
-  }
 
   @Override
   public String toString() {

@@ -13,10 +13,6 @@ package io.quorate.ovs.openflow;
 public record SwitchPort(
     int number, String name, long mac, boolean down, boolean linkDown, boolean markedLive) {
 
-  /** A port that is not marked live. */
-  public SwitchPort(int number, String name, long mac, boolean down, boolean linkDown) {
-    this(number, name, mac, down, linkDown, false);
-  }
 
   /** As {@link #isLive()}; a port that runs BFD must also be marked live. */
   public boolean isLive(boolean runsBfd) {

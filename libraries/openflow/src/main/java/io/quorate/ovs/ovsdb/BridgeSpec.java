@@ -27,14 +27,5 @@ public record BridgeSpec(
     otherConfig = Map.copyOf(otherConfig);
   }
 
-  /** On the userspace datapath, secure, for OpenFlow 1.0 and 1.3. */
-  public static BridgeSpec userspace(String name) {
-    return new BridgeSpec(
-        name, "netdev", "secure", List.of("OpenFlow10", "OpenFlow13"), Map.of(), Map.of());
-  }
 
-  /** A copy with an additional external id. */
-  public BridgeSpec marked(Map<String, String> ids) {
-    return new BridgeSpec(name, datapathType, failMode, protocols, ids, otherConfig);
-  }
 }

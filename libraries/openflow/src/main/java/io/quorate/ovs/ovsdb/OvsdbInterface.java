@@ -36,34 +36,6 @@ public record OvsdbInterface(
     Map<String, String> options,
     long ifindex) {
 
-  /** An interface without options and device. */
-  public OvsdbInterface(
-      String name,
-      String port,
-      String bridge,
-      String type,
-      OptionalInt ofport,
-      String mac,
-      boolean adminUp,
-      boolean linkUp,
-      String error,
-      int mtuBytes,
-      Map<String, String> externalIds) {
-    this(
-        name,
-        port,
-        bridge,
-        type,
-        ofport,
-        mac,
-        adminUp,
-        linkUp,
-        error,
-        mtuBytes,
-        externalIds,
-        Map.of(),
-        0);
-  }
 
   /** Its {@code iface-id}, if it has one. */
   public Optional<String> ifaceId() {

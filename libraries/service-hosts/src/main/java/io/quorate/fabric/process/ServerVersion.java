@@ -49,10 +49,6 @@ public record ServerVersion(SortedMap<String, String> files) {
     files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
   }
 
-  /** 16 hexadecimal digits. */
-  public String digest() {
-    return HexFormat.of().toHexDigits(TextDigest.of(files.toString()));
-  }
 
   /** The names of the files that differ, or that only one of the versions has. */
   public List<String> differences(ServerVersion other) {

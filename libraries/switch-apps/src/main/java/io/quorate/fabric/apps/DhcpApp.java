@@ -112,18 +112,6 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
       }
     }
 
-    public Pool(Prefix server, Addresses range, int vlan, Optional<Ip> gateway) {
-      this(
-          server,
-          range,
-          vlan,
-          gateway,
-          Collections.emptyMap(),
-          Optional.empty(),
-          List.of(),
-          List.of(),
-          Optional.empty());
-    }
   }
 
   /** The lease time, the name servers and the domain hold for all pools. */
@@ -146,9 +134,6 @@ public class DhcpApp implements SwitchApp<DhcpApp.Config> {
       }
     }
 
-    public Config(List<Pool> pools, Duration lease, List<Ip> dns) {
-      this(pools, lease, dns, Optional.empty());
-    }
   }
 
   private static final PacketIns REQUESTS = new PacketIns(0, PacketIns.Mark.SHARED);

@@ -73,9 +73,6 @@ public class DnatApp implements SwitchApp<DnatApp.Config> {
   public record Forward(
       @Default("tcp") Transport protocol, Endpoint from, Endpoint to, Optional<String> tenant) {
 
-    public Forward(Transport protocol, Endpoint from, Endpoint to) {
-      this(protocol, from, to, Optional.empty());
-    }
 
     boolean leadsTo(Packet packet) {
       return packet.destinationIp().equals(Optional.of(to.ip()))

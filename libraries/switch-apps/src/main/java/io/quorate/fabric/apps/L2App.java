@@ -43,10 +43,6 @@ public class L2App implements SwitchApp<L2App.Config> {
       @Range(min = 1, max = 65_535) @Default("300s") Duration forget,
       @Default("no") boolean shortestPaths) {
 
-    /** For frames that follow the spanning tree. */
-    public Config(int addresses, Duration forget) {
-      this(addresses, forget, false);
-    }
   }
 
   /** Differs from the bases with which switches choose a path, so the choices are independent. */

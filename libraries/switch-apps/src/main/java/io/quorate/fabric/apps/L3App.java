@@ -55,9 +55,6 @@ public class L3App implements SwitchApp<L3App.Config> {
       }
     }
 
-    public Gateway(Prefix address, int vlan) {
-      this(address, vlan, Optional.empty(), false);
-    }
   }
 
   /** A subnet behind another router. */

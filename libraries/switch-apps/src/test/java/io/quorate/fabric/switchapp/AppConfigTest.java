@@ -1,4 +1,5 @@
 package io.quorate.fabric.switchapp;
+import java.util.Optional;
 
 import static io.quorate.fabric.controller.TestNetwork.CAMPUS;
 import static io.quorate.fabric.controller.TestNetwork.campusWith;
@@ -36,7 +37,7 @@ final class AppConfigTest {
                     .app("L3", app -> app.setYaml("gateways", "[{address: 10.0.0.1/8}]"))))
         .containsExactly(
             new L3App.Config(
-                List.of(new L3App.Gateway(new Prefix(new Ip(0x0a000001), 8), 0)),
+                List.of(new L3App.Gateway(new Prefix(new Ip(0x0a000001), 8), 0, Optional.empty(), false)),
                 List.of(),
                 100,
                 true));

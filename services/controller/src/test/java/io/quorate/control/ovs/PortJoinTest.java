@@ -50,7 +50,7 @@ class PortJoinTest {
   }
 
   private void openFlow(String name, int number) {
-    ports.put(number, new SwitchPort(number, name, 0, false, false));
+    ports.put(number, new SwitchPort(number, name, 0, false, false, false));
     join.portChanged(number, told::put);
   }
 

@@ -69,13 +69,4 @@ public record HostSetup(
   /** The least that users may choose: a log must hold the pieces of several long requests. */
   public static final long LOG_BYTES_MIN = 1L << 20;
 
-  /** For servers that run as they are. */
-  public HostSetup(
-      long logBytes,
-      @Nullable RequestId requestId,
-      @Nullable Pattern mayDiffer,
-      HostFiles files,
-      HostKeeper keeper) {
-    this(logBytes, requestId, mayDiffer, files, keeper, null, Upkeep.DEFAULT, false);
-  }
 }

@@ -75,11 +75,6 @@ public record Outgoing(
     return segments.isEmpty() ? payload : Joined.content(segments);
   }
 
-  /** True if the vote is the last of its step. */
-  public static boolean ends(byte[] vote) {
-    Outgoing sent = decode(vote);
-    return sent == null || sent.isLast;
-  }
 
   /** What people are shown of a vote beside another: its payload or, if that is equal, the rest. */
   public static byte[] shown(byte[] vote, byte[] other) {
