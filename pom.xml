@@ -18,36 +18,29 @@
   </licenses>
 
   <modules>
-    <module>build/fixtures</module>
     <module>paxos-core</module>
-    <module>checkers</module>
-    <module>paxos-node</module>
-    <module>fabric-model</module>
-    <module>fabric-report</module>
     <module>fabric-sim</module>
     <module>ovs-bridge</module>
-    <module>testkit</module>
+    <module>checkers</module>
     <module>cli</module>
-    <module>examples</module>
-    <module>benchmarks</module>
-    <module>libraries/base</module>
-    <module>libraries/net</module>
+    <module>libraries/fabric-model</module>
+    <module>libraries/service-hosts</module>
+    <module>libraries/paxos-node</module>
     <module>libraries/trunk</module>
+    <module>libraries/testkit</module>
+    <module>libraries/base</module>
     <module>libraries/fabric-flow</module>
-    <module>libraries/openflow</module>
-    <module>libraries/telemetry</module>
     <module>libraries/fabric-description</module>
     <module>libraries/switch-apps</module>
-    <module>libraries/service-hosts</module>
-    <module>libraries/plots</module>
-    <module>libraries/sweeps</module>
+    <module>libraries/telemetry</module>
+    <module>libraries/openflow</module>
     <module>services/operations</module>
     <module>services/paxos-store</module>
-    <module>services/store-sim</module>
     <module>services/controller</module>
-    <module>services/controller-sim</module>
-    <module>services/controller-redis</module>
-    <module>services/controller-zookeeper</module>
+    <module>services/simulations</module>
+    <module>examples</module>
+    <module>benchmarks</module>
+    <module>build/fixtures</module>
     <module>build/bom</module>
   </modules>
 
@@ -77,7 +70,7 @@
                            build. JNA is forced to a version that JDK 25 loads without complaint.
       openflowj            tests only: a second opinion on our OpenFlow codec, without what it drags along.
                            Its Netty is replaced by ours; Guava is what its classes touch.
-      Jedis, ZooKeeper     the usual clients of Redis and ZooKeeper, each in an optional jar of the controller.
+      Jedis, ZooKeeper     the usual clients of Redis and ZooKeeper; optional in the controller, and part of the command.
       jetcd                tests only: a real client of the store.
       JMH, HdrHistogram    benchmarks and latency percentiles.
       MicroRaft            benchmarks: the peer beside the core's figure. Tests of the examples: a library under trial,
@@ -96,6 +89,9 @@
   <properties>
     <!-- Quorate's version. The manual and examples/starter spell it too, which LibrariesTest checks. -->
     <revision>0.9.0</revision>
+
+    <!-- Of the jar on a module path. -->
+    <module.name>io.quorate.${project.artifactId}</module.name>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -132,15 +128,8 @@
     <micrometer.version>1.18.1</micrometer.version>
     <prometheus.version>1.10.0</prometheus.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <jmh.version>1.37</jmh.version>
     <microraft.version>0.9</microraft.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
-    <aeron.version>1.51.0</aeron.version>
-    <ratis.version>3.3.0</ratis.version>
-    <jraft.version>1.4.1</jraft.version>
-    <opensearch.version>3.9.0</opensearch.version>
-    <lucene.version>10.5.1</lucene.version>
-    <log4j.version>2.26.1</log4j.version>
 
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
@@ -309,83 +298,30 @@
         <version>${slf4j.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
+        <groupId>redis.clients</groupId>
+        <artifactId>jedis</artifactId>
+        <version>${jedis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.zookeeper</groupId>
+        <artifactId>zookeeper</artifactId>
+        <version>${zookeeper.version}</version>
+        <!-- Annotations, and a way to find servers that we do not offer. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.apache.yetus</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>dnsjava</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.microraft</groupId>
         <artifactId>microraft</artifactId>
         <version>${microraft.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.aeron</groupId>
-        <artifactId>aeron-all</artifactId>
-        <version>${aeron.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-server</artifactId>
-        <version>${ratis.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-grpc</artifactId>
-        <version>${ratis.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-metrics-default</artifactId>
-        <version>${ratis.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.alipay.sofa</groupId>
-        <artifactId>jraft-core</artifactId>
-        <version>${jraft.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.opensearch.test</groupId>
-        <artifactId>framework</artifactId>
-        <version>${opensearch.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.opensearch</groupId>
-        <artifactId>opensearch-common</artifactId>
-        <version>${opensearch.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.lucene</groupId>
-        <artifactId>lucene-core</artifactId>
-        <version>${lucene.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.logging.log4j</groupId>
-        <artifactId>log4j-api</artifactId>
-        <version>${log4j.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -439,6 +375,9 @@
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
+              <manifestEntries>
+                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+              </manifestEntries>
             </archive>
           </configuration>
         </plugin>

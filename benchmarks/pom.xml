@@ -12,6 +12,16 @@
   <name>Quorate: benchmarks</name>
   <description>JMH and whole-program benchmarks, with the peers that can be had from Maven Central.</description>
 
+  <properties>
+    <jmh.version>1.37</jmh.version>
+    <aeron.version>1.51.0</aeron.version>
+    <ratis.version>3.3.0</ratis.version>
+    <jraft.version>1.4.1</jraft.version>
+    <opensearch.version>3.9.0</opensearch.version>
+    <lucene.version>10.5.1</lucene.version>
+    <log4j.version>2.26.1</log4j.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -21,6 +31,7 @@
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
+      <version>${jmh.version}</version>
     </dependency>
     <dependency>
       <groupId>io.microraft</groupId>
@@ -36,41 +47,74 @@
     <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-all</artifactId>
+      <version>${aeron.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
+      <version>${ratis.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-grpc</artifactId>
+      <version>${ratis.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
+      <version>${ratis.version}</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>com.alipay.sofa</groupId>
       <artifactId>jraft-core</artifactId>
+      <version>${jraft.version}</version>
     </dependency>
     <dependency>
       <groupId>org.opensearch.test</groupId>
       <artifactId>framework</artifactId>
+      <version>${opensearch.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.opensearch</groupId>
       <artifactId>opensearch-common</artifactId>
+      <version>${opensearch.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.lucene</groupId>
       <artifactId>lucene-core</artifactId>
+      <version>${lucene.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.logging.log4j</groupId>
       <artifactId>log4j-api</artifactId>
+      <version>${log4j.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -99,17 +143,6 @@
               <version>${jmh.version}</version>
             </path>
           </annotationProcessorPaths>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.quorate.bench</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
         </configuration>
       </plugin>
       <!-- What benchmarks/run puts on its class path. -->

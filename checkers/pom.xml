@@ -13,6 +13,7 @@
   <description>Histories, models and linearizability checkers; knows nothing of Paxos.</description>
 
   <properties>
+    <module.name>io.quorate.check</module.name>
     <d3.version>7.9.0</d3.version>
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
@@ -46,22 +47,6 @@
       <optional>true</optional>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.quorate.check</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 
   <profiles>
     <!-- A build that skips tests needs no fixtures. -->

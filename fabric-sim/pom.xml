@@ -12,6 +12,10 @@
   <name>Quorate: fabric-sim</name>
   <description>The simulator of a fabric, deterministic in virtual time: runs and campaigns.</description>
 
+  <properties>
+    <module.name>io.quorate.fabric.sim</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -20,42 +24,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>fabric-report</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
       <artifactId>paxos-node</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>paxos-core</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>checkers</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>fabric-flow</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>telemetry</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>trunk</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>base</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -89,15 +58,8 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.quorate.fabric.sim</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
         <executions>
-          <!-- For the planted bugs of store-sim and controller-sim. -->
+          <!-- For the planted bugs of simulations. -->
           <execution>
             <goals>
               <goal>test-jar</goal>

@@ -12,19 +12,12 @@
   <name>Quorate: paxos-core</name>
   <description>The pure Paxos core: roles, messages, wire format, sessions, the key-value machine.</description>
 
+  <properties>
+    <module.name>io.quorate.paxos</module.name>
+  </properties>
+
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.quorate.paxos</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

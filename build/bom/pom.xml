@@ -53,11 +53,6 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
-        <artifactId>fabric-report</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
         <artifactId>fabric-sim</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -79,11 +74,6 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>base</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
-        <artifactId>net</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -13,20 +13,14 @@
   <name>Quorate: fabric-description</name>
   <description>What a fabric is: its file, pipelines, links, machines and faults.</description>
 
+  <properties>
+    <module.name>io.quorate.fabric.description</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>fabric-flow</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
       <artifactId>telemetry</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>base</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -46,13 +40,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.quorate.fabric.description</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
         <executions>
           <!-- What tests of other modules use, too. -->
           <execution>

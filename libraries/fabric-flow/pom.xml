@@ -13,6 +13,10 @@
   <name>Quorate: fabric-flow</name>
   <description>Packets, and flow tables that agree with Open vSwitch; knows nothing of fabrics or Paxos.</description>
 
+  <properties>
+    <module.name>io.quorate.fabric.flow</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -46,13 +50,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.quorate.fabric.flow</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
         <executions>
           <!-- For the tests of sampling in switch-apps. -->
           <execution>

@@ -14,6 +14,7 @@
   <description>Keeps unmodified servers in step with a log of packets, and votes on their replies.</description>
 
   <properties>
+    <module.name>io.quorate.fabric.hosts</module.name>
     <!-- It offers no types to programs. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
@@ -22,16 +23,6 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>fabric-description</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>fabric-flow</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>base</artifactId>
       <version>${project.version}</version>
     </dependency>
   </dependencies>
@@ -56,17 +47,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.quorate.fabric.hosts</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 

@@ -13,6 +13,10 @@
   <name>Quorate: controller</name>
   <description>A network controller: logical networks on Open vSwitch, from one store, by Neutron's API.</description>
 
+  <properties>
+    <module.name>io.quorate.control</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>
@@ -26,43 +30,12 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>fabric-description</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <!-- The controller uses none of it, but programs written for its releases may count on it. -->
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>fabric-model</artifactId>
+      <artifactId>checkers</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>openflow</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>fabric-flow</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>paxos-node</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>trunk</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>base</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>net</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -82,6 +55,17 @@
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Each is loaded only if a file names that kind of store. -->
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.zookeeper</groupId>
+      <artifactId>zookeeper</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>
@@ -89,13 +73,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.quorate.control</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
         <executions>
           <!-- The contract of stores, for the optional jars. -->
           <execution>

@@ -13,27 +13,11 @@
   <name>Quorate: paxos-store</name>
   <description>A replicated key-value store with transactions, watches and leases, which speaks etcd's v3 API.</description>
 
+  <properties>
+    <module.name>io.quorate.store</module.name>
+  </properties>
+
   <dependencies>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>base</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>net</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>paxos-core</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>trunk</artifactId>
-      <version>${project.version}</version>
-    </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>paxos-node</artifactId>
@@ -122,13 +106,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.quorate.store</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
         <executions>
           <!-- Three local members, for the controller's tests. -->
           <execution>

@@ -29,14 +29,7 @@ final class LibrariesTest {
   private static final List<String> NO_LIBRARIES =
       List.of(
           "cli",
-          "plots",
-          "sweeps",
-          "operations",
-          "store-sim",
-          "controller-sim",
-          "controller-redis",
-          "controller-zookeeper",
-          "examples",
+          "operations", "simulations", "examples",
           "benchmarks");
 
   private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");

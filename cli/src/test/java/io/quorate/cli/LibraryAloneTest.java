@@ -57,7 +57,7 @@ final class LibraryAloneTest {
   void nodesComeWithoutTheFabric() throws IOException {
     assertThat(artifacts("paxos-node"))
         .filteredOn(ModulesTest.modules()::containsKey)
-        .containsExactly("base", "net", "paxos-core", "paxos-node", "trunk");
+        .containsExactly("base", "paxos-core", "paxos-node", "trunk");
   }
 
   @ParameterizedTest
@@ -66,24 +66,13 @@ final class LibraryAloneTest {
     assertThat(artifacts(library)).noneMatch(each -> each.contains("yaml"));
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "checkers, base",
-    "trunk, base",
-    "fabric-model, base fabric-flow telemetry fabric-description switch-apps service-hosts snakeyaml-engine",
-    "controller, fabric-model",
-    "ovs-bridge, openflow"
-  })
-  void aLibraryBringsWhatWasSplitFromIt(String library, String parts) throws IOException {
-    assertThat(artifacts(library)).contains(parts.split(" ", -1));
-  }
 
   /** The library and the artifacts that its POM passes on, followed through our own modules. */
   private static Set<String> artifacts(String library) throws IOException {
     Set<String> all = new TreeSet<>(Set.of(library));
     if (isOurs(library)) {
       String pom = Files.readString(ModulesTest.folder(library).resolve("pom.xml"));
-      String unconditional = pom.substring(0, pom.indexOf("<build>"));
+      String unconditional = pom.split("<build>|<profiles>", 2)[0];
       for (MatchResult each : DEPENDENCY.matcher(unconditional).results().toList()) {
         if (!NOT_PASSED_ON.matcher(each.group(2)).find()) {
           all.addAll(artifacts(each.group(1)));

@@ -28,7 +28,7 @@ final class ReadmeTest {
 
   @ParameterizedTest
   @CsvSource({
-    "java, testkit/src/test/java/io/quorate/testkit/example/CounterTest.java",
+    "java, libraries/testkit/src/test/java/io/quorate/testkit/example/CounterTest.java",
     "yaml, faults/fail-over.yaml"
   })
   void anExampleIsATestedFile(String language, String file) throws IOException {

@@ -9,7 +9,7 @@ import io.quorate.fabric.random.SeededRandom;
 import java.util.ServiceLoader;
 
 /**
- * Runs a fabric with {@code machine: controller}. The module {@code controller-sim} provides it, so
+ * Runs a fabric with {@code machine: controller}. The module {@code simulations} provides it, so
  * that the simulator does not depend on the controller.
  */
 public interface ProvidedController {

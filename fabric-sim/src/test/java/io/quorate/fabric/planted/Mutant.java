@@ -93,13 +93,12 @@ public final class Mutant extends ClassLoader {
         Stream.of(
                 "libraries/base",
                 "paxos-core",
-                "paxos-node",
+                "libraries/paxos-node",
                 "services/paxos-store",
                 "libraries/fabric-description",
                 "libraries/switch-apps",
                 "libraries/service-hosts",
-                "fabric-model",
-                "fabric-report",
+                "libraries/fabric-model",
                 "fabric-sim",
                 "services/controller")
             .map(TestFabrics.root()::resolve)

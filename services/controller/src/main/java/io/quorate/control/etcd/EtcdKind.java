@@ -20,10 +20,6 @@ public final class EtcdKind implements ControlStoreKind {
   private static final List<String> KEYS =
       List.of("kind", "endpoints", "prefix", "tls", "user", "password-file");
 
-  @Override
-  public String name() {
-    return "etcd";
-  }
 
   @Override
   public Supplier<ControlStore> configure(ConfigValue settings) {

@@ -174,7 +174,7 @@ public final class ControlConfig {
     ConfigValue settings = shared.get();
     return settings.find("member").isPresent()
         ? of(StoreConfig.read(settings.allowKeys(List.of("member")).get("member").path()))
-        : of(plugins.storeKind(settings).configure(settings));
+        : of(StoreKinds.configure(settings));
   }
 
   private ControlConfig withSetting(ConfigValue root, String key) {

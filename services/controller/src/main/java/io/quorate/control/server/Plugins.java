@@ -15,7 +15,7 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 
-/** The modules and the kinds of stores that the class path and a file's jars offer. */
+/** The modules that the class path and a file's jars offer. */
 final class Plugins {
 
   private final Optional<ConfigValue> jars;
@@ -37,8 +37,7 @@ final class Plugins {
     try {
       URL url = jar.path().toUri().toURL();
       try (URLClassLoader alone = new URLClassLoader(new URL[] {url}, null)) {
-        if (alone.findResource(services(ControlModule.class)) == null
-            && alone.findResource(services(ControlStoreKind.class)) == null) {
+        if (alone.findResource(services(ControlModule.class)) == null) {
           throw jar.error(jar.path() + " has no file " + services(ControlModule.class));
         }
       }
@@ -60,24 +59,4 @@ final class Plugins {
     }
   }
 
-  /** The one that the settings name; etcd's by default. */
-  ControlStoreKind storeKind(ConfigValue settings) {
-    Optional<ConfigValue> kind = settings.find("kind");
-    String name = kind.map(ConfigValue::text).orElse("etcd");
-    List<ControlStoreKind> known = new ArrayList<>(List.of(new EtcdKind()));
-    known.addAll(load(ControlStoreKind.class));
-    return known.stream()
-        .filter(each -> each.name().equalsIgnoreCase(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                kind.orElse(settings)
-                    .error(
-                        "no store is called %s; use %s, or list its jar under jars (docs/built-on/controller.md)"
-                            .formatted(
-                                name,
-                                known.stream()
-                                    .map(ControlStoreKind::name)
-                                    .collect(Collectors.joining(" or ")))));
-  }
 }

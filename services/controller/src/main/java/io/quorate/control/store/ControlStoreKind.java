@@ -4,11 +4,9 @@ import io.quorate.trunk.config.ConfigValue;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
-/** A kind of store that a controller's file can name. A jar lists it for {@link ServiceLoader}. */
+/** A kind of store that a controller's file can name. */
 public interface ControlStoreKind {
 
-  /** The value of {@code kind}. */
-  String name();
 
   /**
    * Checks the settings, without connecting yet.

@@ -38,7 +38,7 @@ final class ControlFileTest {
           {name: a/b, data: d}                                        | a name has
           {data: d, lisen: 9696}                                      | listen
           {name: c1, store: {endpoints: []}}                          | at least one address
-          {name: c1, store: {kind: redis}}                            | list its jar under jars
+          {name: c1, store: {kind: consul}}                           | use etcd, redis or zookeeper
           {name: c1, store: {endpoints: ['127.0.0.1:1'], prefix: /q}} | end with a slash
           {name: c1, store: {endpoints: ['127.0.0.1:1'], user: u}}    | password-file
           {data: d, jars: [missing.jar]}                              | cannot read

@@ -182,7 +182,7 @@ public final class Agent {
   public void run() {
     try (ControlSocket _ = ControlSocket.listen(files.socket(), AgentRequest.class, this::answer);
         ControlSocket _ = ControlSocket.listen(files.peersSocket(), PeerRequest.class, this::pass);
-        AgentPages _ = AgentPages.serve(options.metrics(), this::health, logger);
+        AgentPages _ = AgentPages.serve(options.metrics(), this::health);
         peers;
         probe) {
       peers.start();

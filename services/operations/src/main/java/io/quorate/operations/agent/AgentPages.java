@@ -2,30 +2,39 @@ package io.quorate.operations.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.netty.handler.codec.http.HttpHeaderValues;
-import io.netty.util.AsciiString;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import io.quorate.base.json.JsonText;
-import io.quorate.net.http.HttpExchange;
-import io.quorate.net.http.HttpServer;
 import io.quorate.ovs.topology.TopologyException;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves a machine's {@code /metrics}, and its health at the paths that the store has. */
-final class AgentPages implements HttpServer.Handler, AutoCloseable {
+final class AgentPages implements AutoCloseable {
 
-  private static final HttpServer.Capacity CAPACITY = new HttpServer.Capacity(64, 4);
-  private static final AsciiString METRICS =
-      AsciiString.cached("text/plain; version=0.0.4; charset=utf-8");
+  private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
   private static final Executor SURVEYOR = Thread.ofPlatform().daemon().name("health")::start;
+
+  // The JDK's server has no limits of its own, so stalled clients could take every descriptor.
+  static {
+    System.setProperty("jdk.httpserver.maxConnections", "64");
+    System.setProperty("sun.net.httpserver.maxReqTime", "10");
+  }
 
   /** As etcd's {@code /health}. */
   private record Health(String health, String reason) {}
+
+  private record Page(int status, String type, String text) {
+    static Page plain(int status, String line) {
+      return new Page(status, "text/plain", line + "\n");
+    }
+  }
 
   private final HttpServer server;
   private final Supplier<MachineHealth> survey;
@@ -39,73 +48,65 @@ final class AgentPages implements HttpServer.Handler, AutoCloseable {
   }
 
   /** Returns null if there is no address. {@code survey} may block. */
-  static @Nullable AgentPages serve(
-      @Nullable InetSocketAddress address,
-      Supplier<MachineHealth> survey,
-      Consumer<String> logger) {
+  static @Nullable AgentPages serve(@Nullable InetSocketAddress address, Supplier<MachineHealth> survey) {
     if (address == null) {
       return null;
     }
     try {
-      HttpServer server = new HttpServer("pages", address, CAPACITY, null, logger);
-      AgentPages pages = new AgentPages(server, survey);
-      server.serve(pages);
+      AgentPages pages = new AgentPages(HttpServer.create(address, 0), survey);
+      pages.server.createContext("/", pages::answer);
+      pages.server.setExecutor(Thread::startVirtualThread);
+      pages.server.start();
       return pages;
-    } catch (IllegalStateException e) {
-      throw new TopologyException(e.getMessage() + "; give --metrics another address", e);
+    } catch (IOException e) {
+      throw new TopologyException(
+          "cannot listen on %s:%s: %s; give --metrics another address"
+              .formatted(address.getHostString(), address.getPort(), e.getMessage()), e);
     }
   }
 
   InetSocketAddress address() {
-    return server.address();
+    return server.getAddress();
   }
 
-  @Override
-  public HttpExchange.Listener open(HttpExchange exchange) {
-    switch (exchange.uri().split("\\?", 2)[0]) {
-      case "/livez" -> plain(exchange, 200, "ok");
-      case "/readyz" ->
-          whenSurveyed(
-              exchange,
-              found ->
-                  plain(exchange, found.fault().isEmpty() ? 200 : 503, found.fault().orElse("ok")));
-      case "/health" -> whenSurveyed(exchange, found -> json(exchange, found.fault()));
-      case "/metrics" ->
-          whenSurveyed(
-              exchange, found -> exchange.respond(200, METRICS, found.metrics().getBytes(UTF_8)));
-      default -> plain(exchange, 404, "there are /metrics, /health, /readyz and /livez");
+  private void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      Page page = page(exchange.getRequestURI().getRawPath());
+      byte[] body = exchange.getRequestMethod().equals("HEAD") ? new byte[0] : page.text.getBytes(UTF_8);
+      exchange.getResponseHeaders().set("Content-Type", page.type);
+      exchange.sendResponseHeaders(page.status, body.length == 0 ? -1 : body.length);
+      exchange.getResponseBody().write(body);
     }
-    return HttpExchange.Listener.NONE;
   }
 
-  private synchronized void whenSurveyed(HttpExchange exchange, Consumer<MachineHealth> answer) {
+  private Page page(String path) {
+    try {
+      return switch (path) {
+        case "/livez" -> Page.plain(200, "ok");
+        case "/readyz" -> surveyed().join().fault().map(why -> Page.plain(503, why)).orElse(Page.plain(200, "ok"));
+        case "/health" -> json(surveyed().join().fault());
+        case "/metrics" -> new Page(200, METRICS, surveyed().join().metrics());
+        default -> Page.plain(404, "there are /metrics, /health, /readyz and /livez");
+      };
+    } catch (CompletionException e) {
+      return Page.plain(503, String.valueOf(e.getCause()));
+    }
+  }
+
+  private synchronized CompletableFuture<MachineHealth> surveyed() {
     if (latest == null || latest.isDone()) {
       latest = CompletableFuture.supplyAsync(survey, SURVEYOR);
     }
-    var _ =
-        latest.whenCompleteAsync(
-            (found, failure) -> {
-              if (failure == null) {
-                answer.accept(found);
-              } else {
-                plain(exchange, 503, String.valueOf(failure.getCause()));
-              }
-            },
-            exchange.channel().eventLoop());
+    return latest;
   }
 
-  private static void json(HttpExchange exchange, Optional<String> fault) {
+  private static Page json(Optional<String> fault) {
     String text = JsonText.write(new Health(Boolean.toString(fault.isEmpty()), fault.orElse("")));
-    exchange.respond(
-        fault.isEmpty() ? 200 : 503, HttpHeaderValues.APPLICATION_JSON, text.getBytes(UTF_8));
-  }
-
-  private static void plain(HttpExchange exchange, int status, String text) {
-    exchange.respond(status, HttpHeaderValues.TEXT_PLAIN, (text + "\n").getBytes(UTF_8));
+    return new Page(fault.isEmpty() ? 200 : 503, "application/json", text);
   }
 
   @Override
   public void close() {
-    server.close();
+    server.stop(0);
   }
 }

@@ -106,7 +106,7 @@ public final class Watchdog {
     String host = orders.metricsHost();
     InetSocketAddress metrics =
         host == null ? null : new InetSocketAddress(host, orders.metricsPort());
-    try (AgentPages _ = AgentPages.serve(metrics, this::health, Watchdog::log)) {
+    try (AgentPages _ = AgentPages.serve(metrics, this::health)) {
       new WatchdogProcess(directory).announce();
       Keeper keeper =
           DataFolder.of(directory)
